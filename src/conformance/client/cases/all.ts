@@ -1,6 +1,7 @@
 import type { ClientCheck } from "../check.ts";
 import { APPLICATION_CHECKS } from "./application.ts";
 import { ASSIGNOR_CHECKS } from "./assignors.ts";
+import { CALL_CHECKS } from "./calls.ts";
 import { CLUSTER_STATE_CHECKS } from "./cluster-states.ts";
 import { CONSUMER_CONNECTION_CHECKS, PRODUCER_CONNECTION_CHECKS } from "./connections.ts";
 import { CONSUMER_PROTOCOL_CHECKS } from "./consumer-protocol.ts";
@@ -45,6 +46,7 @@ export const CLIENT_CHECKS: readonly ClientCheck[] = [
   ...APPLICATION_CHECKS,
   ...FOUND_CHECKS,
   ...OUTCOME_CHECKS,
+  ...CALL_CHECKS,
 ];
 
 /** The newest set of checks. */

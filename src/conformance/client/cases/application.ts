@@ -1,4 +1,5 @@
 import type { ClientCheck } from "../check.ts";
+import { waitForClose } from "../closing.ts";
 import { type ConsumerCase, defineConsumerChecks } from "../consumer-check.ts";
 import type { ConsumerTest } from "../consumer-test.ts";
 import type { Feature } from "../contract.ts";
@@ -22,25 +23,6 @@ const FEATURES_UNDER_FAULTS: readonly [id: string, workload: Workload, feature: 
   ["static-removed", "classic", "static-membership", "Heartbeat times=1 remove-member", "The coordinator removes a static member."],
   ["cooperative-removed", "classic", "cooperative-assignor", "Heartbeat times=1 remove-member", "The coordinator removes a cooperative member."],
 ];
-
-/** A library may not wait for the responses to its last requests. */
-const LAST_REQUESTS_MS = 500;
-
-/** Waits until the consumer has closed, and checks that its commits hide no record from the next member. */
-async function waitForClose(test: ConsumerTest): Promise<void> {
-  const { state, group, deliveries } = test;
-  await state.until(() => !state.isClosed && "the consumer to close");
-  const deadline = Date.now() + LAST_REQUESTS_MS;
-  await state.until(() => Date.now() < deadline && "its last requests");
-  for (const log of deliveries.logs) {
-    const { reached } = deliveries.getPosition(log)!;
-    const committed = group.offsets.get(log)?.committedOffset ?? reached;
-    const reason = `The closed consumer has committed offset ${committed} of partition \`${log.name}\`, but it never delivered offset ${reached}.`;
-    if (committed > reached)
-      state.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition: log.name, harm: "lost" });
-    deliveries.optional.add(log.name);
-  }
-}
 
 async function waitForLeave(test: ConsumerTest): Promise<void> {
   await waitForClose(test);

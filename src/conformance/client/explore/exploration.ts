@@ -1,11 +1,11 @@
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { parseFault } from "../../cluster/index.ts";
 import type { AdapterSettings } from "../check-run.ts";
-import { completeCase, type FaultCase, type Workload } from "../fault-cases/fault-case.ts";
+import { completeCase, type FaultCase, isConsumer, type Workload } from "../fault-cases/fault-case.ts";
 import { followInterrupt } from "../run-checks.ts";
 import { CaseRunner, type CaseTrial } from "./case-runner.ts";
 import { Dice } from "./dice.ts";
-import { type ExploredFinding, isStop } from "./findings.ts";
+import { type ExploredFinding, isStop, listIngredients } from "./findings.ts";
 import { generateCase } from "./generate-case.ts";
 import { AlarmTriage } from "./triage.ts";
 
@@ -33,7 +33,7 @@ export class Exploration {
   readonly triage: AlarmTriage;
   /** Each workload's run without faults. */
   readonly baselines: CaseTrial[] = [];
-  /** How many cases had a fault that hit, by workload. */
+  /** How many cases ran, by workload, apart from those whose faults all missed. */
   readonly caseCounts: Partial<Record<Workload, number>> = {};
   /** How often each kind of fault has hit. */
   readonly faultCounts: Record<string, number> = {};
@@ -115,11 +115,13 @@ export class Exploration {
 
   async #search(workloads: readonly Workload[]): Promise<void> {
     while (Date.now() < this.searchEnd) {
-      const trial = await this.#runner.run(this.#drawCase(workloads), PATIENCE.alarm * this.#settings.timeoutMs);
+      const drawn = this.#drawCase(workloads);
+      const trial = await this.#runner.run(drawn, PATIENCE.alarm * this.#settings.timeoutMs);
       const { workload, faults } = trial.faultCase;
       for (const feature of trial.run.state.lacks) this.#lacking.add(`${workload} ${feature}`);
       if (trial.result.result === "absent") continue;
-      if (faults.length > 0) this.caseCounts[workload] = (this.caseCounts[workload] ?? 0) + 1;
+      if (faults.length > 0 || drawn.faults.length === 0)
+        this.caseCounts[workload] = (this.caseCounts[workload] ?? 0) + 1;
       for (const { word } of faults.map((line) => parseFault(line)))
         this.faultCounts[word] = (this.faultCounts[word] ?? 0) + 1;
       if (trial.result.result !== "pass") this.triage.add(trial);
@@ -131,8 +133,9 @@ export class Exploration {
       const dice = new Dice(`${this.#settings.seed} ${this.#drawCount++}`);
       const workload = dice.pick([...workloads, ...workloads.filter((name) => DOUBLE_WORKLOADS.includes(name))]);
       const faultCase = generateCase(dice, workload, (feature) => !this.#lacking.has(`${workload} ${feature}`));
-      if (faultCase.faults.length > 0 && (dice.oneIn(EXPLAINED_PER_RUN) || !this.triage.isExplained(faultCase)))
-        return faultCase;
+      const isBaseline =
+        listIngredients(faultCase).length === 1 || (!isConsumer(workload) && faultCase.faults.length === 0);
+      if (!isBaseline && (dice.oneIn(EXPLAINED_PER_RUN) || !this.triage.isExplained(faultCase))) return faultCase;
     }
   }
 }

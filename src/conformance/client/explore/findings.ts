@@ -1,8 +1,13 @@
 import { parseFault } from "../../cluster/index.ts";
+import { parseCall } from "../calls/parse-call.ts";
 import { nameCase } from "../cases/common.ts";
 import type { ClientResult } from "../check.ts";
 import type { FaultCase } from "../fault-cases/fault-case.ts";
 import type { CaseTrial } from "./case-runner.ts";
+import { keepFaults } from "./shrink-case.ts";
+
+/** A shorter poll ends before a client can join its group. */
+const SHORT_POLL_MS = 100;
 
 /** A failure or a note of an exploration. */
 export interface ExploredFinding {
@@ -33,7 +38,7 @@ export function nameSymptom({ check, result, harm, ruleId }: ClientResult): stri
 
 /**
  * Makes an ID that doesn't depend on the seed. Many faults can trigger one bug, so the broken rule names it.
- * All stalls break the same rule, so there the APIs of the smallest case tell bugs apart.
+ * All stalls break the same rule, so there the triggers of the smallest case tell bugs apart.
  */
 export function nameFinding({ result, faultCase, run }: CaseTrial): string {
   const id = `explore/${nameSymptom(result)}`;
@@ -43,22 +48,51 @@ export function nameFinding({ result, faultCase, run }: CaseTrial): string {
 }
 
 /** Names the API that a fault hits. Silence has its own name, because a library's timeouts decide there, whatever the API is. */
-export function nameTrigger(line: string): string {
+function nameTrigger(line: string): string {
   const { api, kind } = parseFault(line);
   return kind.needsTimeout ? "silence" : nameCase(api!);
 }
 
-/** Lists the triggers of a case's faults. */
-export function listTriggers({ faults }: FaultCase): string[] {
-  return [...new Set(faults.map(nameTrigger))].sort();
+/** Every case with calls has a first one and usual polls, so those are no triggers. */
+function nameCallTrigger(line: string, index: number): string | undefined {
+  const call = parseCall(line);
+  if (call.call === "poll") return call.timeoutMs < SHORT_POLL_MS ? "short-poll" : undefined;
+  return index > 0 ? call.call : undefined;
+}
+
+/** Lists what can make a case stall: its faults, its calls, its log and its close. */
+export function listTriggers({ faults, calls, log, closeAfter }: FaultCase): string[] {
+  const others = [log !== "plain" && log, closeAfter > 0 && "close", ...calls.map(nameCallTrigger)];
+  return [...new Set([...faults.map(nameTrigger), ...others.filter((name) => typeof name === "string")])].sort();
+}
+
+/** Returns a case without some of its triggers. */
+export function removeTriggers(faultCase: FaultCase, triggers: readonly string[]): FaultCase {
+  const { calls, log, closeAfter } = faultCase;
+  return {
+    ...keepFaults(faultCase, (line) => !triggers.includes(nameTrigger(line))),
+    calls: calls.filter((line, index) => !triggers.includes(nameCallTrigger(line, index)!)),
+    log: triggers.includes(log) ? "plain" : log,
+    closeAfter: triggers.includes("close") ? 0 : closeAfter,
+  };
+}
+
+/** Counts the lines that shrinking can remove. */
+export function countSteps({ faults, calls }: FaultCase): number {
+  return faults.length + calls.length;
 }
 
 /** Lists what a case consists of, without counts, partitions and times. */
-export function listIngredients({ workload, release, features, faults }: FaultCase): string[] {
+export function listIngredients(faultCase: FaultCase): string[] {
+  const { workload, release, features, faults, calls } = faultCase;
+  const ofApplication = [
+    ...calls.slice(0, 1).map((line) => `first ${parseCall(line).call}`),
+    ...listTriggers({ ...faultCase, faults: [] }),
+  ];
   const kinds = faults.map((line) => {
     const { api, word, passingError, isAfter, times } = parseFault(line);
     const kind = `${api} ${passingError?.error ?? word} ${isAfter ? "after" : "before"}`;
     return times > 1 ? [kind, `${kind}, lasting`] : [kind];
   });
-  return [workload, ...(release === "4.4" ? [] : [release]), ...features, ...kinds.flat()];
+  return [workload, ...(release === "4.4" ? [] : [release]), ...features, ...ofApplication, ...kinds.flat()];
 }

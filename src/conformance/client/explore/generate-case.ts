@@ -1,5 +1,5 @@
 import { groupsOf } from "../../../core/collections/index.ts";
-import { CLUSTER_FAULT_KINDS, PASSING_ERRORS } from "../../cluster/index.ts";
+import { CLUSTER_FAULT_KINDS, PASSING_ERRORS, parseFault } from "../../cluster/index.ts";
 import type { Feature } from "../contract.ts";
 import { listReleases } from "../fault-cases/case-file.ts";
 import {
@@ -8,9 +8,11 @@ import {
   type FaultCase,
   isConsumer,
   listCaseFeatures,
+  SETTING_FEATURES,
   type Workload,
 } from "../fault-cases/fault-case.ts";
 import type { Dice } from "./dice.ts";
+import { generateCalls } from "./generate-calls.ts";
 
 const LEADER_APIS = ["Produce", "Fetch", "ListOffsets", "OffsetForLeaderEpoch"];
 const DISCOVERY_APIS = ["ApiVersions", "Metadata", "FindCoordinator"];
@@ -46,12 +48,39 @@ const LOST_WRITE_RESULTS = [
 const TIMES = ["300ms", "800ms", "1500ms", "2s"];
 /** The scripted cluster only has the versions of 2.3, and not its stricter check of a producer's first sequence. */
 const RELEASES = ["4.4", "4.4", "3.9", "3.9", "2.8"];
+const LOGS = ["plain", "committed", "aborted", "compacted"] as const;
 
 /**
- * Makes a random case. It has only a few kinds of fault, so that a bug in one kind doesn't hide the others.
+ * Makes a random case. A consumer's case varies its faults, what its application does with the log, or its calls.
  * @param hasFeature whether the adapter may have a feature in this workload
  */
 export function generateCase(dice: Dice, workload: Workload, hasFeature: (feature: Feature) => boolean): FaultCase {
+  const withFaults = generateFaultCase(dice, workload, hasFeature);
+  if (!isConsumer(workload)) return withFaults;
+  const log = dice.pick(LOGS.filter((name) => name !== "aborted" || hasFeature("read-committed")));
+  const kind = dice.pick([
+    "faults",
+    "faults",
+    "application",
+    ...(hasFeature("calls") ? ["calls", "calls", "calls"] : []),
+  ]);
+  if (kind === "faults") return dice.oneIn(2) ? withFaults : { ...withFaults, log };
+  // While a node is silent, closing and some calls wait for as long as the library's own timeout.
+  const mayHaveFaults = dice.oneIn(4) && !withFaults.faults.some((line) => parseFault(line).kind.needsTimeout);
+  const base = { ...withFaults, log, faults: mayHaveFaults ? withFaults.faults : [] };
+  const addSome = (features: readonly Feature[]): Feature[] => [
+    ...new Set([...withFaults.features, ...features.filter((feature) => dice.oneIn(3) && hasFeature(feature))]),
+  ];
+  if (kind === "calls") {
+    const features = addSome(["commit"]).filter((feature) => SETTING_FEATURES.includes(feature));
+    return { ...base, features, calls: generateCalls(dice) };
+  }
+  const closeAfter = hasFeature("close") && !dice.oneIn(3) ? dice.pick([1, 2, 3, 5, 8]) : 0;
+  return { ...base, features: addSome(["slow-processing", "commit", "seek"]), closeAfter };
+}
+
+/** The case has only a few kinds of fault, so that a bug in one kind doesn't hide the others. */
+function generateFaultCase(dice: Dice, workload: Workload, hasFeature: (feature: Feature) => boolean): FaultCase {
   const possibleKinds = KINDS.filter((word) => {
     const { needsConsumer, needsTimeout } = CLUSTER_FAULT_KINDS[word]!;
     return (
@@ -131,7 +160,11 @@ function generateFault(dice: Dice, word: string, api: string): string {
     ({ isFinal, isAfterStoring }) => `${isFinal} ${isAfterStoring}`,
   );
   const { error, isAfterStoring } = dice.pick(dice.pick(outcomes));
-  return `error=${error}${isAfterStoring ? " after" : ""}`;
+  // Without a word, an error that can follow a stored batch does.
+  const mayFollowStoring = PASSING_ERRORS.some(
+    (known) => known.api === api && known.error === error && known.isAfterStoring,
+  );
+  return `error=${error}${isAfterStoring ? " after" : mayFollowStoring ? " before" : ""}`;
 }
 
 /** A change of state goes to a request that it affects, so that it repeats whatever the timing is. */

@@ -53,8 +53,18 @@ export function keepFaults(faultCase: FaultCase, isKept: (line: string, index: n
   return { ...faultCase, faults };
 }
 
-function listRemovals({ faults, features }: FaultCase): CaseEdit[] {
+function listRemovals({ faults, features, calls }: FaultCase): CaseEdit[] {
+  const removeCall =
+    (at: number): CaseEdit =>
+    (edited) => ({ ...edited, calls: edited.calls.toSpliced(at, 1) });
   return [
+    // The first call chooses the partitions.
+    ...calls
+      .map((_, at) => removeCall(at))
+      .slice(1)
+      .reverse(),
+    (edited) => ({ ...edited, log: "plain" }),
+    (edited) => ({ ...edited, closeAfter: 0 }),
     ...faults
       .map(
         (_, at): CaseEdit =>

@@ -2,15 +2,16 @@ import { hasFailed } from "../../shared/index.ts";
 import type { FaultCase } from "../fault-cases/fault-case.ts";
 import type { CaseRunner, CaseTrial } from "./case-runner.ts";
 import {
+  countSteps,
   type ExploredFinding,
   isStop,
   listIngredients,
   listTriggers,
   nameFinding,
   nameSymptom,
-  nameTrigger,
+  removeTriggers,
 } from "./findings.ts";
-import { keepFaults, shrinkCase } from "./shrink-case.ts";
+import { shrinkCase } from "./shrink-case.ts";
 
 /** What the triage needs from its exploration. */
 interface TriageSettings {
@@ -99,10 +100,10 @@ export class AlarmTriage {
     this.#tasks.add(task);
   }
 
-  /** Counts a case for a finding. Until that is shrunk, it shows the case with the fewest faults. */
+  /** Counts a case for a finding. Until that is shrunk, it shows the case with the fewest steps. */
   #count(id: string, trial: CaseTrial, doubt?: string): ExploredFinding {
     const finding = this.findings.get(id) ?? { id, trial, caseCount: 0, doubt };
-    if (!finding.replays && trial.faultCase.faults.length < finding.trial.faultCase.faults.length)
+    if (!finding.replays && countSteps(trial.faultCase) < countSteps(finding.trial.faultCase))
       Object.assign(finding, { trial, doubt });
     finding.caseCount++;
     this.findings.set(id, finding);
@@ -135,7 +136,7 @@ export class AlarmTriage {
         this.#countUnconfirmed(alarm, NO_TIME);
         this.#settings.onError(error);
       });
-    if (this.#findSuspect(trial)?.others.faults.length === 0) this.#start(examine(trial));
+    if (this.#findSuspect(trial)?.isOnlySuspect) this.#start(examine(trial));
     else if (!this.#enqueue(trial, examine)) this.#countUnconfirmed(trial, "Too many other alarms were waiting.");
   }
 
@@ -145,7 +146,7 @@ export class AlarmTriage {
     const queue = this.#waiting.get(symptom) ?? [];
     if (queue.length >= MAX_WAITING) return false;
     queue.push(trial);
-    queue.sort((a, b) => a.faultCase.faults.length - b.faultCase.faults.length);
+    queue.sort((a, b) => countSteps(a.faultCase) - countSteps(b.faultCase));
     if (this.#waiting.has(symptom)) return true;
     this.#waiting.set(symptom, queue);
     const examineAll = async (): Promise<void> => {
@@ -156,21 +157,24 @@ export class AlarmTriage {
     return true;
   }
 
-  /** Finds an earlier stop that an alarm may repeat, and the alarm's case without the faults of that stop's triggers. */
-  #findSuspect(alarm: CaseTrial): { finding: ExploredFinding; others: FaultCase } | undefined {
+  /** Finds an earlier stop that an alarm may repeat, and the alarm's case without that stop's triggers. */
+  #findSuspect(alarm: CaseTrial): { finding: ExploredFinding; others: FaultCase; isOnlySuspect: boolean } | undefined {
     const alarmTriggers = listTriggers(alarm.faultCase);
     for (const finding of this.findings.values()) {
       if (!finding.replays?.failed || nameSymptom(finding.trial.result) !== nameSymptom(alarm.result)) continue;
-      const triggers = finding.id === nameFinding(alarm) ? alarmTriggers : listTriggers(finding.trial.faultCase);
-      if (triggers.length > 0 && triggers.every((trigger) => alarmTriggers.includes(trigger)))
-        return { finding, others: keepFaults(alarm.faultCase, (line) => !triggers.includes(nameTrigger(line))) };
+      const hasSameId = finding.id === nameFinding(alarm);
+      const triggers = hasSameId ? alarmTriggers : listTriggers(finding.trial.faultCase);
+      if ((triggers.length === 0 && !hasSameId) || !triggers.every((trigger) => alarmTriggers.includes(trigger)))
+        continue;
+      const isOnlySuspect = triggers.length === alarmTriggers.length;
+      return { finding, others: removeTriggers(alarm.faultCase, triggers), isOnlySuspect };
     }
     return undefined;
   }
 
   async #examineStop(alarm: CaseTrial): Promise<void> {
     const suspect = this.#findSuspect(alarm);
-    const needsReplay = suspect?.others.faults.length !== 0;
+    const needsReplay = !suspect?.isOnlySuspect;
     if (needsReplay && Date.now() > this.deadline) return this.#countUnconfirmed(alarm, NO_TIME);
     const [repeated] = needsReplay ? await this.#replay(alarm, suspect ? 1 : 2, suspect?.others) : [];
     if (suspect && repeated) return this.#examineStop(repeated);
@@ -215,13 +219,14 @@ export class AlarmTriage {
 
   #avoid(faultCase: FaultCase): void {
     const ingredients = listIngredients(faultCase);
-    if ([1, 2].includes(faultCase.faults.length)) this.#causes.set(ingredients.join(), ingredients);
+    const isSmall = faultCase.faults.length <= 2 && listTriggers(faultCase).length > 0;
+    if (isSmall) this.#causes.set(ingredients.join(), ingredients);
   }
 }
 
-/** Prefers the case that repeats more often, and then the one with fewer faults. */
+/** Prefers the case that repeats more often, and then the one with fewer steps. */
 function keepBetterCase(finding: ExploredFinding, shrunk: ShrunkCase): void {
   const moreRepeats = shrunk.replays.failed - (finding.replays?.failed ?? -1);
-  const fewerFaults = finding.trial.faultCase.faults.length - shrunk.trial.faultCase.faults.length;
-  if ((moreRepeats || fewerFaults) > 0) Object.assign(finding, shrunk);
+  const fewerSteps = countSteps(finding.trial.faultCase) - countSteps(shrunk.trial.faultCase);
+  if ((moreRepeats || fewerSteps) > 0) Object.assign(finding, shrunk);
 }

@@ -1,4 +1,5 @@
 import { parseFault, RELEASES } from "../../cluster/index.ts";
+import { beginCalling } from "../calls/calling.ts";
 import type { CaseFacts } from "../case-facts.ts";
 import type { ClientCheck } from "../check.ts";
 import type { Feature } from "../contract.ts";
@@ -20,17 +21,21 @@ export function defineFaultChecks(folder: string, suite: number, specs: readonly
 
 /** Makes a case ready to run. */
 export function toCheck(faultCase: FaultCase): ClientCheck {
-  const { id, story, workload, release, leaders, features, faults } = faultCase;
+  const { id, story, workload, release, leaders, features, faults, log, closeAfter, calls } = faultCase;
   const rounds = faultCase.rounds.map((text) => parseRound(text, workload));
   const needs = new Set<Feature>([...WORKLOADS[workload], ...features]);
   if (!isConsumer(workload) && rounds.some(({ end }) => end === "continue")) needs.add("pipelining");
   if (faults.some((line) => parseFault(line).kind.needsTimeout)) needs.add("short-timeouts");
   // With one address, a client can't get past a node that hangs at its first request.
   if (faults.some((line) => parseFault(line).word === "hang")) needs.add("bootstrap-list");
+  if (log === "aborted") needs.add("read-committed");
+  if (closeAfter > 0) needs.add("close");
+  if (calls.length > 0) needs.add("calls");
+  const variesApplication = log !== "plain" || closeAfter > 0 || calls.length > 0;
   const facts: CaseFacts = {
     id,
     story,
-    rule: "resume-after-fault",
+    rule: variesApplication && faults.length === 0 ? "keep-delivering" : "resume-after-fault",
     dataRule: isConsumer(workload) ? "deliver-in-order" : "confirm-only-stored",
     needs: [...needs],
     cluster: { ...RELEASES[release], heartbeatIntervalMs: HEARTBEAT_INTERVAL_MS },
@@ -43,7 +48,10 @@ export function toCheck(faultCase: FaultCase): ClientCheck {
     caseFile: formatCase(faultCase),
     begin(state) {
       for (const [i, name] of CASE_PARTITIONS.entries()) state.cluster.getPartition(name).leader = leaders[i]!;
-      return (isConsumer(workload) ? beginConsuming : beginProducing)(state, facts, rounds);
+      if (calls.length > 0) return beginCalling(state, faultCase);
+      return isConsumer(workload)
+        ? beginConsuming(state, facts, rounds, faultCase)
+        : beginProducing(state, facts, rounds);
     },
   };
 }

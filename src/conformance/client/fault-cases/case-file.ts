@@ -1,24 +1,39 @@
-import { didYouMean, KwireError } from "../../../core/error/index.ts";
+import { didYouMean } from "../../../core/error/index.ts";
 import { parseDuration } from "../../../traffic/analysis/index.ts";
 import { parseFault, RELEASES } from "../../cluster/index.ts";
+import { checkNextCall } from "../calls/parse-call.ts";
 import type { RoundSpec } from "../producer-test.ts";
 import {
+  CASE_LOGS,
   CASE_PARTITIONS,
   completeCase,
   type FaultCase,
   isConsumer,
   listCaseFeatures,
+  SETTING_FEATURES,
   WORKLOADS,
   type Workload,
 } from "./fault-case.ts";
+import { choose, reject } from "./words.ts";
 
 const FIRST_LINE = "kwire-case 1";
-const LIMITS = { rounds: 30, faults: 20, recordsInRound: 20, pauseMs: 10_000, lineLength: 500 };
-const SETTINGS = ["workload", "id", "story", "release", "leaders", "with", "round"];
+const LIMITS = {
+  rounds: 30,
+  faults: 20,
+  calls: 60,
+  closeAfter: 8,
+  recordsInRound: 20,
+  pauseMs: 10_000,
+  lineLength: 500,
+};
+const CONSUMER_SETTINGS = ["log", "close-after", "call"];
+const SETTINGS = ["workload", "id", "story", "release", "leaders", "with", "round", ...CONSUMER_SETTINGS];
+/** Each of these says by itself what a consumer's application does. */
+const APPLICATIONS = ["round", "close-after", "call"];
 
 /** Writes a case's file, without the defaults. */
 export function formatCase(faultCase: FaultCase): string {
-  const { id, story, workload, release, leaders, features, rounds, faults } = faultCase;
+  const { id, story, workload, release, leaders, features, rounds, faults, log, closeAfter, calls } = faultCase;
   const defaults = completeCase({ workload });
   const lines = [
     FIRST_LINE,
@@ -28,6 +43,9 @@ export function formatCase(faultCase: FaultCase): string {
     `release ${release}`,
     `${leaders}` !== `${defaults.leaders}` && `leaders ${leaders.join(" ")}`,
     features.length > 0 && `with ${features.join(" ")}`,
+    log !== defaults.log && `log ${log}`,
+    closeAfter > 0 && `close-after ${closeAfter}`,
+    ...calls.map((call) => `call ${call}`),
     ...(`${rounds}` === `${defaults.rounds}` ? [] : rounds.map((round) => `round ${round}`)),
     ...faults,
   ];
@@ -64,12 +82,17 @@ export function parseCase(lines: readonly string[], path: string): FaultCase {
   for (const entry of entries) {
     const { text, key, words, location } = entry;
     if (!SETTINGS.includes(key)) faultCase.faults = [...faultCase.faults, checkFault(faultCase, text, location)];
-    else if (key === "round" || entries.find((other) => other.key === key) === entry)
+    else if (key === "round" || key === "call" || entries.find((other) => other.key === key) === entry)
       Object.assign(faultCase, readSetting(faultCase, key, words, location));
     else reject(location, `expected "${key}" once, got it twice`);
-    for (const list of ["rounds", "faults"] as const)
+    for (const list of ["rounds", "faults", "calls"] as const)
       if (faultCase[list].length > LIMITS[list]) reject(location, `expected at most ${LIMITS[list]} ${list}`);
   }
+  const [application, ...others] = entries.filter(({ key }) => APPLICATIONS.includes(key));
+  const rival = others.find(({ key }) => key !== application!.key);
+  if (rival) reject(rival.location, `expected only one of "${application!.key}" and "${rival.key}"`);
+  const misfit = faultCase.calls.length > 0 && faultCase.features.find((name) => !SETTING_FEATURES.includes(name));
+  if (misfit) reject(entries.find(({ key }) => key === "with")!.location, `expected no ${misfit} in a case with calls`);
   return faultCase;
 }
 
@@ -105,13 +128,24 @@ export function listReleases(workload: Workload): string[] {
 }
 
 function readSetting(
-  { workload, rounds }: FaultCase,
+  { workload, rounds, calls }: FaultCase,
   key: string,
   words: string[],
   location: string,
 ): Partial<FaultCase> {
   const text = words.join(" ");
+  if (CONSUMER_SETTINGS.includes(key) && !isConsumer(workload))
+    reject(location, `${key} needs the workload classic or consumer`);
   switch (key) {
+    case "log":
+      return { log: choose(text, Object.keys(CASE_LOGS) as FaultCase["log"][], location) };
+    case "close-after":
+      if (!/^[1-9]$/.test(text) || Number(text) > LIMITS.closeAfter)
+        reject(location, `expected 1 to ${LIMITS.closeAfter} records, got ${JSON.stringify(text)}`);
+      return { closeAfter: Number(text) };
+    case "call":
+      checkNextCall(calls, text, location);
+      return { calls: [...calls, text] };
     case "id":
       if (!/^\w[\w.+/-]{0,199}$/.test(text))
         reject(location, "expected an ID of up to 200 letters, digits and . + / -");
@@ -145,15 +179,4 @@ function checkFault({ workload, faults }: FaultCase, text: string, location: str
   if ((kind.needsConsumer || needsWork) && !isConsumer(workload))
     reject(location, `${needsWork ? "working" : word} needs the workload classic or consumer`);
   return text;
-}
-
-function choose<Word extends string>(word: string, choices: readonly Word[], location: string): Word {
-  return (
-    choices.find((choice) => choice === word) ??
-    reject(location, `expected one of ${choices.join(", ")}, got ${JSON.stringify(word)}`)
-  );
-}
-
-function reject(location: string, reason: string): never {
-  throw new KwireError(reason, { code: "usage", location });
 }

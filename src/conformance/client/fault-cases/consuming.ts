@@ -1,23 +1,30 @@
 import type { NodeCall } from "../../cluster/index.ts";
-import { batch, writeBatches } from "../batch-spec.ts";
+import { type BatchSpec, batch, writeBatches } from "../batch-spec.ts";
 import type { CaseFacts } from "../case-facts.ts";
 import type { ClientJudge } from "../check.ts";
 import type { CheckState } from "../check-state.ts";
+import { waitForClose } from "../closing.ts";
 import { beginConsumer } from "../consumer-check.ts";
 import { type ConsumerTest, GROUP_ID } from "../consumer-test.ts";
 import type { RoundSpec } from "../producer-test.ts";
+import { CASE_LOGS, type FaultCase } from "./fault-case.ts";
 
 /** While faults go on, records arrive this often. */
-const WRITE_EVERY_MS = 400;
+export const WRITE_EVERY_MS = 400;
 /** How long a line may wait for its request, without and with `optional`. */
-const PATIENCE_MS = { required: 10_000, optional: 2000 };
+export const PATIENCE_MS = { required: 10_000, optional: 2000 };
 const MAX_WRITES = 40;
 /** A library may only repeat a failed commit when it has new records. */
 const COMMIT_RETRY = { count: 3, afterMs: 2500 };
 const SESSION_TIMEOUT_MS = 6000;
 
-/** Gives a consumer records under faults. Then the faults stop, and it must deliver and commit some more. */
-export function beginConsuming(state: CheckState, facts: CaseFacts, rounds: readonly RoundSpec[]): ClientJudge {
+/** Gives a consumer records under faults. Then the faults stop, and it must deliver and commit some more, unless it has closed. */
+export function beginConsuming(
+  state: CheckState,
+  facts: CaseFacts,
+  rounds: readonly RoundSpec[],
+  { log, closeAfter }: FaultCase,
+): ClientJudge {
   let hasWorked = false;
   let hasHeartbeat = false;
   const run = async (test: ConsumerTest): Promise<void> => {
@@ -28,7 +35,8 @@ export function beginConsuming(state: CheckState, facts: CaseFacts, rounds: read
     );
     await state.until(() => !test.deliveries.hasAny && "the first record");
     hasWorked = true;
-    await writeRounds(test, rounds);
+    if (closeAfter > 0) return waitForClose(test);
+    await writeRounds(test, rounds, log === "plain" ? [batch([0, 1])] : CASE_LOGS[log]);
     await outlastFaults(test);
     await state.until(() => !hasJoined(test) && "the consumer to join again");
     test.write([batch([0])]);
@@ -37,7 +45,8 @@ export function beginConsuming(state: CheckState, facts: CaseFacts, rounds: read
     test.judgeExcessiveCommit();
     await state.until(() => !hasHeartbeat && "a heartbeat at the coordinator");
   };
-  const clientJudge = beginConsumer({ ...facts, topics: ["a", "b"], run }, state);
+  const application = { topics: ["a", "b"], log: CASE_LOGS[log], ...(closeAfter > 0 && { closeAfter }) };
+  const clientJudge = beginConsumer({ ...facts, ...application, run }, state);
   const seenAt = new Map<unknown, number>();
   return {
     ...clientJudge,
@@ -53,10 +62,14 @@ export function beginConsuming(state: CheckState, facts: CaseFacts, rounds: read
   };
 }
 
-async function writeRounds(test: ConsumerTest, rounds: readonly RoundSpec[]): Promise<void> {
+async function writeRounds(
+  test: ConsumerTest,
+  rounds: readonly RoundSpec[],
+  specs: readonly BatchSpec[],
+): Promise<void> {
   for (const { pauseMs = 0, records, end } of rounds) {
     await waitAtMost(test, pauseMs, () => false);
-    for (const { to } of records) writeBatches(test.cluster.getPartition(to), [batch([0, 1])]);
+    for (const { to } of records) writeBatches(test.cluster.getPartition(to), specs);
     if (end === "wait") await waitAtMost(test, WRITE_EVERY_MS, () => !test.deliveries.findMissing());
   }
 }
@@ -100,7 +113,11 @@ async function waitAtMost({ state }: ConsumerTest, ms: number, isReady: () => bo
 }
 
 /** A client that has missed a response may join under a second ID. The first one's session then ends, as in Kafka. */
-function expireAbandonedMembers({ cluster }: CheckState, { decoded }: NodeCall, seenAt: Map<unknown, number>): void {
+export function expireAbandonedMembers(
+  { cluster }: CheckState,
+  { decoded }: NodeCall,
+  seenAt: Map<unknown, number>,
+): void {
   const group = cluster.getGroup(GROUP_ID);
   seenAt.set(decoded?.body?.memberId, Date.now());
   for (const memberId of group.members.keys()) {

@@ -78,7 +78,7 @@ function describeCoverage({ exploration, checks, caseCount }: ExploreReport): st
       ({ faultCase }) => `The workload ${faultCase.workload} wasn't explored, because it doesn't pass without faults.`,
     ),
     ...(caseCount > 0
-      ? [`Cases by workload: ${listCounts(caseCounts)}.`, `Faults that hit: ${listCounts(faultCounts)}.`]
+      ? [`Cases by workload: ${listCounts(caseCounts)}.`, `Faults that hit: ${listCounts(faultCounts) || "none"}.`]
       : []),
     ...(lacking.length > 0 ? [`The adapter lacks these workloads and features: ${lacking.join(", ")}.`] : []),
   ];

@@ -1,0 +1,159 @@
+import type { ScriptedCluster } from "../../cluster/index.ts";
+import type { CheckState, ClientHarm } from "../check-state.ts";
+import { GROUP_ID } from "../consumer-test.ts";
+import type { AdapterEvent, AdapterPartition, ConsumerCall } from "../contract.ts";
+import { findDifference, toContent } from "../record-content.ts";
+import { namePartition } from "./parse-call.ts";
+import { NO_COMMIT, PartitionModel } from "./partition-model.ts";
+
+type EventOf<Name> = Extract<AdapterEvent, { event: Name }>;
+
+/**
+ * Judges the results of an application's calls, but only by what every library promises.
+ * The cluster can be ahead of the adapter's output, so no judgement relies on a commit being the latest.
+ */
+export class ConsumerModel {
+  readonly partitions: ReadonlyMap<string, PartitionModel>;
+  /** The partitions of the last subscription or assignment. */
+  wanted: readonly PartitionModel[] = [];
+  /** Names the call in progress, for the start of a reason. */
+  place = "";
+  readonly #state: CheckState;
+  readonly #group: ReturnType<ScriptedCluster["getGroup"]>;
+  #polledCount = 0;
+
+  constructor(state: CheckState) {
+    this.#state = state;
+    this.#group = state.cluster.getGroup(GROUP_ID);
+    this.partitions = new Map(
+      state.cluster.logs.map((log) => [
+        log.name,
+        new PartitionModel(log, this.#group.offsets.get(log)?.committedOffset),
+      ]),
+    );
+  }
+
+  /** Follows a rebalance callback. */
+  move({ event, partitions }: EventOf<"assigned" | "revoked">): void {
+    for (const partition of partitions.flatMap((entry) => this.partitions.get(namePartition(entry)) ?? [])) {
+      partition.isAssigned = event === "assigned";
+      partition.hasMoved = true;
+      partition.allowRestart();
+    }
+  }
+
+  /** Judges a record of a poll. */
+  addRecord(event: EventOf<"record">, limit: number): void {
+    const name = namePartition(event);
+    const offset = BigInt(event.offset);
+    const fail = (fact: string, ruleId: string, harm?: ClientHarm): void =>
+      this.#fail(`offset ${offset} of partition \`${name}\` was delivered${fact}`, name, ruleId, harm);
+    const partition = this.partitions.get(name);
+    if (!partition?.isAssigned && !partition?.hasMoved)
+      return fail(", but the consumer doesn't have that partition", "read-assigned");
+    if (partition.paused === "yes") return fail(", but the partition is paused", "pause-partition");
+    if (++this.#polledCount > limit) return fail(` after the poll's limit of ${limit}`, "poll-limit");
+    const record = partition.log.findVisible(offset);
+    if (record?.offset !== offset) return fail(", but the log has no committed record there", "deliver-in-order");
+    this.#noteLatestCommit(partition);
+    const legal = partition.listNextOffsets();
+    if (!legal.includes(offset)) {
+      const harm = offset > legal.at(-1)! ? "lost" : offset < legal[0]! ? "duplicated" : undefined;
+      const [when, ruleId] = partition.hasSought ? ["after the seek, ", "seek-position"] : ["", "deliver-in-order"];
+      return fail(`, but ${when}offset ${legal.join(" or ")} was next`, ruleId, harm);
+    }
+    const timestamp = this.#state.lacks.has("timestamps") && { timestamp: event.timestamp };
+    const difference = findDifference({ ...toContent(record), ...timestamp }, event);
+    if (difference) return fail(` with ${difference}`, "deliver-in-order");
+    partition.addRecord(offset);
+  }
+
+  /** Judges a call's result, and follows its effect. After an error, the call may have had its effect or not. */
+  addResult(call: ConsumerCall, { offset, error }: EventOf<"returned">): void {
+    if (call.call === "subscribe") this.#choose(({ log }) => call.topics.includes(log.topic));
+    else if (call.call === "assign") this.#assign(call.partitions);
+    else if (call.call === "commit" && error === undefined) this.#judgeCommit();
+    else if ("partition" in call) {
+      const partition = this.partitions.get(namePartition(call))!;
+      const result = BigInt(offset ?? NO_COMMIT);
+      if (call.call !== "position" && call.call !== "committed")
+        changePartition(partition, call, error === undefined && partition.isSettled);
+      else if (error === undefined && call.call === "position") this.#judgePosition(partition, result);
+      else if (error === undefined) this.#judgeCommitted(partition, result < 0n ? NO_COMMIT : result);
+    }
+    for (const partition of this.partitions.values()) partition.hasMoved = false;
+    this.#polledCount = 0;
+  }
+
+  /** Once the consumer has closed, fails a commit that hides a record from the next member. */
+  judgeLastCommits(): void {
+    for (const [name, partition] of this.partitions) {
+      const commit = this.#group.offsets.get(partition.log)?.committedOffset ?? NO_COMMIT;
+      const fact = `the consumer has committed offset ${commit} of partition \`${name}\`, but it never delivered offset ${partition.highestCommit}`;
+      if (commit > partition.highestCommit) this.#fail(fact, name, "commit-next-offset", "lost");
+    }
+  }
+
+  #choose(isWanted: (partition: PartitionModel) => boolean): void {
+    this.wanted = [...this.partitions.values()].filter(isWanted);
+    for (const partition of this.partitions.values()) partition.allowRestart();
+  }
+
+  #assign(assigned: readonly AdapterPartition[]): void {
+    this.#choose(({ log }) => assigned.some((entry) => namePartition(entry) === log.name));
+    for (const partition of this.partitions.values()) partition.isAssigned = this.wanted.includes(partition);
+  }
+
+  #judgePosition(partition: PartitionModel, position: bigint): void {
+    const { exactPosition, log } = partition;
+    if (exactPosition === undefined || position < 0n) return;
+    // A library may go past markers and gaps.
+    if (position >= exactPosition && position <= partition.findDue(exactPosition)) return;
+    const fact = `the position of partition \`${log.name}\` is ${position}, but its last record had offset ${exactPosition - 1n}`;
+    this.#fail(fact, log.name, "report-position");
+  }
+
+  /** librdkafka doesn't commit a position below its last commit, so a higher offset is legal too. */
+  #judgeCommit(): void {
+    for (const [name, partition] of this.partitions) {
+      const { exactPosition, highestCommit } = partition;
+      if (exactPosition === undefined) continue;
+      this.#noteLatestCommit(partition);
+      const index = partition.commits.findIndex((commit) => commit >= exactPosition && commit <= highestCommit);
+      const fact = `the commit succeeded after offset ${exactPosition - 1n} of partition \`${name}\`, but the coordinator has ${describeCommits(partition.commits.slice(-1))}`;
+      if (index < 0) this.#fail(fact, name, "commit-next-offset");
+      else partition.commits = partition.commits.slice(index);
+    }
+  }
+
+  #judgeCommitted(partition: PartitionModel, commit: bigint): void {
+    this.#noteLatestCommit(partition);
+    if (partition.commits.includes(commit)) return;
+    const { name } = partition.log;
+    const fact = `the library returned ${describeCommits([commit])} for partition \`${name}\`, but the coordinator had ${describeCommits(partition.commits)}`;
+    this.#fail(fact, name, "read-back-commit");
+  }
+
+  /** The model only gets a commit with its response, which a fault can delay. */
+  #noteLatestCommit(partition: PartitionModel): void {
+    partition.addCommit(this.#group.offsets.get(partition.log)?.committedOffset ?? NO_COMMIT);
+  }
+
+  #fail(fact: string, partition: string, ruleId: string, harm?: ClientHarm): void {
+    this.#state.judge({ result: "fail", reason: `${this.place}, ${fact}.`, partition, ruleId, harm });
+  }
+}
+
+function changePartition(partition: PartitionModel, call: ConsumerCall, isCertain: boolean): void {
+  if (call.call === "seek") partition.seek(BigInt(call.offset), isCertain);
+  else if (call.call === "seek-to-start") partition.seek(partition.log.startOffset, isCertain);
+  else if (call.call === "seek-to-end") partition.seek("end", isCertain);
+  else {
+    const wanted = call.call === "pause" ? "yes" : "no";
+    if (partition.paused !== wanted) partition.paused = isCertain ? wanted : "maybe";
+  }
+}
+
+function describeCommits(commits: readonly bigint[]): string {
+  return [...new Set(commits)].map((commit) => (commit === NO_COMMIT ? "no commit" : `offset ${commit}`)).join(" or ");
+}
