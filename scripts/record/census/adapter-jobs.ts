@@ -82,7 +82,7 @@ async function runJob([program, ...args]: string[], job: object): Promise<void> 
   let eventCount = 0;
   for await (const line of createInterface({ input: child.stdout })) {
     const { event, message } = JSON.parse(line);
-    eventCount++;
+    if (event !== "library") eventCount++;
     if (message) console.warn(message);
     if (event === "record") ending ??= setTimeout(() => child.kill(), CONSUMING_MS);
   }
