@@ -1,6 +1,7 @@
-import { isLaterThan, RELEASES } from "../../cluster/index.ts";
+import { holdUntil, isLaterThan, RELEASES } from "../../cluster/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
+import type { ConsumerTest } from "../consumer-test.ts";
 import { defineFaultChecks } from "../fault-cases/case-check.ts";
 import type { CaseSpec } from "../fault-cases/fault-case.ts";
 import { defineProducerChecks, round } from "../producer-check.ts";
@@ -61,6 +62,33 @@ const LATEST_UNDER_FAULTS = PROTOCOLS.flatMap((workload): CaseSpec[] => [
   },
 ]);
 
+/** A client may not join again while it waits for ListOffsets. */
+const MAX_HOLD_MS = 2500;
+/** Longer than the 500 ms after which librdkafka repeats an outdated ListOffsets. */
+const LATE_TIMER_MS = 1500;
+
+/** Holds the first end until the consumer has got a commit there. Records arrive before each later ListOffsets. */
+async function commitDuringLookup(test: ConsumerTest): Promise<void> {
+  const { group, script, state } = test;
+  const log = test.cluster.getPartition("a-0");
+  const hasRejoined = (): boolean => group.assignmentCount > 1;
+  const hasGotCommit = (): boolean =>
+    state.transcript.calls.some(({ givenOffsets }) =>
+      givenOffsets.some(({ kind, offset }) => kind === "commit" && offset >= 0n),
+    );
+  let answeredAt = Infinity;
+  script.before("ListOffsets", "each", () => hasRejoined() && test.write());
+  script.after("ListOffsets", 1, async (_response, call) => {
+    test.commitEarlier(Number(log.endOffset));
+    group.startRebalance();
+    await holdUntil(call, MAX_HOLD_MS, hasGotCommit);
+    answeredAt = Date.now();
+  });
+  await state.until(() => !hasRejoined() && "the consumer to join again");
+  test.write();
+  await state.until(() => Date.now() < answeredAt + LATE_TIMER_MS && "a request (ListOffsets)");
+}
+
 /** Outcomes that Kafka has, and that the earlier suites lack. */
 export const OUTCOME_CHECKS: readonly ClientCheck[] = [
   ...defineProducerChecks(
@@ -90,6 +118,20 @@ export const OUTCOME_CHECKS: readonly ClientCheck[] = [
       needs: [`${protocol}-groups`],
       run: (test) => test.commitEarlier(2, [test.cluster.getPartition("a-1")]),
     })),
+  ),
+  ...defineConsumerChecks(
+    "latest",
+    ["latest", "classic-groups"],
+    [
+      {
+        id: "classic/commit-before-end",
+        suite: 3,
+        rule: "resume-at-commit",
+        story: "While the response with a log's end is late, the group rebalances, and the partition gets a commit.",
+        partitionCount: 1,
+        run: commitDuringLookup,
+      },
+    ],
   ),
   ...defineFaultChecks("latest", 3, LATEST_UNDER_FAULTS),
 ];
