@@ -74,6 +74,7 @@ test("only Kafka 4.4 has the consumer protocol, and only classic groups have ass
     "seek",
     "static-membership",
     "rack",
+    "latest",
   ];
   expect(listCaseFeatures("consumer")).toEqual(ofConsumers);
   expect(listCaseFeatures("classic")).toEqual([...ofConsumers, "sticky-assignor", "cooperative-assignor"]);

@@ -19,8 +19,8 @@ const EVERYDAY_CALLS: readonly Omit<CaseSpec, "workload">[] = [
 // biome-ignore format: a table
 /** Each of these has shown a bug in a library, without any fault. */
 const FOUND_CASES: readonly CaseSpec[] = [
-  { id: "close-after-transaction", workload: "classic", log: "committed", features: ["slow-processing"], closeAfter: 1,
-    story: "The application closes the consumer after the first record of a committed transaction." },
+  { id: "close-after-transaction", workload: "classic", log: "committed", features: ["slow-processing"], closeAfter: 8,
+    story: "The application closes the consumer before it has taken all records of committed transactions." },
   { id: "short-polls", workload: "classic", calls: ["subscribe a", "poll timeout=0 work=100ms"],
     story: "The application polls without waiting, and works between its polls." },
   { id: "quick-assignments", workload: "classic",

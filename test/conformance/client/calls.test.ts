@@ -1,0 +1,164 @@
+// The model that judges an application's calls. Each log has the offsets 0 to 8 from its start, unless the case says otherwise.
+import { toCheck } from "../../../src/conformance/client/fault-cases/case-check.ts";
+import { type CaseSpec, completeCase } from "../../../src/conformance/client/fault-cases/fault-case.ts";
+import { connect, deliver, exit, print, type Step, testHistories, wait } from "./made-up-client.ts";
+
+const makeCheck = (calls: string, spec: Partial<CaseSpec> = {}) =>
+  toCheck(completeCase({ id: calls, workload: "classic", calls: calls.split(", "), ...spec }));
+
+const done = print({ event: "returned" });
+const refused = print({ event: "returned", error: "oops" });
+const returned = (offset: string | null) => print({ event: "returned", offset });
+const move = (event: string, partition = 0) => print({ event, partitions: [{ topic: "a", partition }] });
+const poll = (...offsets: number[]): Step[] => [deliver(offsets), done];
+const store =
+  (offset: number): Step =>
+  ({ cluster }) =>
+    cluster.getGroup("g").offsets.set(cluster.getPartition("a-0"), { committedOffset: BigInt(offset) });
+const START = [connect, done];
+
+testHistories(makeCheck("assign a-0, poll limit=2, close"), [
+  ["two records", [...START, ...poll(0, 1), store(2), done], "pass"],
+  [
+    "three records",
+    [...START, ...poll(0, 1, 2)],
+    "fail poll-limit: In call 2 (`poll limit=2`), offset 2 of partition `a-0` was delivered after the poll's limit of 2.",
+  ],
+  [
+    "a gap",
+    [...START, ...poll(0, 2)],
+    "fail deliver-in-order: In call 2 (`poll limit=2`), offset 2 of partition `a-0` was delivered, but offset 1 was next.",
+  ],
+  [
+    "a record twice",
+    [...START, ...poll(0, 0)],
+    "fail deliver-in-order: In call 2 (`poll limit=2`), offset 0 of partition `a-0` was delivered, but offset 1 was next.",
+  ],
+  [
+    "a changed record",
+    [...START, deliver([0], { value: null })],
+    'fail deliver-in-order: In call 2 (`poll limit=2`), offset 0 of partition `a-0` was delivered with the value null instead of "v0".',
+  ],
+  [
+    "another partition",
+    [...START, deliver([1000], {}, "b-0")],
+    "fail read-assigned: In call 2 (`poll limit=2`), offset 1000 of partition `b-0` was delivered, but the consumer doesn't have that partition.",
+  ],
+  [
+    "a commit of what it has only fetched",
+    [...START, ...poll(0, 1), store(3), done],
+    "fail commit-next-offset: After the close, the consumer has committed offset 3 of partition `a-0`, but it never delivered offset 2.",
+  ],
+  [
+    "a call that never returns",
+    [...START, ...poll(0)],
+    "timeout: The client made no progress for 2 s while kwire waited for call 3 (`close`) to return.",
+  ],
+  [
+    "an exit",
+    [...START, exit],
+    "fail: The adapter exited with code 1 while kwire waited for call 2 (`poll limit=2`) to return.",
+  ],
+  ["a record in close", [...START, done, deliver([0])], 'adapter: expected "returned" for the call close'],
+  ["a result after close", [...START, done, done, done], "adapter: expected no result after close"],
+]);
+
+testHistories(makeCheck("assign a-1, poll, close"), [
+  ["a start at the commit", [...START, deliver([102], {}, "a-1"), done, done], "pass"],
+  [
+    "a start before it",
+    [...START, deliver([100], {}, "a-1")],
+    "fail deliver-in-order: In call 2 (`poll`), offset 100 of partition `a-1` was delivered, but offset 102 was next.",
+  ],
+]);
+
+testHistories(makeCheck("assign a-0, poll, position a-0, close", { log: "aborted" }), [
+  ["a position and a commit after the marker", [...START, ...poll(0), returned("4"), store(4), done], "pass"],
+  ["no position", [...START, ...poll(0), returned("-1001"), done], "pass"],
+  ["any position before the first record", [...START, ...poll(), returned("7"), done], "pass"],
+  ...["0", "5"].map((position): Parameters<typeof testHistories>[1][number] => [
+    `the position ${position}`,
+    [...START, ...poll(0), returned(position)],
+    `fail report-position: In call 3 (\`position a-0\`), the position of partition \`a-0\` is ${position}, but its last record had offset 0.`,
+  ]),
+  [
+    "an aborted record",
+    [...START, ...poll(0, 1)],
+    "fail deliver-in-order: In call 2 (`poll`), offset 1 of partition `a-0` was delivered, but the log has no committed record there.",
+  ],
+]);
+
+testHistories(makeCheck("assign a-0, poll, commit, committed a-0, close"), [
+  ["the next offset", [...START, ...poll(0, 1), store(2), done, returned("2"), done], "pass"],
+  ["a failed commit", [...START, ...poll(0, 1), refused, returned(null), done], "pass"],
+  ["a failed lookup", [...START, ...poll(0, 1), store(2), done, refused, done], "pass"],
+  ...[1, 3].map((offset): Parameters<typeof testHistories>[1][number] => [
+    `a commit of ${offset}`,
+    [...START, ...poll(0, 1), store(offset), done],
+    `fail commit-next-offset: In call 3 (\`commit\`), the commit succeeded after offset 1 of partition \`a-0\`, but the coordinator has offset ${offset}.`,
+  ]),
+  [
+    "an older commit",
+    [...START, ...poll(0, 1), store(2), done, returned("-1001")],
+    "fail read-back-commit: In call 4 (`committed a-0`), the library returned no commit for partition `a-0`, but the coordinator had offset 2.",
+  ],
+]);
+
+testHistories(makeCheck("assign a-0, poll, seek a-0 +5, poll, close"), [
+  ["a seek", [...START, ...poll(0), done, ...poll(5, 6), store(7), done], "pass"],
+  ["a refused seek", [...START, ...poll(0), refused, ...poll(1), done], "pass"],
+  [
+    "a record from before it",
+    [...START, ...poll(0), done, ...poll(1)],
+    "fail seek-position: In call 4 (`poll`), offset 1 of partition `a-0` was delivered, but after the seek, offset 5 was next.",
+  ],
+]);
+
+testHistories(makeCheck("assign a-0, poll, seek-to-start a-0, poll, seek-to-end a-0"), [
+  ["an end that is looked up late", [...START, ...poll(0), done, ...poll(0), done, wait(600), ...poll(10)], "pass"],
+  [
+    "a record before the end",
+    [...START, ...poll(0), done, ...poll(0), done, ...poll(8)],
+    "fail seek-position: In a poll after the calls, offset 8 of partition `a-0` was delivered, but after the seek, offset 9 was next.",
+  ],
+  [
+    "no new record",
+    [...START, ...poll(0), done, ...poll(0), done, refused],
+    'timeout: The client made no progress for 2 s while kwire waited for a new record of partition `a-0`. The last poll failed with "oops".',
+  ],
+]);
+
+const JOINED = [...START, move("assigned"), ...poll(0), ...poll(1)];
+const PAUSED = "In call 5 (`poll`), offset 2 of partition `a-0` was delivered, but the partition is paused.";
+
+testHistories(makeCheck("subscribe a, poll, poll, pause a-0, poll, resume a-0, poll, close"), [
+  ["a pause", [...JOINED, done, ...poll(), done, ...poll(2), done], "pass"],
+  ["a record in the pause", [...JOINED, done, ...poll(2)], `fail pause-partition: ${PAUSED}`],
+  ["a refused pause", [...JOINED, refused, ...poll(2), done, ...poll(3), done], "pass"],
+  [
+    "a rebalance that ends the pause, and goes back to the commit",
+    [...JOINED, store(1), done, move("revoked"), move("assigned"), ...poll(1), done, ...poll(2), done],
+    "pass",
+  ],
+  [
+    "a rebalance that goes on at a commit after its records",
+    [...JOINED, store(4), done, move("revoked"), move("assigned"), ...poll(4)],
+    "fail deliver-in-order: In call 5 (`poll`), offset 4 of partition `a-0` was delivered, but offset 0 or 2 was next.",
+  ],
+  [
+    "a record after its partition was revoked",
+    [...JOINED, done, move("revoked"), ...poll(), done, ...poll(2)],
+    "fail read-assigned: In call 7 (`poll`), offset 2 of partition `a-0` was delivered, but the consumer doesn't have that partition.",
+  ],
+]);
+
+testHistories(makeCheck("assign a-0, pause a-0"), [["no record of a paused partition", [...START, done], "pass"]]);
+
+testHistories(toCheck(completeCase({ id: "close", workload: "classic", log: "aborted", closeAfter: 1 })), [
+  ["a commit after the marker", [connect, deliver([0]), store(4), print({ event: "closed" })], "pass"],
+  [
+    "a commit after the next record",
+    [connect, deliver([0]), store(5), print({ event: "closed" })],
+    "fail commit-next-offset: The closed consumer has committed offset 5 of partition `a-0`, but it never delivered offset 4.",
+  ],
+]);
