@@ -69,6 +69,7 @@ test.each([
   ["Produce times=1 error=REQUEST_TIMED_OUT after", "Produce times=1 error=REQUEST_TIMED_OUT after"],
   ["Fetch times=1 error=NOT_LEADER_OR_FOLLOWER", "Fetch times=1 error=NOT_LEADER_OR_FOLLOWER"],
   ["Fetch times=1 error=UNKNOWN_TOPIC_ID", undefined],
+  ["Produce skip=1 times=1 error=REQUEST_TIMED_OUT before", undefined],
   [
     "Produce times=1 truncate; then Produce times=1 error=NOT_ENOUGH_REPLICAS",
     "Produce times=1 truncate; Produce times=1 error=NOT_ENOUGH_REPLICAS",

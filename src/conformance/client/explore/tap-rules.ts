@@ -30,6 +30,6 @@ export function toTapRules(lines: readonly string[]): string[] | undefined {
 function dependsOnState({ passingError, api, isAfter, skip, followsPrevious }: ClusterFault): boolean {
   if (!passingError) return false;
   const isFirstWrite = api === "Produce" && !isAfter && skip === 0 && !followsPrevious;
-  const movesLeader = isAfter && passingError.error === "NOT_LEADER_OR_FOLLOWER";
+  const movesLeader = passingError.isLostWithLeader || (isAfter && passingError.error === "NOT_LEADER_OR_FOLLOWER");
   return isFirstWrite || movesLeader || passingError.error.startsWith("UNKNOWN_");
 }
