@@ -1,6 +1,6 @@
 import type { NodeCall, ScriptedGroup } from "../cluster/index.ts";
 import type { CheckState } from "./check-state.ts";
-import type { AdapterEvent } from "./contract.ts";
+import { type AdapterEvent, namePartition } from "./contract.ts";
 import type { DeliveredRecords } from "./deliveries.ts";
 
 /** Follows the commits that the coordinator has stored. */
@@ -35,8 +35,8 @@ export class CommitHistory {
   }
 
   /** Judges a commit that the library reports as successful. */
-  judgeReport({ topic, partition: index, offset }: Extract<AdapterEvent, { event: "committed" }>): void {
-    const partition = `${topic.slice(0, 100)}-${index}`;
+  judgeReport({ offset, ...place }: Extract<AdapterEvent, { event: "committed" }>): void {
+    const partition = namePartition(place);
     const stored = this.#group.offsets.get(this.#state.cluster.getPartition(partition))?.committedOffset ?? -1n;
     if (this.#stored.has(`${partition} ${BigInt(offset)}`) || stored >= BigInt(offset)) return;
     const reason = `The library reported a commit of offset ${offset} for partition \`${partition}\`, but the coordinator hasn't stored it.`;

@@ -68,6 +68,11 @@ export interface AdapterPartition {
   partition: number;
 }
 
+/** Returns a partition's name in a case: `a-0`. */
+export function namePartition({ topic, partition }: AdapterPartition): string {
+  return `${topic.slice(0, 100)}-${partition}`;
+}
+
 /** What a job with the feature `calls` tells the application to do. */
 export type ConsumerCall =
   | { call: "subscribe"; topics: string[] }

@@ -1,6 +1,6 @@
 import type { NodeCall, ScriptedGroup, ScriptedLog } from "../cluster/index.ts";
 import type { CheckState, ClientHarm } from "./check-state.ts";
-import { type AdapterEvent, SEEK } from "./contract.ts";
+import { type AdapterEvent, namePartition, SEEK } from "./contract.ts";
 import { Ownership } from "./ownership.ts";
 import { findDifference, toContent } from "./record-content.ts";
 import { StartingPoints } from "./starting-points.ts";
@@ -119,7 +119,7 @@ export class DeliveredRecords {
   }
 
   add(event: Extract<AdapterEvent, { event: "record" }>): void {
-    const partition = `${event.topic.slice(0, 100)}-${event.partition}`;
+    const partition = namePartition(event);
     const offset = BigInt(event.offset);
     const describe = (fact: string): string => `Offset ${offset} of partition \`${partition}\` was delivered${fact}.`;
     const reportPosition = (fact: string, harm: ClientHarm): void =>

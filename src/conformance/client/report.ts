@@ -2,7 +2,6 @@ import { availableParallelism } from "node:os";
 import { getRule } from "../../core/rules/index.ts";
 import { AdapterReport, findMatches, hasFailed, LEFT_OUT, rejectUsage, selectChecks } from "../shared/index.ts";
 import { CLIENT_CHECKS } from "./cases/all.ts";
-import { fitToSuite } from "./cases/outcomes.ts";
 import type { ClientCheck, ClientResult } from "./check.ts";
 import type { CheckRun } from "./check-run.ts";
 import { formatBugReport } from "./explore/bug-report.ts";
@@ -53,8 +52,7 @@ export class ClientReport extends AdapterReport<ClientEntry> {
       const entry = this.#toEntry(result, capture);
       this.add({ ...entry, report: this.saveBugReport(entry, run) }, wanted.length);
     };
-    const checks = wanted.map((check) => fitToSuite(check, this.options.suite));
-    await runClientChecks(checks, {
+    await runClientChecks(wanted, {
       command,
       timeoutMs,
       jobs,

@@ -11,5 +11,5 @@ export type { ScriptedGroup } from "./group.ts";
 export type { ScriptedBatch, ScriptedLog } from "./partition-log.ts";
 export { PASSING_ERRORS } from "./passing-errors.ts";
 export { nameRack } from "./read-replicas.ts";
-export { isLaterThan, RELEASES } from "./releases.ts";
+export { RELEASES } from "./releases.ts";
 export { type ClusterServer, serveCluster } from "./server.ts";

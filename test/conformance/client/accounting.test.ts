@@ -4,7 +4,6 @@ import { expect, test } from "vitest";
 import { batch, writeBatches } from "../../../src/conformance/client/batch-spec.ts";
 import { CLIENT_CHECKS } from "../../../src/conformance/client/cases/all.ts";
 import { encodeAssignment } from "../../../src/conformance/client/cases/assignments.ts";
-import { fitToSuite } from "../../../src/conformance/client/cases/outcomes.ts";
 import { CheckState } from "../../../src/conformance/client/check-state.ts";
 import { defineConsumerChecks } from "../../../src/conformance/client/consumer-check.ts";
 import type { Feature } from "../../../src/conformance/client/contract.ts";
@@ -69,12 +68,10 @@ test("a client that sends a broker's version of AddPartitionsToTxn fails", async
 });
 
 test.each([
-  ["3.9", 2, 3],
-  ["3.9", 3, 5],
-  ["2.8", 3, 3],
-])("Kafka %s in suite %i offers AddPartitionsToTxn up to v%i", (release, suite, maxVersion) => {
-  const check = CLIENT_CHECKS.find(({ id }) => id === `producer/release/transactions/${release}`)!;
-  const { cluster } = new CheckState(fitToSuite(check, suite));
+  ["producer/release/transactions/3.9", 3],
+  ["producer/transactions/broker-versions", 5],
+])("%s offers AddPartitionsToTxn up to v%i", (checkId, maxVersion) => {
+  const { cluster } = new CheckState(CLIENT_CHECKS.find(({ id }) => id === checkId)!);
   expect(getVersions(cluster, "AddPartitionsToTxn").maxVersion).toBe(maxVersion);
 });
 

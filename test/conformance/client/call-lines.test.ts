@@ -29,6 +29,7 @@ test.each([
   ["call assign a-0; call poll wait=1s", 'line 4: expected one of timeout, limit, work, got "wait"'],
   ["call assign a-0; round a-0", 'line 4: expected only one of "call" and "round"'],
   ["with seek; call assign a-0", "line 3: expected no seek in a case with calls"],
+  ["with latest; close-after 2", "line 3: expected no latest in a case with close-after"],
   ["close-after 9", 'line 3: expected 1 to 8 records, got "9"'],
   ["log empty", 'line 3: expected one of plain, committed, aborted, compacted, got "empty"'],
   [`call assign a-0${"; call poll".repeat(60)}`, "line 63: expected at most 60 calls"],

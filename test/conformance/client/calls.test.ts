@@ -16,6 +16,9 @@ const store =
   ({ cluster }) =>
     cluster.getGroup("g").offsets.set(cluster.getPartition("a-0"), { committedOffset: BigInt(offset) });
 const START = [connect, done];
+/** Without automatic commits, a close needn't commit. */
+const MANUAL = { features: ["commit"] } as const;
+const HEALTHY = 'the call failed on a healthy cluster. The library says: "oops"';
 
 testHistories(makeCheck("assign a-0, poll limit=2, close"), [
   ["two records", [...START, ...poll(0, 1), store(2), done], "pass"],
@@ -50,6 +53,12 @@ testHistories(makeCheck("assign a-0, poll limit=2, close"), [
     "fail commit-next-offset: After the close, the consumer has committed offset 3 of partition `a-0`, but it never delivered offset 2.",
   ],
   [
+    "a close that commits nothing",
+    [...START, ...poll(0, 1), done],
+    "fail commit-next-offset: After the close, the coordinator has no commit for partition `a-0`, but the consumer commits automatically, and delivered offset 1.",
+  ],
+  ["a close that fails", [...START, ...poll(0, 1), refused], `note: In call 3 (\`close\`), ${HEALTHY}`],
+  [
     "a call that never returns",
     [...START, ...poll(0)],
     "timeout: The client made no progress for 2 s while kwire waited for call 3 (`close`) to return.",
@@ -63,7 +72,7 @@ testHistories(makeCheck("assign a-0, poll limit=2, close"), [
   ["a result after close", [...START, done, done, done], "adapter: expected no result after close"],
 ]);
 
-testHistories(makeCheck("assign a-1, poll, close"), [
+testHistories(makeCheck("assign a-1, poll, close", MANUAL), [
   ["a start at the commit", [...START, deliver([102], {}, "a-1"), done, done], "pass"],
   [
     "a start before it",
@@ -72,7 +81,7 @@ testHistories(makeCheck("assign a-1, poll, close"), [
   ],
 ]);
 
-testHistories(makeCheck("assign a-0, poll, position a-0, close", { log: "aborted" }), [
+testHistories(makeCheck("assign a-0, poll, position a-0, close", { log: "aborted", ...MANUAL }), [
   ["a position and a commit after the marker", [...START, ...poll(0), returned("4"), store(4), done], "pass"],
   ["no position", [...START, ...poll(0), returned("-1001"), done], "pass"],
   ["any position before the first record", [...START, ...poll(), returned("7"), done], "pass"],
@@ -88,10 +97,19 @@ testHistories(makeCheck("assign a-0, poll, position a-0, close", { log: "aborted
   ],
 ]);
 
-testHistories(makeCheck("assign a-0, poll, commit, committed a-0, close"), [
+testHistories(makeCheck("assign a-0, poll, commit, committed a-0, close", MANUAL), [
   ["the next offset", [...START, ...poll(0, 1), store(2), done, returned("2"), done], "pass"],
-  ["a failed commit", [...START, ...poll(0, 1), refused, returned(null), done], "pass"],
-  ["a failed lookup", [...START, ...poll(0, 1), store(2), done, refused, done], "pass"],
+  [
+    "a failed commit",
+    [...START, ...poll(0, 1), refused, returned(null), done],
+    `note: In call 3 (\`commit\`), ${HEALTHY}`,
+  ],
+  ["a refused commit without new records", [...START, ...poll(), refused, returned(null), done], "pass"],
+  [
+    "a failed lookup",
+    [...START, ...poll(0, 1), store(2), done, refused, done],
+    `note: In call 4 (\`committed a-0\`), ${HEALTHY}`,
+  ],
   ...[1, 3].map((offset): Parameters<typeof testHistories>[1][number] => [
     `a commit of ${offset}`,
     [...START, ...poll(0, 1), store(offset), done],
@@ -104,9 +122,14 @@ testHistories(makeCheck("assign a-0, poll, commit, committed a-0, close"), [
   ],
 ]);
 
-testHistories(makeCheck("assign a-0, poll, seek a-0 +5, poll, close"), [
+testHistories(makeCheck("assign a-0, poll, seek a-0 +5, poll, close", MANUAL), [
   ["a seek", [...START, ...poll(0), done, ...poll(5, 6), store(7), done], "pass"],
-  ["a refused seek", [...START, ...poll(0), refused, ...poll(1), done], "pass"],
+  ["a refused seek before the first record", [...START, ...poll(), refused, ...poll(0), done], "pass"],
+  [
+    "a refused seek after it",
+    [...START, ...poll(0), refused],
+    `fail seek-position: In call 3 (\`seek a-0 +5\`), ${HEALTHY}`,
+  ],
   [
     "a record from before it",
     [...START, ...poll(0), done, ...poll(1)],
@@ -131,10 +154,14 @@ testHistories(makeCheck("assign a-0, poll, seek-to-start a-0, poll, seek-to-end 
 const JOINED = [...START, move("assigned"), ...poll(0), ...poll(1)];
 const PAUSED = "In call 5 (`poll`), offset 2 of partition `a-0` was delivered, but the partition is paused.";
 
-testHistories(makeCheck("subscribe a, poll, poll, pause a-0, poll, resume a-0, poll, close"), [
+testHistories(makeCheck("subscribe a, poll, poll, pause a-0, poll, resume a-0, poll, close", MANUAL), [
   ["a pause", [...JOINED, done, ...poll(), done, ...poll(2), done], "pass"],
   ["a record in the pause", [...JOINED, done, ...poll(2)], `fail pause-partition: ${PAUSED}`],
-  ["a refused pause", [...JOINED, refused, ...poll(2), done, ...poll(3), done], "pass"],
+  [
+    "a pause that a rebalance makes fail",
+    [...JOINED, move("revoked"), refused, move("assigned"), ...poll(2), done, ...poll(3), done],
+    "pass",
+  ],
   [
     "a rebalance that ends the pause, and goes back to the commit",
     [...JOINED, store(1), done, move("revoked"), move("assigned"), ...poll(1), done, ...poll(2), done],
@@ -149,6 +176,42 @@ testHistories(makeCheck("subscribe a, poll, poll, pause a-0, poll, resume a-0, p
     "a record after its partition was revoked",
     [...JOINED, done, move("revoked"), ...poll(), done, ...poll(2)],
     "fail read-assigned: In call 7 (`poll`), offset 2 of partition `a-0` was delivered, but the consumer doesn't have that partition.",
+  ],
+]);
+
+testHistories(makeCheck("assign a-0, poll, assign b-0, poll, close"), [
+  [
+    "a refused assignment",
+    [...START, ...poll(0), refused, ...poll(1), done],
+    `note: In call 3 (\`assign b-0\`), ${HEALTHY}`,
+  ],
+]);
+
+const SWITCHED = [
+  ...START,
+  move("assigned"),
+  done,
+  print({ event: "assigned", partitions: [0, 1].map((partition) => ({ topic: "b", partition })) }),
+];
+const readAll =
+  (name: string, first: number): Step =>
+  (client) => {
+    const length = Number(client.cluster.getPartition(name).endOffset) - first;
+    client.deliver(
+      Array.from({ length }, (_, index) => first + index),
+      {},
+      name,
+    );
+  };
+const READ_B = [...SWITCHED, wait(), readAll("b-0", 1000), readAll("b-1", 1102), done];
+const KEEP_READING_A = Array.from({ length: 8 }, (_, offset) => [wait(400), ...poll(offset)]).flat();
+
+testHistories(makeCheck("subscribe a, subscribe b"), [
+  ["the former topic for a while", [...READ_B, ...poll(0)], "pass"],
+  [
+    "the former topic for good",
+    [...READ_B, ...KEEP_READING_A],
+    "timeout: The client made no progress for 2 s while kwire waited for the consumer to stop reading partition `a-0`.",
   ],
 ]);
 

@@ -3,18 +3,21 @@ import type { ClientJudge } from "../check.ts";
 import type { CheckState } from "../check-state.ts";
 import { awaitLastRequests } from "../closing.ts";
 import { GROUP_ID } from "../consumer-test.ts";
-import type { AdapterEvent, ConsumerCall } from "../contract.ts";
+import { type AdapterEvent, type ConsumerCall, namePartition } from "../contract.ts";
 import { expireAbandonedMembers, PATIENCE_MS, WRITE_EVERY_MS } from "../fault-cases/consuming.ts";
 import { CASE_LOGS, type FaultCase } from "../fault-cases/fault-case.ts";
 import { ConsumerModel } from "./consumer-model.ts";
-import { namePartition, parseCall, USUAL_POLL } from "./parse-call.ts";
+import { parseCall, USUAL_POLL } from "./parse-call.ts";
+import type { PartitionModel } from "./partition-model.ts";
 
 /** The poll that repeats takes at least this long with its work, so that the adapter's output stays small. */
 const LEAST_POLL_MS = 100;
 const MAX_ERROR_LENGTH = 300;
+/** A partition that delivers none of so many new records is no longer read. */
+const SILENT_WRITES = 3;
 
 /** Lets a consumer make a case's calls. Unless it closes, it must then deliver a new record of each partition. */
-export function beginCalling(state: CheckState, { workload, log, calls: lines }: FaultCase): ClientJudge {
+export function beginCalling(state: CheckState, { workload, log, features, calls: lines }: FaultCase): ClientJudge {
   const { cluster, schedule } = state;
   for (const partition of cluster.logs) {
     for (const specs of [CASE_LOGS[log], CASE_LOGS[log], [batch([0])]]) writeBatches(partition, specs);
@@ -27,6 +30,7 @@ export function beginCalling(state: CheckState, { workload, log, calls: lines }:
   const seenAt = new Map<unknown, number>();
   let returnedCount = 0;
   let lastError: string | undefined;
+  let positions = new Map<PartitionModel, bigint | undefined>();
 
   const nameCall = (): string => `call ${returnedCount + 1} (\`${lines[returnedCount]}\`)`;
   const addEvent = (event: AdapterEvent): string | undefined => {
@@ -36,10 +40,13 @@ export function beginCalling(state: CheckState, { workload, log, calls: lines }:
     else if (state.isClosed) return "expected no result after close";
     else if (event.event === "record" && call.call === "poll") {
       model.addRecord(event, call.limit);
-      state.markProgress();
+      if (!model.unwanted.some((partition) => partition.log.name === namePartition(event))) state.markProgress();
     } else if (event.event === "returned") {
-      model.addResult(call, event);
       lastError = event.error?.slice(0, MAX_ERROR_LENGTH);
+      model.addResult(call, { ...event, ...(lastError && { error: lastError }) });
+      // A close revokes the partitions, so it is judged by the positions before it.
+      if (call.call !== "close")
+        positions = new Map([...model.partitions.values()].map((partition) => [partition, partition.exactPosition]));
       state.isClosed = call.call === "close";
       if (++returnedCount <= lines.length) state.markProgress(countWaitMs(call, calls[returnedCount]));
     } else return `expected "returned" for the call ${call.call}`;
@@ -51,7 +58,8 @@ export function beginCalling(state: CheckState, { workload, log, calls: lines }:
     if (state.isClosed) {
       await awaitLastRequests(state);
       model.place = "After the close";
-      return model.judgeLastCommits();
+      const mustCommit = !features.includes("commit") && model.isUndisturbed && lastError === undefined;
+      return model.judgeLastCommits(mustCommit ? positions : new Map());
     }
     const deadline = Date.now() + PATIENCE_MS.required;
     if (schedule.findPending()) state.markProgress(PATIENCE_MS.required);
@@ -59,11 +67,14 @@ export function beginCalling(state: CheckState, { workload, log, calls: lines }:
     schedule.isStopped = true;
     await state.until(() => schedule.isActive && "the end of the faults");
     await awaitNewRecords(state, model, () => lastError);
+    await awaitSilence(state, model.unwanted);
   };
 
   return {
     job: { topics: [], group: GROUP_ID, groupProtocol: workload, calls },
-    story: followCalls(),
+    story: followCalls().then(() => {
+      if (model.refusal) state.judge({ result: "note", reason: model.refusal });
+    }),
     addEvent,
     addCall(call) {
       for (const { partition, offset } of call.commits) model.partitions.get(partition)!.addCommit(offset);
@@ -91,6 +102,24 @@ async function awaitNewRecords(
     const open = unread.find((partition) => partition.paused === "no" && model.wanted.includes(partition));
     const error = findError() === undefined ? "" : `. The last poll failed with ${JSON.stringify(findError())}`;
     return open !== undefined && `a new record of partition \`${open.log.name}\`${error}`;
+  });
+}
+
+/** A new subscription takes effect with a rebalance, so the former partitions may go on for a while. */
+function awaitSilence(state: CheckState, partitions: readonly PartitionModel[]): Promise<void> {
+  const lastRecords = partitions.map((partition) => ({ partition, reached: partition.reached, writeCount: 0 }));
+  let writtenAt = 0;
+  return state.until(() => {
+    if (Date.now() >= writtenAt + WRITE_EVERY_MS) {
+      for (const last of lastRecords) {
+        const { reached, log } = last.partition;
+        Object.assign(last, { reached, writeCount: reached > last.reached ? 0 : last.writeCount + 1 });
+        writeBatches(log, [batch([0])]);
+      }
+      writtenAt = Date.now();
+    }
+    const open = lastRecords.find(({ writeCount }) => writeCount <= SILENT_WRITES);
+    return open !== undefined && `the consumer to stop reading partition \`${open.partition.log.name}\``;
   });
 }
 

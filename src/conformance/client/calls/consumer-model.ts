@@ -1,12 +1,20 @@
 import type { ScriptedCluster } from "../../cluster/index.ts";
 import type { CheckState, ClientHarm } from "../check-state.ts";
 import { GROUP_ID } from "../consumer-test.ts";
-import type { AdapterEvent, AdapterPartition, ConsumerCall } from "../contract.ts";
+import { type AdapterEvent, type ConsumerCall, namePartition } from "../contract.ts";
 import { findDifference, toContent } from "../record-content.ts";
-import { namePartition } from "./parse-call.ts";
 import { NO_COMMIT, PartitionModel } from "./partition-model.ts";
 
 type EventOf<Name> = Extract<AdapterEvent, { event: Name }>;
+
+const PARTITION_RULES = {
+  pause: "pause-partition",
+  resume: "pause-partition",
+  position: "report-position",
+  seek: "seek-position",
+  "seek-to-start": "seek-position",
+  "seek-to-end": "seek-position",
+};
 
 /**
  * Judges the results of an application's calls, but only by what every library promises.
@@ -16,11 +24,16 @@ export class ConsumerModel {
   readonly partitions: ReadonlyMap<string, PartitionModel>;
   /** The partitions of the last subscription or assignment. */
   wanted: readonly PartitionModel[] = [];
+  /** The other partitions, if an earlier call may have chosen them. */
+  unwanted: readonly PartitionModel[] = [];
   /** Names the call in progress, for the start of a reason. */
   place = "";
+  /** Describes the first call that failed without a fault, although it may. */
+  refusal: string | undefined;
   readonly #state: CheckState;
   readonly #group: ReturnType<ScriptedCluster["getGroup"]>;
   #polledCount = 0;
+  #choiceCount = 0;
 
   constructor(state: CheckState) {
     this.#state = state;
@@ -31,6 +44,11 @@ export class ConsumerModel {
         new PartitionModel(log, this.#group.offsets.get(log)?.committedOffset),
       ]),
     );
+  }
+
+  /** Whether neither a fault nor a second choice of partitions can have started a rebalance. */
+  get isUndisturbed(): boolean {
+    return this.#choiceCount <= 1 && this.#state.schedule.listHits().length === 0;
   }
 
   /** Follows a rebalance callback. */
@@ -70,8 +88,8 @@ export class ConsumerModel {
 
   /** Judges a call's result, and follows its effect. After an error, the call may have had its effect or not. */
   addResult(call: ConsumerCall, { offset, error }: EventOf<"returned">): void {
-    if (call.call === "subscribe") this.#choose(({ log }) => call.topics.includes(log.topic));
-    else if (call.call === "assign") this.#assign(call.partitions);
+    if (error !== undefined && this.isUndisturbed) this.#judgeError(call, error);
+    if (call.call === "subscribe" || call.call === "assign") this.#choose(call, error === undefined);
     else if (call.call === "commit" && error === undefined) this.#judgeCommit();
     else if ("partition" in call) {
       const partition = this.partitions.get(namePartition(call))!;
@@ -85,23 +103,52 @@ export class ConsumerModel {
     this.#polledCount = 0;
   }
 
-  /** Once the consumer has closed, fails a commit that hides a record from the next member. */
-  judgeLastCommits(): void {
+  /**
+   * Once the consumer has closed, fails a commit that hides a record from the next member.
+   * @param duePositions what the close had to commit
+   */
+  judgeLastCommits(duePositions: ReadonlyMap<PartitionModel, bigint | undefined>): void {
     for (const [name, partition] of this.partitions) {
       const commit = this.#group.offsets.get(partition.log)?.committedOffset ?? NO_COMMIT;
       const fact = `the consumer has committed offset ${commit} of partition \`${name}\`, but it never delivered offset ${partition.highestCommit}`;
       if (commit > partition.highestCommit) this.#fail(fact, name, "commit-next-offset", "lost");
+      const position = duePositions.get(partition) ?? NO_COMMIT;
+      const lack = `the coordinator has ${describeCommits([commit])} for partition \`${name}\`, but the consumer commits automatically, and delivered offset ${position - 1n}`;
+      if (commit < position) this.#fail(lack, name, "commit-next-offset", "duplicated");
     }
   }
 
-  #choose(isWanted: (partition: PartitionModel) => boolean): void {
-    this.wanted = [...this.partitions.values()].filter(isWanted);
-    for (const partition of this.partitions.values()) partition.allowRestart();
+  #choose(call: Extract<ConsumerCall, { call: "subscribe" | "assign" }>, hasSucceeded: boolean): void {
+    const isChosen = ({ log }: PartitionModel): boolean =>
+      call.call === "subscribe"
+        ? call.topics.includes(log.topic)
+        : call.partitions.map(namePartition).includes(log.name);
+    const partitions = [...this.partitions.values()];
+    const isFirst = this.#choiceCount++ === 0;
+    this.wanted = (hasSucceeded || isFirst ? partitions : this.wanted).filter(isChosen);
+    this.unwanted = hasSucceeded && !isFirst ? partitions.filter((partition) => !isChosen(partition)) : [];
+    for (const partition of partitions) {
+      partition.allowRestart();
+      if (call.call === "assign") partition.isAssigned = isChosen(partition) || (!hasSucceeded && partition.isAssigned);
+    }
   }
 
-  #assign(assigned: readonly AdapterPartition[]): void {
-    this.#choose(({ log }) => assigned.some((entry) => namePartition(entry) === log.name));
-    for (const partition of this.partitions.values()) partition.isAssigned = this.wanted.includes(partition);
+  /** Libraries refuse a call for a partition that isn't ready, and librdkafka refuses a commit without new records. */
+  #judgeError(call: ConsumerCall, error: string): void {
+    const fact = `the call failed on a healthy cluster. The library says: ${JSON.stringify(error)}`;
+    const isUncommitted = ({ exactPosition = NO_COMMIT, commits }: PartitionModel): boolean =>
+      commits.every((commit) => commit < exactPosition);
+    if ("partition" in call && call.call !== "committed") {
+      const name = namePartition(call);
+      if (this.partitions.get(name)!.exactPosition !== undefined)
+        this.#state.judge({
+          result: "fail",
+          reason: `${this.place}, ${fact}`,
+          partition: name,
+          ruleId: PARTITION_RULES[call.call],
+        });
+    } else if (call.call !== "commit" || [...this.partitions.values()].some(isUncommitted))
+      this.refusal ??= `${this.place}, ${fact}`;
   }
 
   #judgePosition(partition: PartitionModel, position: bigint): void {

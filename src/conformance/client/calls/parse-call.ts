@@ -68,11 +68,6 @@ export function checkNextCall(earlier: readonly string[], text: string, location
   if (earlier.at(-1) === "close") reject(location, `expected no call after close, got ${call}`);
 }
 
-/** Returns a partition's name in a case: `a-0`. */
-export function namePartition({ topic, partition }: AdapterPartition): string {
-  return `${topic.slice(0, 100)}-${partition}`;
-}
-
 function parsePartition(word: string, location: string): AdapterPartition {
   const [topic, index] = choose(word, CASE_PARTITIONS, location).split("-");
   return { topic: topic!, partition: Number(index) };

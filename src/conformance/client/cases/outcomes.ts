@@ -1,4 +1,4 @@
-import { holdUntil, isLaterThan, RELEASES } from "../../cluster/index.ts";
+import { holdUntil, RELEASES } from "../../cluster/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
 import type { ConsumerTest } from "../consumer-test.ts";
@@ -135,10 +135,3 @@ export const OUTCOME_CHECKS: readonly ClientCheck[] = [
   ),
   ...defineFaultChecks("latest", 3, LATEST_UNDER_FAULTS),
 ];
-
-/** From suite 3 on, the cluster of each check also offers the versions of brokers, if its release has them. */
-export function fitToSuite(check: ClientCheck, suite: number): ClientCheck {
-  const { cluster = {}, path } = check;
-  const offersBrokerVersions = suite >= 3 && path === undefined && isLaterThan("2.8", cluster);
-  return offersBrokerVersions ? { ...check, cluster: { ...cluster, offersBrokerVersions } } : check;
-}

@@ -75,7 +75,8 @@ export function generateCase(dice: Dice, workload: Workload, hasFeature: (featur
     const features = addSome(["commit"]).filter((feature) => SETTING_FEATURES.includes(feature));
     return { ...base, features, calls: generateCalls(dice) };
   }
-  const closeAfter = hasFeature("close") && !dice.oneIn(3) ? dice.pick([1, 2, 3, 5, 8]) : 0;
+  const closeAfter =
+    hasFeature("close") && !withFaults.features.includes("latest") && !dice.oneIn(3) ? dice.pick([1, 2, 3, 5, 8]) : 0;
   return { ...base, features: addSome(["slow-processing", "commit", "seek"]), closeAfter };
 }
 

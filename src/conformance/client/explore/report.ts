@@ -30,7 +30,7 @@ export class ExploreReport extends ClientReport {
     );
   }
 
-  /** How many random cases have run with a fault. */
+  /** How many random cases have run. */
   get caseCount(): number {
     return sumOf(Object.values(this.exploration?.caseCounts ?? {}), (count) => count);
   }

@@ -92,7 +92,11 @@ export function parseCase(lines: readonly string[], path: string): FaultCase {
   const rival = others.find(({ key }) => key !== application!.key);
   if (rival) reject(rival.location, `expected only one of "${application!.key}" and "${rival.key}"`);
   const misfit = faultCase.calls.length > 0 && faultCase.features.find((name) => !SETTING_FEATURES.includes(name));
-  if (misfit) reject(entries.find(({ key }) => key === "with")!.location, `expected no ${misfit} in a case with calls`);
+  const featuresAt = entries.find(({ key }) => key === "with")?.location ?? path;
+  if (misfit) reject(featuresAt, `expected no ${misfit} in a case with calls`);
+  // At the end of its logs, a consumer might never get so many records.
+  if (faultCase.closeAfter > 0 && faultCase.features.includes("latest"))
+    reject(featuresAt, "expected no latest in a case with close-after");
   return faultCase;
 }
 
