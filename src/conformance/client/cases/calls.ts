@@ -21,6 +21,9 @@ const EVERYDAY_CALLS: readonly Omit<CaseSpec, "workload">[] = [
 const FOUND_CASES: readonly CaseSpec[] = [
   { id: "close-after-transaction", workload: "classic", log: "committed", features: ["slow-processing"], closeAfter: 8,
     story: "The application closes the consumer before it has taken all records of committed transactions." },
+  { id: "seek-after-seek-to-end", workload: "classic",
+    calls: ["assign a-0", FIRST_RECORD, "poll", "seek-to-end a-0", "seek a-0 +2", "poll limit=1 work=300ms"],
+    story: "The application seeks to the end, and then back before the end is known." },
   { id: "short-polls", workload: "classic", calls: ["subscribe a", "poll timeout=0 work=100ms"],
     story: "The application polls without waiting, and works between its polls." },
   { id: "quick-assignments", workload: "classic",
