@@ -88,7 +88,7 @@ testHistories(makeCheck("assign a-0, poll, position a-0, close", { log: "aborted
   ...["0", "5"].map((position): Parameters<typeof testHistories>[1][number] => [
     `the position ${position}`,
     [...START, ...poll(0), returned(position)],
-    `fail report-position: In call 3 (\`position a-0\`), the position of partition \`a-0\` is ${position}, but its last record had offset 0.`,
+    `fail report-position: In call 3 (\`position a-0\`), the position of partition \`a-0\` is ${position}, but offset 1 follows its last record.`,
   ]),
   [
     "an aborted record",
@@ -113,7 +113,7 @@ testHistories(makeCheck("assign a-0, poll, commit, committed a-0, close", MANUAL
   ...[1, 3].map((offset): Parameters<typeof testHistories>[1][number] => [
     `a commit of ${offset}`,
     [...START, ...poll(0, 1), store(offset), done],
-    `fail commit-next-offset: In call 3 (\`commit\`), the commit succeeded after offset 1 of partition \`a-0\`, but the coordinator has offset ${offset}.`,
+    `fail commit-next-offset: In call 3 (\`commit\`), the commit succeeded, but the coordinator has offset ${offset} for partition \`a-0\`, instead of offset 2.`,
   ]),
   [
     "an older commit",

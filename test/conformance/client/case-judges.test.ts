@@ -1,7 +1,6 @@
 // The judges of a case, with transactions and at their limits. `fault-cases.test.ts` has the common histories.
 import { toCheck } from "../../../src/conformance/client/fault-cases/case-check.ts";
 import { type CaseSpec, completeCase } from "../../../src/conformance/client/fault-cases/fault-case.ts";
-import { makeBatch } from "../cluster/direct-client.ts";
 import {
   confirm,
   exit,
@@ -84,11 +83,7 @@ testHistories("producer/found/idempotent/first-batch-overtaken", [
 testHistories("producer/found/idempotent/first-batch-overtaken", [
   [
     "retries after a batch of another producer",
-    [
-      ({ cluster }) => cluster.logs[0]!.store(makeBatch({ producerId: 2, producerEpoch: 1, baseSequence: 0 })),
-      ...overtake,
-      ...repeat(3, writeNumbered(1, 0)),
-    ],
+    [({ cluster }) => cluster.logs[0]!.appendMarker(2n, 1, true), ...overtake, ...repeat(3, writeNumbered(1, 0))],
     "note retry-in-order: A later batch overtook the first one for partition `a-0`. The producer keeps retrying the first, which can't be stored any more.",
   ],
 ]);

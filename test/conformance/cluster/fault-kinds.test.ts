@@ -283,9 +283,9 @@ test.each([
     "for Heartbeat (NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE), got NOT_COORDINATOR after",
   ],
   [
+    "Produce times=1 error=NOT_ENOUGH_REPLICAS after",
     "Produce times=1 error=REQUEST_TIMED_OUT before",
-    "Produce times=1 error=REQUEST_TIMED_OUT",
-    "REQUEST_TIMED_OUT after, NOT_LEADER_OR_FOLLOWER after, CONCURRENT_TRANSACTIONS), got REQUEST_TIMED_OUT",
+    "CONCURRENT_TRANSACTIONS), got NOT_ENOUGH_REPLICAS after",
   ],
 ])("`%s` is refused, and `%s` isn't", (wrong, right, reason) => {
   const ending = { code: "usage", reason: expect.toSatisfy((text: string) => text.endsWith(reason)) };

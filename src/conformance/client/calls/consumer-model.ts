@@ -156,7 +156,7 @@ export class ConsumerModel {
     if (exactPosition === undefined || position < 0n) return;
     // A library may go past markers and gaps.
     if (position >= exactPosition && position <= partition.findDue(exactPosition)) return;
-    const fact = `the position of partition \`${log.name}\` is ${position}, but its last record had offset ${exactPosition - 1n}`;
+    const fact = `the position of partition \`${log.name}\` is ${position}, but offset ${exactPosition} follows its last record`;
     this.#fail(fact, log.name, "report-position");
   }
 
@@ -167,7 +167,7 @@ export class ConsumerModel {
       if (exactPosition === undefined) continue;
       this.#noteLatestCommit(partition);
       const index = partition.commits.findIndex((commit) => commit >= exactPosition && commit <= highestCommit);
-      const fact = `the commit succeeded after offset ${exactPosition - 1n} of partition \`${name}\`, but the coordinator has ${describeCommits(partition.commits.slice(-1))}`;
+      const fact = `the commit succeeded, but the coordinator has ${describeCommits(partition.commits.slice(-1))} for partition \`${name}\`, instead of offset ${exactPosition}`;
       if (index < 0) this.#fail(fact, name, "commit-next-offset");
       else partition.commits = partition.commits.slice(index);
     }

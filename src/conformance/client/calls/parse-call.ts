@@ -1,4 +1,3 @@
-import { didYouMean } from "../../../core/error/index.ts";
 import { parseDuration } from "../../../traffic/analysis/index.ts";
 import type { AdapterPartition, ConsumerCall } from "../contract.ts";
 import { CASE_PARTITIONS } from "../fault-cases/fault-case.ts";
@@ -6,9 +5,18 @@ import { choose, reject } from "../fault-cases/words.ts";
 
 const TOPICS = ["a", "b"];
 const PARTITION_CALLS = ["pause", "resume", "position", "committed", "seek-to-start", "seek-to-end"] as const;
-const CALLS = ["subscribe", "assign", "poll", "seek", "commit", "close", ...PARTITION_CALLS] as const;
 const MAX_POLL = { timeoutMs: 10_000, limit: 500, workMs: 1000 };
 
+/** The first word of each call. */
+export const CALLS: readonly ConsumerCall["call"][] = [
+  "subscribe",
+  "assign",
+  "poll",
+  "seek",
+  "commit",
+  "close",
+  ...PARTITION_CALLS,
+];
 /** Every partition of a case with calls is longer than this. */
 export const MAX_SEEK_DISTANCE = 8;
 /** A poll without settings. */
@@ -20,9 +28,7 @@ export const USUAL_POLL = { call: "poll", timeoutMs: 500, limit: 50, workMs: 0 }
  */
 export function parseCall(text: string, location: string = text): ConsumerCall {
   const [name = "", ...words] = text.split(" ");
-  const call =
-    CALLS.find((known) => known === name) ??
-    reject(location, `expected one of ${CALLS.join(", ")}, got ${JSON.stringify(name)}${didYouMean(name, CALLS)}`);
+  const call = choose(name, CALLS, location);
   const expectWords = (isRight: boolean, expected: string): void => {
     if (!isRight) reject(location, `${call}: expected ${expected}, got ${JSON.stringify(words.join(" "))}`);
   };

@@ -8,8 +8,9 @@ const FIRST_RECORD = "poll timeout=10s limit=1";
 const EVERYDAY_CALLS: readonly Omit<CaseSpec, "workload">[] = [
   { id: "pause", story: "The application pauses a partition whose records are already fetched, and later resumes it.",
     calls: ["subscribe a", FIRST_RECORD, "pause a-0", "pause a-1", "poll", "resume a-0", "poll limit=2", "resume a-1"] },
-  { id: "seeks", story: "The application seeks forward, to the start and to the end.", log: "compacted",
-    calls: ["assign a-0", FIRST_RECORD, "seek a-0 +5", FIRST_RECORD, "position a-0", "seek-to-start a-0", FIRST_RECORD, "seek-to-end a-0"] },
+  { id: "seeks", story: "The application seeks into a gap, back to a record, to the start and to the end.", log: "compacted",
+    calls: ["assign a-0", FIRST_RECORD, "seek a-0 +5", FIRST_RECORD, "position a-0", "seek a-0 +2", FIRST_RECORD,
+      "seek-to-start a-0", FIRST_RECORD, "seek-to-end a-0"] },
   { id: "commit", story: "The application commits by itself, reads its commit back, and closes.", features: ["commit"],
     calls: ["assign a-0", FIRST_RECORD, "position a-0", "commit", "committed a-0", "poll limit=2", "commit", "committed a-0", "close"] },
   { id: "new-subscription", story: "The application commits, and then subscribes to a second topic.", features: ["commit"],

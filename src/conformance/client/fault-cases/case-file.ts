@@ -1,7 +1,7 @@
 import { didYouMean } from "../../../core/error/index.ts";
 import { parseDuration } from "../../../traffic/analysis/index.ts";
 import { parseFault, RELEASES } from "../../cluster/index.ts";
-import { checkNextCall } from "../calls/parse-call.ts";
+import { CALLS, checkNextCall } from "../calls/parse-call.ts";
 import type { RoundSpec } from "../producer-test.ts";
 import {
   CASE_LOGS,
@@ -175,6 +175,7 @@ function readSetting(
 
 function checkFault({ workload, faults }: FaultCase, text: string, location: string): string {
   const [firstWord] = text.split(" ");
+  if (CALLS.some((call) => call === firstWord)) reject(location, `expected "call" before ${firstWord}`);
   const suggestion = /^(?!then$)[a-z]+$/.test(firstWord!) && !text.includes("=") && didYouMean(firstWord!, SETTINGS);
   if (suggestion) reject(location, `unknown word "${firstWord}"${suggestion}`);
   const { partition, followsPrevious, kind, word, needsWork } = parseFault(text, location);
