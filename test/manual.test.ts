@@ -141,9 +141,26 @@ test.each([0, 1])("job %i of the contract has the keys that an adapter gets", as
   expect(stderr).toContain(` ${Object.keys(job).join()}\n`);
 });
 
+test("the manual's case with calls gives an adapter the calls of the contract", async () => {
+  writeFileSync("calls.case", blocks("text", read("docs/cases.md"))[1]!);
+  const printCalls = "for (const call of JSON.parse(fs.readFileSync(0)).calls) console.error(JSON.stringify(call))";
+  const { stderr } = await kwire([
+    "conformance",
+    "--client",
+    "--case",
+    "calls.case",
+    "--",
+    process.execPath,
+    "-e",
+    printCalls,
+  ]);
+  const { calls } = JSON.parse(`{${blocks("json")[2]}}`);
+  expect(stderr.match(/^ {2}\{.*/gm)!.map((line) => JSON.parse(line))).toEqual(calls);
+});
+
 test("the manual has no other blocks", () => {
-  expect(blocks("text")).toHaveLength(7);
-  expect(blocks("json")).toHaveLength(2);
+  expect(blocks("text")).toHaveLength(8);
+  expect(blocks("json")).toHaveLength(3);
   expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
     new Set(["console", "java", "json", "properties", "sh", "shell", "text", "ts"]),
   );

@@ -69,7 +69,7 @@ export class FailureTrail {
       const hasOffset = line.partition === partition && offsets.some((offset) => coversOffset(line.text, offset));
       return {
         ...line,
-        text: ids.length > 0 ? line.text.replace(/\d+ records?/, `$& (with ${ids.join(" and ")})`) : line.text,
+        text: ids.length > 0 ? line.text.replace(/\d{1,9} records?/, `$& (with ${ids.join(" and ")})`) : line.text,
         isPinned: ids.length > 0 || hasOffset || (named.length > 0 && line.api === "InitProducerId"),
         mark: wrongWrite && isHere(wrongWrite.write) ? wrongWrite.mark : undefined,
       };

@@ -41,7 +41,7 @@ export function parseCall(text: string, location: string = text): ConsumerCall {
       expectWords(isList, "different partitions");
       return { call, partitions: words.map((word) => parsePartition(word, location)) };
     case "poll":
-      return Object.assign({ ...USUAL_POLL }, ...words.map((word) => parsePollSetting(word, location)));
+      return words.reduce((poll, word) => Object.assign(poll, parsePollSetting(word, location)), { ...USUAL_POLL });
     case "seek": {
       const distance = words.length === 2 && /^\+\d$/.test(words[1]!) ? Number(words[1]) : Infinity;
       expectWords(

@@ -39,8 +39,8 @@ export function generateCalls(dice: Dice): string[] {
     return kind === "seek" ? `seek ${partition} +${dice.pick(DISTANCES)}` : `${kind} ${partition}`;
   };
 
-  const calls = [choosePartitions(), ...(dice.oneIn(4) ? [] : [FIRST_POLL])];
-  calls.push(...dice.repeat(4, 14, () => (dice.oneIn(3) ? makePoll() : makeCall())));
+  const start = [choosePartitions(), ...(dice.oneIn(4) ? [] : [FIRST_POLL])];
+  const calls = [...start, ...dice.repeat(4, 14, () => (dice.oneIn(3) ? makePoll() : makeCall()))];
   if (dice.oneIn(4)) return [...calls, "close"];
   return [...calls, ...[...paused].filter(() => !dice.oneIn(4)).map((name) => `resume ${name}`), makePoll()];
 }

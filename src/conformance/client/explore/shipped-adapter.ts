@@ -32,7 +32,7 @@ export function findShippedAdapter(command: readonly string[]): ShippedAdapter |
     if (!sourcePaths.some((path) => hasText(path, source))) continue;
     const commands = source.match(COMMANDS)!;
     const print = `kwire conformance --client --print-adapter ${name} > adapter${ext}`;
-    const versions = source.split(/^(?:import|package) /m)[0]!.match(/v?\d+\.\d+\.\d+/g) ?? [];
+    const versions = source.split(/^(?:import|package) /m)[0]!.match(/v?\d{1,9}\.\d{1,9}\.\d{1,9}/g) ?? [];
     return { versions, setup: [print, ...commands.slice(0, -1)], command: commands.at(-1)!.split(" -- ")[1]! };
   }
   return undefined;
