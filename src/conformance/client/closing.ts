@@ -4,7 +4,7 @@ import type { ConsumerTest } from "./consumer-test.ts";
 /** A library may not wait for the responses to its last requests. */
 const LAST_REQUESTS_MS = 500;
 
-/** Waits for what a closed consumer has still sent. */
+/** Gives the last requests of a closed consumer time to arrive. */
 export function awaitLastRequests(state: CheckState): Promise<void> {
   const deadline = Date.now() + LAST_REQUESTS_MS;
   return state.until(() => Date.now() < deadline && "its last requests");
@@ -16,7 +16,7 @@ export async function waitForClose({ state, group, deliveries }: ConsumerTest): 
   await awaitLastRequests(state);
   for (const log of deliveries.logs) {
     // A library may commit past markers and gaps.
-    const due = log.findVisible(deliveries.getPosition(log)!.reached)?.offset ?? log.endOffset;
+    const due = log.findNextOffset(deliveries.getPosition(log)!.reached);
     const committed = group.offsets.get(log)?.committedOffset ?? due;
     const reason = `The closed consumer has committed offset ${committed} of partition \`${log.name}\`, but it never delivered offset ${due}.`;
     if (committed > due)

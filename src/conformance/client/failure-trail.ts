@@ -1,7 +1,7 @@
 import { groupsByKey } from "../../core/collections/index.ts";
 import type { NodeCall, ScriptedCluster } from "../cluster/index.ts";
 import type { CheckState } from "./check-state.ts";
-import type { AdapterEvent, ConsumerCall } from "./contract.ts";
+import { type AdapterEvent, type ConsumerCall, namePartition } from "./contract.ts";
 import { isSame, type JobRecord, listWrites } from "./job-records.ts";
 import { listLines, shortenLines, type TranscriptLine, type TranscriptStep } from "./transcript.ts";
 
@@ -109,7 +109,7 @@ export class FailureTrail {
       }
       case "record":
       case "committed": {
-        const partition = `${event.topic.slice(0, 100)}-${event.partition}`;
+        const partition = namePartition(event);
         const verb = event.event === "record" ? "gets" : "has committed";
         const subject = `offset ${event.offset}`;
         return { text: `The application ${verb} ${subject} of ${partition}`, subject, partition };

@@ -168,6 +168,11 @@ export class ScriptedLog {
     return !control && baseOffset < this.stableOffset && !(transactional && isAborted);
   }
 
+  /** Returns the offset of the record that {@link findVisible} finds, or else the log's end. */
+  findNextOffset(from: bigint): bigint {
+    return this.findVisible(from)?.offset ?? this.endOffset;
+  }
+
   /** Finds the first record that a consumer with read_committed gets from an offset on. */
   findVisible(from: bigint): RecordValue | undefined {
     return this.batches

@@ -1,4 +1,4 @@
-import type { ScriptedCluster } from "../../cluster/index.ts";
+import type { ScriptedGroup } from "../../cluster/index.ts";
 import type { CheckState, ClientHarm } from "../check-state.ts";
 import { GROUP_ID } from "../consumer-test.ts";
 import { type AdapterEvent, type ConsumerCall, namePartition } from "../contract.ts";
@@ -28,10 +28,10 @@ export class ConsumerModel {
   unwanted: readonly PartitionModel[] = [];
   /** Names the call in progress, for the start of a reason. */
   place = "";
-  /** Describes the first call that failed without a fault, although it may. */
+  /** Describes the first call that failed on a healthy cluster. It becomes a note. */
   refusal: string | undefined;
   readonly #state: CheckState;
-  readonly #group: ReturnType<ScriptedCluster["getGroup"]>;
+  readonly #group: ScriptedGroup;
   #polledCount = 0;
   #choiceCount = 0;
 
@@ -155,7 +155,7 @@ export class ConsumerModel {
     const { exactPosition, log } = partition;
     if (exactPosition === undefined || position < 0n) return;
     // A library may go past markers and gaps.
-    if (position >= exactPosition && position <= partition.findDue(exactPosition)) return;
+    if (position >= exactPosition && position <= log.findNextOffset(exactPosition)) return;
     const fact = `the position of partition \`${log.name}\` is ${position}, but offset ${exactPosition} follows its last record`;
     this.#fail(fact, log.name, "report-position");
   }

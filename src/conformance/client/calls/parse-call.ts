@@ -19,6 +19,8 @@ export const CALLS: readonly ConsumerCall["call"][] = [
 ];
 /** Every partition of a case with calls is longer than this. */
 export const MAX_SEEK_DISTANCE = 8;
+/** This poll returns with the first record, so the calls after it meet a working consumer. */
+export const FIRST_RECORD = "poll timeout=10s limit=1";
 /** A poll without settings. */
 export const USUAL_POLL = { call: "poll", timeoutMs: 500, limit: 50, workMs: 0 } as const;
 

@@ -1,6 +1,6 @@
 import type { ScriptedLog } from "../../cluster/index.ts";
 
-/** What stands for "no commit" in OffsetFetch. */
+/** The offset that OffsetFetch returns for a partition without a commit. */
 export const NO_COMMIT = -1n;
 
 /** Where a consumer can be in one partition. Where libraries differ, it allows each choice. */
@@ -39,12 +39,7 @@ export class PartitionModel {
 
   /** The highest offset that the consumer may commit. */
   get highestCommit(): bigint {
-    return this.#hasSoughtEnd ? this.log.endOffset : this.findDue(this.#passed);
-  }
-
-  /** Returns the offset of the first record that a consumer gets from a position on, or else the log's end. */
-  findDue(position: bigint): bigint {
-    return this.log.findVisible(position)?.offset ?? this.log.endOffset;
+    return this.#hasSoughtEnd ? this.log.endOffset : this.log.findNextOffset(this.#passed);
   }
 
   /** Returns the offsets that its next record can have, in order. */
@@ -54,7 +49,7 @@ export class PartitionModel {
     const restarts = (this.#mayRestart ? this.commits : [])
       .filter((commit) => commit <= this.highestCommit)
       .map((commit) => (commit === NO_COMMIT ? startOffset : commit));
-    const offsets = [...this.#positions, ...ends, ...restarts].map((position) => this.findDue(position));
+    const offsets = [...this.#positions, ...ends, ...restarts].map((position) => this.log.findNextOffset(position));
     return [...new Set(offsets)].sort((a, b) => Number(a - b));
   }
 

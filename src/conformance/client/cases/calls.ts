@@ -1,8 +1,7 @@
+import { FIRST_RECORD } from "../calls/parse-call.ts";
 import type { ClientCheck } from "../check.ts";
 import { defineFaultChecks } from "../fault-cases/case-check.ts";
 import type { CaseSpec } from "../fault-cases/fault-case.ts";
-
-const FIRST_RECORD = "poll timeout=10s limit=1";
 
 // biome-ignore format: a table
 const EVERYDAY_CALLS: readonly Omit<CaseSpec, "workload">[] = [

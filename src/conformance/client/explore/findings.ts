@@ -53,7 +53,7 @@ function nameTrigger(line: string): string {
   return kind.needsTimeout ? "silence" : nameCase(api!);
 }
 
-/** Every case with calls has a first one and usual polls, so those are no triggers. */
+/** Every case with calls has a first one and usual polls, so those aren't triggers. */
 function nameCallTrigger(line: string, index: number): string | undefined {
   const call = parseCall(line);
   if (call.call === "poll") return call.timeoutMs < SHORT_POLL_MS ? "short-poll" : undefined;

@@ -1,4 +1,4 @@
-import { MAX_SEEK_DISTANCE } from "../calls/parse-call.ts";
+import { FIRST_RECORD, MAX_SEEK_DISTANCE } from "../calls/parse-call.ts";
 import { CASE_PARTITIONS } from "../fault-cases/fault-case.ts";
 import type { Dice } from "./dice.ts";
 
@@ -8,8 +8,6 @@ const CALL_FAMILIES: readonly (readonly string[])[] = [
   ["pause", "resume"], ["pause", "resume", "position"], ["seek"], ["seek", "seek-to-start", "seek-to-end"],
   ["position"], ["commit", "committed"], ["commit", "choose"], ["choose"],
 ];
-/** It returns with the first record, so that the next calls meet a working consumer. */
-const FIRST_POLL = "poll timeout=10s limit=1";
 const DISTANCES = Array.from({ length: MAX_SEEK_DISTANCE + 1 }, (_, distance) => distance);
 
 /** Makes an application's calls. It uses only a few kinds, so that a bug in one kind doesn't hide the others. */
@@ -39,7 +37,7 @@ export function generateCalls(dice: Dice): string[] {
     return kind === "seek" ? `seek ${partition} +${dice.pick(DISTANCES)}` : `${kind} ${partition}`;
   };
 
-  const start = [choosePartitions(), ...(dice.oneIn(4) ? [] : [FIRST_POLL])];
+  const start = [choosePartitions(), ...(dice.oneIn(4) ? [] : [FIRST_RECORD])];
   const calls = [...start, ...dice.repeat(4, 14, () => (dice.oneIn(3) ? makePoll() : makeCall()))];
   if (dice.oneIn(4)) return [...calls, "close"];
   return [...calls, ...[...paused].filter(() => !dice.oneIn(4)).map((name) => `resume ${name}`), makePoll()];

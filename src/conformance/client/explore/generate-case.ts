@@ -3,6 +3,7 @@ import { CLUSTER_FAULT_KINDS, PASSING_ERRORS, parseFault } from "../../cluster/i
 import type { Feature } from "../contract.ts";
 import { listReleases } from "../fault-cases/case-file.ts";
 import {
+  CASE_LOGS,
   CASE_PARTITIONS,
   completeCase,
   type FaultCase,
@@ -48,7 +49,7 @@ const LOST_WRITE_RESULTS = [
 const TIMES = ["300ms", "800ms", "1500ms", "2s"];
 /** The scripted cluster only has the versions of 2.3, and not its stricter check of a producer's first sequence. */
 const RELEASES = ["4.4", "4.4", "3.9", "3.9", "2.8"];
-const LOGS = ["plain", "committed", "aborted", "compacted"] as const;
+const LOGS = Object.keys(CASE_LOGS) as FaultCase["log"][];
 
 /**
  * Makes a random case. A consumer's case varies its faults, what its application does with the log, or its calls.
@@ -161,7 +162,7 @@ function generateFault(dice: Dice, word: string, api: string): string {
     ({ isFinal, isAfterStoring }) => `${isFinal} ${isAfterStoring}`,
   );
   const { error, isAfterStoring } = dice.pick(dice.pick(outcomes));
-  // Without a word, an error that can follow a stored batch does.
+  // Some errors mean "after" by default, so "before" must be written out.
   const mayFollowStoring = PASSING_ERRORS.some(
     (known) => known.api === api && known.error === error && known.isAfterStoring,
   );
