@@ -62,7 +62,11 @@ const SOFTWARE = {
   says: "A broker refuses this with INVALID_REQUEST. Start and end with a letter or digit, and use only letters, digits, hyphens and dots in between.",
 };
 
-const kinds = catalog.apis.filter((api) => !api.request.validVersions.isEmpty).length;
+const currentCount = catalog.liveApis.length;
+const removedCount = catalog.apis.length - currentCount;
+const oldNameCount = catalog.pastApis.length;
+const referenceCount = currentCount + removedCount + oldNameCount;
+const brokerCount = catalog.liveApis.filter(({ listeners }) => listeners.includes("broker")).length;
 
 /** The reader connects, asks, and writes a first record. */
 export const firstConversation: Guide = {
@@ -89,7 +93,7 @@ export const firstConversation: Guide = {
   // biome-ignore format: a step is a line
   parts: [
     chapter("connect", "Connect", "A Kafka server is called a broker. Open a TCP connection to one, usually on port 9092. The broker doesn't say hello. It waits for your first request."),
-    chapter("versions", "Ask what the broker supports", `Kafka has ${kinds} kinds of requests, and most exist in several versions. Before anything else, find out which ones this broker knows.`),
+    chapter("versions", "Ask what the broker supports", `Kafka has ${currentCount} kinds of requests, called APIs. [The reference](reference/) lists ${referenceCount}, because it also has ${removedCount} removed APIs and ${oldNameCount} old names. Most APIs exist in several versions. Before anything else, find out which ones this broker knows.`),
     talk("ask", "“Which APIs do you support?”", talks.ask, [
       [1, "Size", "32", "32 bytes follow. The bytes are in hex: `20` is 2 × 16 + 0 = 32. [The size doesn't count its own four bytes](gotchas/#size-prefix)."],
       [1, "API key", "18", "The kind of request. 18 is ApiVersions."],
@@ -106,7 +110,7 @@ export const firstConversation: Guide = {
       [1, "Correlation ID", "7", "Your number. [Nothing else in here](gotchas/#anonymous-response) says which request this belongs to, so keep a list of what you sent."],
       [0, "No tag count here", "", "Most other responses have one after the correlation ID. [ApiVersions never does](gotchas/#api-versions-header), so that a client can read the response before it knows the broker's version."],
       [1, "Error", "0", "All is well. If you get 35, the broker doesn't know your version: [read the rest as version 0](gotchas/#api-versions-fallback), then ask again."],
-      [1, "Number of APIs", "4", "Five, minus one. A real broker lists nearly 80."],
+      [1, "Number of APIs", "4", `Five, minus one. A real broker lists up to ${brokerCount}. The other ${currentCount - brokerCount} APIs are only for controllers, which manage the cluster.`],
       [4, "Produce", "0 to 13", "API key 0, lowest version, highest version. Then a tag count, because every element of a list ends with one."],
       [4, "Fetch", "4 to 18", "API key 1."],
       [4, "Metadata", "0 to 13", "API key 3. You need this one next."],
