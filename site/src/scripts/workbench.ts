@@ -10,6 +10,7 @@ import { setUpPresetForm } from "../workbench/preset-form.ts";
 import { restore } from "../workbench/restore.ts";
 import { loadSchemas } from "../workbench/schemas/load-schemas.ts";
 import { Sources } from "../workbench/sources.ts";
+import { watchStatus } from "../workbench/status.ts";
 import { loadFormats } from "../workbench/value-input.ts";
 import { loadWords } from "../workbench/words.ts";
 
@@ -41,14 +42,14 @@ document.addEventListener("paste", (event) => {
 });
 for (const input of [file, schemaFile])
   input.addEventListener("change", () => {
-    if (input.files?.length) void sources.takeFiles([...input.files], input === schemaFile);
+    if (input.files?.length) sources.takeFiles([...input.files], input === schemaFile);
     input.value = "";
   });
 addEventListener("dragover", (event) => event.preventDefault());
 addEventListener("drop", (event) => {
   event.preventDefault();
   const text = event.dataTransfer?.getData("text");
-  if (event.dataTransfer?.files.length) void sources.takeFiles([...event.dataTransfer.files]);
+  if (event.dataTransfer?.files.length) sources.takeFiles([...event.dataTransfer.files]);
   else if (text?.trim()) bench.decode({ input: text });
 });
 for (const example of document.querySelectorAll<HTMLButtonElement>("[data-example]"))
@@ -72,10 +73,12 @@ addEventListener("load", () => {
   setTimeout(() => void Promise.allSettled([loadCodecs(), loadFormats(), loadWords(), loadSchemas()]), 1500);
 });
 
+watchStatus(byId("status"), byId("announcer"));
 setUpPresetForm(catalog, (doc) => bench.openDoc(doc));
 restore(bench, sources, showStart);
 offerKeptTap();
 document.documentElement.classList.remove("restores");
+document.documentElement.classList.add("started");
 
 function showBench(): void {
   sources.stopReading();

@@ -10,19 +10,18 @@ import { type Pasted, summaryOf, textOf } from "./pasted.ts";
 import type { Opinion, Recognized } from "./recognition.ts";
 import type { Answer } from "./recognition-worker.ts";
 import { Recognizer } from "./recognizer.ts";
+import { Status } from "./status.ts";
 import { pageOf } from "./subjects.ts";
-import { showVerdict, type VerdictText } from "./verdict.ts";
+import { clearVerdict, showVerdict, type VerdictText } from "./verdict.ts";
 
-/** A result that comes sooner doesn't need a "Decoding". */
+/** The previous result stays this long while the next input is decoded. */
 const PATIENCE_MS = 200;
 
 /** A verdict that leaves it to the bench whether a message is below it. */
 type BenchVerdict = Omit<VerdictText, "hasMessage"> & { hasMessage?: boolean };
 
-const DECODING: BenchVerdict = { state: "busy", title: "Decoding", sentences: [] };
-
 type BenchState =
-  /** Only a verdict is shown. */
+  /** At most a verdict is shown. */
   | { kind: "verdict"; pasted: Pasted }
   /** Decoding has just started. The previous message stays until the timer ends, so that the page doesn't flicker. */
   | { kind: "decoding"; pasted: Pasted; previous: OpenMessage | undefined; timer: ReturnType<typeof setTimeout> }
@@ -34,6 +33,7 @@ export class Bench implements MessageHost {
   readonly recognizer: Recognizer = new Recognizer();
   readonly expecting: ExpectedFields;
   readonly #enter: () => void;
+  readonly #recognizing = new Status();
   #state: BenchState = { kind: "verdict", pasted: { input: "" } };
 
   /** @param enter makes the bench visible for a new input */
@@ -59,11 +59,25 @@ export class Bench implements MessageHost {
   /** Recognizes an input and opens the likeliest message. The page stays usable meanwhile. */
   decode(pasted: Pasted, expected: ExpectedMessage = {}): void {
     this.#begin();
-    const timer = setTimeout(() => this.#showOnlyVerdict(pasted, DECODING), PATIENCE_MS);
+    const timer = setTimeout(() => this.#showOnlyVerdict(pasted, undefined), PATIENCE_MS);
     this.#setState({ kind: "decoding", pasted, previous: this.message, timer });
     this.showInput();
-    this.recognizer.ask(pasted.input, expected, (answer) => {
+    this.recognize("Decoding", pasted.input, expected, (answer) => {
       if (this.#state.pasted === pasted) this.#openAnswer(answer, expected);
+    });
+  }
+
+  /** Asks the recognizer, and shows a status meanwhile. It calls back once, unless another search starts first. */
+  recognize(
+    status: string,
+    input: Pasted["input"],
+    expected: ExpectedMessage,
+    answered: (answer: Answer) => void,
+  ): void {
+    this.#recognizing.show(status);
+    this.recognizer.ask(input, expected, (answer) => {
+      this.#recognizing.hide();
+      answered(answer);
     });
   }
 
@@ -109,12 +123,9 @@ export class Bench implements MessageHost {
     if (recognized.byteCount > 0) this.expecting.show(wanted, undefined);
   }
 
-  /**
-   * Closes the message and forgets it.
-   * @param verdict replaces the old one, which would otherwise show until the next one is ready
-   */
-  close(verdict: BenchVerdict = DECODING): void {
-    this.recognizer.stop();
+  /** Closes the message and forgets it. It can leave a verdict in its place. */
+  close(verdict?: BenchVerdict): void {
+    this.#stopRecognizing();
     this.#showOnlyVerdict({ input: "" }, verdict);
     forgetMessage();
   }
@@ -137,8 +148,13 @@ export class Bench implements MessageHost {
   }
 
   #begin(): void {
-    this.recognizer.stop();
+    this.#stopRecognizing();
     this.#enter();
+  }
+
+  #stopRecognizing(): void {
+    this.recognizer.stop();
+    this.#recognizing.hide();
   }
 
   #setState(next: BenchState): void {
@@ -167,11 +183,12 @@ export class Bench implements MessageHost {
     message.show();
   }
 
-  #showOnlyVerdict(pasted: Pasted, verdict: BenchVerdict): void {
+  #showOnlyVerdict(pasted: Pasted, verdict: BenchVerdict | undefined): void {
     this.#setState({ kind: "verdict", pasted });
     byId("editor").replaceChildren();
     byId("tools").replaceChildren();
     this.expecting.hide();
-    this.tell(verdict);
+    if (verdict) this.tell(verdict);
+    else clearVerdict(byId("verdict"));
   }
 }

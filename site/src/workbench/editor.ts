@@ -27,6 +27,7 @@ import { BytesPane } from "./bytes-pane.ts";
 import { button, make } from "./dom.ts";
 import { FieldPanel } from "./field-panel.ts";
 import { loadedSchemas, loadSchemas } from "./schemas/load-schemas.ts";
+import { withStatus } from "./status.ts";
 import { TreePane } from "./tree-pane.ts";
 import { typedBytes, valueControl } from "./value-input.ts";
 import { loadWords } from "./words.ts";
@@ -106,7 +107,7 @@ export class Editor {
     this.#selected = (selected === undefined ? undefined : placeOf(this.#view, selected)) ?? this.#first();
     this.#wanted = selected ?? "";
     void this.#loadMissing();
-    void loadWords().then(() => this.element.isConnected && this.#showPanel());
+    void withStatus("Loading the descriptions", loadWords()).then(() => this.element.isConnected && this.#showPanel());
     // Rows can get higher with the site's font.
     void document.fonts.ready.then(() => this.#tree.reveal());
   }
@@ -413,7 +414,7 @@ export class Editor {
     const { missing, doc, payloads } = this.#view;
     if (missing.length === 0 && (payloads || !this.hasRecords)) return;
     // Without a network, records stay compressed, and keys and values stay bytes.
-    await Promise.allSettled([loadCodecs(missing), loadSchemas()]);
+    await withStatus("Decoding the records", Promise.allSettled([loadCodecs(missing), loadSchemas()]));
     if (this.doc !== doc) return;
     this.refresh();
     if (missing.length > 0) this.#events.changed();

@@ -2,6 +2,7 @@
 export { atVersion, presetDoc } from "kafka-wire/internal/edit";
 export { readInput } from "kafka-wire/internal/input";
 export { findRuleNotes } from "kafka-wire/internal/rules";
+export { findRepair } from "./find-repair.ts";
 export { fetchServedFile } from "./served-file.ts";
 export { openShareDialog } from "./share-dialog.ts";
 export { findRealisticSample } from "./smallest-sample.ts";

@@ -1,6 +1,5 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
-import { type Doc, openDoc, repaired, type Subject, type View } from "kafka-wire/internal/edit";
-import { KwireError } from "kafka-wire/internal/error";
+import type { Doc, ExpectedMessage, Subject, View } from "kafka-wire/internal/edit";
 import type { Fix } from "kafka-wire/internal/recognize";
 import { foundText } from "kafka-wire/internal/render";
 import { grouped } from "kafka-wire/internal/text";
@@ -8,10 +7,11 @@ import { editedBytes } from "kafka-wire/internal/wire";
 import { Editor } from "./editor.ts";
 import type { ExpectedFields } from "./expected-fields.ts";
 import { keepMessage } from "./kept-message.ts";
+import { whenLoaded } from "./notice.ts";
 import { opinionVerdict } from "./opinion-verdict.ts";
 import { byId } from "./page.ts";
 import type { Opinion, Recognized } from "./recognition.ts";
-import type { Recognizer } from "./recognizer.ts";
+import type { Answer } from "./recognition-worker.ts";
 import { isSameSubject, titleOf } from "./subjects.ts";
 import { toolsOf } from "./tools.ts";
 import type { VerdictText } from "./verdict.ts";
@@ -19,6 +19,9 @@ import type { VerdictText } from "./verdict.ts";
 const KEEP_AFTER_MS = 400;
 const ABOUT_SMALLEST =
   "This is the smallest instance, which only shows the layout. Its encoding is legal, but its zeros and empty values break these rules.";
+
+/** It isn't in the page's first load. */
+let findRepair: typeof import("./later.ts").findRepair | undefined;
 
 /** One opinion, and everything that was recognized in its input. */
 export interface ChosenOpinion {
@@ -29,12 +32,12 @@ export interface ChosenOpinion {
 /** The page around a message. */
 export interface MessageHost {
   readonly catalog: Catalog;
-  readonly recognizer: Recognizer;
   readonly expecting: ExpectedFields;
   /** The message on the screen. */
   readonly message: OpenMessage | undefined;
   tell(verdict: VerdictText): void;
   showInput(): void;
+  recognize(status: string, input: Uint8Array, expected: ExpectedMessage, answered: (answer: Answer) => void): void;
   openOpinion(recognized: Recognized, opinion: Opinion): void;
 }
 
@@ -122,22 +125,23 @@ export class OpenMessage {
     else if (wrong && doc.subject.kind === "frame") this.#diagnose(doc.subject, verdict);
     else if (wrong) verdict.action = this.#repairAction();
     this.#host.tell(verdict);
-    if (!wrong) void this.#addRuleNotes(verdict);
+    if (!wrong) this.#addRuleNotes(verdict);
   }
 
   /** The rules aren't in the page's first load. */
-  async #addRuleNotes(verdict: VerdictText): Promise<void> {
+  #addRuleNotes(verdict: VerdictText): void {
     const { doc, view } = this.editor;
-    const { findRealisticSample, findRuleNotes } = await import("./later.ts");
-    const ruleNotes = verdict.ruleNotes ?? findRuleNotes(view.root);
-    const isCurrent =
-      this.#isOpen && this.editor.doc === doc && this.editor.view.missing.length === view.missing.length;
-    if (!isCurrent || ruleNotes.length === 0) return;
-    const realistic = ruleNotes.some(({ broken }) => broken) && findRealisticSample(this.#host.catalog, doc);
-    if (realistic) {
-      const action = { text: "Open the realistic sample", isMain: true, run: () => this.#correct(realistic, "fix") };
-      this.#host.tell({ ...verdict, ruleNotes, sentences: [ABOUT_SMALLEST], action });
-    } else if (!verdict.ruleNotes) this.#host.tell({ ...verdict, ruleNotes });
+    whenLoaded("Checking the rules", import("./later.ts"), ({ findRealisticSample, findRuleNotes }) => {
+      const ruleNotes = verdict.ruleNotes ?? findRuleNotes(view.root);
+      const isCurrent =
+        this.#isOpen && this.editor.doc === doc && this.editor.view.missing.length === view.missing.length;
+      if (!isCurrent || ruleNotes.length === 0) return;
+      const realistic = ruleNotes.some(({ broken }) => broken) && findRealisticSample(this.#host.catalog, doc);
+      if (realistic) {
+        const action = { text: "Open the realistic sample", isMain: true, run: () => this.#correct(realistic, "fix") };
+        this.#host.tell({ ...verdict, ruleNotes, sentences: [ABOUT_SMALLEST], action });
+      } else if (!verdict.ruleNotes) this.#host.tell({ ...verdict, ruleNotes });
+    });
   }
 
   /**
@@ -148,7 +152,7 @@ export class OpenMessage {
     const { bytes } = this.editor.doc;
     const { api, version, direction } = subject;
     const expected = this.#host.expecting.expected ?? { name: api, version, direction };
-    this.#host.recognizer.ask(bytes, expected, (answer) => {
+    this.#host.recognize("Looking for the mistake", bytes, expected, (answer) => {
       const isOutdated = !this.#isOpen || this.editor.doc.bytes !== bytes;
       if (isOutdated) return;
       const recognized = "recognized" in answer ? answer.recognized : undefined;
@@ -168,22 +172,20 @@ export class OpenMessage {
     if (fix) verdict.action = { text: fix.text, isMain: true, run: () => this.#correct(this.#withFix(fix), "fix") };
     else if (verdict.state === "wrong") verdict.action = this.#repairAction();
     this.#host.tell(verdict);
-    if (verdict.state === "fits" && verdict.ruleNotes?.length) void this.#addRuleNotes(verdict);
+    if (verdict.state === "fits" && verdict.ruleNotes?.length) this.#addRuleNotes(verdict);
   }
 
   /** Corrects sizes, lengths, counts and CRCs, if that is all that's wrong. */
   #repairAction(): VerdictText["action"] {
-    const { catalog } = this.#host;
-    try {
-      const better = repaired(catalog, this.editor.doc);
-      const { error, findings } = openDoc(catalog, better);
-      const isStillBroken = error !== undefined || findings.length > 0;
-      if (isStillBroken) return undefined;
-      return { text: "Correct lengths and CRCs", isMain: true, run: () => this.#correct(better, "repair") };
-    } catch (error) {
-      if (!(error instanceof KwireError)) throw error;
+    if (!findRepair) {
+      whenLoaded("Looking for a fix", import("./later.ts"), (later) => {
+        findRepair = later.findRepair;
+        if (this.#isOpen) this.#showVerdict();
+      });
       return undefined;
     }
+    const better = findRepair(this.#host.catalog, this.editor.doc);
+    return better && { text: "Correct lengths and CRCs", isMain: true, run: () => this.#correct(better, "repair") };
   }
 
   #withFix({ edits }: Fix): Doc {

@@ -1,6 +1,7 @@
 import { formatOffset } from "kafka-wire/internal/render";
 import { badgeOf, headlineOf } from "../troubleshoot/headline.ts";
 import { make } from "./dom.ts";
+import { whenLoaded } from "./notice.ts";
 import type { Opinion, Recognized } from "./recognition.ts";
 import type { Choice, VerdictText } from "./verdict.ts";
 
@@ -54,6 +55,6 @@ export function opinionVerdict(
 
 function adviceOf(opinion: Opinion): HTMLElement {
   const box = make("div", { className: "explained" });
-  void import("./show-advice.ts").then(({ showAdvice }) => showAdvice(box, opinion));
+  whenLoaded("Loading the advice", import("./show-advice.ts"), ({ showAdvice }) => showAdvice(box, opinion));
   return box;
 }

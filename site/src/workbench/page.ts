@@ -13,6 +13,8 @@ export function byId<T extends HTMLElement>(id: string): T {
 
 /** Shows one part of the workbench, and returns it. */
 export function showOnly(shown: (typeof VIEWS)[number]): HTMLElement {
+  // The examples are low on the first view, and their result begins at the top.
+  if (!byId("begin").hidden) scrollTo(0, 0);
   for (const id of VIEWS) byId(id).hidden = id !== shown;
   return byId(shown);
 }

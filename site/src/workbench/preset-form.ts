@@ -1,5 +1,6 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
 import { type Doc, PRESETS, type Preset, type Subject } from "kafka-wire/internal/edit";
+import { whenLoaded } from "./notice.ts";
 import { byId } from "./page.ts";
 
 /** Fills the form "Start from a message", which opens the message that you choose. */
@@ -15,7 +16,7 @@ export function setUpPresetForm(catalog: Catalog, open: (doc: Doc) => void): voi
   for (const name of PRESETS) preset.add(new Option(name, name, false, name === "realistic"));
   fillVersions();
   api.addEventListener("change", fillVersions);
-  byId("start").addEventListener("submit", async (event) => {
+  byId("start").addEventListener("submit", (event) => {
     event.preventDefault();
     const subject: Subject = {
       kind: "frame",
@@ -24,7 +25,8 @@ export function setUpPresetForm(catalog: Catalog, open: (doc: Doc) => void): voi
       version: Number(version.value),
       sizePrefix: true,
     };
-    const { presetDoc } = await import("./later.ts");
-    open(presetDoc(catalog, subject, preset.value as Preset));
+    whenLoaded("Opening the message", import("./later.ts"), ({ presetDoc }) =>
+      open(presetDoc(catalog, subject, preset.value as Preset)),
+    );
   });
 }

@@ -2,6 +2,7 @@ import { MAX_LARGE_LINK_BYTES, readShare } from "kafka-wire/internal/edit";
 import { KwireError } from "kafka-wire/internal/error";
 import type { Bench } from "./bench.ts";
 import { keptMessage } from "./kept-message.ts";
+import { whenLoaded } from "./notice.ts";
 import { byId, SITE_ROOT } from "./page.ts";
 import type { Sources, Visit } from "./sources.ts";
 
@@ -39,9 +40,10 @@ function openLinkedSource(sources: Sources, fragment: string): boolean {
   const guide = /^#guide=([a-z-]+)$/.exec(fragment)?.[1];
   const incident = /^#incident=([a-z-]+)$/.exec(fragment)?.[1];
   if (token !== undefined)
-    void import("./later.ts")
-      .then(({ fetchServedFile }) => fetchServedFile(SITE_ROOT, token))
-      .then(({ name, file }) => sources.openFile(name, file));
+    whenLoaded("Opening the file", import("./later.ts"), async ({ fetchServedFile }) => {
+      const { name, file } = await fetchServedFile(SITE_ROOT, token);
+      void sources.openFile(name, file);
+    });
   else if (tap) void sources.openTap(tap);
   else if (guide) sources.openCapture(`${guide}.pcap`, "guides/", "Exchanges");
   else if (incident) sources.openCapture(`${incident}.pcap.gz`, "troubleshoot/");

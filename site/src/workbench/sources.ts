@@ -3,8 +3,10 @@ import { keepTap } from "./kept-tap.ts";
 import type { TabName } from "./listing/capture-tabs.ts";
 import type { ListingView } from "./listing/listing-view.ts";
 import type { ListingHost } from "./listing/open-listing.ts";
+import { whenLoaded } from "./notice.ts";
 import { byId, resetAddress, SITE_ROOT, showOnly } from "./page.ts";
 import { pastedFile } from "./pasted.ts";
+import { Status } from "./status.ts";
 
 /** The state of a list in the tab's history. */
 export interface Visit {
@@ -35,12 +37,10 @@ export class Sources {
   async openFile(name: string, source: File | Promise<File>, more: File[] = [], firstTab?: TabName): Promise<void> {
     const bench = this.#bench;
     const previous = this.#state.kind === "list" ? this.#state.file : undefined;
-    const reading = this.#startReading();
+    const { reading, status } = this.#startReading(name);
     const { signal } = reading;
-    const progress = (title: string): void => bench.tell({ state: "busy", title, sentences: [] });
-    byId("input-is").textContent = name;
-    byId("input-text").textContent = "";
-    progress("Reading the file");
+    const progress = (share?: number): void => status.show(`Opening ${name}`, share);
+    progress();
     try {
       const [first, lists] = await Promise.all([source, import("./listing/open-listing.ts")]);
       const [file = previous, ...skipped] = await lists.takeKeyLogs([first, ...more]);
@@ -57,6 +57,8 @@ export class Sources {
     } catch (error) {
       if (signal.aborted) return;
       bench.tell({ state: "wrong", title: "This file can't be read", sentences: [(error as Error).message] });
+    } finally {
+      status.hide();
     }
   }
 
@@ -64,15 +66,17 @@ export class Sources {
    * Opens files from the reader. Schemas are added to what is open.
    * @param areSchemas whether the reader said so. Otherwise their names decide.
    */
-  async takeFiles(files: readonly File[], areSchemas = false): Promise<void> {
-    const { takeSchemas } = await import("./schemas/take-schemas.ts");
-    const [first, ...more] = await takeSchemas(files, areSchemas);
-    if (first) {
-      resetAddress();
-      return this.openFile(first.name, first, more);
-    }
-    if (this.#state.kind === "list") this.#state.view.refresh();
-    this.#bench.message?.editor.refresh();
+  takeFiles(files: readonly File[], areSchemas = false): void {
+    const text = files.length === 1 ? `Opening ${files[0]!.name}` : "Opening the files";
+    whenLoaded(text, import("./schemas/take-schemas.ts"), async ({ takeSchemas }) => {
+      const [first, ...more] = await takeSchemas(files, areSchemas);
+      if (first) {
+        resetAddress();
+        return void this.openFile(first.name, first, more);
+      }
+      if (this.#state.kind === "list") this.#state.view.refresh();
+      this.#bench.message?.editor.refresh();
+    });
   }
 
   /** Opens a capture that is part of the site. */
@@ -86,13 +90,17 @@ export class Sources {
 
   /** Opens the traffic of `kwire tap --ui`. */
   async openTap(token: string): Promise<void> {
-    const reading = this.#startReading();
+    const { reading, status } = this.#startReading("");
+    status.show("Connecting to the tap");
     try {
       const { openTap } = await import("./listing/open-tap.ts");
       this.#keepList(await openTap(decodeURIComponent(token), this.#hostFor(reading.signal)), reading);
       keepTap(token);
     } catch (error) {
+      if (reading.signal.aborted) return;
       this.#bench.tell({ state: "wrong", title: "This tap can't be reached", sentences: [(error as Error).message] });
+    } finally {
+      status.hide();
     }
   }
 
@@ -124,12 +132,16 @@ export class Sources {
     this.#state = { kind: "none" };
   }
 
-  #startReading(): AbortController {
+  #startReading(name: string): { reading: AbortController; status: Status } {
     this.close();
     const reading = new AbortController();
     this.#state = { kind: "reading", reading };
+    const status = new Status();
+    reading.signal.addEventListener("abort", () => status.hide());
+    byId("input-is").textContent = name;
+    byId("input-text").textContent = "";
     showOnly("bench");
-    return reading;
+    return { reading, status };
   }
 
   /** Lets the browser's Back button return to the list. */

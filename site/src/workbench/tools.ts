@@ -5,6 +5,7 @@ import { LITERALS } from "kafka-wire/internal/render";
 import { toHex } from "kafka-wire/internal/wire";
 import { button, choice, download, make } from "./dom.ts";
 import type { Editor } from "./editor.ts";
+import { whenLoaded } from "./notice.ts";
 import { chooseSchemas } from "./page.ts";
 
 /** Returns what is known about the message now. */
@@ -15,12 +16,12 @@ type About = () => { expected?: ExpectedMessage | undefined; fixed?: Doc | undef
  * @param said shows their results
  */
 export function exportTools(catalog: Catalog, editor: Editor, said: HTMLElement, about?: About): HTMLElement[] {
-  const share = async (): Promise<void> => {
-    const { openShareDialog } = await import("./later.ts");
-    const { expected, fixed } = about?.() ?? {};
-    const page = location.origin + location.pathname;
-    attempt(said, () => openShareDialog(catalog, editor.view, fixed, { select: editor.selected, expected }, page));
-  };
+  const share = (): void =>
+    whenLoaded("Making the link", import("./later.ts"), ({ openShareDialog }) => {
+      const { expected, fixed } = about?.() ?? {};
+      const page = location.origin + location.pathname;
+      attempt(said, () => openShareDialog(catalog, editor.view, fixed, { select: editor.selected, expected }, page));
+    });
   return [
     copyMenu(editor, said),
     button("Download", () => download("message.bin", editor.doc.bytes.slice()), { className: "link" }),
@@ -34,33 +35,36 @@ export function toolsOf(catalog: Catalog, editor: Editor, about: About): HTMLEle
   const { subject } = editor.doc;
   const tools = exportTools(catalog, editor, said, about);
   if (subject.kind === "frame" && subject.direction === "request") {
-    const send = async (): Promise<void> =>
-      (await import("../send/send-dialog.ts")).openSendDialog(editor.doc.bytes, subject.sizePrefix);
+    const send = (): void =>
+      whenLoaded("Preparing to send", import("../send/send-dialog.ts"), ({ openSendDialog }) =>
+        openSendDialog(editor.doc.bytes, subject.sizePrefix),
+      );
     tools.push(button("Send", send, { className: "link" }));
   }
   if (subject.kind !== "records") {
     const name = subject.kind === "message" ? subject.name : catalog.api(subject.api)[subject.direction].name;
     const versions = catalog.versions(name).map((version) => [String(version), `v${version}`] as const);
-    const convert = async (text: string): Promise<void> => {
-      const { atVersion } = await import("./later.ts");
-      attempt(said, () => {
-        const { doc, dropped } = atVersion(catalog, editor.doc, Number(text));
-        const more = dropped.length > 4 ? ` and ${dropped.length - 4} more` : "";
-        const lost = dropped.length > 0 ? ` It doesn't have ${dropped.slice(0, 4).join(", ")}${more}.` : "";
-        editor.replace(doc, "version", `Converted to v${text}.${lost}`);
+    const convert = (text: string): void =>
+      whenLoaded(`Converting to v${text}`, import("./later.ts"), ({ atVersion }) => {
+        attempt(said, () => {
+          const { doc, dropped } = atVersion(catalog, editor.doc, Number(text));
+          const more = dropped.length > 4 ? ` and ${dropped.length - 4} more` : "";
+          const lost = dropped.length > 0 ? ` It doesn't have ${dropped.slice(0, 4).join(", ")}${more}.` : "";
+          editor.replace(doc, "version", `Converted to v${text}.${lost}`);
+        });
       });
-    };
     tools.push(choice("Convert to", versions, String(subject.version), convert));
   }
   const presets = [["", "choose"] as const, ...PRESETS.map((preset) => [preset, preset] as const)];
   tools.push(
-    choice("Fill with values", presets, "", async (preset) => {
-      const { presetDoc } = await import("./later.ts");
-      attempt(said, () => {
-        if (!preset) return;
-        editor.replace(presetDoc(catalog, editor.doc.subject, preset as Preset), "preset", `Filled: ${preset}.`);
-      });
-    }),
+    choice("Fill with values", presets, "", (preset) =>
+      whenLoaded("Filling in the values", import("./later.ts"), ({ presetDoc }) => {
+        attempt(said, () => {
+          if (!preset) return;
+          editor.replace(presetDoc(catalog, editor.doc.subject, preset as Preset), "preset", `Filled: ${preset}.`);
+        });
+      }),
+    ),
   );
   if (editor.hasRecords) tools.push(button("Add schemas", chooseSchemas, { className: "link" }));
   return [...tools, said];

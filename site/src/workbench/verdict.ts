@@ -4,7 +4,7 @@ import { make, withCode } from "./dom.ts";
 /** What the page says about the input. */
 export interface VerdictText {
   /** `fits` and `wrong` are certain. `unsure` means that other readings are nearly as good, or that nothing fits. */
-  state: "fits" | "wrong" | "unsure" | "busy";
+  state: "fits" | "wrong" | "unsure";
   title: string;
   /** The most important sentence comes first. Only that one is shown if there is a message below. */
   sentences: readonly string[];
@@ -35,7 +35,7 @@ export interface Choice {
 export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
   const { title, sentences, ruleNotes = [], missingCodecs = [], answer, page, action, readings, hasMessage } = verdict;
   const state = chooseState(verdict);
-  const sign = { wrong: "!", unsure: "?", fits: "", busy: "…" }[state];
+  const sign = { wrong: "!", unsure: "?", fits: "" }[state];
   const [first, ...others] = sentences;
   // A screen reader announces changes of an element that stays.
   const words = box.querySelector<HTMLElement>("[role=status]")!;
@@ -56,7 +56,7 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
   else words.append(...rest);
   if (answer) words.append(answer.advice, ...answer.notes.map((note) => make("p", {}, ...withCode(note))));
   const focused = document.activeElement?.closest(".do, .readings")?.className;
-  for (const old of box.querySelectorAll(":scope > :is(.do, .readings)")) old.remove();
+  removeControls(box);
   if (action) {
     const button = make("button", { type: "button", className: action.isMain ? "button main" : "button" }, action.text);
     button.addEventListener("click", action.run);
@@ -67,6 +67,16 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
   const list = readingList(readings.title, readings.choices);
   box.append(list);
   if (focused === "readings") list.querySelector<HTMLElement>(":checked")?.focus();
+}
+
+/** Removes the verdict, with its button and its readings. */
+export function clearVerdict(box: HTMLElement): void {
+  box.querySelector("[role=status]")!.replaceChildren();
+  removeControls(box);
+}
+
+function removeControls(box: HTMLElement): void {
+  for (const old of box.querySelectorAll(":scope > :is(.do, .readings)")) old.remove();
 }
 
 /** A message only gets a tick if all of it was read, and it breaks no rule. */

@@ -36,7 +36,7 @@ async function pasted(text: string, options = {}): Promise<Page> {
 async function decode(page: Page, text: string): Promise<void> {
   await page.fill("#ask", text);
   await page.click('button:text-is("Decode")');
-  await page.waitForSelector("#verdict h1:not(:has(.busy))");
+  await page.waitForSelector("#verdict h1");
 }
 
 async function started(api: string, direction: string, preset = "smallest", version?: string): Promise<Page> {
@@ -57,7 +57,7 @@ async function expectResponse(page: Page): Promise<void> {
     const previous = await page.waitForSelector("#verdict h1");
     await page.locator("#expected select").nth(i).selectOption(value);
     await previous.waitForElementState("hidden");
-    await page.waitForSelector("#verdict h1:not(:has(.busy))");
+    await page.waitForSelector("#verdict h1");
   }
   await page.waitForSelector("#verdict .do .main");
 }
@@ -119,7 +119,7 @@ describe("pasting", () => {
     await page.reload();
     await page.fill("#ask", "00");
     await page.click('button:text-is("Decode")');
-    await page.waitForSelector("#verdict h1 .busy");
+    await page.waitForSelector("#announcer:text-is('Decoding')");
     isStuck = false;
     await page.click('button:text-is("New")');
     await decode(page, RESPONSE);

@@ -1,4 +1,5 @@
 import { loadSchemas } from "../schemas/load-schemas.ts";
+import { Status } from "../status.ts";
 import { loadWords } from "../words.ts";
 import { loadAvailableCodecs } from "./available-codecs.ts";
 import { allKeys } from "./key-logs.ts";
@@ -16,7 +17,8 @@ export interface ListingHost extends Omit<ListingEvents, "load" | "search" | "em
   signal: AbortSignal;
   /** Files that came with this one, and aren't read. */
   skipped: readonly File[];
-  progress(text: string): void;
+  /** Gets how much of the file was read, between 0 and 1. */
+  progress(share: number): void;
   /** Shows the element for the listing, and returns it. */
   show(): HTMLElement;
 }
@@ -30,14 +32,27 @@ export async function openListing(file: File, host: ListingHost): Promise<Listin
   host.signal.throwIfAborted();
   const { promise, resolve, reject } = Promise.withResolvers<ListingView | undefined>();
   const worker = new Worker(new URL("./listing-worker.ts", import.meta.url), { type: "module" });
-  const load = (number: number): void => worker.postMessage(number);
+  const loading = new Status();
+  let wanted: number | undefined;
+  const load = (number: number): void => {
+    wanted = number;
+    loading.show("Loading the selected row");
+    worker.postMessage(number);
+  };
+  const fail = (reason: string): void => {
+    loading.hide();
+    view?.say(reason);
+    reject(new Error(reason));
+  };
   const search = workerSearch(worker);
   const emptyText = "This capture has no Kafka requests that can be read.";
   let view: ListingView | undefined;
-  worker.onerror = () => reject(new Error("Reload the page and try again."));
+  worker.onerror = () => fail("Reload the page and try again.");
   worker.onmessage = ({ data: reply }: MessageEvent<Reply>) => {
-    if ("messages" in reply) view?.showMessages(reply.number, reply.messages);
-    else if ("listing" in reply) {
+    if ("messages" in reply) {
+      if (reply.number === wanted) loading.hide();
+      view?.showMessages(reply.number, reply.messages);
+    } else if ("listing" in reply) {
       if (host.skipped.length > 0)
         reply.listing?.warnings.push(
           "Only this file was read. To read several as one, run `kwire diagnose FILE…` or `kwire capture FILE…`.",
@@ -45,18 +60,17 @@ export async function openListing(file: File, host: ListingHost): Promise<Listin
       view =
         reply.listing && new ListingView(host.show(), file.name, reply.listing, { ...host, load, search, emptyText });
       resolve(view);
-    } else if ("error" in reply) {
-      view?.say(reply.error);
-      reject(new Error(reply.error));
-    } else {
-      const text = `Reading the file: ${Math.floor(reply.progress * 100)} %`;
-      if (view) view.say(text);
-      else host.progress(text);
-    }
+    } else if ("error" in reply) fail(reply.error);
+    else if (view) {
+      // The pane still has the row that was selected before.
+      view.say("");
+      loading.show("Reading the file again for this row", reply.progress);
+    } else host.progress(reply.progress);
   };
   host.signal.addEventListener("abort", () => {
     worker.onmessage = null;
     worker.terminate();
+    loading.hide();
     view?.destroy();
     reject(host.signal.reason);
   });

@@ -5,6 +5,7 @@ import { fromBase64 } from "kafka-wire/internal/wire";
 import tapStyles from "../../styles/tap.css?url";
 import { button } from "../dom.ts";
 import { loadSchemas } from "../schemas/load-schemas.ts";
+import { withStatus } from "../status.ts";
 import { loadWords } from "../words.ts";
 import { loadAvailableCodecs } from "./available-codecs.ts";
 import { entryOf } from "./exchange-entry.ts";
@@ -35,6 +36,9 @@ interface News {
   /** Only if they are newer than those that the page has. */
   figures?: Figures;
 }
+
+/** A request or response, as the tap sends it. */
+type SentMessage = Pick<EntryMessage, "subject"> & { base64: string };
 
 /**
  * Shows the traffic of `kwire tap --ui` as it comes, with its verdict and the controls for its rules.
@@ -68,7 +72,7 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
     { className: "button" },
   );
   const load = (number: number): void =>
-    void ask<(Pick<EntryMessage, "subject"> & { base64: string })[]>(`exchange/${number}`).then(
+    void withStatus("Loading the selected row", ask<SentMessage[]>(`exchange/${number}`)).then(
       (messages) =>
         view.showMessages(
           number,

@@ -1,5 +1,6 @@
 import { keyText, type PayloadSchemaFile, type SchemaKey, type SchemaSource } from "kafka-wire/internal/payload";
 import { pageSchemas } from "../schemas/page-schemas.ts";
+import { withStatus } from "../status.ts";
 import { askTap, parseWithBytes } from "./tap-client.ts";
 
 /** Other bytes can look like a schema ID. */
@@ -27,7 +28,7 @@ export async function useTapSchemas(token: string, signal: AbortSignal, onArriva
     if (known.has(id) || known.size >= MAX_IDS) return known.get(id);
     known.set(id, undefined);
     // If the tap has stopped, the page says so, and the schema stays missing.
-    load(key).catch(() => {});
+    withStatus("Loading a schema", load(key)).catch(() => {});
     return undefined;
   };
   await pageSchemas.useTap(files, find);

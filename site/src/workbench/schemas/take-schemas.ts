@@ -1,9 +1,9 @@
+import { ERROR_MS, showNotice } from "../notice.ts";
 import { byId } from "../page.ts";
 import { loadSchemas } from "./load-schemas.ts";
 import { isSchemaFile, pageSchemas } from "./page-schemas.ts";
 
 const NOTICE_MS = 8000;
-let hiding: ReturnType<typeof setTimeout> | undefined;
 
 /**
  * Keeps the files that are schemas, says what became of them, and returns the others.
@@ -18,18 +18,8 @@ export async function takeSchemas(files: readonly File[], areSchemas: boolean): 
   await loadSchemas();
   if (schemas.length > 0)
     await pageSchemas.add(schemas).then(
-      (text) => tell(text, NOTICE_MS),
-      (error: Error) => tell(`No schema was added. ${error.message}`, 4 * NOTICE_MS),
+      (text) => showNotice(text, NOTICE_MS),
+      (error: Error) => showNotice(`No schema was added. ${error.message}`, ERROR_MS),
     );
   return files.filter((_, i) => !verdicts[i]);
-}
-
-/** Shows a sentence for a while, or until it's clicked. */
-function tell(text: string, ms: number): void {
-  const notice = byId("notice");
-  const hide = (): void => notice.replaceChildren();
-  notice.textContent = text;
-  notice.onclick = hide;
-  clearTimeout(hiding);
-  hiding = setTimeout(hide, ms);
 }

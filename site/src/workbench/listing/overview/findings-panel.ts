@@ -9,6 +9,7 @@ import {
 } from "kafka-wire/internal/diagnosis";
 import { commandBlock } from "../../../troubleshoot/command-block.ts";
 import { button, make, withCode } from "../../dom.ts";
+import { withStatus } from "../../status.ts";
 import type { WantedField } from "../find-field.ts";
 import type { Chart } from "./chart.ts";
 import { clusterParts } from "./cluster-parts.ts";
@@ -132,7 +133,7 @@ export class FindingsPanel {
 
   async #draw(picture: Picture, report: DiagnosisReport, place: HTMLElement): Promise<void> {
     try {
-      const { Chart } = await import("./chart.ts");
+      const { Chart } = await withStatus("Loading the picture", import("./chart.ts"));
       if (!place.isConnected || place.firstChild) return;
       const plot = plotOf(this.#links ? picture : withoutExchanges(picture), report);
       const chart = new Chart(plot, ({ fields }, { exchange, value }) =>

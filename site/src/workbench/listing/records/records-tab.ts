@@ -1,6 +1,7 @@
 import type { RecordStory } from "kafka-wire/internal/story";
 import { amountOf, grouped } from "kafka-wire/internal/text";
 import { button, make } from "../../dom.ts";
+import { Status } from "../../status.ts";
 import { RowList } from "../row-list.ts";
 import type { Scope } from "../scope.ts";
 import type { TabPanel } from "../tabs.ts";
@@ -36,6 +37,7 @@ export class RecordsTab implements TabPanel {
   readonly #stop = button("Stop", () => this.stop(), { className: "button", hidden: true });
   readonly #again = button("Refresh", () => this.#searchAgain(), { className: "button", hidden: true });
   readonly #remark = make("p", { className: "remark", hidden: true });
+  readonly #status = new Status();
   #scope: Scope = {};
   #stories: readonly RecordStory[] = [];
   #selected: RecordStory | undefined;
@@ -97,6 +99,7 @@ export class RecordsTab implements TabPanel {
   stop(): void {
     clearTimeout(this.#typing);
     this.#searching?.abort();
+    this.#status.hide();
   }
 
   #searchAgain(): void {
@@ -112,6 +115,7 @@ export class RecordsTab implements TabPanel {
     this.#searching = searching;
     this.#isOutdated = false;
     this.#again.hidden = true;
+    this.#status.show("Searching the records");
     this.#showProgress({ share: 0, matchCount: 0 });
     try {
       const query = recordQueryOf(this.#query.value, this.#scope);
@@ -138,6 +142,7 @@ export class RecordsTab implements TabPanel {
       time === before.time &&
       offsets[0] === before.offsets[0];
     if (this.#stop.matches(":focus")) this.#query.focus();
+    this.#status.hide();
     this.#progress.hidden = this.#stop.hidden = true;
     this.#count.ariaBusy = "false";
     this.#count.textContent = amountOf(stories.length, "record");

@@ -1,6 +1,7 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { withCopyButton } from "../../../troubleshoot/copy-button.ts";
 import { make } from "../../dom.ts";
+import { withStatus } from "../../status.ts";
 import { RuleBox } from "./rule-box.ts";
 import { RuleList } from "./rule-list.ts";
 import type { SeenValues, TapRule, TapSetup } from "./rule-terms.ts";
@@ -88,7 +89,7 @@ export class RulesPanel {
     this.#isAdding = true;
     try {
       this.#showError("");
-      for (const rule of rules) await this.#client.add(rule);
+      for (const rule of rules) await withStatus("Adding the rule", this.#client.add(rule));
       if (input.value.trim() === text) input.value = "";
       this.#status.textContent = `Added ${text}`;
       await this.refresh();
@@ -102,7 +103,7 @@ export class RulesPanel {
 
   async #remove({ id, rule }: TapRule): Promise<void> {
     try {
-      await this.#client.remove(id);
+      await withStatus("Removing the rule", this.#client.remove(id));
       this.#status.textContent = `Removed ${rule}`;
       await this.refresh();
     } catch (error) {
