@@ -1,52 +1,63 @@
-// `node bench/first-start.ts COMMIT`: the time until `npm start` prints its address, in fresh clones of HEAD and of another
-// commit. The installation isn't timed. The clones take turns, and each start follows a `git clean`.
+// `node bench/first-start.ts COMMIT`: the time from `npm start` until the home page and a message's page have arrived,
+// for HEAD and for another commit in turns. Each start has a fresh clone and an empty npm cache, so it installs too.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 
 const ROUNDS = 3;
-const PAGES = ["", "Vote/v2/", "Vote/v2/request.bin", "Fetch/diff/12-13/", "workbench/", "search.json", "sw.js"];
+const FIRST_PAGES = ["", "Vote/v2/"];
+/** A build writes this file last. */
+const LAST_FILE = "sw.js";
+/** A user's path has neither this checkout's commands nor its Node. */
+const PATH = process.env
+  .PATH!.split(delimiter)
+  .filter((folder) => !folder.includes("node_modules"))
+  .join(delimiter);
 
 const [commit] = process.argv.slice(2);
 if (commit === undefined) throw new Error("usage: node bench/first-start.ts COMMIT");
-const [current, other] = [cloneAndInstall("HEAD"), cloneAndInstall(commit)];
 for (let round = 0; round < ROUNDS; round++) {
-  const [seconds, otherSeconds] = [await timeStart(current), await timeStart(other)];
-  console.log(
-    `HEAD ${seconds.toFixed(1)} s, ${commit} ${otherSeconds.toFixed(1)} s, ratio ${(seconds / otherSeconds).toFixed(2)}`,
-  );
+  const [current, other] = [await timeStart("HEAD"), await timeStart(commit)];
+  for (const step of ["first pages", "whole site"] as const) {
+    const ratio = (current[step] / other[step]).toFixed(2);
+    console.log(`${step}: HEAD ${current[step].toFixed(1)} s, ${commit} ${other[step].toFixed(1)} s, ratio ${ratio}`);
+  }
 }
 
-function cloneAndInstall(revision: string): string {
-  const cwd = mkdtempSync(join(tmpdir(), "kwire-first-start-"));
-  process.on("exit", () => rmSync(cwd, { recursive: true }));
+async function timeStart(revision: string): Promise<Record<"first pages" | "whole site", number>> {
+  const folder = mkdtempSync(join(tmpdir(), "kwire-first-start-"));
+  const cwd = join(folder, "clone");
   execFileSync("git", ["clone", "--quiet", join(import.meta.dirname, ".."), cwd]);
   execFileSync("git", ["checkout", "--quiet", revision], { cwd });
-  execFileSync(join(cwd, "kwire"), ["--version"], { cwd });
-  return cwd;
-}
-
-async function timeStart(cwd: string): Promise<number> {
-  execFileSync("git", ["clean", "-fdxq", "--exclude=/node_modules"], { cwd });
   const start = performance.now();
   const npm = spawn("npm", ["start", "--", "--port", "0", "--no-open"], {
     cwd,
+    env: { ...process.env, PATH, npm_config_cache: join(folder, "cache") },
     detached: true,
     stdio: ["ignore", "pipe", "ignore"],
   });
   const exited = once(npm, "exit");
-  for await (const line of createInterface({ input: npm.stdout })) {
-    if (!line.startsWith("http://")) continue;
-    const seconds = (performance.now() - start) / 1000;
-    const responses = await Promise.all(PAGES.map((page) => fetch(line + page, { method: "HEAD" }))).finally(() =>
-      process.kill(-npm.pid!, "SIGINT"),
-    );
+  try {
+    for await (const line of createInterface({ input: npm.stdout })) {
+      if (!line.startsWith("http://")) continue;
+      for (const page of FIRST_PAGES) await download(line + page);
+      const firstPages = (performance.now() - start) / 1000;
+      await download(line + LAST_FILE);
+      return { "first pages": firstPages, "whole site": (performance.now() - start) / 1000 };
+    }
+    throw new Error(`npm start printed no address for ${revision}`);
+  } finally {
+    if (npm.exitCode === null) process.kill(-npm.pid!, "SIGINT");
     await exited;
-    for (const { ok, url, status } of responses) if (!ok) throw new Error(`${url}: expected status 200, got ${status}`);
-    return seconds;
+    rmSync(folder, { recursive: true });
   }
-  throw new Error(`npm start printed no address in ${cwd}`);
+}
+
+async function download(url: string): Promise<void> {
+  const response = await fetch(url);
+  await response.arrayBuffer();
+  if (!response.ok) throw new Error(`${url}: expected status 200, got ${response.status}`);
 }

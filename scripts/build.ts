@@ -1,23 +1,16 @@
 // `npm run build [-- --package | --site] [--schemas PATH | --add-schemas PATH]`: the catalogue, the package (dist/) and the site (site/dist/).
-import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { buildPackage, buildPrograms, buildSite, bundleCatalog, packBuiltSite } from "./lib/build-steps.ts";
+import { SCHEMA_OPTIONS, toSchemaVariables } from "./lib/schema-options.ts";
 
 const { values } = parseArgs({
   options: {
     package: { type: "boolean" },
     site: { type: "boolean" },
-    schemas: { type: "string" },
-    "add-schemas": { type: "string" },
+    ...SCHEMA_OPTIONS,
   },
 });
-if (values.schemas && values["add-schemas"]) {
-  console.error("expected --schemas or --add-schemas, got both");
-  process.exit(2);
-}
-const path = values.schemas ?? values["add-schemas"];
-const variable = values.schemas ? "KWIRE_SCHEMAS" : "KWIRE_ADD_SCHEMAS";
-const schemas = path ? { [variable]: resolve(process.env.INIT_CWD ?? process.cwd(), path) } : {};
+const schemas = toSchemaVariables(values);
 
 process.exitCode = (await bundleCatalog()) && (await build()) ? 0 : 1;
 

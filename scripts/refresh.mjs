@@ -11,7 +11,7 @@ const GENERATED = "src/inspect/recognize/pattern-data.ts";
 
 const modifiedMs = (/** @type {string} */ path) => statSync(ROOT + path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 
-await ensureInstalled();
+await ensureInstalled("essentials");
 const files = FOLDERS.flatMap((folder) =>
   readdirSync(ROOT + folder, { recursive: true }).map((name) => `${folder}/${name}`),
 );

@@ -1,6 +1,7 @@
 // `npm run script -- NAME [ARGUMENTS]`: installs and generates what is missing, and runs `scripts/NAME.ts` on the
 // repository's own Node. Runs on Node 20 with nothing installed.
 import { readdirSync } from "node:fs";
+import { ensureInstalled } from "./lib/install.mjs";
 import { NODE, ROOT } from "./lib/repository.mjs";
 import { run } from "./lib/run.mjs";
 
@@ -13,6 +14,7 @@ if (!names.includes(name)) {
   console.error("The top of scripts/NAME.ts says what it does.");
   process.exit(2);
 }
+await ensureInstalled();
 await import("./refresh.mjs");
 const { code } = await run(NODE, [`scripts/${name}.ts`, ...args]);
 process.exit(code);

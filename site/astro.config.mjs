@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { defineConfig } from "astro/config";
 import { INTERNAL_ALIASES } from "../scripts/lib/entry-points.ts";
 import { collectLicenses } from "../scripts/lib/licenses.ts";
+import { renderOnRequest } from "../scripts/lib/render-on-request.ts";
 
 // Pages fetch what is said of messages and fields once they show something; see `provideWords`.
 const wordsLater = {
@@ -46,6 +47,8 @@ export default defineConfig({
   // Where the site will be, such as https://example.com/kwire. Previews of links need the whole address.
   site: address?.origin,
   base: address?.pathname ?? "/",
+  // Only `npm start` gives the build a channel. With an address, a page's links only work here after the build's last step.
+  integrations: process.send && !address ? [renderOnRequest()] : [],
   trailingSlash: "always",
   compressHTML: true,
   devToolbar: { enabled: false },

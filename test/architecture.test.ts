@@ -315,7 +315,7 @@ test("the site imports only what the package exports", () => {
         )
         .map((module) => `${file} imports ${module}`);
     });
-  const buildHelpers = ["entry-points", "licenses"].map(
+  const buildHelpers = ["entry-points", "licenses", "render-on-request"].map(
     (name) => `site/astro.config.mjs imports ../scripts/lib/${name}.ts`,
   );
   expect(faults).toEqual(buildHelpers);

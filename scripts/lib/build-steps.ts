@@ -1,4 +1,6 @@
+import type { ChildProcess } from "node:child_process";
 import { rmSync } from "node:fs";
+import astro from "astro/package.json" with { type: "json" };
 import { NODE, ROOT, SITE_ARCHIVE } from "./repository.mjs";
 import { runStep } from "./step.ts";
 
@@ -6,6 +8,9 @@ import { runStep } from "./step.ts";
 export function bundleCatalog(): Promise<boolean> {
   return runStep("catalogue", { command: NODE, args: ["scripts/bundle-catalog.ts"] });
 }
+
+// On Windows, the installed command is a `.cmd` file, which has no channel for messages.
+const ASTRO = `${ROOT}node_modules/astro/${astro.bin.astro}`;
 
 type Step = readonly [title: string, command: string, ...args: string[]];
 
@@ -42,10 +47,12 @@ export function buildPrograms(): Promise<boolean> {
  * Builds `site/dist/`. The pages come from the sources, and the files next to them need the built library.
  * @param schemas the variable that names a fork's schemas: `KWIRE_SCHEMAS` or `KWIRE_ADD_SCHEMAS`
  * @param library a build of the library that is still running
+ * @param onStart gets Astro's process, which then renders the pages that it is asked for
  */
 export async function buildSite(
   schemas: Record<string, string> = {},
   library: Promise<boolean> = Promise.resolve(true),
+  onStart?: (astro: ChildProcess) => void,
 ): Promise<boolean> {
   const cwd = `${ROOT}site`;
   const env = { ASTRO_TELEMETRY_DISABLED: "1", ...schemas };
@@ -58,7 +65,7 @@ export async function buildSite(
   // The service worker goes first, so that a half-deleted site doesn't look complete.
   for (const path of [SITE_ARCHIVE, `${cwd}/dist/sw.js`, `${cwd}/dist`]) rmSync(path, { recursive: true, force: true });
   const results = await Promise.all([
-    runStep("site", { command: "astro", args: ["build"], cwd, env, progress }),
+    runStep("site", { command: NODE, args: [ASTRO, "build"], cwd, env, progress, onStart }),
     library.then((isBuilt) => isBuilt && runScript("site, other files", "scripts/write-files.ts")),
   ]);
   return results.every(Boolean) && runScript("site, finished", "scripts/post-build.ts");

@@ -1,5 +1,5 @@
 // Plain JavaScript without dependencies: it runs on Node 20, before anything is installed.
-import { existsSync, lstatSync, statSync } from "node:fs";
+import { existsSync, lstatSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { startProgress } from "./progress.mjs";
@@ -13,33 +13,46 @@ const OUTER_OPTIONS = ["global", "location", "install_links", "dry_run", "omit",
 const LIMITS_MS = [5, 10, 20].map((minutes) => minutes * 60_000);
 
 /**
- * Whether the packages of package-lock.json are there: npm writes node_modules/.package-lock.json last, so an
- * interrupted install does not count.
+ * `essentials` are the packages that the site and the command need. `all` adds the tools for tests and checks.
+ * @typedef {"essentials" | "all"} PackageSet
  */
-function isInstalled() {
-  const installed = modifiedMs("node_modules/.package-lock.json");
-  return installed !== undefined && existsSync(NODE) && installed >= (modifiedMs("package-lock.json") ?? 0);
+
+/** npm writes this list last, so an interrupted installation doesn't count. */
+const INSTALLED_LIST = "node_modules/.package-lock.json";
+
+/**
+ * Whether these packages of package-lock.json are there.
+ * @param {PackageSet} packages
+ */
+function isInstalled(packages) {
+  const installed = modifiedMs(INSTALLED_LIST);
+  if (installed === undefined || !existsSync(NODE) || installed < (modifiedMs("package-lock.json") ?? 0)) return false;
+  return packages === "essentials" || readFileSync(ROOT + INSTALLED_LIST, "utf8").includes('"dev": true');
 }
 
 /**
  * Installs the packages of package-lock.json where they are missing or older than it. Says so on stderr, and shows
  * what npm said only when it failed; then the process ends with exit code 1.
+ * @param {PackageSet} [packages]
  * @param {readonly number[]} [limitsMs]
  */
-export async function ensureInstalled(limitsMs = LIMITS_MS) {
-  if (isInstalled()) return;
+export async function ensureInstalled(packages = "all", limitsMs = LIMITS_MS) {
+  if (isInstalled(packages)) return;
   if (lstatSync(`${ROOT}node_modules`, { throwIfNoEntry: false })?.isSymbolicLink()) {
     console.error(
       "kwire: node_modules is a link, and npm ci would empty the folder that it leads to. Remove the link.",
     );
     process.exit(1);
   }
-  const lock = await takeLock();
-  if (isInstalled()) return lock.close();
-  console.error("Installing the packages of package-lock.json (npm ci); this usually takes 20 to 60 seconds.");
+  const lock = await takeLock(packages);
+  if (isInstalled(packages)) return lock.close();
+  // `npm ci` would first delete the packages that a running `npm start` uses.
+  const command = isInstalled("essentials") ? ["install", "--no-save"] : ["ci"];
+  const args = [...command, packages === "all" ? "--include=dev" : "--omit=dev"];
+  console.error(`Installing packages (npm ${args.join(" ")}). This usually takes 15 to 60 seconds.`);
   const finish = startProgress("installing");
   // Sockets have no file descriptors on Windows.
-  const { code, output, isLate } = await install(process.platform === "win32" ? undefined : lock.fd, limitsMs);
+  const { code, output, isLate } = await install(args, process.platform === "win32" ? undefined : lock.fd, limitsMs);
   lock.close();
   const seconds = finish();
   if (code === 0 && existsSync(NODE)) {
@@ -48,37 +61,43 @@ export async function ensureInstalled(limitsMs = LIMITS_MS) {
   }
   console.error(output.trimEnd());
   if (isLate) {
-    console.error(`kwire: npm ci didn't finish in ${seconds}. Run \`npm ci --loglevel=http\` to see where it waits.`);
+    console.error(
+      `kwire: npm ${args[0]} didn't finish in ${seconds}. Run \`npm ci --loglevel=http\` to see where it waits.`,
+    );
   } else if (code === 0) {
     console.error(
       "kwire: the package `node` came without its program: is `ignore-scripts` set, or its download barred?",
     );
   } else {
-    console.error(`kwire: npm ci failed with exit code ${code}, see above. It needs the network the first time.`);
+    console.error(
+      `kwire: npm ${args[0]} failed with exit code ${code}, see above. It needs the network the first time.`,
+    );
   }
   process.exit(1);
 }
 
 /**
- * Runs `npm ci`. If it hangs, starts it again with the next limit.
+ * Runs npm. If it hangs, starts it again with the next limit.
+ * @param {readonly string[]} args
  * @param {number | undefined} lock
  * @param {readonly number[]} limitsMs
  * @returns {ReturnType<typeof run>}
  */
-async function install(lock, [limitMs = 0, ...later]) {
+async function install(args, lock, [limitMs = 0, ...later]) {
   const env = Object.fromEntries(OUTER_OPTIONS.map((name) => [`npm_config_${name}`, undefined]));
-  const result = await run("npm", ["ci", "--prefer-offline", "--include=dev"], { capture: true, env, lock, limitMs });
+  const result = await run("npm", [...args, "--prefer-offline"], { capture: true, env, lock, limitMs });
   if (!result.isLate || later.length === 0) return result;
-  console.error(`npm ci didn't finish in ${limitMs / 1000} s. Starting it again.`);
-  return install(lock, later);
+  console.error(`npm ${args[0]} didn't finish in ${limitMs / 1000} s. Starting it again.`);
+  return install(args, lock, later);
 }
 
 /**
  * Waits until no other process installs packages here, as the two commands of `kwire encode | kwire decode` would. The lock
  * is a port of this machine: the system frees it when the last process that has it ends, even if that is killed.
+ * @param {PackageSet} packages
  * @returns {Promise<{ fd: number | undefined, close: () => void }>}
  */
-async function takeLock() {
+async function takeLock(packages) {
   // Below the ports that systems give to outgoing connections.
   const port = 20_000 + ([...ROOT].reduce((hash, char) => (hash * 31 + char.charCodeAt(0)) % 10_000, 0) % 10_000);
   for (let isFirst = true; ; isFirst = false) {
@@ -89,7 +108,7 @@ async function takeLock() {
     });
     // @ts-expect-error Node has no other way to pass a server to a program.
     if (code !== "EADDRINUSE") return { fd: server._handle?.fd, close: () => void server.close() };
-    if (isInstalled()) return { fd: undefined, close: () => {} };
+    if (isInstalled(packages)) return { fd: undefined, close: () => {} };
     if (isFirst) console.error(`Waiting for another process that installs the packages (it has port ${port}).`);
     await sleep(200);
   }

@@ -9,22 +9,33 @@ import { NODE, ROOT } from "./repository.mjs";
  * the path. A signal that would end this process is passed on, and the program's end awaited.
  * @param {string} command
  * @param {readonly string[]} args
- * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, capture?: boolean, onOutput?: (text: string) => void, lock?: number | undefined, limitMs?: number }} [options]
+ * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, capture?: boolean, onOutput?: (text: string) => void, lock?: number | undefined, limitMs?: number, onStart?: ((child: import("node:child_process").ChildProcess) => void) | undefined }} [options]
  * `capture` keeps what the program prints from the terminal and returns it; its stdin is then empty. `lock` is a file
  * descriptor that stays open until the program ends, even if this process is killed. After `limitMs`, a captured program
- * is killed with all that it started, and `isLate` is true.
+ * is killed with all that it started, and `isLate` is true. With `onStart`, a captured program gets a channel for messages.
  * @returns {Promise<{ code: number, output: string, isLate: boolean }>} the exit code, 128 + n after signal n, 127 where it cannot start
  */
-export async function run(command, args, { cwd = ROOT, env = {}, capture = false, onOutput, lock, limitMs } = {}) {
+export async function run(
+  command,
+  args,
+  { cwd = ROOT, env = {}, capture = false, onOutput, lock, limitMs, onStart } = {},
+) {
   // npm replaces node_modules, so it can't run on the Node in there.
   const own = command === "npm" ? [] : [dirname(NODE), join(ROOT, "node_modules/.bin")];
   const path = [...own, process.env.PATH ?? ""].join(delimiter);
   // On Windows, installed commands are `.cmd` files. Only scripts on the repository's own Node start them.
   const start = command === "npm" ? spawnNpm : command === NODE ? spawn : (await import("cross-spawn")).spawn;
   /** @type {import("node:child_process").StdioOptions} */
-  const stdio = capture ? ["ignore", "pipe", "pipe", lock ?? "ignore"] : "inherit";
+  const stdio = capture ? ["ignore", "pipe", "pipe", onStart ? "ipc" : (lock ?? "ignore")] : "inherit";
   const isGroup = limitMs !== undefined && process.platform !== "win32";
-  const child = start(command, args, { cwd, stdio, detached: isGroup, env: { ...process.env, PATH: path, ...env } });
+  const child = start(command, args, {
+    cwd,
+    stdio,
+    serialization: "advanced",
+    detached: isGroup,
+    env: { ...process.env, PATH: path, ...env },
+  });
+  onStart?.(child);
   let output = "";
   for (const stream of [child.stdout, child.stderr]) {
     stream?.setEncoding("utf8").on("data", (/** @type {string} */ text) => {

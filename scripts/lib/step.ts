@@ -1,3 +1,4 @@
+import type { ChildProcess } from "node:child_process";
 import { startProgress } from "./progress.mjs";
 import { run } from "./run.mjs";
 
@@ -9,6 +10,7 @@ export interface StepCommand {
   env?: Record<string, string>;
   /** Returns a summary of the output so far: `210 pages`. */
   progress?: (output: string) => string;
+  onStart?: ((child: ChildProcess) => void) | undefined;
 }
 
 /**
@@ -16,11 +18,15 @@ export interface StepCommand {
  * warnings are.
  * @returns whether it succeeded
  */
-export async function runStep(title: string, { command, args, cwd, env, progress }: StepCommand): Promise<boolean> {
+export async function runStep(
+  title: string,
+  { command, args, cwd, env, progress, onStart }: StepCommand,
+): Promise<boolean> {
   let soFar = "";
   const finish = startProgress(title, () => progress?.(soFar) ?? "");
   const { code, output } = await run(command, args, {
     capture: true,
+    onStart,
     onOutput: (text: string) => {
       soFar += text;
     },

@@ -27,6 +27,7 @@ const LONGEST = [
   "oracle/million/payload-limits",
   "oracle/codec-vectors",
   "package/git-install",
+  "package/first-start",
   "package/package",
   "tools/analytics/analytics",
 ];

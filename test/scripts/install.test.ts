@@ -13,6 +13,7 @@ const parent = mkdtempSync(join(tmpdir(), "kwire-install-"));
 afterAll(() => rmSync(parent, { recursive: true, force: true }));
 
 const FINISH = `mkdir -p node_modules/node/bin && touch node_modules/node/bin/node node_modules/.package-lock.json
+case "$*" in *--include=dev*) echo '"dev": true' > node_modules/.package-lock.json; esac
 echo end >> npm.log`;
 
 /** Returns a checkout whose `npm` is a shell script. */
@@ -21,10 +22,10 @@ function checkout(npm: string, limitsMs?: number[]) {
   cpSync(fileURLToPath(new URL("../../scripts", import.meta.url)), join(directory, "scripts"), { recursive: true });
   writeFileSync(join(directory, "package-lock.json"), "{}");
   writeFileSync(join(directory, "npm"), `#!/bin/sh\necho start >> npm.log\n${npm}\n`, { mode: 0o755 });
-  const program = `(await import("./scripts/lib/install.mjs")).ensureInstalled(${JSON.stringify(limitsMs)});`;
+  const program = `(await import("./scripts/lib/install.mjs")).ensureInstalled(process.argv[2], ${JSON.stringify(limitsMs)});`;
   writeFileSync(join(directory, "install.mjs"), program);
   const env = { ...process.env, PATH: directory + delimiter + process.env.PATH };
-  const install = () => spawn(process.execPath, [join(directory, "install.mjs")], { env });
+  const install = (packages = "all") => spawn(process.execPath, [join(directory, "install.mjs"), packages], { env });
   return { directory, log: join(directory, "npm.log"), install };
 }
 
@@ -39,6 +40,16 @@ posixTest("packages are installed once, even if the first of two processes is ki
   writeFileSync(join(directory, "go"), "");
   expect(await once(second, "exit")).toEqual([0, null]);
   expect(readFileSync(log, "utf8")).toBe("start\nend\n");
+});
+
+posixTest("the tools for tests are added to the essential packages, without deleting those", async () => {
+  const { log, install } = checkout(`echo "$@" >> npm.log\n${FINISH}`);
+  for (const packages of ["essentials", "essentials", "all", "all", "essentials"])
+    expect(await once(install(packages), "exit")).toEqual([0, null]);
+  expect(readFileSync(log, "utf8").match(/.* --.*/g)).toEqual([
+    "ci --omit=dev --prefer-offline",
+    "install --no-save --include=dev --prefer-offline",
+  ]);
 });
 
 posixTest("nothing is installed through a link to another folder", async () => {

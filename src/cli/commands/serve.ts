@@ -3,12 +3,10 @@ import type { Terminal } from "../io/terminal.ts";
 import type { BrokerRelay } from "../server/broker-relay.ts";
 import { startLocalServer } from "../server/local-server.ts";
 import { openBrowser, packagedSite } from "../server/packaged-site.ts";
-import { parsePort } from "../server/parse-port.ts";
+import { DEFAULT_PORT, parsePort } from "../server/parse-port.ts";
 import { FILE_ROUTE, serveFile } from "../server/served-file.ts";
 import { usage } from "./arguments.ts";
 import { addBrokerFlags, type BrokerFlags, givenBrokerFlags } from "./send/broker-flags.ts";
-
-const DEFAULT_PORT = 4321;
 
 const EXAMPLES = `
 The site works offline, and only this machine can reach it.

@@ -41,7 +41,8 @@ export function siteListener(files: SiteFiles): RequestListener {
   };
 }
 
-function fileName(path: string): string | undefined {
+/** Returns the file that the path of an address names, or undefined if it has an invalid escape. */
+export function fileName(path: string): string | undefined {
   try {
     return decodeURIComponent(path.endsWith("/") ? `${path}index.html` : path);
   } catch {

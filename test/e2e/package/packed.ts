@@ -47,16 +47,8 @@ export interface RunOptions {
   stdin?: string;
 }
 
-/**
- * Runs a program to its end, away from the checkout's own Node and commands.
- * @returns its stdout
- * @throws Error with its stderr where it fails
- */
-export async function outputOf(
-  command: string,
-  args: readonly string[],
-  { cwd, bin, stdin }: RunOptions,
-): Promise<string> {
+/** Returns the variables of a user's shell, without the checkout's own Node and commands. */
+export function createUserEnvironment(bin?: string): NodeJS.ProcessEnv {
   const paths = (process.env.PATH ?? "").split(delimiter).filter((path) => !path.includes("node_modules"));
   const env: NodeJS.ProcessEnv = { PATH: [...(bin === undefined ? [] : [bin]), ...paths].join(delimiter) };
   for (const [name, value] of Object.entries(process.env)) {
@@ -69,7 +61,20 @@ export async function outputOf(
     )
       env[name] = value;
   }
-  const child = spawn(command, args, { cwd, env });
+  return env;
+}
+
+/**
+ * Runs a program to its end, away from the checkout's own Node and commands.
+ * @returns its stdout
+ * @throws Error with its stderr where it fails
+ */
+export async function outputOf(
+  command: string,
+  args: readonly string[],
+  { cwd, bin, stdin }: RunOptions,
+): Promise<string> {
+  const child = spawn(command, args, { cwd, env: createUserEnvironment(bin) });
   // A command that reads nothing may be gone before it is given anything; how it ended says more.
   child.stdin.on("error", () => {}).end(stdin ?? "");
   const [stdout, stderr, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);

@@ -1,0 +1,40 @@
+// What `npm start` runs after the installation. It builds the site, and serves it from the first page that can be rendered.
+import { parseArgs } from "node:util";
+import { startLocalServer } from "../src/cli/server/local-server.ts";
+import { openBrowser } from "../src/cli/server/packaged-site.ts";
+import { DEFAULT_PORT } from "../src/cli/server/parse-port.ts";
+import { readSiteFolder } from "../src/cli/server/site-folder.ts";
+import { buildPrograms, buildSite, bundleCatalog } from "./lib/build-steps.ts";
+import { GrowingSite } from "./lib/growing-site.ts";
+import { ROOT } from "./lib/repository.mjs";
+import { SCHEMA_OPTIONS, toSchemaVariables } from "./lib/schema-options.ts";
+
+const { values } = parseArgs({
+  options: { port: { type: "string" }, "no-open": { type: "boolean" }, ...SCHEMA_OPTIONS },
+});
+const schemas = toSchemaVariables(values);
+// Ctrl-C is how this is meant to end. Each running step passes the signal on first.
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => setImmediate(() => process.exit(0)));
+
+const site = new GrowingSite();
+const port = Number(values.port ?? DEFAULT_PORT);
+const { url } = await startLocalServer(site.listener, { port, nextFree: values.port === undefined }).catch(
+  (error: Error) => {
+    console.error(`npm start: ${error.message}`);
+    process.exit(1);
+  },
+);
+void site.started.then(() => {
+  console.log(url);
+  console.error("Open this link in your browser. Press Ctrl-C to stop.");
+  if (!values["no-open"] && process.stdout.isTTY) void openBrowser(url);
+});
+
+if (!(await bundleCatalog())) process.exit(1);
+const astroEnded = Promise.withResolvers<unknown>();
+// The first page doesn't need the library and the command, so they wait for it.
+const programs = Promise.race([site.started, astroEnded.promise]).then(buildPrograms);
+const isBuilt = await buildSite(schemas, programs, (astro) => site.connect(astro.on("close", astroEnded.resolve)));
+if (!isBuilt) process.exit(1);
+site.complete(readSiteFolder(`${ROOT}site/dist`));
+console.error(`All pages are built, and served at ${url}`);
