@@ -20,15 +20,17 @@ export function openSendDialog(bytes: Uint8Array, hasSize = true, replaced?: Rep
   };
   const said = (text: string): HTMLElement => make("p", { role: "status" }, text);
   const send = async (isConfirmed: boolean): Promise<void> => {
-    show("Sending", []);
+    show("Sending", [said("Waiting for the broker…")]);
     const result = await relay(frame, isConfirmed);
     if (result.kind === "no-broker") {
       const [parts, copy] = commandParts(frame, result.why);
       return show("Send this request", parts, copy);
     }
     if (result.kind === "response") {
-      const { responseView } = await import("./response-view.ts");
-      const { summary, editor } = await responseView(result.doc);
+      const viewer = await import("./response-view.ts").catch(() => undefined);
+      if (!viewer)
+        return show("Sent", [said("The broker responded, but the code that shows its response didn't load.")]);
+      const { summary, editor } = await viewer.responseView(result.doc);
       dialog.classList.add("sent", "bench");
       // The button comes first, because the tree can be long.
       dialog.replaceChildren(

@@ -9,6 +9,7 @@ import type { ExpectedFields } from "./expected-fields.ts";
 import { keepMessage } from "./kept-message.ts";
 import { whenLoaded } from "./notice.ts";
 import { opinionVerdict } from "./opinion-verdict.ts";
+import { isOnlyOverLimit } from "./over-limit.ts";
 import { byId } from "./page.ts";
 import type { Opinion, Recognized } from "./recognition.ts";
 import type { Answer } from "./recognition-worker.ts";
@@ -115,15 +116,15 @@ export class OpenMessage {
     const [finding] = view.findings;
     const wrong = view.error?.message ?? (finding && foundText(finding));
     const verdict: VerdictText = {
-      state: wrong ? "wrong" : "fits",
+      state: isOnlyOverLimit(view) ? "unsure" : wrong ? "wrong" : "fits",
       title: titleOf(doc.subject),
       sentences: [wrong ?? `All ${grouped(doc.bytes.length)} bytes fit.`],
       missingCodecs: view.missing,
       hasMessage: true,
     };
     if (doc.bytes === this.#fixed) verdict.action = { text: "Undo", isMain: false, run: () => this.editor.undo() };
-    else if (wrong && doc.subject.kind === "frame") this.#diagnose(doc.subject, verdict);
-    else if (wrong) verdict.action = this.#repairAction();
+    else if (verdict.state === "wrong" && doc.subject.kind === "frame") this.#diagnose(doc.subject, verdict);
+    else if (verdict.state === "wrong") verdict.action = this.#repairAction();
     this.#host.tell(verdict);
     if (!wrong) this.#addRuleNotes(verdict);
   }

@@ -15,11 +15,12 @@ export function opinionVerdict(
   { notes, opinions, frames }: Recognized,
   choose: (other: Opinion) => void,
 ): VerdictText {
-  const { title, certainty, faults, why, advice, fix, page, message, situation, lead } = opinion;
+  const { title, certainty, faults, why, advice, fix, page, message, situation, lead, isOverLimit } = opinion;
   const isAboutText = !message && (situation ?? lead) !== undefined;
+  const isWrong = fix !== undefined || (faults.length > 0 && !isOverLimit);
   const isSure = certainty === "certain" || certainty === "likely";
   const verdict: VerdictText = {
-    state: faults.length > 0 || fix ? "wrong" : isSure ? "fits" : "unsure",
+    state: isWrong ? "wrong" : isSure && !isOverLimit ? "fits" : "unsure",
     title: isAboutText ? headlineOf(opinion) : title,
     sentences: isAboutText
       ? [...faults, ...why]

@@ -4,6 +4,7 @@ import type { ExpectedMessage, Subject } from "kafka-wire/internal/edit";
 import { explain } from "kafka-wire/internal/explain";
 import type { Verdict } from "kafka-wire/internal/recognize";
 import { findSituation, HARMLESS_LABELS, type Harmless } from "kafka-wire/internal/situations";
+import { isOnlyOverLimit } from "./over-limit.ts";
 
 /** One thing that the input may be, as data that can be sent between threads. */
 export interface Opinion extends Pick<Verdict, "title" | "certainty" | "faults" | "why" | "advice" | "fix"> {
@@ -17,6 +18,8 @@ export interface Opinion extends Pick<Verdict, "title" | "certainty" | "faults" 
   page: string | undefined;
   /** The compression types whose records weren't checked, because their codecs aren't loaded. */
   missingCodecs: readonly CompressionType[];
+  /** Whether its only fault is that it has more fields than kwire decodes. */
+  isOverLimit: boolean;
   /** The message, if the input has one. */
   message: { subject: Subject; bytes: Uint8Array } | undefined;
 }
@@ -68,6 +71,7 @@ function opinionOf(verdict: Verdict): Opinion {
     seen,
     harm,
     missingCodecs: [...(decoded?.missing ?? [])],
+    isOverLimit: decoded !== undefined && isOnlyOverLimit(decoded),
     message: reading && decoded && { subject: reading, bytes: decoded.bytes },
   };
 }
