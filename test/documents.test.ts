@@ -1,7 +1,6 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { posix } from "node:path";
 import { expect, test } from "vitest";
-import { PAGE_BY_SOURCE } from "../site/src/manual/page-sources.ts";
 import { manual } from "../site/src/manual/pages.ts";
 import { renderPage } from "../site/src/manual/render-page.ts";
 import { filesBelow, readText } from "./source-file.ts";
@@ -43,17 +42,16 @@ test.each(documents)("%s has no link to a local server, which would be dead on G
   expect(prose.match(/https?:\/\/(?:127\.|localhost|\[::1\])\S*/g)).toBeNull();
 });
 
-test("on the site, a link to a page's source leads to the page", () => {
-  const page = renderPage("# Title\n\n[Mistakes](../site/src/pages/gotchas.astro#client-id)", "docs/a.md", "../../");
-  expect(page.html).toContain('href="../../gotchas/#client-id"');
+test("on the site, a link with a page in its title leads to that page", () => {
+  const page = renderPage('# Title\n\n[Mistakes](install.md#open "/gotchas/#client-id")', "docs/a.md", "../../");
+  expect(page.html).toContain('<a href="../../gotchas/#client-id">');
   expect(page.linkedMarkdown).toContain("(../../gotchas/#client-id)");
   expect(page.files).toEqual([]);
 });
 
-test("PAGE_BY_SOURCE has each source of a page that the manual links to, and no others", () => {
+test("the manual links to no source of a page, which wouldn't help on GitHub", () => {
   const targets = manual.flatMap(({ file }) => listLinks(file).map((link) => link.file));
-  expect(targets.filter((file) => file.startsWith("site/") && !PAGE_BY_SOURCE.has(file))).toEqual([]);
-  expect([...PAGE_BY_SOURCE.keys()].filter((source) => !targets.includes(source))).toEqual([]);
+  expect(targets.filter((file) => file.startsWith("site/"))).toEqual([]);
 });
 
 test("each example that runs or lists conformance checks chooses a suite", () => {
@@ -67,10 +65,13 @@ test("each example that runs or lists conformance checks chooses a suite", () =>
 
 /** Returns the links to files of the repository. */
 function listLinks(document: string): { file: string; anchor: string | undefined }[] {
-  return Array.from(readText(document).matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)]+))?\)/g), ([, path, anchor]) => ({
-    file: path ? posix.join(posix.dirname(document), path) : document,
-    anchor,
-  }));
+  return Array.from(
+    readText(document).matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?[ )]/g),
+    ([, path, anchor]) => ({
+      file: path ? posix.join(posix.dirname(document), path) : document,
+      anchor,
+    }),
+  );
 }
 
 /** Returns the IDs that GitHub gives to the headings. */

@@ -6,10 +6,11 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { GROUPS, PAGES } from "../site/src/manual/contents.ts";
-import { getRule } from "../src/core/rules/index.ts";
+import { TEST_COMMANDS } from "../site/src/testing/commands.ts";
 import { readScenario } from "../src/live/faults/index.ts";
 import { runPipeline } from "./cli/pipeline.ts";
 import { kwire } from "./cli/run.ts";
+import { elided } from "./elided.ts";
 import { startExample } from "./live/client/brokers.ts";
 import { posixTest } from "./posix.ts";
 
@@ -21,12 +22,6 @@ const directory = mkdtempSync(join(tmpdir(), "kwire-manual-"));
 
 function blocks(language: string, text = manual): string[] {
   return [...text.matchAll(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, "g"))].map(([, block]) => block!);
-}
-
-/** A line `…` in a block stands for any lines. Returns the block if the output fits it, and otherwise the output. */
-function elided(output: string, block: string): string {
-  const parts = block.split(/^…\n/m).map((part) => part.replace(/[^\w\s]/g, "\\$&"));
-  return new RegExp(`^${parts.join("(?:.*\\n)+")}$`).test(output) ? block : output;
 }
 
 beforeAll(() => {
@@ -44,11 +39,21 @@ test("the site has every page of docs/", () => {
   expect(files.filter((file) => file.startsWith("docs/")).sort()).toEqual(written.map((name) => `docs/${name}`).sort());
 });
 
-test.each(GROUPS)("the README has the group $title with its pages", ({ title, pages }) => {
-  const section = read("README.md")
-    .split("\n## ")
-    .find((text) => text.startsWith(title));
-  expect(section).toContain(pages.map(({ name, file }) => `[${name}](${file})`).join(" ·\n"));
+test("the README's table has the groups of the manual, with their pages", () => {
+  const rows = GROUPS.map(
+    ({ title, pages }) => `| ${title} | ${pages.map(({ name, file }) => `[${name}](${file})`).join(", ")} |`,
+  );
+  expect(read("README.md")).toContain(rows.join("\n"));
+});
+
+test("the README and the command's help start with the groups of the manual", async () => {
+  const titles = GROUPS.slice(0, -1).map(({ title }) => title);
+  expect(
+    read("README.md")
+      .match(/(?<=^## ).*/gm)!
+      .slice(0, 4),
+  ).toEqual(titles);
+  expect((await kwire(["--help"])).stdout.match(/^\w.*(?=:$)/gm)!.slice(1, 5)).toEqual(titles);
 });
 
 test("only one page gives exit codes, apart from changes between releases", () => {
@@ -108,16 +113,17 @@ test("the lines of Java are those of the JUnit example, which CI runs", () => {
   for (const line of blocks("java").join("").split("\n")) expect(example).toContain(line);
 });
 
-test("the README's failure of kafkajs is in its published results", () => {
-  const { checks } = JSON.parse(read("site/src/clients/results.json"));
-  const [, id, rest] = /FAIL (\S+)\n(.*)/s.exec(blocks("text", read("README.md"))[0]!)!;
-  const { ruleId, results } = checks.find((check: { id: string }) => check.id === id);
-  const printed = [results.kafkajs.reason.replaceAll("`", ""), getRule(ruleId).text, "…", ...results.kafkajs.exchanges];
-  for (const line of rest!.trim().split("\n")) expect(printed).toContain(line.trim());
+test("the README and the page Test show the real table of uses for the mock broker", async () => {
+  using broker = await startExample();
+  const args = TEST_COMMANDS.broker.replace("localhost:9092", broker.to).split(" ").slice(1);
+  const printed = (await kwire([...args, "--only", "uses"])).stdout.replace(broker.to, "localhost:9092");
+  const [, command, readmeOutput] = /^\$ (.*)\n([\s\S]*)$/.exec(blocks("text", read("README.md"))[0]!)!;
+  expect(command).toBe(TEST_COMMANDS.broker);
+  for (const shown of [readmeOutput!, read("site/src/testing/broker.txt")]) expect(elided(printed, shown)).toBe(shown);
 });
 
-test("the cases in the README and the manual are valid case files", async () => {
-  const explored = blocks("text", read("README.md"))[1]!.split("runs:\n")[1]!;
+test("the cases in the manual are valid case files", async () => {
+  const explored = blocks("text", read("docs/clients.md"))[0]!.split("runs:\n")[1]!;
   for (const text of [`kwire-case 1\n${explored}`, blocks("text", read("docs/cases.md"))[0]!]) {
     writeFileSync("shown.case", text);
     const run = await kwire(["conformance", "--client", "--case", "shown.case", "--list", "--json"]);
@@ -182,11 +188,10 @@ test("the benchmarks that the manual names exist", () => {
 });
 
 test.each([
-  { page: "README.md", module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "3\n" },
   { module: "kafka-wire", source: "../src/public/index.ts", output: "demo undefined\nApiVersionsRequest message v0" },
   { module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "orders\n" },
-])("the example of $module runs", ({ page = "docs/library.md", module, source, output }) => {
-  const example = blocks("ts", read(page)).find((block) => block.includes(`"${module}"`))!;
+])("the example of $module runs", ({ module, source, output }) => {
+  const example = blocks("ts", read("docs/library.md")).find((block) => block.includes(`"${module}"`))!;
   writeFileSync("example.mts", example.replace(`"${module}"`, `"${new URL(source, import.meta.url)}"`));
   expect(execFileSync(process.execPath, ["example.mts"], { encoding: "utf8" })).toContain(output);
 });

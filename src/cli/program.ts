@@ -9,15 +9,14 @@ Examples:
   kwire show Vote 2                         the reference page of Vote v2
   kwire serve                               the site and the workbench
   kwire diff Fetch 12 13                    what changed between two versions
+  kwire explain request.hex                 the wrong byte in a message
   kwire encode Vote 2 --frame --set voterId=3 | kwire decode
+  kwire send Metadata --to localhost:9092   what a real broker responds
+  kwire conformance localhost:9092 --suite latest --allow-changes
+                                            which clients can use a test broker
   kwire explain "Local: Queue full"         the causes and the fix of an error
-  kwire explain 369295617                   a number or a dump of bytes
   kwire diagnose --to localhost:9092        what is wrong in a live cluster
   kwire diagnose broker.pcap                what is wrong in a packet capture
-  kwire capture broker.pcap --key k1        what became of a record
-  kwire compat 2.8 4.4                      the versions that two releases share
-  kwire send Metadata --to localhost:9092   what a real broker responds
-  kwire generate ts --out src/kafka --messages Fetch
 
 Exit codes: 0 success, 1 bad input (the reason is on standard error), 2 wrong usage, 3 a check found a problem, 70 a bug in kwire.`;
 
@@ -27,34 +26,34 @@ type Adder = (program: Command, terminal: Terminal, programFor: (name: string | 
 
 /** The sub-commands by job, in the order of the help. Loading is most of the start-up, so each is loaded only if needed. */
 const JOBS: Readonly<Record<string, Record<string, () => Promise<Adder>>>> = {
-  "Look up the protocol:": {
-    serve: async () => (await import("./commands/serve.ts")).addServe,
+  "Look up a message:": {
     show: async () => (await import("./commands/show.ts")).addShow,
+    serve: async () => (await import("./commands/serve.ts")).addServe,
     list: async () => (await import("./commands/list.ts")).addList,
+    diff: async () => (await import("./commands/diff/diff.ts")).addDiff,
     errors: async () => (await import("./commands/errors.ts")).addErrors,
     gotchas: async () => (await import("./commands/gotchas.ts")).addGotchas,
-    diff: async () => (await import("./commands/diff/diff.ts")).addDiff,
     compat: async () => (await import("./commands/compat/compat.ts")).addCompat,
+    catalog: async () => (await import("./commands/catalog.ts")).addCatalog,
   },
-  "Read and write messages:": {
+  "Find the wrong byte:": {
+    explain: async () => (await import("./commands/explain/explain.ts")).addExplain,
     decode: async () => (await import("./commands/decode/decode.ts")).addDecode,
     encode: async () => (await import("./commands/encode.ts")).addEncode,
+    send: async () => (await import("./commands/send/send.ts")).addSend,
   },
-  "Find out what is wrong:": {
-    explain: async () => (await import("./commands/explain/explain.ts")).addExplain,
+  "Test your implementation:": {
+    conformance: async () => (await import("./commands/conformance/conformance.ts")).addConformance,
+    generate: async () => (await import("./commands/generate.ts")).addGenerate,
+  },
+  "Troubleshoot:": {
     diagnose: async () => (await import("./commands/diagnose/diagnose.ts")).addDiagnose,
     capture: async () => (await import("./commands/capture/capture.ts")).addCapture,
     log: async () => (await import("./commands/log/log.ts")).addLog,
-  },
-  "Work with a live cluster:": {
-    send: async () => (await import("./commands/send/send.ts")).addSend,
     tap: async () => (await import("./commands/tap/tap.ts")).addTap,
-    conformance: async () => (await import("./commands/conformance/conformance.ts")).addConformance,
   },
-  "Build and set up:": {
-    generate: async () => (await import("./commands/generate.ts")).addGenerate,
+  "Other commands:": {
     schema: async () => (await import("./commands/schema-check.ts")).addSchema,
-    catalog: async () => (await import("./commands/catalog.ts")).addCatalog,
     completion: async () => (await import("./commands/completion/completion.ts")).addCompletion,
   },
 };
@@ -68,7 +67,9 @@ const COMMANDS = Object.entries(JOBS).flatMap(([job, commands]) =>
  */
 export async function createProgram(terminal: Terminal, name: string | undefined): Promise<Command> {
   const program = new Command("kwire")
-    .description("The workbench for the Kafka wire protocol: every message of every version, byte by byte.")
+    .description(
+      "The workbench for the Kafka wire protocol: look up a message, find the wrong byte, and test your implementation.",
+    )
     .version(version)
     .addHelpText("after", EXAMPLES)
     .exitOverride()

@@ -1,4 +1,4 @@
-// The manual's table of contents. A test checks that the README has the same groups and pages.
+// The manual's table of contents. A test checks that the README has the same groups and pages, and `kwire --help` the same groups.
 
 /** A Markdown file of the repository that the site shows at `docs/SLUG/`. */
 export interface ListedPage {
@@ -17,55 +17,50 @@ function listPage(slug: string, name: string, about: string, file = `docs/${slug
 interface Group {
   title: string;
   about: string;
-  /** What the home page offers for it: an address from the site's root, and a command. */
-  start?: { page: string; command: string };
   pages: readonly ListedPage[];
 }
 
 /** The groups of the index and the navigation. */
 export const GROUPS: readonly Group[] = [
   {
-    title: "Learn the protocol",
-    about: "See what each byte means, and try it on a broker.",
-    start: {
-      page: "guides/first-conversation/",
-      command: "echo 0000000e 0012 0000 00000001 0004 64656d6f | kwire decode",
-    },
+    title: "Look up a message",
+    about: "See what each byte means, and use the messages in your code.",
     pages: [
       listPage("install", "Install", "Install the package, and open the site with `kwire serve`."),
-      listPage("learn", "Where to start", "A path through the guides, the reference and the workbench."),
+      listPage("learn", "Where to start", "Your first steps with the protocol."),
+      listPage("library", "Use TypeScript", "Encode and decode typed messages, or generate codecs."),
+      listPage("schemas", "Forks and custom schemas", "Use your own messages with `--add-schemas` or `--schemas`."),
+    ],
+  },
+  {
+    title: "Find the wrong byte",
+    about: "Start from your own bytes, or from a broker's.",
+    pages: [
       listPage("command", "Decode and encode", "Look up, compare and explain messages with the `kwire` CLI."),
       listPage("send", "Ask a broker", "Send a request with `kwire send`, and see what a broker supports."),
       listPage("wireshark", "Wireshark", "Set up the plugin, and filter Kafka traffic."),
     ],
   },
   {
-    title: "Build and test an implementation",
-    about: "Write a client, a broker or a proxy, in any language.",
-    start: {
-      page: "docs/clients/",
-      command: "kwire conformance --client --suite latest --list",
-    },
+    title: "Test your implementation",
+    about: "Check a broker, a codec or a client, in any language.",
     pages: [
-      listPage("write", "Write a client or a broker", "What to read, build and check in each step."),
-      listPage(
-        "implement",
-        "Test your implementation",
-        "Compare your codec with kwire's, and find mistakes in your traffic.",
-      ),
+      listPage("conformance", "Test a broker", "Check whether your broker, proxy or mock responds like Kafka."),
+      listPage("codecs", "Test a codec", "Run test vectors through your encoder and decoder."),
       listPage("clients", "Test a client", "Run the conformance checks on your producer and consumer."),
       listPage("adapters", "Write an adapter", "Connect a client library to the checks."),
       listPage("cases", "Write a case", "Describe faults for a client in a few lines."),
-      listPage("codecs", "Test a codec", "Run test vectors through your encoder and decoder."),
-      listPage("conformance", "Conformance", "Check whether your broker, proxy or mock responds like Kafka."),
-      listPage("library", "Use TypeScript", "Encode and decode typed messages, or generate codecs."),
-      listPage("schemas", "Forks and custom schemas", "Use your own messages with `--add-schemas` or `--schemas`."),
+      listPage("write", "Write a client or a broker", "What to read, build and check in each step."),
+      listPage(
+        "implement",
+        "Test as you build",
+        "Compare your codec with kwire's, find mistakes in your traffic, and keep your progress.",
+      ),
     ],
   },
   {
-    title: "Find out what is wrong",
-    about: "Start from an error, a cluster, a capture or a broker's files.",
-    start: { page: "troubleshoot/", command: "kwire diagnose examples/rebalances.pcap.gz" },
+    title: "Troubleshoot",
+    about: "Start from an error, a cluster or a capture, or run your application under faults.",
     pages: [
       listPage("errors", "Explain an error", "Get the cause of a pasted error or a whole log with `kwire explain`."),
       listPage("cluster", "Diagnose a cluster", "Find out why you can't connect, or why a group lags."),
@@ -74,16 +69,6 @@ export const GROUPS: readonly Group[] = [
       listPage("records", "Follow a record", "Find a record by its key, and decode JSON, Avro and Protobuf."),
       listPage("tls", "Read TLS traffic", "Decrypt TLS with a key log."),
       listPage("log-files", "Read a broker's files", "Check segments and indexes with `kwire log`."),
-    ],
-  },
-  {
-    title: "Test an application",
-    about: "Break Kafka on purpose, and see whether your records survive.",
-    start: {
-      page: "docs/tap/",
-      command: "kwire tap --to broker:9092 --fault 'Produce error=NOT_LEADER_OR_FOLLOWER times=3'",
-    },
-    pages: [
       listPage("verdict", "Get a verdict", "Run your service under faults, and say what you expect."),
       listPage("scenarios", "Scenarios", "Choose the failures: outages, rebalances, crashes or many at once."),
       listPage("tap", "Inject faults", "Watch traffic with `kwire tap`, and inject errors, latency or outages."),

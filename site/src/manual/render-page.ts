@@ -5,7 +5,6 @@ import { escapeHtml } from "../lib/html.ts";
 import { codeHtml } from "../lib/library/code-html.ts";
 import { examples } from "../lib/library/examples.ts";
 import { PAGES } from "./contents.ts";
-import { PAGE_BY_SOURCE } from "./page-sources.ts";
 
 /** A Markdown file as a page. */
 export interface RenderedPage {
@@ -25,7 +24,8 @@ export function publishedName(file: string): string {
 }
 
 /**
- * Renders Markdown, and points its links to the site.
+ * Renders Markdown, and points its links to the site. A page without a Markdown file is in a link's title, such as
+ * `"/rules/"`. On GitHub, that link leads to its target, which says how to open the site.
  * @param source the path of its file in the repository
  * @param root the way from the page to the site's root
  */
@@ -37,8 +37,6 @@ export function renderPage(markdown: string, source: string, root: string): Rend
     const file = posix.join(posix.dirname(source), path!);
     const page = PAGES.find((listed) => listed.file === file);
     if (page) return `docs/${page.slug}/${hash}`;
-    const builtPage = PAGE_BY_SOURCE.get(file);
-    if (builtPage) return builtPage + hash;
     const example = examples.find(({ id }) => file === `examples/${id}.ts`);
     if (example) return `library/${example.entry}/#example-${example.id}`;
     files.push(file);
@@ -47,8 +45,9 @@ export function renderPage(markdown: string, source: string, root: string): Rend
   const marked = new Marked(gfmHeadingId(), {
     walkTokens(token) {
       if (token.type !== "link" && token.type !== "image") return;
-      const written = token.href;
-      if (!/^(?:\w+:|#)/.test(token.href)) token.href = root + addressOf(token.href);
+      const written = token.title ? `${token.href} "${token.title}"` : token.href;
+      if (token.title?.startsWith("/")) Object.assign(token, { href: root + token.title.slice(1), title: null });
+      else if (!/^(?:\w+:|#)/.test(token.href)) token.href = root + addressOf(token.href);
       addresses.set(written, token.href);
     },
     renderer: {
@@ -66,7 +65,7 @@ export function renderPage(markdown: string, source: string, root: string): Rend
     const firstParagraph = textOf(/<p>.*?<\/p>/s.exec(section)?.[0] ?? "");
     return { id: id!, title: textOf(title!), text, firstParagraph };
   });
-  const linkedMarkdown = markdown.replace(/(?<=\]\()[^()\s]+/g, (written) => addresses.get(written) ?? written);
+  const linkedMarkdown = markdown.replace(/(?<=\]\()[^()\n]+/g, (written) => addresses.get(written) ?? written);
   return { html: html.replace(/^<h1.*/, ""), linkedMarkdown, sections, files };
 }
 

@@ -23,7 +23,7 @@ const FOREIGN_GROUPS = {
 export function addConformance(program: Command, terminal: Terminal): void {
   const command = program
     .command("conformance")
-    .description("Check whether a client, codec or broker follows the protocol.")
+    .description("Check whether a broker, codec or client follows the protocol.")
     .usage("[options] [host:port | --client|--codec -- command…]")
     .argument("[host:port]", "the broker; the same as --to")
     .allowExcessArguments()

@@ -70,7 +70,7 @@ Exit codes: 0 something was identified, 1 nothing was.`;
 export function addExplain(program: Command, terminal: Terminal): void {
   const command = program
     .command("explain")
-    .description("Explain an error or a log, or identify bytes.")
+    .description("Identify bytes and find the wrong one, or explain an error or a log.")
     .argument("[text...]", "text or a file; standard input by default")
     .option("--as <message>", 'what you expected: "Fetch", "Fetch 12 response", "GroupMetadataValue 3"')
     .option("--brief", "print one line")
