@@ -1,5 +1,5 @@
 import { shareFragment } from "kafka-wire/internal/edit";
-import { REGIONS, type Region, type RegionLeaf, readingOf } from "kafka-wire/internal/render";
+import { REGIONS, type Region, type RegionLeaf } from "kafka-wire/internal/render";
 import { escapeHtml } from "../lib/html.ts";
 import { byteLayoutHtml, regionsIn } from "../message/byte-layout.ts";
 import { glossHtml } from "../message/gloss.ts";
@@ -83,10 +83,7 @@ function underHtml({ first, ...message }: Message, hasLegend: boolean): string {
 
 function excerptHtml({ id, title, message, fields, texts, ends: own }: Excerpt, ends: Ends): string {
   const { traced } = message;
-  const glossed = fields.map((path) => {
-    const leaf = fieldAt(traced, path);
-    return { leaf, reading: readingOf(leaf.node, traced.parents.get(leaf.node)) };
-  });
+  const glossed = fields.map((path) => ({ leaf: fieldAt(traced, path) }));
   const paragraphs = texts.map((text) => `<p class="more">${inline(text)}</p>`);
   return pairHtml(
     id,

@@ -19,6 +19,9 @@ const GROUPS: Readonly<Record<string, string>> = {
     "CreateTopics DeleteTopics CreatePartitions DescribeConfigs AlterConfigs IncrementalAlterConfigs ListConfigResources DescribeClientQuotas AlterClientQuotas GetTelemetrySubscriptions PushTelemetry",
 };
 
+/** These come first among the cluster's APIs. */
+const QUORUM = "Vote BeginQuorumEpoch EndQuorumEpoch DescribeQuorum";
+
 const byName = new Map(apis.map((subject) => [subject.name, subject]));
 const named = (names: string): Subject[] => names.split(" ").flatMap((name) => byName.get(name) ?? []);
 
@@ -26,7 +29,10 @@ const named = (names: string): Subject[] => names.split(" ").flatMap((name) => b
 export const firstApis: readonly Subject[] = named(FIRST);
 
 /** All APIs by what they are for. The APIs that no group names are the cluster's own, renamed or removed. */
-export const apiGroups: readonly { title: string; apis: readonly Subject[] }[] = grouped();
+export const apiGroups: readonly { id: string; title: string; apis: readonly Subject[] }[] = grouped().map((group) => ({
+  id: group.title.toLowerCase().replaceAll(" ", "-"),
+  ...group,
+}));
 
 function grouped(): { title: string; apis: Subject[] }[] {
   const groups = Object.entries(GROUPS).map(([title, names]) => ({
@@ -34,7 +40,7 @@ function grouped(): { title: string; apis: Subject[] }[] {
     apis: named(names).filter(({ isLive }) => isLive),
   }));
   const taken = new Set(groups.flatMap((group) => group.apis));
-  const left = apis.filter((subject) => !taken.has(subject));
+  const left = [...new Set([...named(QUORUM), ...apis])].filter((subject) => !taken.has(subject));
   return [
     ...groups,
     { title: "Cluster and KRaft", apis: left.filter(({ isLive }) => isLive) },

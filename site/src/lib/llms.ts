@@ -16,7 +16,7 @@ export function renderLlmsText(): string {
   const areas = listRuleAreas();
   return `# kwire
 
-> A reference of the Kafka wire protocol, and a command that tests your client, broker or codec.
+> The workbench for the Kafka wire protocol: look up a message, find the wrong byte, and test your broker, codec or client.
 
 ## Start here
 

@@ -1,12 +1,34 @@
-// The first request lights up under the pointer. The field opens the search. Commands can be copied.
-import { withCopyButton } from "../troubleshoot/copy-button.ts";
+// The field opens the search. The request lights up under the pointer, and its wrong byte can be changed.
+import type { RequestEditor } from "../home/request-editor.ts";
 import { messagesOf } from "./fields.ts";
 import { searchLongPastes, showSearch } from "./search.ts";
-
-messagesOf(document);
 
 const ask = document.querySelector<HTMLInputElement>("#ask")!;
 searchLongPastes("", ask);
 ask.addEventListener("input", () => showSearch("", ask.value));
 
-for (const block of document.querySelectorAll<HTMLElement>(".command")) withCopyButton(block);
+const card = document.querySelector<HTMLElement>(".wrong-byte")!;
+let editor: Promise<RequestEditor> | undefined;
+messagesOf(card);
+card.querySelector("button")!.addEventListener("click", () => edit((loaded) => loaded.fixOrReset()));
+card.addEventListener("focusin", ({ target }) => target instanceof HTMLInputElement && target.select());
+card.addEventListener("input", ({ target }) => {
+  const input = target as HTMLInputElement;
+  const digits = input.value.replace(/[^\da-f]/gi, "");
+  input.value = digits;
+  if (digits.length === 2) void edit((loaded) => loaded.setByte(Number.parseInt(digits, 16)));
+});
+// One digit isn't a byte, and the page must show the bytes that its verdict is about.
+card.addEventListener("focusout", ({ target }) => {
+  if (target instanceof HTMLInputElement && target.value.length < 2) target.value = target.defaultValue;
+});
+
+async function edit(change: (loaded: RequestEditor) => void): Promise<void> {
+  const output = card.querySelector("output")!;
+  card.dataset.state = "busy";
+  output.textContent = "Loading the decoder…";
+  editor ??= import("../home/request-editor.ts").then(({ RequestEditor }) => new RequestEditor(card));
+  await editor.then(change, () => {
+    output.textContent = "The decoder didn't load. Reload the page, and try again.";
+  });
+}

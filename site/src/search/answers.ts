@@ -18,7 +18,7 @@ const WEIGHTS: Partial<Record<Kind, number>> = {
   Messages: 0.8,
   Values: 0.8,
   Troubleshoot: 0.7,
-  Docs: 0.6,
+  Manual: 0.6,
 };
 /** What else changes a score. Check a change with `test/site/questions.txt`, and then with new questions. */
 const FACTORS = {

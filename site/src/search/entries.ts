@@ -207,6 +207,7 @@ function pageEntries(): Entry[] {
       "capture",
       "tcpdump",
     ]),
+    page("Test your implementation", "One command tests a broker, a codec or a client.", "test/", ["test"]),
     page("Troubleshoot", "Paste an error, and get its cause and fix.", "troubleshoot/", [
       "troubleshooting",
       "incidents",
@@ -221,7 +222,7 @@ function pageEntries(): Entry[] {
     page("All messages", "Every API and message, with its versions.", "reference/", ["apis", "messages", "compare"]),
     page("Library", "Kafka messages in TypeScript.", "library/", ["typescript", "javascript", "npm", "node"]),
     page("Wireshark plugin", "Shows every Kafka API and version in Wireshark.", "wireshark/", ["wireshark", "tshark"]),
-    page("Docs", "The manual of the command and the library.", "docs/", ["manual", "documentation", "help"]),
+    page("Manual", "How to use the command and the library.", "docs/", ["docs", "documentation", "help"]),
     page("KIPs", "What each Kafka Improvement Proposal changed.", "kips/", ["kip"]),
   ];
 }
@@ -234,9 +235,9 @@ function manualEntries({ slug, name, about, sections }: ManualPage): Entry[] {
   return sections.map(({ id, title, text, firstParagraph }, i) => {
     const words = [...new Set(text.match(/\w{2,}/g))].join(" ");
     return i === 0
-      ? { kind: "Docs", title: name, about: firstSentence(about), fact: "", url, aliases, words }
+      ? { kind: "Manual", title: name, about: firstSentence(about), fact: "", url, aliases, words }
       : {
-          kind: "Docs",
+          kind: "Manual",
           title,
           about: shorten(firstSentence(firstParagraph || text)),
           fact: name,

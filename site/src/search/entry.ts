@@ -14,7 +14,7 @@ export const KINDS = [
   "Troubleshoot",
   "KIPs",
   "Releases",
-  "Docs",
+  "Manual",
   "Library",
 ] as const;
 

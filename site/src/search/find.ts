@@ -198,7 +198,7 @@ function hasInName({ title, aliases = [] }: Entry, text: string): boolean {
 
 /** Chapters have so many words that they match most questions. */
 function isChapter({ kind, url }: Entry): boolean {
-  return (kind === "Guides" || kind === "Docs") && url.includes("#");
+  return (kind === "Guides" || kind === "Manual") && url.includes("#");
 }
 
 /** How many letters of a word may be wrong. */
@@ -229,7 +229,7 @@ function singular(term: string): string {
 /** Ranks fields, exports and chapters low, because they match often and are rarely what people want. */
 function weightOf(entry: Entry): number {
   const { kind, isPast } = entry;
-  if (kind === "Docs") return 0.2;
+  if (kind === "Manual") return 0.2;
   if (isChapter(entry)) return 0.4;
   if (kind === "Fields" || kind === "Library") return 0.25;
   if (kind === "APIs") return isPast ? 0.6 : 2;

@@ -8,7 +8,7 @@ import type { Entry } from "./entry.ts";
  */
 export function createTaskSearch(entries: readonly Entry[]): (query: string) => Entry[] {
   const sections = entries
-    .filter(({ kind }) => kind === "Docs")
+    .filter(({ kind }) => kind === "Manual")
     .map((entry) => ({ entry, heading: termsOf(entry.title), summary: termsOf(entry.about) }));
   return (query) => {
     const terms = [...termsOf(query)];

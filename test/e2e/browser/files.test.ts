@@ -221,7 +221,7 @@ test("llms-full.txt is what the command prints, and each of its addresses is on 
 });
 
 test("every reference page has Markdown, and that of a message begins with its fields", () => {
-  const others = /^(?:\w+\/diff|clients|docs|guides|library|offline|troubleshoot|wireshark|workbench)\/|^[^/]+$/;
+  const others = /^(?:\w+\/diff|clients|docs|guides|library|offline|test|troubleshoot|wireshark|workbench)\/|^[^/]+$/;
   const isRedirect = (page: string): boolean => read(page).includes('http-equiv="refresh"');
   const reference = pages.filter((page) => !others.test(page) && !isRedirect(page));
   expect(reference.filter((page) => !files.includes(page.replace(/html$/, "md")))).toEqual([]);

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import type { BrowserContextOptions, Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { kwire } from "../../cli/run.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
 
@@ -162,4 +163,13 @@ test("keys can come before the capture, with it, or inside it, and aren't shown 
     await shows(page, ".findings", "No problems found");
     expect(await page.locator(".warnings").count()).toBe(0);
   }
+});
+
+test("the page of a rebalance storm has the finding that the command prints, and its chart", async () => {
+  const { stdout } = await kwire(["diagnose", incident("rebalance-storm-java-late")]);
+  const page = await open("troubleshoot/rebalance-storm/", { javaScriptEnabled: false });
+  const lines = await page.locator("#capture blockquote > *").allTextContents();
+  expect(lines[0]).toMatch(/^Group \S+ rebalanced \d+ times because client \S+ keeps leaving it$/);
+  expect(stdout.replaceAll("`", "").replace(/\s+/g, " ")).toContain(`${lines.join(" ")} Fix:`);
+  expect(await page.locator("#capture .plot [role=img]").isVisible()).toBe(true);
 });

@@ -1,40 +1,92 @@
-import { spawnSync } from "node:child_process";
+/// <reference lib="dom" />
+import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
-
-const ROOT = new URL("../../../", import.meta.url).pathname;
 
 useSite();
 
-test("the home page has one way in for each purpose of the manual, with a command to copy", async () => {
-  const page = await open("", { permissions: ["clipboard-read", "clipboard-write"] });
-  const jobs: Record<string, string> = {};
-  for (const job of await page.locator(".jobs section").all()) {
-    await job.getByRole("button", { name: "Copy" }).click();
-    await job.getByRole("button", { name: "Copied" }).waitFor();
-    expect(await job.getByRole("link").count()).toBe(1);
-    jobs[(await job.locator("h3").textContent())!] = await page.evaluate(() => navigator.clipboard.readText());
-  }
-  expect(jobs).toEqual({
-    "Learn the protocol": "echo 0000000e 0012 0000 00000001 0004 64656d6f | kwire decode",
-    "Build and test an implementation": "kwire conformance --client --suite latest --list",
-    "Find out what is wrong": "kwire diagnose examples/rebalances.pcap.gz",
-    "Test an application": "kwire tap --to broker:9092 --fault 'Produce error=NOT_LEADER_OR_FOLLOWER times=3'",
-  });
+const listValues = (page: Page) => page.locator(".wrong-byte .g > b").allTextContents();
+
+test("the button fixes the wrong byte, and the decoder only loads then", async () => {
+  const page = await open("");
+  const requests: string[] = [];
+  page.on("request", (request) => requests.push(request.url()));
+  expect((await listValues(page)).slice(6)).toEqual(['"my-clien"', ""]);
+  expect(await page.textContent(".wrong-byte output")).toMatch(/^Wrong length at byte 0x15/);
+  await page.getByRole("button", { name: "Replace 09 with 0a at 0x15" }).click();
+  await page.getByText("This is a valid ApiVersions request v4.").waitFor();
+  expect((await listValues(page)).slice(6)).toEqual(['"my-client"', '"1.0"', "0"]);
+  expect(requests.join()).toContain("recognition-worker");
+  await page.getByRole("button", { name: "Break it again" }).click();
+  await page.waitForSelector("[data-state=wrong]");
+  expect(await page.inputValue("#byte")).toBe("09");
 });
 
-test("the home page's finding is what the command prints, and has its picture", async () => {
-  const capture = "test/troubleshoot/diagnosis/data/rebalance-storm-java.pcap.gz";
-  const { stdout } = spawnSync(process.execPath, ["dist/bin/kwire.cjs", "diagnose", capture], {
-    cwd: ROOT,
-    encoding: "utf8",
-  });
-  const page = await open("", { javaScriptEnabled: false });
-  const lines = await page.locator(".jobs blockquote > :not(:has(a))").allTextContents();
-  expect(lines[0]).toBe("Group dispatch rebalanced 14 times because client dispatch-2 keeps leaving it");
-  expect(await page.locator(".jobs blockquote b code").allTextContents()).toEqual(["dispatch", "dispatch-2"]);
-  expect(stdout.replaceAll("`", "").replace(/\s+/g, " ")).toContain(`${lines.join(" ")} Evidence:`);
-  expect(await page.locator(".jobs .plot [role=img]").isVisible()).toBe(true);
+test("typing over the byte decodes the request again, and the workbench gets those bytes", async () => {
+  const page = await open("");
+  await page.click("#byte");
+  await page.keyboard.type("x0b");
+  await page.getByRole("button", { name: "Replace 0b with 0a at 0x15" }).waitFor();
+  await page.keyboard.type("0A");
+  await page.waitForSelector("[data-state=fits]");
+  await page.keyboard.type("7");
+  await page.getByRole("link", { name: "Open in the workbench" }).focus();
+  expect(await page.inputValue("#byte")).toBe("0a");
+  await page.keyboard.press("Enter");
+  await page.locator(".tree", { hasText: '"my-client"' }).waitFor();
+});
+
+test("the page says so if the decoder doesn't load", async () => {
+  const page = await open("");
+  await page.route("**/request-editor*", (route) => route.abort());
+  await page.click(".wrong-byte button");
+  await expect.poll(() => page.textContent(".wrong-byte output")).toMatch(/^The decoder didn't load/);
+});
+
+test("one click leads to Vote's bytes, and one to the command that tests a broker", async () => {
+  const page = await open("", { permissions: ["clipboard-read", "clipboard-write"] });
+  expect(await page.locator(".home-apis").getByRole("link", { name: "Vote", exact: true }).getAttribute("href")).toBe(
+    "Vote/v2/",
+  );
+  await page.click('.top a:text("Test")');
+  await page.waitForURL("**/test/");
+  expect(await page.$$eval("main section", (sections) => sections.map(({ id }) => id))).toEqual([
+    "broker",
+    "codec",
+    "client",
+  ]);
+  await page.locator("#broker").getByRole("button", { name: "Copy" }).click();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
+    "kwire conformance localhost:9092 --suite latest --allow-changes",
+  );
+});
+
+test.each([
+  ["", "light", 1440],
+  ["", "dark", 320],
+  ["test/", "dark", 1280],
+  ["test/", "light", 320],
+] as const)("/%s is accessible in the %s theme at %i px", async (path, colorScheme, width) => {
+  const page = await open(path, { colorScheme, viewport: { width, height: 900 }, bypassCSP: true });
+  expect(await axeViolations(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+});
+
+test.each([
+  ["", 1280],
+  ["errors/", 1280],
+  ["Vote/v2/", 1280],
+  ["Vote/v2/", 1440],
+])("on /%s at %i px, errors, types, formats and rules need no scrolling", async (path, width) => {
+  const page = await open(path, { viewport: { width, height: 650 } });
+  const reachable = await page.$$eval(".topics a", (links) =>
+    links.flatMap((link) => {
+      const { x, y, width, height } = link.getBoundingClientRect();
+      return document.elementFromPoint(x + width / 2, y + height / 2) === link ? link.textContent : [];
+    }),
+  );
+  expect(reachable).toEqual(expect.arrayContaining(["Errors", "Types", "Formats", "Rules"]));
 });
 
 test("a phone's first screen has the search", async () => {

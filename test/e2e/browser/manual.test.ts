@@ -26,13 +26,7 @@ test.each([
 );
 
 test("the index and the navigation have the four groups", async () => {
-  const groups = [
-    "Learn the protocol",
-    "Build and test an implementation",
-    "Find out what is wrong",
-    "Test an application",
-    "Appendix",
-  ];
+  const groups = ["Look up a message", "Find the wrong byte", "Test your implementation", "Troubleshoot", "Appendix"];
   expect(await (await open("docs/")).locator("main h2").allTextContents()).toEqual(groups);
   expect(await (await open("docs/tap/")).locator(".side h2").allTextContents()).toEqual(groups);
 });

@@ -134,7 +134,7 @@ test("after another page, the workbench offers the way back to the tap", async (
   const { link } = await startUi("--fault", "Fetch silence");
   const page = await open(link);
   await hasRules(page, ["Fetch silence"]);
-  await page.click('.top a:text("Docs")');
+  await page.click('.top a:text("Manual")');
   await page.click('.top a:text("Workbench")');
   await page.click("text=Back to the tap");
   await hasRules(page, ["Fetch silence"]);

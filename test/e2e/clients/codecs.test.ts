@@ -1,7 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, parse } from "node:path";
 import { expect, test, vi } from "vitest";
+import { TEST_COMMANDS } from "../../../site/src/testing/commands.ts";
 import { kwire } from "../../cli/run.ts";
+import { elided } from "../../elided.ts";
+import { readText } from "../../source-file.ts";
 import { type CodecReport, prepareCodec } from "./codecs.ts";
 
 vi.setConfig({ testTimeout: 5 * 60_000 });
@@ -34,6 +37,13 @@ test("aiokafka has one failure for each of its known bugs", async () => {
     "DescribeGroups/v3/response/plain",
     "ListOffsets/v4/request/plain",
   ]);
+});
+
+test("the page Test shows what kwire prints for kafkajs", async () => {
+  const flags = TEST_COMMANDS.codec.split(" ").slice(1, -2);
+  const { stdout } = await kwire([...flags, ...(await prepareCodec("kafkajs"))]);
+  const shown = readText("site/src/testing/codec.txt");
+  expect(elided(stdout, shown)).toBe(shown);
 });
 
 test("kafkajs has one failure, because it misreads the size of a tagged field", async () => {

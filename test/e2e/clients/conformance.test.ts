@@ -1,7 +1,10 @@
 import { expect, test, vi } from "vitest";
+import { TEST_COMMANDS } from "../../../site/src/testing/commands.ts";
 import { CLIENT_CHECKS } from "../../../src/conformance/client/index.ts";
 import { kwire } from "../../cli/run.ts";
+import { elided } from "../../elided.ts";
 import { chooseByTier, sample } from "../../sample.ts";
+import { readText } from "../../source-file.ts";
 import { LIBRARIES } from "./libraries.ts";
 
 vi.setConfig({ testTimeout: 20 * 60_000 });
@@ -39,6 +42,14 @@ test("Java passes suite 1, and in later suites only fails for its known bug", as
   expect(others.filter((entry) => isProblem(entry) || isOfSuite1(entry))).toEqual([]);
   // Whether a second fault meets its request depends on the timing.
   expect(others.length, others.map(describeResult).join("\n")).toBeLessThan(6);
+});
+
+test("the page Test shows what kwire prints for a failure of kafkajs", async () => {
+  const shown = readText("site/src/testing/client.txt");
+  const flags = [...TEST_COMMANDS.client.split(" ").slice(1, -3), "--only", /^FAIL (.*)/m.exec(shown)![1]!];
+  const adapter = await LIBRARIES.find(({ name }) => name === "kafkajs")!.prepare();
+  const { stdout } = await kwire([...flags, "--", ...adapter]);
+  expect(elided(stdout, shown)).toBe(shown);
 });
 
 test("librdkafka fails no check of suite 1", async () => {

@@ -1,0 +1,61 @@
+// The home page's request with a wrong byte. The build draws it first, and the browser draws it after each change.
+import { defaultCatalog } from "kafka-wire/internal/catalog";
+import { shareFragment } from "kafka-wire/internal/edit";
+import { decodeFrame, encodeFrame } from "kafka-wire/internal/protocol";
+import type { RegionLeaf } from "kafka-wire/internal/render";
+import { toHex } from "kafka-wire/internal/wire";
+import { digitsHtml } from "../message/digits.ts";
+import { type Glossed, glossHtml } from "../message/gloss.ts";
+import { type Traced, tracedBytes } from "../message/traced.ts";
+
+const catalog = defaultCatalog();
+const api = catalog.api("ApiVersions");
+const VERSION = 4;
+
+/** The offset of the byte that the visitor can change: the length of the software name. */
+export const EDITABLE_OFFSET = 0x15;
+
+/** A name and an explanation for each field, in their order. The explanations hold for any value of the editable byte. */
+const FIELDS = [
+  ["size", "Every message starts with its size. The size doesn't count itself."],
+  ["API", "API key 18, in hex 12, is ApiVersions: “Which APIs do you support?”"],
+  ["version", "The version of this API. It decides how to read the rest."],
+  ["correlation ID", "You choose this number, and the response repeats it."],
+  ["client ID", "<code>00 06</code> is the length, then six letters. Brokers use this name in logs and quotas."],
+  ["tags", "The number of tagged fields in the header."],
+  ["software name", "A compact string. Its first byte is the number of letters, plus one."],
+  ["software version", "Another compact string."],
+  ["tags", "The number of tagged fields in the body. The message ends here."],
+] as const;
+const UNDECODED = ["can't be read", "The decoder stopped here."] as const;
+
+/** Returns the request of a client that forgot to add one to a compact length. */
+export function createWrongRequest(): Uint8Array {
+  const header = { correlationId: 7, clientId: "my-app" };
+  const body = { clientSoftwareName: "my-client", clientSoftwareVersion: "1.0" };
+  const bytes = encodeFrame(catalog, { api, direction: "request", version: VERSION, header, body });
+  return bytes.with(EDITABLE_OFFSET, body.clientSoftwareName.length);
+}
+
+/** Decodes the bytes, and draws them with their labels. */
+export function renderRequest(bytes: Uint8Array): string {
+  const message = tracedBytes(bytes, decodeFrame(catalog, api, "request", VERSION, bytes).root, "request");
+  return glossHtml(
+    message,
+    message.leaves.map((leaf, index) => labelField(message, leaf, index)),
+  );
+}
+
+/** Returns the address of the workbench with these bytes, from the site's root. */
+export function linkToWorkbench(bytes: Uint8Array): string {
+  const subject = { kind: "frame", api: api.name, direction: "request", version: VERSION, sizePrefix: true } as const;
+  return `workbench/#${shareFragment({ doc: { subject, bytes, locks: [] }, select: undefined })}`;
+}
+
+function labelField({ bytes }: Traced, leaf: RegionLeaf, index: number): Glossed {
+  const { start, end } = leaf.node;
+  const [name, say] = (leaf.region !== "undecoded" && FIELDS[index]) || UNDECODED;
+  if (start !== EDITABLE_OFFSET) return { leaf, name, say };
+  const input = `<input id="byte" value="${toHex(bytes.subarray(start, start + 1))}" size="2" maxlength="2" aria-label="The length of the software name, in hex" autocomplete="off" autocapitalize="off" spellcheck="false">`;
+  return { leaf, name, say, digits: `${input} ${digitsHtml(bytes.subarray(start + 1, end))}`.trimEnd() };
+}

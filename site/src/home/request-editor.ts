@@ -1,0 +1,58 @@
+// Lets the visitor change the home page's request. It needs the schemas, so the page only loads it on first use.
+import { editedBytes } from "kafka-wire/internal/wire";
+import { messagesOf } from "../scripts/fields.ts";
+import type { Opinion } from "../workbench/recognition.ts";
+import { Recognizer } from "../workbench/recognizer.ts";
+import { createWrongRequest, EDITABLE_OFFSET, linkToWorkbench, renderRequest } from "./first-request.ts";
+import { describeVerdict } from "./request-verdict.ts";
+
+/** The card with the request's bytes, the verdict and the button. */
+export class RequestEditor {
+  readonly #card: HTMLElement;
+  readonly #recognizer = new Recognizer();
+  #bytes = createWrongRequest();
+
+  constructor(card: HTMLElement) {
+    this.#card = card;
+    this.#recognizer.prepare();
+  }
+
+  /** Replaces the editable byte of the first request, and shows the result. */
+  setByte(value: number): void {
+    this.#show(createWrongRequest().with(EDITABLE_OFFSET, value));
+  }
+
+  /** Applies kwire's fix. If there is nothing to fix, the wrong request comes back. */
+  fixOrReset(): void {
+    this.#examine(({ fix }) => this.#show(fix ? editedBytes(this.#bytes, fix.edits) : createWrongRequest()));
+  }
+
+  #show(bytes: Uint8Array): void {
+    this.#bytes = bytes;
+    const oldFigure = this.#card.querySelector("figure")!;
+    const hadFocus = oldFigure.contains(document.activeElement);
+    // A new element has none of the old listeners.
+    const figure = oldFigure.cloneNode() as HTMLElement;
+    figure.innerHTML = renderRequest(bytes);
+    oldFigure.replaceWith(figure);
+    messagesOf(this.#card);
+    if (hadFocus) figure.querySelector("input")!.focus();
+    this.#card.querySelector("a")!.href = linkToWorkbench(bytes);
+    this.#examine((opinion) => {
+      const { state, html, action } = describeVerdict(opinion);
+      this.#card.dataset.state = state;
+      this.#card.querySelector("output")!.innerHTML = html;
+      this.#card.querySelector("button")!.textContent = action;
+    });
+  }
+
+  #examine(onOpinion: (opinion: Opinion) => void): void {
+    const output = this.#card.querySelector("output")!;
+    this.#card.dataset.state = "busy";
+    output.textContent = "Decoding…";
+    this.#recognizer.ask(this.#bytes, {}, (answer) => {
+      if ("error" in answer) output.textContent = answer.error;
+      else onOpinion(answer.recognized.opinions[0]!);
+    });
+  }
+}
