@@ -353,6 +353,15 @@ test("a coordinator with a negative node ID is unclear, and isn't named in ApiVe
   expect(await playOne("uses/java/transaction")).toMatchObject({ cell: "unclear", reason });
 });
 
+test("librdkafka joins a group if the broker only has versions of LeaveGroup that it can't send", async () => {
+  const broker = startWritable(
+    `${WRITING} FindCoordinator JoinGroup SyncGroup Heartbeat OffsetFetch ListOffsets OffsetCommit LeaveGroup:3-5`,
+  );
+  broker.replies.FindCoordinator = () => ({ nodeId: 1, host: "127.0.0.1", port: 1 });
+  await playOne("uses/librdkafka/read-in-group");
+  expect(broker.list("JoinGroup")).not.toEqual([]);
+});
+
 test("librdkafka needs LeaveGroup to read in a group", async () => {
   startWritable(`${WRITING} FindCoordinator JoinGroup SyncGroup Heartbeat OffsetFetch ListOffsets OffsetCommit`);
   expect(await playOne("uses/librdkafka/read-in-group")).toMatchObject({

@@ -8,7 +8,7 @@ import { ImitatedClient } from "./imitated-client.ts";
 import { type UseCell, type UseClock, UseProblem } from "./problem.ts";
 import { UseStage } from "./stage.ts";
 import type { UseCheck } from "./uses.ts";
-import { chooseVersion } from "./versions.ts";
+import { chooseVersion, requireOffered } from "./versions.ts";
 
 /** In multiples of `--timeout`: how long the uses may take, and how long a problem must last to stop one. */
 const TIMEOUTS = { all: 3, lasting: 2 };
@@ -79,7 +79,8 @@ async function playUse(stage: UseStage, { profile, use }: UseCheck, traces: Trac
   try {
     const needsLeaveGroup = use.role === "consumer" && profile.habits.includes("needsLeaveGroup");
     const apis: ApiName[] = [...use.apis, ...(needsLeaveGroup ? ["LeaveGroup" as const] : [])];
-    for (const api of apis) chooseVersion(profile, stage.links.advertised, api);
+    for (const api of use.apis) chooseVersion(profile, stage.links.advertised, api);
+    if (needsLeaveGroup) requireOffered(stage.links.advertised, "LeaveGroup");
     traces.apis = new Set([...apis, "CreateTopics"]);
     if (use.partitionCount > 0) await stage.createTopic(name, use.partitionCount, onCreated);
     await use.play(clients, onCreated);

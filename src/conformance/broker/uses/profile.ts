@@ -81,5 +81,5 @@ export type ClientHabit =
   | "needsFetchForBatches"
   /** It takes the highest version of Produce, even if the topic has no ID. */
   | "assumesTopicIds"
-  /** It joins no group on a broker without LeaveGroup. */
+  /** It joins no group on a broker without LeaveGroup. Any version will do, even one that it can't send. */
   | "needsLeaveGroup";

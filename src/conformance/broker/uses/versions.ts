@@ -27,11 +27,19 @@ export function chooseVersion(
 ): number {
   const version = listSharedVersions(profile, advertised, api).find(isUsable);
   if (version !== undefined) return version;
-  const offered = findOffered(advertised, api);
-  const reason = offered
-    ? `the broker has ${api} v${offered.minVersion} to v${offered.maxVersion}, and the client can use none of them`
-    : `the broker doesn't advertise ${api}`;
+  const { minVersion, maxVersion } = requireOffered(advertised, api);
+  const reason = `the broker has ${api} v${minVersion} to v${maxVersion}, and the client can use none of them`;
   throw new UseProblem("stops", reason, { api, isCertain: true });
+}
+
+/**
+ * Returns the versions that the broker has of an API.
+ * @throws UseProblem if it has none
+ */
+export function requireOffered(advertised: ApiVersionsBody, api: ApiName): ApiVersionsBody["apiKeys"][number] {
+  const offered = findOffered(advertised, api);
+  if (!offered) throw new UseProblem("stops", `the broker doesn't advertise ${api}`, { api, isCertain: true });
+  return offered;
 }
 
 function findOffered({ apiKeys }: ApiVersionsBody, api: ApiName): ApiVersionsBody["apiKeys"][number] | undefined {
