@@ -13,10 +13,10 @@ const { values } = parseArgs({
   options: { port: { type: "string" }, "no-open": { type: "boolean" }, ...SCHEMA_OPTIONS },
 });
 const schemas = toSchemaVariables(values);
-// Ctrl-C is how this is meant to end. Each running step passes the signal on first.
-for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => setImmediate(() => process.exit(0)));
-
 const site = new GrowingSite();
+// Each running step passes the signal on first.
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => setImmediate(stop));
+
 const port = Number(values.port ?? DEFAULT_PORT);
 const { url } = await startLocalServer(site.listener, { port, nextFree: values.port === undefined }).catch(
   (error: Error) => {
@@ -31,10 +31,23 @@ void site.started.then(() => {
 });
 
 if (!(await bundleCatalog())) process.exit(1);
-const astroEnded = Promise.withResolvers<unknown>();
+const astroSucceeded = Promise.withResolvers<boolean>();
 // The first page doesn't need the library and the command, so they wait for it.
-const programs = Promise.race([site.started, astroEnded.promise]).then(buildPrograms);
-const isBuilt = await buildSite(schemas, programs, (astro) => site.connect(astro.on("close", astroEnded.resolve)));
+const programs = Promise.race([site.started.then(() => true), astroSucceeded.promise]).then(
+  (isWorking) => isWorking && buildPrograms(),
+);
+const isBuilt = await buildSite(schemas, programs, (astro) =>
+  site.connect(astro.on("close", (code) => astroSucceeded.resolve(code === 0))),
+);
 if (!isBuilt) process.exit(1);
 site.complete(readSiteFolder(`${ROOT}site/dist`));
 console.error(`All pages are built, and served at ${url}`);
+
+/** Ctrl-C is how this is meant to end, unless the build is still running. */
+function stop(): never {
+  if (site.isComplete) process.exit(0);
+  console.error(
+    "Stopped before the site was complete. `./kwire serve` needs a complete site, so run `npm start` again.",
+  );
+  process.exit(130);
+}

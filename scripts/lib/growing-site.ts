@@ -17,6 +17,10 @@ export class GrowingSite {
   /** Resolves when the build can render pages. */
   readonly started: Promise<unknown> = once(this.#events, "files");
 
+  get isComplete(): boolean {
+    return this.#isComplete;
+  }
+
   /** Takes files from a running `astro build`. */
   connect(build: ChildProcess): void {
     this.#build = build.on("message", ({ files }: BuildMessage) => {
@@ -34,9 +38,13 @@ export class GrowingSite {
 
   readonly listener: RequestListener = async (request, response) => {
     const name = fileName(request.url!.split("?")[0]!);
-    const isMissing = (): boolean => name !== undefined && !this.#isComplete && !this.#files.has(name);
+    // A folder without its slash gets a redirect, once its page is known.
+    const names = name === undefined ? [] : [name, `${name}/index.html`];
+    const isMissing = (): boolean =>
+      name !== undefined && !this.#isComplete && !names.some((file) => this.#files.has(file));
+    await this.started;
     // Sending fails once Astro has ended. The request then waits for the whole site.
-    if (isMissing()) this.#build?.send(name!, () => {});
+    if (isMissing()) for (const file of names) this.#build?.send(file, () => {});
     while (isMissing()) await once(this.#events, "files");
     siteListener(this.#files)(request, response);
   };
