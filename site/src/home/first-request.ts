@@ -23,11 +23,11 @@ const FIELDS = [
   ["correlation ID", "You choose this number, and the response repeats it."],
   ["client ID", "<code>00 06</code> is the length, then six letters. Brokers use this name in logs and quotas."],
   ["tags", "The number of tagged fields in the header."],
-  ["software name", "A compact string. Its first byte is the number of letters, plus one."],
-  ["software version", "Another compact string."],
+  ["software name", "The first byte is the number of letters, plus one."],
+  ["software version", "A compact string, like the name before it."],
   ["tags", "The number of tagged fields in the body. The message ends here."],
 ] as const;
-const UNDECODED = ["can't be read", "The decoder stopped here."] as const;
+const UNDECODED = ["can't be read", "The decoder stopped at this byte."] as const;
 
 /** Returns the request of a client that forgot to add one to a compact length. */
 export function createWrongRequest(): Uint8Array {
@@ -57,5 +57,10 @@ function labelField({ bytes }: Traced, leaf: RegionLeaf, index: number): Glossed
   const [name, say] = (leaf.region !== "undecoded" && FIELDS[index]) || UNDECODED;
   if (start !== EDITABLE_OFFSET) return { leaf, name, say };
   const input = `<input id="byte" value="${toHex(bytes.subarray(start, start + 1))}" size="2" maxlength="2" aria-label="The length of the software name, in hex" autocomplete="off" autocapitalize="off" spellcheck="false">`;
-  return { leaf, name, say, digits: `${input} ${digitsHtml(bytes.subarray(start + 1, end))}`.trimEnd() };
+  return {
+    leaf,
+    name,
+    say: `${say} Type two hex digits to change it.`,
+    digits: `${input} ${digitsHtml(bytes.subarray(start + 1, end))}`.trimEnd(),
+  };
 }

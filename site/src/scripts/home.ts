@@ -10,11 +10,15 @@ ask.addEventListener("input", () => showSearch("", ask.value));
 const card = document.querySelector<HTMLElement>(".wrong-byte")!;
 let editor: Promise<RequestEditor> | undefined;
 messagesOf(card);
-card.querySelector("button")!.addEventListener("click", () => edit((loaded) => loaded.fixOrReset()));
-card.addEventListener("focusin", ({ target }) => target instanceof HTMLInputElement && target.select());
+card.querySelector("button")!.addEventListener("click", () => {
+  // Until the verdict is there, the button's text is about other bytes.
+  if (card.dataset.state !== "busy") void edit((loaded) => loaded.fixOrReset());
+});
+for (const type of ["focusin", "click"])
+  card.addEventListener(type, ({ target }) => target instanceof HTMLInputElement && target.select());
 card.addEventListener("input", ({ target }) => {
   const input = target as HTMLInputElement;
-  const digits = input.value.replace(/[^\da-f]/gi, "");
+  const digits = input.value.replace(/^0x|[^\da-f]/gi, "");
   input.value = digits;
   if (digits.length === 2) void edit((loaded) => loaded.setByte(Number.parseInt(digits, 16)));
 });

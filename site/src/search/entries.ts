@@ -207,7 +207,10 @@ function pageEntries(): Entry[] {
       "capture",
       "tcpdump",
     ]),
-    page("Test your implementation", "One command tests a broker, a codec or a client.", "test/", ["test"]),
+    page("Test your implementation", "One command tests a broker, a codec or a client.", "test/", [
+      "test",
+      "conformance",
+    ]),
     page("Troubleshoot", "Paste an error, and get its cause and fix.", "troubleshoot/", [
       "troubleshooting",
       "incidents",

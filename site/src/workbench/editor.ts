@@ -250,7 +250,9 @@ export class Editor {
     }
     const { edits, text } = this.#known.fix;
     const { view, wrong } = openBroken(this.#catalog, doc, edits, options);
-    this.#wrong = new Map(wrong.slice(0, 1).map((node) => [node, text]));
+    this.#wrong = new Map(
+      wrong.slice(0, 1).map((node) => [node, `${text}. The fields are decoded as if you had done that.`]),
+    );
     return view;
   }
 

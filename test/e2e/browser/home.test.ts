@@ -26,7 +26,8 @@ test("the button fixes the wrong byte, and the decoder only loads then", async (
 test("typing over the byte decodes the request again, and the workbench gets those bytes", async () => {
   const page = await open("");
   await page.click("#byte");
-  await page.keyboard.type("x0b");
+  await page.click("#byte");
+  await page.keyboard.type("z0x0b");
   await page.getByRole("button", { name: "Replace 0b with 0a at 0x15" }).waitFor();
   await page.keyboard.type("0A");
   await page.waitForSelector("[data-state=fits]");
@@ -35,6 +36,18 @@ test("typing over the byte decodes the request again, and the workbench gets tho
   expect(await page.inputValue("#byte")).toBe("0a");
   await page.keyboard.press("Enter");
   await page.locator(".tree", { hasText: '"my-client"' }).waitFor();
+});
+
+test("the button does nothing while its text is about other bytes", async () => {
+  const page = await open("");
+  const { promise: mayArrive, resolve: letArrive } = Promise.withResolvers<void>();
+  await page.context().route("**/recognition-worker*", (route) => mayArrive.then(() => route.continue()));
+  await page.fill("#byte", "0a");
+  await page.getByText("Decoding…").waitFor();
+  await page.click(".wrong-byte button");
+  letArrive();
+  await page.waitForSelector("[data-state=fits]");
+  expect(await page.inputValue("#byte")).toBe("0a");
 });
 
 test("the page says so if the decoder doesn't load", async () => {

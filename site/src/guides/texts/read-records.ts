@@ -83,7 +83,7 @@ export const readRecords: Guide = {
   slug: "read-records",
   title: "Read records from Kafka, byte by byte",
   lead: [
-    "In [A first conversation](guides/first-conversation/) you stored an order. Now you fetch it, wait for the next one, and find out what to do when a broker says no.",
+    "In [the first guide](guides/first-conversation/), you stored an order. Now you fetch it, wait for the next one, and find out what to do when a broker says no.",
   ],
   ends: ["You", "broker"],
   diagram: [
