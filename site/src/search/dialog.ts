@@ -8,6 +8,8 @@ import { createNameSearch, createSearch } from "./results.ts";
 const PAUSE_MS = 120;
 /** Hex and numbers have no such letter, so they can't be an error message. */
 const HAS_WORDS = /[g-wyz]/i;
+/** Four words or more may be an error message, whose answer comes after the other results. */
+const MIN_ERROR_WORDS = 4;
 
 /** Shows the results for the text in the field. `pasted` is the whole of a long paste, whose start is in the field. */
 export type Update = (pasted?: string) => void;
@@ -26,6 +28,7 @@ export function connectDialog(
   const results = dialog.querySelector<HTMLElement>(".results")!;
   let search = createNameSearch(names, "Loading more results…");
   let hasAllEntries = false;
+  let hasFailed = false;
   const recognizer = new Recognizer();
   let long: { start: string; text: string } | undefined;
   /** The address of the result that you moved to. It stays selected when more results arrive. */
@@ -70,6 +73,7 @@ export function connectDialog(
     const text = query();
     const answered = (opinions: readonly Opinion[]): void => {
       if (query() !== text || !dialog.open) return;
+      results.ariaBusy = null;
       const isKnown = opinions.some(({ situation, lead }) => situation ?? (lead && lead.kind !== "nothing"));
       const hasMessage = opinions[0]?.message !== undefined;
       if (hasMessage || isKnown) show(text, opinions);
@@ -80,6 +84,8 @@ export function connectDialog(
       recognizer.ask(text, {}, (answer) => answered("recognized" in answer ? answer.recognized.opinions : []));
     clearTimeout(timer);
     show(text);
+    const mayBeError = HAS_WORDS.test(text) && text.trim().split(/\s+/, MIN_ERROR_WORDS).length === MIN_ERROR_WORDS;
+    results.ariaBusy = mayBeError && !hasFailed ? "true" : null;
     // The recognizer is large, and its opinions need the entries.
     if (!hasAllEntries) return;
     if (HAS_WORDS.test(text)) timer = setTimeout(ask, isPasted ? 0 : PAUSE_MS);
@@ -95,6 +101,7 @@ export function connectDialog(
       },
       () => {
         search = createNameSearch(names, "Only names could be loaded. Reload the page.");
+        hasFailed = true;
       },
     )
     .then(() => refresh(long?.start === input.value));

@@ -144,6 +144,19 @@ describe("the search", () => {
     await expect.poll(fetched, { timeout: 30_000 }).toBe(true);
   });
 
+  test("says that it still checks a pasted error, while it shows other results", async () => {
+    const page = await open("");
+    const { promise: mayArrive, resolve: letArrive } = Promise.withResolvers<void>();
+    await page.context().route("**/recognition-worker*", (route) => mayArrive.then(() => route.continue()));
+    const readStatus = () => page.$eval(".results", (results) => getComputedStyle(results, "::before").content);
+    await page.fill("#ask", "Expiring 12 record(s) for orders-0:120001 ms has passed since batch creation");
+    await page.locator(".search output", { hasText: /results?$/ }).waitFor();
+    expect(await readStatus()).toContain("Checking whether this is a known error");
+    letArrive();
+    await page.getByText("Explain this error").waitFor();
+    expect(await readStatus()).toBe("none");
+  });
+
   test("finds names before its index arrives, and keeps your choice afterwards", async () => {
     const page = await open("Vote/v2/");
     const { promise: mayArrive, resolve: letArrive } = Promise.withResolvers<void>();
