@@ -56,7 +56,7 @@ function labelField({ bytes }: Traced, leaf: RegionLeaf, index: number): Glossed
   const { start, end } = leaf.node;
   const [name, say] = (leaf.region !== "undecoded" && FIELDS[index]) || UNDECODED;
   if (start !== EDITABLE_OFFSET) return { leaf, name, say };
-  const input = `<input id="byte" value="${toHex(bytes.subarray(start, start + 1))}" size="2" maxlength="2" aria-label="The length of the software name, in hex" autocomplete="off" autocapitalize="off" spellcheck="false">`;
+  const input = `<input id="byte" value="${toHex(bytes.subarray(start, start + 1))}" size="2" aria-label="The length of the software name, in hex" autocomplete="off" autocapitalize="off" spellcheck="false">`;
   return {
     leaf,
     name,

@@ -14,11 +14,12 @@ card.querySelector("button")!.addEventListener("click", () => {
   // Until the verdict is there, the button's text is about other bytes.
   if (card.dataset.state !== "busy") void edit((loaded) => loaded.fixOrReset());
 });
-for (const type of ["focusin", "click"])
-  card.addEventListener(type, ({ target }) => target instanceof HTMLInputElement && target.select());
-card.addEventListener("input", ({ target }) => {
-  const input = target as HTMLInputElement;
-  const digits = input.value.replace(/^0x|[^\da-f]/gi, "");
+card.addEventListener("focusin", ({ target }) => target instanceof HTMLInputElement && target.select());
+card.addEventListener("input", (event) => {
+  const input = event.target as HTMLInputElement;
+  // Typing into a full field starts a new byte.
+  const typed = input.value.length > 2 ? ((event as InputEvent).data ?? "") : input.value;
+  const digits = typed.replace(/^0x|[^\da-f]/gi, "").slice(0, 2);
   input.value = digits;
   if (digits.length === 2) void edit((loaded) => loaded.setByte(Number.parseInt(digits, 16)));
 });

@@ -69,7 +69,7 @@ test("one click leads to Vote's bytes, and one to the command that tests a broke
     "codec",
     "client",
   ]);
-  await page.locator("#broker").getByRole("button", { name: "Copy" }).click();
+  await page.locator("#broker").getByRole("button", { name: "Copy" }).first().click();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
     "kwire conformance localhost:9092 --suite latest --allow-changes",
   );
