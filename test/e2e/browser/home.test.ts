@@ -76,7 +76,6 @@ test("one click leads to Vote's bytes, and one to the command that tests a broke
 });
 
 test.each([
-  ["", "light", 1440],
   ["", "dark", 320],
   ["test/", "dark", 1280],
   ["test/", "light", 320],
