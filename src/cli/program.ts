@@ -9,7 +9,8 @@ Examples:
   kwire show Vote 2                         the reference page of Vote v2
   kwire serve                               the site and the workbench
   kwire diff Fetch 12 13                    what changed between two versions
-  kwire explain request.hex                 the wrong byte in a message
+  kwire explain 0000000b0012000000000001ffff
+                                            the wrong byte in a message
   kwire encode Vote 2 --frame --set voterId=3 | kwire decode
   kwire send Metadata --to localhost:9092   what a real broker responds
   kwire conformance localhost:9092 --suite latest --allow-changes
