@@ -13,7 +13,7 @@ Examples:
                                             the wrong byte in a message
   kwire encode Vote 2 --frame --set voterId=3 | kwire decode
   kwire send Metadata --to localhost:9092   what a real broker responds
-  kwire conformance localhost:9092 --suite latest --allow-changes
+  kwire conformance --to localhost:9092 --suite latest --allow-changes
                                             which clients can use a test broker
   kwire explain "Local: Queue full"         the causes and the fix of an error
   kwire diagnose --to localhost:9092        what is wrong in a live cluster
