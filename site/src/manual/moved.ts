@@ -72,6 +72,7 @@ export const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, str
 
 /** Files that stay below `docs/files/`, although no page links to them there: today's path, by the released one. */
 export const FORMERLY_LINKED_FILES: Readonly<Record<string, string>> = {
+  "CONTRIBUTING.md": "CONTRIBUTING.md",
   "SECURITY.md": "SECURITY.md",
   "bench/log-running.ts": "bench/log-running.ts",
   "src/live/verdict/judge.ts": "src/troubleshoot/verdict/judge.ts",
