@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { findOddValue } from "../../../src/conformance/broker/uses/odd-values.ts";
 import { CLIENT_PROFILES } from "../../../src/conformance/broker/uses/profiles.ts";
-import { listSharedVersions } from "../../../src/conformance/broker/uses/versions.ts";
+import { chooseVersion, listSharedVersions } from "../../../src/conformance/broker/uses/versions.ts";
 import "../../../src/cli/commands/conformance/conformance.ts";
 import "../../../src/cli/commands/conformance/broker/broker-command.ts";
 import "../../../src/conformance/broker/recorded.json" with { type: "json" };
@@ -404,4 +404,13 @@ test.each([
   expect(checks).toEqual([
     { id: "uses/java/write", result, reason: `kwire can't create a topic: CreateTopics returns ${name}` },
   ]);
+});
+
+test.each([
+  ["an API", []],
+  ["a version", [{ apiKey: 0, minVersion: 99, maxVersion: 99 }]],
+])("the lack of %s stops a use, even if the broker has crashed since", (_, apiKeys) => {
+  expect(() => chooseVersion(CLIENT_PROFILES[0]!, { apiKeys } as never, "Produce")).toThrow(
+    expect.objectContaining({ cell: "stops", details: { api: "Produce", isCertain: true } }),
+  );
 });
