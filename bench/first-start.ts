@@ -4,18 +4,14 @@ import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { createUserEnvironment } from "../test/e2e/package/packed.ts";
 
 const ROUNDS = 3;
 const FIRST_PAGES = ["", "Vote/v2/"];
 /** A build writes this file last. */
 const LAST_FILE = "sw.js";
-/** A user's path has neither this checkout's commands nor its Node. */
-const PATH = process.env
-  .PATH!.split(delimiter)
-  .filter((folder) => !folder.includes("node_modules"))
-  .join(delimiter);
 
 const [commit] = process.argv.slice(2);
 if (commit === undefined) throw new Error("usage: node bench/first-start.ts COMMIT");
@@ -35,7 +31,7 @@ async function timeStart(revision: string): Promise<Record<"first pages" | "whol
   const start = performance.now();
   const npm = spawn("npm", ["start", "--", "--port", "0", "--no-open"], {
     cwd,
-    env: { ...process.env, PATH, npm_config_cache: join(folder, "cache") },
+    env: { ...createUserEnvironment(), npm_config_cache: join(folder, "cache") },
     detached: true,
     stdio: ["ignore", "pipe", "ignore"],
   });

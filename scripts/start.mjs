@@ -10,7 +10,7 @@ await ensureInstalled("essentials");
 const { code } = await run(NODE, ["scripts/build-and-serve.ts", ...process.argv.slice(2)]);
 process.exit(code);
 
-/** A typing error shouldn't have to wait for the installation. */
+/** Reports a wrong flag before the installation starts. */
 function checkArguments() {
   try {
     const { values } = parseArgs({

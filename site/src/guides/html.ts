@@ -1,5 +1,5 @@
-import { shareFragment } from "kafka-wire/internal/edit";
 import { REGIONS, type Region, type RegionLeaf } from "kafka-wire/internal/render";
+import { toWorkbenchFragment } from "../lib/bytes-fragment.ts";
 import { escapeHtml } from "../lib/html.ts";
 import { byteLayoutHtml, regionsIn } from "../message/byte-layout.ts";
 import { glossHtml } from "../message/gloss.ts";
@@ -77,7 +77,7 @@ function underHtml({ first, ...message }: Message, hasLegend: boolean): string {
   const regions = hasLegend ? [...regionsIn(message.traced)].filter((region) => region !== "body") : [];
   const items = regions.map((region) => `<li class="f ${region}">${REGIONS[region].name}</li>`);
   const legend = hasLegend ? `<ul class="legend" aria-label="Legend">${items.join("")}</ul>` : "";
-  const fragment = shareFragment({ doc: { subject, bytes: traced.bytes, locks: [] }, select: undefined });
+  const fragment = toWorkbenchFragment(subject, traced.bytes);
   return `<div class="under">${legend}<a href="${ROOT}workbench/#${fragment}">Open in the workbench</a></div>`;
 }
 

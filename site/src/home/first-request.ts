@@ -1,9 +1,9 @@
 // The home page's request with a wrong byte. The build draws it first, and the browser draws it after each change.
 import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { shareFragment } from "kafka-wire/internal/edit";
 import { decodeFrame, encodeFrame } from "kafka-wire/internal/protocol";
 import type { RegionLeaf } from "kafka-wire/internal/render";
 import { toHex } from "kafka-wire/internal/wire";
+import { toWorkbenchFragment } from "../lib/bytes-fragment.ts";
 import { digitsHtml } from "../message/digits.ts";
 import { type Glossed, glossHtml } from "../message/gloss.ts";
 import { type Traced, tracedBytes } from "../message/traced.ts";
@@ -18,7 +18,7 @@ export const EDITABLE_OFFSET = 0x15;
 /** A name and an explanation for each field, in their order. The explanations hold for any value of the editable byte. */
 const FIELDS = [
   ["size", "Every message starts with its size. The size doesn't count itself."],
-  ["API", "API key 18, in hex 12, is ApiVersions: “Which APIs do you support?”"],
+  ["API", "API key 18 (hex 12) is ApiVersions: “Which APIs do you support?”"],
   ["version", "The version of this API. It decides how to read the rest."],
   ["correlation ID", "You choose this number, and the response repeats it."],
   ["client ID", "<code>00 06</code> is the length, then six letters. Brokers use this name in logs and quotas."],
@@ -49,7 +49,7 @@ export function renderRequest(bytes: Uint8Array): string {
 /** Returns the address of the workbench with these bytes, from the site's root. */
 export function linkToWorkbench(bytes: Uint8Array): string {
   const subject = { kind: "frame", api: api.name, direction: "request", version: VERSION, sizePrefix: true } as const;
-  return `workbench/#${shareFragment({ doc: { subject, bytes, locks: [] }, select: undefined })}`;
+  return `workbench/#${toWorkbenchFragment(subject, bytes)}`;
 }
 
 function labelField({ bytes }: Traced, leaf: RegionLeaf, index: number): Glossed {

@@ -1,4 +1,5 @@
 import { prose } from "../lib/html.ts";
+import { splitSentences } from "../search/sentences.ts";
 import type { Opinion } from "../workbench/recognition.ts";
 
 /** What the home page says below its request. */
@@ -15,6 +16,6 @@ export function describeVerdict({ title, faults, fix, ruleNotes = [] }: Opinion)
   const action = fix?.text ?? "Break it again";
   if (fault === undefined)
     return { state: "fits", html: `<b>This is a valid ${prose(title)}.</b> Every byte belongs to a field.`, action };
-  const [finding = "", ...advice] = fault.split(/(?<=\.) /);
+  const [finding = "", ...advice] = splitSentences(fault);
   return { state: "wrong", html: `<b>${prose(finding)}</b> ${prose(advice.join(" "))}`, action };
 }

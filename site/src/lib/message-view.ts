@@ -1,4 +1,3 @@
-import { shareFragment } from "kafka-wire/internal/edit";
 import { listContentsIn } from "kafka-wire/internal/formats";
 import type { Specimen } from "kafka-wire/internal/protocol";
 import { caption, listAbsentFields, type Region } from "kafka-wire/internal/render";
@@ -8,6 +7,7 @@ import { absentFieldsHtml } from "../message/absent-fields.ts";
 import { regionsIn } from "../message/byte-layout.ts";
 import { renderSplit, type SplitHtml } from "../message/split.ts";
 import { type Traced, tracedBytes } from "../message/traced.ts";
+import { toWorkbenchFragment } from "./bytes-fragment.ts";
 import { catalog } from "./catalog.ts";
 import { renderContentHtml } from "./formats.ts";
 import { realistic, subjectOf } from "./realistic.ts";
@@ -88,7 +88,7 @@ function sampleView(sample: Sample, specimen: Specimen): SampleView {
     absentFields: absentFieldsHtml(listAbsentFields(specimen.layout, root), id),
     regions: regionsIn(message),
     hex: toHex(bytes),
-    share: shareFragment({ doc: { subject: subjectOf(specimen), bytes, locks: [] }, select: undefined }),
+    share: toWorkbenchFragment(subjectOf(specimen), bytes),
     command: commandFor(specimen),
     size: bytes.length,
   };

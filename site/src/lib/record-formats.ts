@@ -1,10 +1,10 @@
 // The record structures of `kwire show`, as pages among the formats.
 import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { shareFragment } from "kafka-wire/internal/edit";
 import { RECORD_PAGES, type RecordPage, traceRecordPage } from "kafka-wire/internal/encodings";
 import { CONTROL_MESSAGES } from "kafka-wire/internal/protocol";
 import { listRuleAreas } from "kafka-wire/internal/rules";
 import { kindOf, type Node } from "kafka-wire/internal/trace";
+import { toWorkbenchFragment } from "./bytes-fragment.ts";
 import type { ShownFormat, ShownSection } from "./shown-format.ts";
 
 /** The rules and the neighbours of each page. */
@@ -62,9 +62,7 @@ function showSample(page: RecordPage, magic: number): ShownSection {
       root,
       origin: `${page.name} v${magic}`,
       region: isBatch ? "batch" : "record",
-      share: isBatch
-        ? shareFragment({ doc: { subject: { kind: "records" }, bytes, locks: [] }, select: undefined })
-        : "",
+      share: isBatch ? toWorkbenchFragment({ kind: "records" }, bytes) : "",
     },
   };
 }

@@ -34,7 +34,7 @@ export const GROUPS: readonly Group[] = [
   },
   {
     title: "Find the wrong byte",
-    about: "Start from your own bytes, or from a broker's.",
+    about: "Decode your own bytes, or a broker's response.",
     pages: [
       listPage("command", "Decode and encode", "Look up, compare and explain messages with the `kwire` CLI."),
       listPage("send", "Ask a broker", "Send a request with `kwire send`, and see what a broker supports."),
@@ -54,7 +54,7 @@ export const GROUPS: readonly Group[] = [
       listPage(
         "implement",
         "Test as you build",
-        "Compare your codec with kwire's, find mistakes in your traffic, and keep your progress.",
+        "Compare your codec with kwire's, find mistakes in your traffic, and catch regressions.",
       ),
     ],
   },

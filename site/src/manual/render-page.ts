@@ -24,8 +24,8 @@ export function publishedName(file: string): string {
 }
 
 /**
- * Renders Markdown, and points its links to the site. A page without a Markdown file is in a link's title, such as
- * `"/rules/"`. On GitHub, that link leads to its target, which says how to open the site.
+ * Renders Markdown, and points its links to the site. To link to a page that has no Markdown file, put its address
+ * in the link's title: `"/rules/"`. GitHub follows the link's normal target, which should say how to open the site.
  * @param source the path of its file in the repository
  * @param root the way from the page to the site's root
  */

@@ -29,7 +29,7 @@ export function openSendDialog(bytes: Uint8Array, hasSize = true, replaced?: Rep
     if (result.kind === "response") {
       const viewer = await import("./response-view.ts").catch(() => undefined);
       if (!viewer)
-        return show("Sent", [said("The broker responded, but the code that shows its response didn't load.")]);
+        return show("Sent", [said("The broker responded, but a part of this page didn't load. Reload the page.")]);
       const { summary, editor } = await viewer.responseView(result.doc);
       dialog.classList.add("sent", "bench");
       // The button comes first, because the tree can be long.

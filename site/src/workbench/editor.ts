@@ -251,7 +251,7 @@ export class Editor {
     const { edits, text } = this.#known.fix;
     const { view, wrong } = openBroken(this.#catalog, doc, edits, options);
     this.#wrong = new Map(
-      wrong.slice(0, 1).map((node) => [node, `${text}. The fields are decoded as if you had done that.`]),
+      wrong.slice(0, 1).map((node) => [node, `${text}. The other fields are decoded with this fix applied.`]),
     );
     return view;
   }

@@ -17,7 +17,7 @@ type About = () => { expected?: ExpectedMessage | undefined; fixed?: Doc | undef
  */
 export function exportTools(catalog: Catalog, editor: Editor, said: HTMLElement, about?: About): HTMLElement[] {
   const share = (): void =>
-    whenLoaded("Making the link", import("./later.ts"), ({ openShareDialog }) => {
+    whenLoaded("Creating the link", import("./later.ts"), ({ openShareDialog }) => {
       const { expected, fixed } = about?.() ?? {};
       const page = location.origin + location.pathname;
       attempt(said, () => openShareDialog(catalog, editor.view, fixed, { select: editor.selected, expected }, page));
