@@ -101,8 +101,8 @@ const { output } = await bundle.write({
   chunkFileNames: "[name].cjs",
   // Files export getters, which V8 looks up at every call. It treats the values of a prototype as constants.
   footer: "module.exports = Object.create({ ...exports });",
-  // Only shorten local variables, because the stack traces in bug reports need the other names.
-  minify: { compress: false, mangle: { toplevel: false, keepNames: true }, codegen: true },
+  // Keep names for the stack traces in bug reports.
+  minify: { compress: false, mangle: false, codegen: true },
   // Code that several sub-commands need goes into one file, but not if it loads Node's slow modules for networks.
   codeSplitting: {
     groups: [

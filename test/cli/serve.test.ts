@@ -1,7 +1,6 @@
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { gunzipSync, gzipSync } from "node:zlib";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { startLocalServer } from "../../src/cli/server/local-server.ts";
 import { readPackagedSite } from "../../src/cli/server/packaged-site.ts";
@@ -25,11 +24,6 @@ describe("the site archive", () => {
   test("gives back its files", () => {
     writeFileSync(path, archive);
     expect(readSiteArchive(path)).toEqual(files);
-  });
-
-  test("gives back a zipped file with the same content", () => {
-    writeFileSync(path, packSite(new Map([["/a.pcap.gz", gzipSync("packets")]])));
-    expect(gunzipSync(readSiteArchive(path).get("/a.pcap.gz")!).toString()).toBe("packets");
   });
 
   test("is refused if it's changed or truncated at any byte", () => {

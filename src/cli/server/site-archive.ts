@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { brotliCompressSync, brotliDecompressSync, constants, gunzipSync, gzipSync } from "node:zlib";
+import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
 import { KwireError } from "../../core/error/index.ts";
 
 const HASH_BYTES = 32;
@@ -10,13 +10,10 @@ const SIZE_BYTES = 4;
  * Packs the files of a site. Pages are so alike that one stream is far smaller than a zip, which compresses each by itself.
  *
  * The bytes: a SHA-256 of the rest, because brotli has no checksum; the unpacked size as uint32; a brotli stream. That has a
- * line of JSON with each path and size, then the contents. A `.gz` file is stored unzipped, because brotli makes it a third
- * smaller than gzip does.
+ * line of JSON with each path and size, then the contents.
  */
 export function packSite(files: ReadonlyMap<string, Uint8Array>): Uint8Array {
-  const sorted = [...files]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([path, bytes]) => [path, path.endsWith(".gz") ? gunzipSync(bytes) : bytes] as const);
+  const sorted = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
   const index = JSON.stringify(sorted.map(([path, bytes]) => [path, bytes.length]));
   const plain = Buffer.concat([Buffer.from(`${index}\n`), ...sorted.map(([, bytes]) => bytes)]);
   const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
@@ -37,8 +34,7 @@ export function readSiteArchive(path: string): Map<string, Uint8Array> {
   let start = plain.indexOf("\n") + 1;
   const files = new Map<string, Uint8Array>();
   for (const [name, size] of JSON.parse(plain.toString("utf8", 0, start)) as [string, number][]) {
-    const bytes = plain.subarray(start, start + size);
-    files.set(name, name.endsWith(".gz") ? gzipSync(bytes, { level: constants.Z_BEST_SPEED }) : bytes);
+    files.set(name, plain.subarray(start, start + size));
     start += size;
   }
   return files;

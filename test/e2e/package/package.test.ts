@@ -62,9 +62,10 @@ describe("the packed package", () => {
       expect(files).toContain(file);
   });
 
-  test("has at most 8 MB, and 27 MB installed with its dependencies", () => {
-    expect(statSync(tarball).size).toBeLessThanOrEqual(8e6);
-    expect(bytesBelow(join(consumer, "node_modules"))).toBeLessThanOrEqual(27e6);
+  // These limits only catch accidents, such as packed test data. Raise them when the product needs more.
+  test("has at most 12 MB, and 40 MB installed with its dependencies", () => {
+    expect(statSync(tarball).size).toBeLessThanOrEqual(12e6);
+    expect(bytesBelow(join(consumer, "node_modules"))).toBeLessThanOrEqual(40e6);
   });
 
   test("loads Node's slow modules only in the commands that need them", () => {
