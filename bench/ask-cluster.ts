@@ -1,6 +1,7 @@
 // Compares `kwire diagnose --to` with kafka-consumer-groups.sh, on three brokers with 5,000 partitions and 500 groups.
 // Needs Java 17, Maven and GNU time. Build the package first.
 // Run: node bench/ask-cluster.ts [--groups 500] [--pairs 5]
+import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { message, requests } from "../src/core/messages/index.ts";
 import { BROKER_SCRIPT, Cluster } from "../test/e2e/kafka/cluster.ts";
@@ -11,7 +12,7 @@ import { cpuTime } from "./cpu-time.ts";
 const { values } = parseArgs({
   options: { groups: { type: "string", default: "500" }, pairs: { type: "string", default: "5" } },
 });
-const COMMAND = new URL("../dist/bin/kwire.cjs", import.meta.url).pathname;
+const COMMAND = fileURLToPath(new URL("../dist/bin/kwire.cjs", import.meta.url));
 const TOOL = "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand";
 const PARTITIONS = [...Array(10).keys()];
 /** The longest session that a broker allows, so the members need no heartbeats. */

@@ -2,17 +2,19 @@
 // their lines in Node. The logs repeat the recorded failures, so most lines are errors. Others show the memory
 // for other languages and ways to save a log. Build the package first.
 // With --against, the path of another build's kwire.cjs, it compares with that build instead.
+
 import { createHash } from "node:crypto";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 import { cpuTime } from "./cpu-time.ts";
 
 const { values } = parseArgs({ options: { pairs: { type: "string", default: "5" }, against: { type: "string" } } });
-const COMMAND = new URL("../dist/bin/kwire.cjs", import.meta.url).pathname;
-const RECORDED = new URL("../test/troubleshoot/error-texts/logs/", import.meta.url).pathname;
+const COMMAND = fileURLToPath(new URL("../dist/bin/kwire.cjs", import.meta.url));
+const RECORDED = fileURLToPath(new URL("../test/troubleshoot/error-texts/logs/", import.meta.url));
 const SIZE = 100_000_000;
 const TIME = "2026-03-01T10:00:02+0000";
 const CHINESE = "2026-03-01 10:00:01,200 信息 [主线程] 订单处理完成，库存已更新，正在等待下一批消息\n";

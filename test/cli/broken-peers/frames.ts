@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { ACK, FIN, PCAP_HEAD, TcpScript } from "../../traffic/capture/tcp-script.ts";
 
 /** Bytes that one side sends at once. */
@@ -11,7 +12,7 @@ export function hex(text: string): Buffer {
 
 /** Returns the path of a file in `data/`. */
 export function dataPath(name: string): string {
-  return new URL(`data/${name}`, import.meta.url).pathname;
+  return fileURLToPath(new URL(`data/${name}`, import.meta.url));
 }
 
 /** Puts a size before hex. `excess` makes it too high. */

@@ -1,9 +1,11 @@
 // How a run of `kwire conformance` ends, and what it says then.
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { responses } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
@@ -99,7 +101,7 @@ test.each([
   using server = await startBroker(undefined, () => {
     for (const signal of signals) child.kill(signal);
   });
-  const command = new URL("../../../kwire", import.meta.url).pathname;
+  const command = fileURLToPath(new URL("../../../kwire", import.meta.url));
   const child = spawn(command, ["conformance", server.to, "--only", "bytes", "--timeout", timeout, ...OUTPUTS]);
   onTestFinished(() => void child.kill("SIGKILL"));
   const [chunks] = await Promise.all([child.stdout.toArray(), once(child, "close")]);

@@ -1,11 +1,12 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { open, useSite } from "./open-site.ts";
 
-const EXAMPLES = new URL("../../../examples/", import.meta.url).pathname;
+const EXAMPLES = fileURLToPath(new URL("../../../examples/", import.meta.url));
 const PAGE = `<!doctype html><meta http-equiv="Content-Security-Policy" content="script-src 'self'">
 <textarea></textarea><pre></pre><script type="module" src="browser.js"></script>`;
 

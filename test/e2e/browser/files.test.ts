@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { type Entry, locatePassage } from "../../../site/src/search/entry.ts";
@@ -12,7 +13,7 @@ import { renderTree } from "../../../src/inspect/render/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { leavesOf } from "../../trace.ts";
 
-const DIST = new URL("../../../site/dist/", import.meta.url).pathname;
+const DIST = fileURLToPath(new URL("../../../site/dist/", import.meta.url));
 const files = readdirSync(DIST, { recursive: true, encoding: "utf8" });
 const pages = files.filter((file) => file.endsWith(".html"));
 const catalog = defaultCatalog();

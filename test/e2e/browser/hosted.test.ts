@@ -1,14 +1,16 @@
 /// <reference lib="dom" />
 // The folder of `kwire generate site`, below the root of a server that only has files.
+
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { isInView, open, useSite } from "./open-site.ts";
 
-const COMMAND = new URL("../../../dist/bin/kwire.cjs", import.meta.url).pathname;
+const COMMAND = fileURLToPath(new URL("../../../dist/bin/kwire.cjs", import.meta.url));
 const BASE = "team/tools/kafka/";
 const directory = mkdtempSync(join(tmpdir(), "kwire-hosted-"));
 

@@ -1,5 +1,7 @@
 /// <reference lib="dom" />
+
 import { existsSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect } from "vitest";
 import { serveDirectory } from "../../../scripts/lib/serve-directory.ts";
@@ -17,7 +19,7 @@ let site: LocalServer;
  * Serves a directory and starts a browser for a file's tests; both end with them.
  * @param directory the built site by default
  */
-export function useSite(directory: string = new URL("site/dist", ROOT).pathname): void {
+export function useSite(directory: string = fileURLToPath(new URL("site/dist", ROOT))): void {
   beforeAll(async () => {
     site = await serveDirectory(directory, { port: 0 });
     browser = await launchBrowser();

@@ -1,6 +1,8 @@
 /// <reference lib="dom" />
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { fileURLToPath } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { serveDirectory } from "../../../scripts/lib/serve-directory.ts";
@@ -11,7 +13,7 @@ import { startExample, startScripted, startServer, type TestBroker } from "../..
 import { dial } from "../../troubleshoot/tap/sockets.ts";
 import { launchBrowser } from "./open-site.ts";
 
-const KWIRE = new URL("../../../dist/bin/kwire.cjs", import.meta.url).pathname;
+const KWIRE = fileURLToPath(new URL("../../../dist/bin/kwire.cjs", import.meta.url));
 const POLL = { timeout: 30_000 };
 
 let browser: Browser;
@@ -119,7 +121,7 @@ test("Troubleshoot diagnoses the cluster, and shows names as text", async () => 
 });
 
 test("without --to, the page offers the command", async () => {
-  const site = await serveDirectory(new URL("../../../site/dist", import.meta.url).pathname, { port: 0 });
+  const site = await serveDirectory(fileURLToPath(new URL("../../../site/dist", import.meta.url)), { port: 0 });
   onTestFinished(site.close);
   const page = await browser.newPage();
   await page.goto(`${site.url}ListGroups/v0/`);

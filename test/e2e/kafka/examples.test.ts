@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
@@ -9,8 +10,8 @@ import { startServer } from "../../live/client/brokers.ts";
 import { SampleCluster } from "./sample-cluster.ts";
 
 const run = promisify(execFile);
-const ROOT = new URL("../../../", import.meta.url).pathname;
-const BROKER = new URL("broker.sh", import.meta.url).pathname;
+const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
+const BROKER = fileURLToPath(new URL("broker.sh", import.meta.url));
 const SETTINGS = `
 unstable.api.versions.enable=true
 delegation.token.secret.key=test

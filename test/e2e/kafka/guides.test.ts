@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { guides } from "../../../site/src/guides/index.ts";
@@ -15,7 +16,7 @@ import { encodeBatch, readBatches } from "../../../src/core/records/index.ts";
 import { joinBytes } from "../../../src/core/wire/index.ts";
 
 const run = promisify(execFile);
-const BROKER = new URL("broker.sh", import.meta.url).pathname;
+const BROKER = fileURLToPath(new URL("broker.sh", import.meta.url));
 const catalog = defaultCatalog();
 /** IDs in the guides. The broker has others. */
 const IDS = ["topicId", "memberId", "sessionId", "producerId"];

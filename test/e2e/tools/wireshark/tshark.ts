@@ -2,12 +2,13 @@ import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
 import { generateWireshark } from "../../../../src/generate/index.ts";
 
 const run = promisify(execFile);
-const SCRIPT = new URL("tshark.sh", import.meta.url).pathname;
+const SCRIPT = fileURLToPath(new URL("tshark.sh", import.meta.url));
 
 /** The installed tshark, and the newest one: they have different versions of Lua. */
 export const TSHARKS = ["installed", "newest"] as const;
