@@ -1,9 +1,10 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
 import { readExtendedCatalog } from "../../src/cli/io/schemas-path.ts";
 import { Conversation } from "../../src/core/conversation/index.ts";
+import { checkHeaderVersions } from "../../src/core/schema/index.ts";
 import { generateTs, generateWireshark } from "../../src/generate/index.ts";
 import { withBlankHeader } from "../../src/live/record/blanked-frame.ts";
 import { frameCodec } from "../../src/public/deprecated/messages.ts";
@@ -62,10 +63,6 @@ test("generator 3.9 doesn't know headerVersions", async () => {
 
 test.each([
   ['{ "1+": "2" }', "4:23: /headerVersions/1+: expected a range that starts at 0, got 1+: v0 has no header"],
-  [
-    '{ "0": "2", "3+": "3" }',
-    "4:33: /headerVersions/3+: expected a range that starts at 1, got 3+: v1-2 has no header",
-  ],
   ['{ "0+": "2", "1+": "3" }', "4:34: /headerVersions/1+: expected one header for each version, but 1+ overlaps 0+"],
   ['{ "0-1": "2" }', "4:23: /headerVersions/0-1: expected 0+ as the last range, got 0-1"],
   ['{ "0": "3", "1+": "2" }', "4:33: /headerVersions/1+: expected header v3 or later, got v2"],
@@ -89,6 +86,31 @@ test.each([
     1,
   ]);
   expect(() => readExtendedCatalog(folder)).toThrow(line);
+});
+
+test("a gap between ranges is an error", () => {
+  const folder = copyFork("PingRequest.json", DECLARED, '{ "0": "2", "3+": "3" }');
+  expect(() => readExtendedCatalog(folder)).toThrow(
+    "4:33: /headerVersions/3+: expected a range that starts at 1, got 3+: v1-2 has no header",
+  );
+});
+
+test("a range above the highest version fails the check, but loads", async () => {
+  const folder = copyFork("PingRequest.json", DECLARED, '{ "0": "2", "1": "3", "2+": "3" }');
+  const { stdout, code } = await kwire(["schema", "check", folder]);
+  expect(stdout).toContain("4:43: /headerVersions/2+: expected a range that starts at v1, the highest valid version");
+  expect([code, (await kwire(["decode", "--schemas", folder], PING_V1)).code]).toEqual([1, 0]);
+});
+
+test("a file is read once, however many problems it has", () => {
+  const { catalog } = readExtendedCatalog(FORK);
+  const schema = catalog.schema("PingRequest", 1);
+  const readText = vi.fn(() => schema.source.text);
+  const source = Object.defineProperty({ ...schema.source }, "text", { get: readText });
+  const headerVersions = schema.headerVersions!.map((range) => ({ ...range, headerVersion: 7 }));
+  const problems = checkHeaderVersions([{ ...schema, source, headerVersions }], [catalog.schema("RequestHeader", 2)]);
+  expect(problems.map(({ path }) => path)).toEqual(["/headerVersions/0", "/headerVersions/1+"]);
+  expect(readText).toHaveBeenCalledOnce();
 });
 
 test("without a header's schema, only Kafka's headers exist", async () => {

@@ -1,8 +1,7 @@
 import type { SchemaProblem } from "../error/index.ts";
-import { readJson } from "./json-reader.ts";
-import { LineIndex } from "./line-index.ts";
 import type { MessageSchema, MessageType } from "./message-schema.ts";
-import { VersionRange } from "./version-range.ts";
+import { problemAt } from "./problem-at.ts";
+import type { VersionRange } from "./version-range.ts";
 
 const API_VERSIONS_KEY = 18;
 
@@ -128,18 +127,6 @@ function checkUnique(
     }
   }
   return problems;
-}
-
-/** @param versions the key of a range inside the property */
-function problemAt(schema: MessageSchema, property: string, text: string, versions?: VersionRange): SchemaProblem {
-  const { node } = readJson(schema.source.text);
-  const member = node?.kind === "object" ? node.members.findLast(({ name }) => name === property) : undefined;
-  const ranges = versions && member?.value.kind === "object" ? member.value.members : [];
-  const range = ranges.find(({ name }) => VersionRange.parse(name)?.equals(versions!));
-  const path = range ? `/${property}/${range.name}` : `/${property}`;
-  const start = (range?.value ?? member?.value ?? node)?.range.start ?? 0;
-  const place = new LineIndex(schema.source.text).locate(start);
-  return { severity: "error", file: schema.source.file, ...place, path: member ? path : "/", text };
 }
 
 function folderOf({ source }: MessageSchema): string {

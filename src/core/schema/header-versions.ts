@@ -18,6 +18,7 @@ export function readHeaderVersions(
   context: ReadContext,
   properties: Properties,
   type: MessageType | undefined,
+  validVersions: VersionRange | undefined,
 ): HeaderRange[] | undefined {
   const node = properties.node("headerVersions");
   if (!node || node.kind === "null") return undefined;
@@ -33,6 +34,7 @@ export function readHeaderVersions(
   if (ranges.length < node.members.length) return undefined;
   ranges.sort((a, b) => a.versions.lowest - b.versions.lowest);
   checkOrder(context, ranges);
+  if (validVersions?.isEmpty === false) checkStarts(context, ranges, validVersions.highest);
   return ranges.map(({ versions, headerVersion }) => ({ versions, headerVersion }));
 }
 
@@ -64,4 +66,14 @@ function checkOrder({ problems }: ReadContext, ranges: readonly PlacedRange[]): 
     else if (i === ranges.length - 1 && !versions.isOpen)
       problems.error(range, `expected ${versions.lowest}+ as the last range, got ${versions}`);
   }
+}
+
+/** Kafka's generator refuses a range that no version uses yet. It changes no bytes, so kwire still loads the schema. */
+function checkStarts({ problems, mode }: ReadContext, ranges: readonly PlacedRange[], highest: number): void {
+  const unused = ranges.find(({ versions }) => versions.lowest > highest);
+  if (!unused || mode === "load") return;
+  problems.error(
+    unused,
+    `expected a range that starts at v${highest}, the highest valid version, or before, got ${unused.versions}`,
+  );
 }

@@ -53,7 +53,7 @@ export function readMessage(context: ReadContext, node: JsonNode, source: Schema
     listeners: readListeners(context, properties),
     latestVersionUnstable: properties.flag("latestVersionUnstable"),
   };
-  const headerVersions = readHeaderVersions(context, properties, type);
+  const headerVersions = readHeaderVersions(context, properties, type, validVersions);
   const fields = readFieldList(context, properties, true).nodes;
   const commonStructs = properties.lists("commonStructs").map((list) => {
     return list.map((item) => readCommonStruct(context, item)).filter((each) => each !== undefined);
