@@ -301,6 +301,7 @@ test("--json has the evidence of a failure", async () => {
       "leftovers": [],
       "prefix": "PREFIX",
       "suite": 1,
+      "uncompared": [],
     }
   `);
 });

@@ -62,8 +62,8 @@ export class Claims {
   /** The topics that the response is about. */
   readonly topics: Set<string> = new Set();
   readonly findByte: ByteFinder;
+  readonly suite: number;
   readonly #findSentByte: ByteFinder;
-  readonly #suite: number;
 
   /** @param suite 0 for a response that isn't judged */
   constructor(seen: ValueSightings, exchange: DecodedExchange, suite: number) {
@@ -74,12 +74,12 @@ export class Claims {
     this.findByte = createByteFinder(exchange.response);
     this.#findSentByte = createByteFinder(exchange.request);
     this.seen = seen;
-    this.#suite = suite;
+    this.suite = suite;
   }
 
   /** Whether kwire asked for this Metadata to find its way. Such a response says how the cluster is now. */
   get isReference(): boolean {
-    return this.#suite === 0 && this.api === "Metadata";
+    return this.suite === 0 && this.api === "Metadata";
   }
 
   /** Adds a value that a subject may have. */
@@ -104,9 +104,9 @@ export class Claims {
   /** Claims that a field fits one of its subject's values, if the run has seen any. */
   compare(relation: Relation, subject: ValueSubject, field: MessageField, comparison: ValueComparison = EQUAL): void {
     this.#claim(relation, field, (text) => {
+      if (relation.mayRotate && this.#giveUpIfVarying(subject)) return undefined;
       if (comparison === EQUAL && subject.has(text)) return undefined;
       const earlier = subject.list();
-      if (relation.mayRotate && earlier.length > 1) return undefined;
       const last = earlier.at(-1);
       if (!last || earlier.some((sighting) => comparison.holds(text, sighting.text))) return undefined;
       const values = earlier.slice(-3).map((sighting) => sighting.text);
@@ -143,8 +143,14 @@ export class Claims {
       else earlier.set(field.value, field);
   }
 
+  #giveUpIfVarying(subject: ValueSubject): boolean {
+    const [first, second] = subject.list();
+    if (first && second) this.seen.uncompared.set(subject.label, `Metadata gave both ${first.text} and ${second.text}`);
+    return second !== undefined;
+  }
+
   #claim(relation: Relation, field: MessageField, test: (text: string) => string | undefined): void {
-    if (field.value === undefined || relation.suite > this.#suite || this.mismatches.length >= MAX_MISMATCHES) return;
+    if (field.value === undefined || relation.suite > this.suite || this.mismatches.length >= MAX_MISMATCHES) return;
     const { text, path } = field;
     const reason = test(text);
     if (reason)

@@ -1,5 +1,7 @@
+import { FIRST_FAIR_SUITE } from "../plan.ts";
 import type { Claims, Relation, ValueComparison } from "./claims.ts";
 import type { MessageField } from "./field.ts";
+import type { ValueSubject } from "./sightings.ts";
 
 const ADDRESS: Relation = {
   suite: 1,
@@ -69,14 +71,22 @@ function relateNode(claims: Claims, node: MessageField): void {
   if (claims.isReference) {
     claims.note(claims.seen.brokerId, id);
     for (const part of ["host", "port", "rack"]) claims.note(claims.seen.node(id.value, part), node.get(part));
+    for (const part of ["host", "port"])
+      claims.note(claims.seen.nodeAtListener(claims.exchange.address, id.value, part), node.get(part));
   }
   claims.compare(BROKERS, claims.seen.brokerId, id);
   // Behind a load balancer, each connection may get its own Metadata.
   const address = claims.api === "Metadata" ? EXACT_ADDRESS : ADDRESS;
-  claims.compare(address, claims.seen.node(id.value, "host"), node.get("host"), SAME_HOST);
-  claims.compare(EXACT_ADDRESS, claims.seen.node(id.value, "host"), node.get("host"));
-  claims.compare(address, claims.seen.node(id.value, "port"), node.get("port"));
+  claims.compare(address, findAddressPart(claims, id.value, "host"), node.get("host"), SAME_HOST);
+  claims.compare(EXACT_ADDRESS, findAddressPart(claims, id.value, "host"), node.get("host"));
+  claims.compare(address, findAddressPart(claims, id.value, "port"), node.get("port"));
   claims.compare(BROKERS, claims.seen.node(id.value, "rack"), node.get("rack"));
   claims.require(USABLE, node.get("host"), "a host", (host) => host !== "" && host !== "0.0.0.0");
   claims.require(USABLE, node.get("port"), "1 to 65535", (port) => port > 0 && port < 65536);
+}
+
+/** Each listener has its own addresses, so another listener's Metadata doesn't excuse a leak. */
+function findAddressPart({ seen, exchange, suite }: Claims, nodeId: number, part: "host" | "port"): ValueSubject {
+  const atListener = seen.nodeAtListener(exchange.address, nodeId, part);
+  return suite >= FIRST_FAIR_SUITE && atListener.list().length > 0 ? atListener : seen.node(nodeId, part);
 }

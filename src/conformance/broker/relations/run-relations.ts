@@ -29,6 +29,13 @@ const READERS = [
   relateCommonFields,
 ];
 
+/** A comparison that a run gave up. Checks may have passed with a wrong value there. */
+export interface UncomparedValue {
+  /** For example `the port of node 1`. */
+  subject: string;
+  reason: string;
+}
+
 /** Checks the values that no recording can have: each must agree with the rest of the run. */
 export class RunRelations {
   readonly #sightings = new ValueSightings();
@@ -45,6 +52,23 @@ export class RunRelations {
   /** Whether the run has seen more values than it can compare. */
   get isFull(): boolean {
     return this.#sightings.isFull;
+  }
+
+  /** Returns the comparisons that the run gave up. */
+  listUncompared(): UncomparedValue[] {
+    const uncompared = Array.from(this.#sightings.uncompared, ([subject, reason]) => ({ subject, reason }));
+    return this.isFull ? [{ subject: "all values", reason: "the broker sent too many" }, ...uncompared] : uncompared;
+  }
+
+  /** Does some work without learning from its responses, so that they can't excuse a wrong value in a check. */
+  async withoutLearning(work: () => Promise<void>): Promise<void> {
+    const { onAsked } = this.#links;
+    this.#links.onAsked = undefined;
+    try {
+      await work();
+    } finally {
+      this.#links.onAsked = onAsked;
+    }
   }
 
   /**
@@ -75,7 +99,7 @@ export class RunRelations {
   }
 
   /** Returns the mismatches that can be judged. A value that may change needs new Metadata for that. */
-  async #reviewMismatches(endpoint: Endpoint, { mismatches, topics }: Claims): Promise<Mismatch[]> {
+  async #reviewMismatches(endpoint: Endpoint, { api, mismatches, topics }: Claims): Promise<Mismatch[]> {
     let needsRefresh = mismatches.some(({ relation }) => relation.mayChange);
     try {
       for (let i = 0; needsRefresh && i < MAX_REFRESHES; i++) {
@@ -85,6 +109,9 @@ export class RunRelations {
       return mismatches;
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;
+      const reason = `the value changed, and the Metadata request to confirm that failed: ${error.reason}`;
+      for (const { relation, field } of mismatches)
+        if (relation.mayChange) this.#sightings.uncompared.set(`${field} of ${api}`, reason);
       return mismatches.filter(({ relation }) => !relation.mayChange);
     }
   }

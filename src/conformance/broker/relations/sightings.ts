@@ -40,6 +40,9 @@ export class ValueSightings {
   readonly clusterId: ValueSubject = this.#map<[]>(() => "the cluster's ID")();
   readonly controllerState: ValueSubject = this.#map<[]>(() => "the state of the controller")();
   readonly node: Subjects<[nodeId: number, field: string]> = this.#map(([id, field]) => `the ${field} of node ${id}`);
+  readonly nodeAtListener: Subjects<[address: string, nodeId: number, field: string]> = this.#map(
+    ([, id, field]) => `the ${field} of node ${id}`,
+  );
   readonly topicId: Subjects<[topic: string]> = this.#map(([topic]) => `the ID of topic ${topic}`);
   readonly topicName: Subjects<[topicId: string]> = this.#map(([id]) => `the name of topic ${id}`);
   readonly replicaCount: Subjects<[topic: string]> = this.#map(([topic]) => `the number of replicas of ${topic}`);
@@ -66,6 +69,8 @@ export class ValueSightings {
   );
   readonly reassignedTopics: Set<string> = new Set();
   readonly reconfiguredTopics: Set<string> = new Set();
+  /** What the run gave up comparing, each with the reason. */
+  readonly uncompared: Map<string, string> = new Map();
   #count = 0;
 
   /** Whether a value had to be dropped. */

@@ -16,6 +16,7 @@ import { listSome } from "../report-parts.ts";
 import { failureDetails, failureLine, failureText, ruleLine } from "./failure-text.ts";
 
 const SHOWN_APIS = 12;
+const SHOWN_UNCOMPARED = 5;
 const CONTROLLER =
   "This port is a KRaft controller's. kwire only checks its bytes and manners, and doesn't test its quorum.";
 
@@ -54,6 +55,7 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
     wrapped(prose(`${address}: ${error ? ending : ""}${verdict}${others}${strict}`)),
     isSinceUses && !isController && wrapped(prose(describeMissingApis(report.listMissingApis()))),
     isController && wrapped(prose(CONTROLLER)),
+    describeUncompared(report).map(wrapped).join("\n"),
     causes.map((cause, index) => formatCause(cause, index, columns)).join("\n"),
     ...causes.map((cause, index) => failureText(cause, causes.length > 1 ? ` (cause ${index + 1})` : "", columns)),
     ...formatNotes(checks).map(wrapped),
@@ -68,6 +70,14 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
 function describeMissingApis(apis: readonly string[]): string {
   const more = apis.length > SHOWN_APIS ? ` and ${apis.length - SHOWN_APIS} more` : "";
   return apis.length > 0 ? `Missing APIs: ${apis.slice(0, SHOWN_APIS).join(", ")}${more}.` : "";
+}
+
+function describeUncompared({ uncompared }: BrokerReport): string[] {
+  if (uncompared.length === 0) return [];
+  const lines = uncompared.slice(0, SHOWN_UNCOMPARED).map(({ subject, reason }) => oneLine(`${subject}: ${reason}`));
+  if (uncompared.length > lines.length) lines.push(`${uncompared.length - lines.length} more, which --json lists`);
+  const heading = style("yellow", "kwire gave up comparing these values, so a check may have passed with a wrong one:");
+  return [heading, ...lines.map((line) => `  ${line}`)].map((line) => prose(line));
 }
 
 /** The table of uses has the reasons of its own notes. */
