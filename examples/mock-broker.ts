@@ -3,6 +3,7 @@
 // Check it: kwire conformance localhost:9092 --suite 1 --allow-changes
 import { createServer, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
 import {
   type ApiName,
   apiKeys,
@@ -109,7 +110,10 @@ class Group {
   /** Set by the leader after each rebalance. */
   assignments: Map<string, Uint8Array> | undefined;
   readonly offsets = new Map<string, { committedOffset: bigint; metadata: string }>();
+  /** The member IDs that were given out, and haven't joined since. */
+  readonly newIds = new Set<string>();
   rebalance: Promise<void> | undefined;
+  #timeoutMs = 0;
   #joining = new Map<string, Protocols>();
 
   get leader(): string {
@@ -117,8 +121,26 @@ class Group {
   }
 
   /** Adds a member. All that join within a moment are the next generation. */
-  join(memberId: string, protocols: Protocols): Promise<void> {
+  async join(memberId: string, protocols: Protocols, timeoutMs: number): Promise<void> {
+    this.newIds.delete(memberId);
+    // The leader also joins again when it wants to change the assignments.
+    const needsRebalance =
+      memberId === this.leader ||
+      !isDeepStrictEqual(this.members.get(memberId), protocols);
+    if (!needsRebalance && !this.rebalance) return;
+    this.#timeoutMs = Math.max(this.#timeoutMs, timeoutMs);
     this.#joining.set(memberId, protocols);
+    await this.#startRebalance();
+  }
+
+  /** Removes a member, and returns whether the group had it. */
+  leave(memberId: string): boolean {
+    const isKnown = this.members.delete(memberId);
+    if (isKnown && this.members.size > 0) void this.#startRebalance();
+    return isKnown;
+  }
+
+  #startRebalance(): Promise<void> {
     this.rebalance ??= this.#collect().then(() => {
       this.generation += 1;
       const stays = [...this.members].filter(([id]) => this.#joining.has(id));
@@ -132,7 +154,7 @@ class Group {
 
   /** The old members learn of a rebalance from their next heartbeat, so they get more time. */
   async #collect(): Promise<void> {
-    const end = Date.now() + 10_000;
+    const end = Date.now() + this.#timeoutMs;
     do await sleep(50);
     while (
       Date.now() < end &&
@@ -254,37 +276,37 @@ async function respond(frame: RequestFrame): Promise<Uint8Array | undefined> {
     return responses.ListOffsets(frame.apiVersion).encodeFrame(frame, { topics: found });
   }
   if (frame.is("Fetch", ...SUPPORTED.Fetch)) {
-    const { maxWaitMs, topics: wanted } = frame.decode();
-    const isAtEnd = () =>
-      wanted.every(({ topic, partitions }) =>
-        partitions.every(
-          (one) => one.fetchOffset === partitionOf(topic, one.partition)?.nextOffset,
-        ),
-      );
-    for (const end = Date.now() + maxWaitMs; isAtEnd() && Date.now() < end; )
+    const { maxWaitMs, minBytes, topics: wanted } = frame.decode();
+    const read = () =>
+      wanted.map(({ topic: name, partitions }) => ({
+        topic: name,
+        partitions: partitions.map(({ partition, fetchOffset, partitionMaxBytes }) => {
+          const topic = partitionOf(name, partition);
+          const none = {
+            partitionIndex: partition,
+            highWatermark: -1n,
+            records: new Uint8Array(0),
+          };
+          if (!topic) return { ...none, errorCode: UNKNOWN_TOPIC_OR_PARTITION };
+          if (fetchOffset < 0n || fetchOffset > topic.nextOffset)
+            return { ...none, errorCode: errorCodes.OFFSET_OUT_OF_RANGE };
+          return {
+            partitionIndex: partition,
+            highWatermark: topic.nextOffset,
+            lastStableOffset: topic.nextOffset,
+            logStartOffset: 0n,
+            records: topic.readFrom(fetchOffset, partitionMaxBytes),
+          };
+        }),
+      }));
+    const isReady = (): boolean => {
+      const found = read().flatMap(({ partitions }) => partitions);
+      const size = found.reduce((sum, { records }) => sum + records.length, 0);
+      return size >= minBytes || found.some((one) => "errorCode" in one);
+    };
+    for (const end = Date.now() + maxWaitMs; !isReady() && Date.now() < end; )
       await sleep(10);
-    const read = wanted.map(({ topic: name, partitions }) => ({
-      topic: name,
-      partitions: partitions.map(({ partition, fetchOffset, partitionMaxBytes }) => {
-        const topic = partitionOf(name, partition);
-        const none = {
-          partitionIndex: partition,
-          highWatermark: -1n,
-          records: new Uint8Array(0),
-        };
-        if (!topic) return { ...none, errorCode: UNKNOWN_TOPIC_OR_PARTITION };
-        if (fetchOffset < 0n || fetchOffset > topic.nextOffset)
-          return { ...none, errorCode: errorCodes.OFFSET_OUT_OF_RANGE };
-        return {
-          partitionIndex: partition,
-          highWatermark: topic.nextOffset,
-          lastStableOffset: topic.nextOffset,
-          logStartOffset: 0n,
-          records: topic.readFrom(fetchOffset, partitionMaxBytes),
-        };
-      }),
-    }));
-    return responses.Fetch(frame.apiVersion).encodeFrame(frame, { responses: read });
+    return responses.Fetch(frame.apiVersion).encodeFrame(frame, { responses: read() });
   }
   return respondToMember(frame);
 }
@@ -301,17 +323,24 @@ async function respondToMember(frame: RequestFrame): Promise<Uint8Array> {
     return responses.FindCoordinator(4).encodeFrame(frame, { coordinators });
   }
   if (frame.is("JoinGroup", ...SUPPORTED.JoinGroup)) {
-    const { groupId, memberId, protocolType, protocols } = frame.decode();
+    const { groupId, memberId, protocolType, protocols, ...rest } = frame.decode();
     const codec = responses.JoinGroup(frame.apiVersion);
+    const group = groupOf(groupId);
     if (memberId === "") {
       const newId = `${frame.clientId}-${newTopicId()}`;
+      group.newIds.add(newId);
       return codec.encodeFrame(frame, {
         errorCode: errorCodes.MEMBER_ID_REQUIRED,
         memberId: newId,
       });
     }
-    const group = groupOf(groupId);
-    await group.join(memberId, protocols);
+    if (!group.newIds.has(memberId) && !group.members.has(memberId))
+      return codec.encodeFrame(frame, {
+        errorCode: errorCodes.UNKNOWN_MEMBER_ID,
+        memberId,
+      });
+    const timeoutMs = Math.min(rest.rebalanceTimeoutMs, rest.sessionTimeoutMs);
+    await group.join(memberId, protocols, timeoutMs);
     const { generation, leader, members } = group;
     const protocolName = members.get(leader)![0]!.name;
     const subscriptions = Array.from(members, ([memberId, protocols]) => {
@@ -356,7 +385,7 @@ async function respondToMember(frame: RequestFrame): Promise<Uint8Array> {
   if (frame.is("LeaveGroup", ...SUPPORTED.LeaveGroup)) {
     const { groupId, members } = frame.decode();
     const left = members.map(({ memberId, groupInstanceId }) => {
-      const isKnown = groupOf(groupId).members.delete(memberId);
+      const isKnown = groupOf(groupId).leave(memberId);
       return {
         memberId,
         groupInstanceId,
