@@ -1,7 +1,9 @@
 // Which steps a run sends and reports, and when it cleans up.
 import { describe, expect, test, vi } from "vitest";
 import type { Body, Rows } from "../../../src/conformance/broker/check.ts";
+import { BrokerReport } from "../../../src/conformance/broker/report.ts";
 import { type RunOptions, runConformance } from "../../../src/conformance/broker/run.ts";
+import { UseStage } from "../../../src/conformance/broker/uses/stage.ts";
 import { compilePatterns } from "../../../src/conformance/shared/index.ts";
 import { KwireError } from "../../../src/core/error/index.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
@@ -249,4 +251,27 @@ test("a group that must reach the wrong broker gets a name that the first broker
   expect(
     broker.list("OffsetCommit").map(({ body, nodeId }) => `${body.groupId.replace(/.*\d/, "")}@${nodeId}`),
   ).toEqual(["@1", "c@1"]);
+});
+
+test("a bug in kwire ends the run, and doesn't count as a use that passes", async () => {
+  new MadeUpBroker(TOPICS);
+  const bug = new TypeError("a bug");
+  using _stage = vi.spyOn(UseStage.prototype, "createTopic").mockRejectedValue(bug);
+  await expect(run("uses/java/write", { suite: 4 })).rejects.toBe(bug);
+});
+
+test("a report tells of each check as it ends, with the number of all checks", async () => {
+  new MadeUpBroker("ListGroups:0-1");
+  const readTarget = () => targetOf({ to: ADDRESS });
+  const report = new BrokerReport({
+    to: ADDRESS,
+    suite: 1,
+    only: ["bytes/ListGroups"],
+    connectionFlags: [],
+    readTarget,
+  });
+  const progress: string[] = [];
+  report.onProgress = ({ id }, total) => progress.push(`${id} of ${total}`);
+  await report.run(new AbortController().signal);
+  expect(progress).toEqual(["bytes/ListGroups/v0 of 2", "bytes/ListGroups/v1 of 2"]);
 });

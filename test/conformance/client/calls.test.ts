@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { toCheck } from "../../../src/conformance/client/fault-cases/case-check.ts";
 import { type CaseSpec, completeCase } from "../../../src/conformance/client/fault-cases/fault-case.ts";
-import { connect, deliver, exit, print, type Step, testHistories, wait } from "./made-up-client.ts";
+import { connect, deliver, exit, print, runHistory, type Step, testHistories, wait } from "./made-up-client.ts";
 
 const makeCheck = (calls: string, spec: Partial<CaseSpec> = {}) =>
   toCheck(completeCase({ id: calls, workload: "classic", calls: calls.split(", "), ...spec }));
@@ -236,6 +236,16 @@ testHistories(makeCheck("assign a-0", { faults: ["Metadata times=1 delay=2s"] })
     "fail: The adapter exited with code 1 while kwire waited for call 1 (`assign a-0`) to return.",
   ],
 ]);
+
+test.each([
+  [1, "other"],
+  [4, "lost"],
+])("if offset 0 or 2 may be next, offset %i has the harm %s", async (offset, harm) => {
+  const check = makeCheck("subscribe a, poll, poll, pause a-0, poll", MANUAL);
+  const rebalance = [store(4), done, move("revoked"), move("assigned")];
+  const result = await runHistory(check, [...JOINED, ...rebalance, ...poll(offset)]);
+  expect(result).toMatchObject({ reason: expect.stringContaining("offset 0 or 2 was next"), harm });
+});
 
 test("only a log with aborted records needs read_committed", () => {
   expect(makeCheck("assign a-0", { log: "aborted" }).needs).toContain("read-committed");
