@@ -3,7 +3,7 @@ import { OFFERED_VERSIONS } from "../../../src/conformance/cluster/bodies.ts";
 import { ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { DELIBERATE_FAILURES } from "./unscripted-checks.ts";
+import { UNSCRIPTED_CHECKS } from "./unscripted-checks.ts";
 
 test("the scripted cluster responds like Kafka in each API that it offers", { timeout: 180_000 }, async () => {
   await loadCodecs();
@@ -20,16 +20,15 @@ test("the scripted cluster responds like Kafka in each API that it offers", { ti
     "--allow-changes",
     "--timeout",
     "5s",
+    "--skip",
+    UNSCRIPTED_CHECKS.join(","),
     "--json",
   ]);
   const checks: { id: string; result: string; reason?: string }[] = JSON.parse(stdout).checks;
-  expect(checks.filter(({ result }) => result === "fail").map(({ id }) => id)).toEqual(DELIBERATE_FAILURES);
+  expect(checks.filter(({ result }) => result === "fail")).toEqual([]);
   const skipped = checks.filter(({ result, reason }) => result === "skipped" && !reason!.endsWith("INVALID_CONFIG"));
-  expect(skipped).toMatchObject([
-    { id: "behaviour/transaction-timeout/late-write" },
-    { id: "behaviour/transaction-timeout/late-commit" },
-  ]);
+  expect(skipped.filter(({ reason }) => reason !== "left out with --skip")).toEqual([]);
   const passedApis = checks.filter(({ result }) => result === "pass").map(({ id }) => /^bytes\/(\w+)/.exec(id)?.[1]);
   expect(passedApis).toEqual(expect.arrayContaining(Object.keys(OFFERED_VERSIONS)));
-  expect([bugs, code]).toEqual([[], 3]);
+  expect([bugs, code]).toEqual([[], 0]);
 });

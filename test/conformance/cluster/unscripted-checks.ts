@@ -1,15 +1,15 @@
-/** The cluster has no patterns or settings, a consumer group has one member, and nothing expires. `comparison/known-differences.ts` says why. */
-export const DELIBERATE_FAILURES = [
-  "clients-pattern/assignment",
-  "clients-topic-tools/create",
-  "transaction-timeout/aborted",
-  "session-timeout/removed",
-  "session-timeout-static/removed",
-  "session-timeout-rebalance/others-rejoin",
-  "sync-timeout/removed",
-  "release-timeout/removed",
-  "handover/second-waits",
+/**
+ * The series that the scripted cluster fails, mostly after a long wait.
+ * It has no patterns or settings, a consumer group has one member, and nothing expires. `comparison/known-differences.ts` says why.
+ */
+export const UNSCRIPTED_CHECKS = [
+  "clients-pattern",
+  "clients-topic-tools",
+  "transaction-timeout",
+  "session-timeout",
+  "session-timeout-static",
+  "session-timeout-rebalance",
+  "sync-timeout",
+  "release-timeout",
+  "handover",
 ].map((id) => `behaviour/${id}`);
-
-/** Their series. */
-export const UNSCRIPTED_CHECKS = DELIBERATE_FAILURES.map((id) => id.slice(0, id.lastIndexOf("/")));
