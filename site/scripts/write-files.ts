@@ -1,4 +1,5 @@
 // Writes the files next to the pages: bytes, trees, values, Markdown and the texts for language models. It doesn't need the pages, so it runs while Astro writes them.
+
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import type { ApiError, ApiGuide, Kip } from "kafka-wire/internal/catalog";
 import { formatJson } from "kafka-wire/internal/codec";
@@ -19,12 +20,13 @@ import {
   stepLines,
 } from "kafka-wire/internal/render";
 import { renderSpecification, specificationObject } from "kafka-wire/internal/specification";
+import { escapeHidden } from "kafka-wire/internal/text";
 import { guides } from "../src/guides/index.ts";
 import { guideMarkdown } from "../src/guides/markdown.ts";
 import { catalog } from "../src/lib/catalog.ts";
 import { renderContentsMarkdown } from "../src/lib/formats.ts";
 import { renderLlmsText } from "../src/lib/llms.ts";
-import { fence, markdownTable } from "../src/lib/markdown.ts";
+import { escapeMarkdown, fence, markdownTable } from "../src/lib/markdown.ts";
 import { type PageModel, pages } from "../src/lib/page-model.ts";
 import { realistic } from "../src/lib/realistic.ts";
 import { redirects } from "../src/lib/redirects.ts";
@@ -47,7 +49,7 @@ for (const { name, version, make } of pages) {
     const file = direction ?? "message";
     writeFileSync(new URL(`${file}.bin`, directory), bytes);
     writeFileSync(new URL(`realistic-${file}.bin`, directory), realistic(specimen).bytes);
-    writeFileSync(new URL(`${file}.txt`, directory), renderTree(root, { catalog, isSample: true }));
+    writeFileSync(new URL(`${file}.txt`, directory), escapeHidden(renderTree(root, { catalog, isSample: true })));
     writeFileSync(new URL(`${file}.json`, directory), `${formatJson(json, 2)}\n`);
   }
   writeFileSync(new URL("index.md", directory), markdown(page));
@@ -62,7 +64,7 @@ const linkedFiles = Object.fromEntries(manual.flatMap(({ files }) => files).map(
 for (const [name, file] of Object.entries({ ...linkedFiles, ...FORMERLY_LINKED_FILES }))
   cpSync(new URL(`../../${file}`, import.meta.url), new URL(`docs/files/${publishedName(name)}`, DIST));
 writeFileSync(new URL("llms.txt", DIST), renderLlmsText());
-writeFileSync(new URL("llms-full.txt", DIST), renderSpecification(catalog));
+writeFileSync(new URL("llms-full.txt", DIST), escapeHidden(renderSpecification(catalog)));
 writeFileSync(new URL("catalog.json", DIST), JSON.stringify(specificationObject(catalog)));
 console.log(`Wrote the bytes, trees, values and Markdown of ${pages.length} pages`);
 
@@ -77,16 +79,15 @@ function markdown(page: PageModel): string {
   const step = history.find((own) => own.version === version);
   const messages = specimens.map(({ layout }) => layout.name);
   const parts = [
-    `# ${name} v${version}`,
+    `# ${escapeMarkdown(name)} v${version}`,
     fence("text", renderFieldLists(catalog, messages, version)),
-    about,
+    escapeMarkdown(about),
     guide ? guideText(guide) : "",
     guide?.firstKip ? `**Added by:** ${kipLink(catalog.kip(guide.firstKip))}` : "",
-    opening,
-    ...notes,
-    facts.map(({ label, value }) => `- ${label}: ${value}`).join("\n"),
+    ...[opening, ...notes].map(escapeMarkdown),
+    facts.map(({ label, value }) => item(escapeMarkdown(`${label}: ${value}`))).join("\n"),
     step
-      ? `## What v${version} changed\n\n${[...stepLines(step), ...step.kips.map(kipLink)].map(item).join("\n")}`
+      ? `## What v${version} changed\n\n${[...stepLines(step).map(escapeMarkdown), ...step.kips.map(kipLink)].map(item).join("\n")}`
       : "",
     gotchas.length > 0 ? `## Gotchas\n\n${gotchas.map(gotchaLine).join("\n")}` : "",
     ...specimens.flatMap((specimen) => {

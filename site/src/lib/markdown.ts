@@ -1,6 +1,20 @@
-/** Writes a block of code. */
+import { escapeHidden } from "kafka-wire/internal/text";
+
+/** Code in single backticks, or a character that could start HTML, a link, other code or a block. */
+const MARKUP = /((?<!`)`[^`]+`(?!`))|[\\`<]|\](?=[(:])|^[#~>*+-]/g;
+
+/** Writes a text of a schema as one line of Markdown. Only its code in backticks stays markup. */
+export function escapeMarkdown(text: string): string {
+  const line = text.replace(/\s+/g, " ").trim();
+  return escapeHidden(line.replace(MARKUP, (character, code) => code ?? `\\${character}`));
+}
+
+/** Writes a block of code that its text can't end. */
 export function fence(language: string, text: string): string {
-  return `\`\`\`${language}\n${text.trimEnd()}\n\`\`\``;
+  const longestRun = (text.match(/`+/g) ?? []).reduce((longest, { length }) => Math.max(longest, length), 2);
+  const marker = "`".repeat(longestRun + 1);
+  const lines = escapeHidden(text.trimEnd().replaceAll("\r\n", "\n"));
+  return `${marker}${language}\n${lines}\n${marker}`;
 }
 
 /** Writes a table whose cells are Markdown. Columns without a heading get an empty one. */

@@ -4,7 +4,7 @@ import { renderFieldLists } from "kafka-wire/internal/render";
 import { listRuleAreas } from "kafka-wire/internal/rules";
 import { listStatements, type Statement } from "kafka-wire/internal/specification";
 import { apis, catalog, subjects } from "./catalog.ts";
-import { fence, joinParagraphs } from "./markdown.ts";
+import { escapeMarkdown, fence, joinParagraphs } from "./markdown.ts";
 
 /** A page with its folder, from the site's root. */
 export interface MarkdownPage {
@@ -64,7 +64,11 @@ function makePage(
   shown: readonly Statement[] = statements.filter(({ address }) => address.startsWith(folder)),
   opening?: string,
 ): MarkdownPage {
-  const items = shown.map(({ address, text }) => `- \`${address}\` ${text}`);
+  const items = shown.map(({ address, text }) => `- ${escapeMarkdown(`\`${address}\` ${text}`)}`);
   const legend = items.length > 0 ? "Each line begins with its address, from the site's root." : "";
-  return { folder, title, markdown: `${joinParagraphs(`# ${title}`, opening, legend, items.join("\n"))}\n` };
+  return {
+    folder,
+    title,
+    markdown: `${joinParagraphs(`# ${escapeMarkdown(title)}`, opening, legend, items.join("\n"))}\n`,
+  };
 }

@@ -1,5 +1,6 @@
 import type { AbsentField } from "kafka-wire/internal/render";
 import { escapeHtml, prose } from "../lib/html.ts";
+import { escapeMarkdown } from "../lib/markdown.ts";
 
 /**
  * Lists the fields that a sample lacks in the columns of its tree; empty if it lacks none.
@@ -27,7 +28,7 @@ export function absentFieldsHtml(absent: readonly AbsentField[], id: string): st
 /** Lists the fields that a sample lacks as Markdown; empty if it lacks none. */
 export function absentFieldsMarkdown(absent: readonly AbsentField[]): string {
   const renderLines = ({ field, path, facts, fields }: AbsentField): string[] => [
-    `- \`${path}\` (\`${facts}\`): ${field.schema.about}`,
+    `- ${escapeMarkdown(`\`${path}\` (\`${facts}\`): ${field.schema.about}`)}`,
     ...fields.flatMap(renderLines).map((line) => `  ${line}`),
   ];
   return absent.length === 0 ? "" : `${chooseTitle(absent)}\n\n${absent.flatMap(renderLines).join("\n")}`;

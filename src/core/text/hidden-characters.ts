@@ -8,3 +8,8 @@ export const HIDDEN_CHARACTER: string = String.raw`[\0-\x08\x0b-\x1f\x7f-\x9f\u0
 export function escapeCharacter(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 }
+
+/** Writes each hidden character of a text as an escape. */
+export function escapeHidden(text: string): string {
+  return text.replace(new RegExp(HIDDEN_CHARACTER, "g"), escapeCharacter);
+}

@@ -1,7 +1,7 @@
 /** Writes numbers, plurals, durations and names for people, and matches names. @module */
 
 export { delay, duration, formatMs } from "./durations.ts";
-export { escapeCharacter, HIDDEN_CHARACTER } from "./hidden-characters.ts";
+export { escapeCharacter, escapeHidden, HIDDEN_CHARACTER } from "./hidden-characters.ts";
 export { capital, describeHits, listed, named, quoted } from "./names.ts";
 export { amount, amountOf, counted, grouped, rate, times } from "./numbers.ts";
 export { compileWildcard } from "./wildcard.ts";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { stripVTControlCharacters } from "node:util";
 import { getRule } from "../../../core/rules/index.ts";
-import { escapeCharacter, HIDDEN_CHARACTER } from "../../../core/text/index.ts";
+import { escapeCharacter, escapeHidden, HIDDEN_CHARACTER } from "../../../core/text/index.ts";
 import type { ClientResult } from "../check.ts";
 import type { ClientHarm } from "../check-state.ts";
 import type { AdapterLibrary } from "../contract.ts";
@@ -143,7 +143,7 @@ function escapeLabel(text: string): string {
 
 /** The text can come from the library, so this removes its colours and uses a longer fence than any in it. */
 function fence(language: string, lines: readonly string[]): string {
-  const text = stripVTControlCharacters(lines.join("\n")).replace(new RegExp(HIDDEN_CHARACTER, "g"), escapeCharacter);
+  const text = escapeHidden(stripVTControlCharacters(lines.join("\n")));
   let marks = "```";
   while (text.includes(marks)) marks += "`";
   return `${marks}${language}\n${text}\n${marks}`;
