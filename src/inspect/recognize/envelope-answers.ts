@@ -1,3 +1,4 @@
+import { hasOwnSize } from "../../core/protocol/index.ts";
 import { readSchemaEnvelope } from "../../core/records/index.ts";
 import { formatUuidHex } from "../../core/wire/index.ts";
 import { type Answer, verdictOf } from "../explanation/index.ts";
@@ -34,7 +35,10 @@ export function envelopeAnswers(priced: PricedBytes, bytes: Uint8Array): Answer[
     bits += priced.uuidBits(2);
     if (envelope.isCompressed) why.push("They are compressed with zlib.");
   }
-  return [{ bits, describe: (certainty) => verdictOf("foreign", certainty, title, why) }];
+  const isSized = hasOwnSize(bytes);
+  if (isSized)
+    why.push("But the first four bytes are the exact size of the rest, so this may be a frame with a wrong body.");
+  return [{ bits, describe: (certainty) => verdictOf("foreign", isSized ? "possible" : certainty, title, why) }];
 }
 
 /** Prices bytes as the value of a header that names a schema: 01, a GUID, and for Protobuf its message indexes. */
