@@ -22,6 +22,10 @@ const CHECK_LINE =
 const VERSION = /(?<=\/v)(?:0|[1-9]\d{0,4})(?=\/|$)/;
 /** A short line can stand for many checks. */
 const MAX_CHECKS = 500_000;
+/** For the IDs of all these checks together. */
+const MAX_CHARACTERS = 16_000_000;
+/** The longest IDs have the name of a case file. */
+const MAX_ID_LENGTH = 1000;
 const SHOWN_CHARACTERS = 60;
 
 /** The flags that decide which checks can pass. */
@@ -73,6 +77,7 @@ export function parseBaseline(text: string, path: string, all: readonly NamedChe
   const exceptions: string[] = [];
   const warnings: string[] = [];
   let total = 0;
+  let characterCount = 0;
   for (const [index, line] of lines.entries()) {
     if (index === 0 || line === "") continue;
     const repair = "Correct the line, or delete the file and run with --update-baseline";
@@ -85,6 +90,9 @@ export function parseBaseline(text: string, path: string, all: readonly NamedChe
     const countBefore = total;
     for (const id of ids) {
       if (++total > MAX_CHECKS) reject(index, `at most ${MAX_CHECKS} checks in the file`, repair);
+      if (id.length > MAX_ID_LENGTH) reject(index, `an ID of at most ${MAX_ID_LENGTH} characters`, repair);
+      characterCount += id.length;
+      if (characterCount > MAX_CHARACTERS) reject(index, `at most ${MAX_CHARACTERS} characters in all IDs`, repair);
       if (line.startsWith("not ")) exceptions.push(id);
       else passed.set(id, index + 1);
     }

@@ -61,6 +61,24 @@ test("a file can't stand for any number of checks", () => {
   expect(() => listPassed(text)).toThrow("line 7: expected at most 500000 checks");
 });
 
+test.each(["a/LONG/v{0-99999}", "not a/v{0-99999}/LONG", "a/LONG", "a/LONG/* 1"])(
+  "the ID in %s is too long",
+  (line) => {
+    const text = `${HEADER}\n${line.replace("LONG", "x".repeat(20_000))}`;
+    expect(() => listPassed(text)).toThrow("line 2: expected an ID of at most 1000 characters");
+  },
+);
+
+test("a file can't stand for any amount of text", () => {
+  const text = HEADER + `\nnot a/${"x".repeat(900)}/v{0-9999}`.repeat(2);
+  expect(() => listPassed(text)).toThrow("line 3: expected at most 16000000 characters in all IDs");
+});
+
+test("a case whose file has the longest name is read", () => {
+  const id = `case/${"x".repeat(255)}`;
+  expect(listPassed(`${HEADER}\n${id}`)).toEqual([id]);
+});
+
 test("a newer format asks for an upgrade", () => {
   const hint = "A newer kwire wrote this file. Upgrade kwire";
   expect(() => listPassed("kwire-baseline 2 broker")).toThrow(expect.objectContaining({ hint }));
