@@ -30,7 +30,6 @@ jobs:
           cache: npm
       - uses: actions/configure-pages@v5
         id: pages
-      - run: npm run check
       - run: npm run build
         env:
           KWIRE_URL: ${{ steps.pages.outputs.base_url }}

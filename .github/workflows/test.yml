@@ -2,6 +2,7 @@ name: Test
 
 on:
   push:
+    branches: [main]
   pull_request:
 
 permissions:
@@ -19,9 +20,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
-        # `npm test` must start on each of these. The tests themselves run on the Node in package-lock.json.
-        node: [20, 24]
+        # all-tests.yml runs everything on Linux. The tests run on the Node in package-lock.json, whichever Node starts them.
+        include:
+          - { os: ubuntu-latest, node: 20, script: test }
+          - { os: macos-latest, node: 24, script: "test:all" }
+          - { os: windows-latest, node: 24, script: "test:all" }
     steps:
       - uses: actions/checkout@v6
         with:
@@ -30,9 +33,9 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - run: npm run test:all
+      - run: npm run ${{ matrix.script }}
       - name: Install from a git URL, and open the site in Chrome
-        if: ${{ !cancelled() }}
-        run: npm test -- test/e2e/package/git-install.test.ts
+        if: ${{ !cancelled() && runner.os != 'Linux' }}
+        run: npm run build -- --package && npm test -- test/e2e/package/git-install.test.ts
         env:
           BROWSER_CHANNEL: chrome

@@ -1,13 +1,15 @@
 /// <reference lib="dom" />
+
 import { once } from "node:events";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
 import { posixTest } from "../../posix.ts";
 import { sampleReleases, testPrograms, writePrograms } from "../../releases/library.ts";
+import { chooseByTier } from "../../sample.ts";
 import { readData } from "../../traffic/dissect/data.ts";
 import { launchBrowser } from "../browser/open-site.ts";
 import { commitAll, outputOf, ROOT } from "./packed.ts";
@@ -19,15 +21,21 @@ const CAPTURE = readData("java-txn.pcap");
 const SEGMENT = join(ROOT, "test/cli/logdir/java-txn-0/00000000000000000002.log");
 let browser: Browser;
 
-beforeAll(async () => {
+async function createGitUrl(): Promise<string> {
   // A new repository has the changes that aren't committed yet, and needs no history.
   const repository = join(directory, "repository");
   mkdirSync(repository);
   await commitAll(repository, ROOT);
+  return `git+${pathToFileURL(repository)}`;
+}
+
+/** For a git URL, npm repeats the build that `.ci/run` has just made. `prepare.test.ts` always tests that npm starts it. */
+const SOURCE = chooseByTier({ all: "a git URL", slow: "the tarball" });
+
+beforeAll(async () => {
+  const address = SOURCE === "a git URL" ? await createGitUrl() : inject("tarball");
   mkdirSync(project);
-  await outputOf("npm", ["install", "--no-audit", "--allow-git=root", `git+${pathToFileURL(repository)}`], {
-    cwd: project,
-  });
+  await outputOf("npm", ["install", "--no-audit", "--allow-git=root", address], { cwd: project });
   writeFileSync(join(project, "my capture.pcap"), CAPTURE);
   writeFileSync(join(project, "request.hex"), "0000000e 0012 0000 00000001 0004 64656d6f");
   cpSync(SEGMENT, join(project, "segment.log"));
@@ -62,7 +70,7 @@ function shows(page: Page, selector: string, text: string): Promise<void> {
   return expect.poll(() => page.textContent(selector), { timeout: 30_000 }).toContain(text);
 }
 
-test("installing from a git URL gives the command, without the tools that built it", async () => {
+test(`installing from ${SOURCE} gives the command, without the tools that built it`, async () => {
   expect(await outputOf("npx", ["--no-install", "kwire", "show", "Vote", "2"], { cwd: project })).toContain("PreVote");
   expect(existsSync(join(project, "node_modules/astro"))).toBe(false);
 });
