@@ -1,9 +1,9 @@
 // `npm run bench -- mutants [--since COMMIT] [PATH…] [--sample N] [--seed N] [--test PATH]… [--quick]`: plants small bugs in
-// the source, and prints each one that the tests of `npm test` don't catch.
+// the source, and prints each one that the fast and the slow tests don't catch.
 //
 //   --since COMMIT  only in the lines of `src/` that changed since this commit, also in the working tree
 //   PATH            only in this file or folder
-//   --test PATH     only with the tests of `npm test` in this file or folder
+//   --test PATH     only with the tests in this file or folder
 //   --quick         without the slow pass, which tries the mutants in constants and hooks
 //
 // Stryker makes the mutants, but doesn't run them: it would run all covering tests again for each survivor.
@@ -37,9 +37,9 @@ if (since === undefined && positionals.length === 0) fail("expected --since COMM
 if (since !== undefined && !isCommit(ROOT, since)) fail(`--since: expected a commit, got "${since}"`);
 const sampleSize = values.sample === undefined ? undefined : parseCount("--sample", values.sample);
 const seed = parseCount("--seed", values.seed);
-process.env.KWIRE_TIER = "fast";
+process.env.KWIRE_TIER = "slow";
 
-const tests = keepInside(values.test, listTestFiles("fast"), "tests of npm test");
+const tests = keepInside(values.test, listTestFiles("all"), "tests outside test/e2e");
 const changedLines = since === undefined ? undefined : findChangedLines(ROOT, since);
 const files = keepInside(positionals, globSync("src/**/*.ts", { cwd: ROOT }).sort(), "TypeScript files of src/").filter(
   (file) => changedLines?.has(file) ?? true,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { chooseByTier, sample } from "./sample.ts";
-import { ALWAYS_FAST, DURATIONS, isEndToEnd, listTestFiles, mocksModules, needsIsolation } from "./tiers.ts";
+import { isEndToEnd, listTestFiles, mocksModules, needsIsolation, SLOW_FILES } from "./tiers.ts";
 
 const [all, fast, slow] = [listTestFiles("all"), listTestFiles("fast"), listTestFiles("slow")];
 
@@ -10,10 +10,16 @@ test("each file is in a tier, and a fast file with a sample is in both", () => {
   expect([fast, slow].map((files) => files.includes("test/scripts/tally.test.ts"))).toEqual([true, false]);
 });
 
-test("the longest file is slow and has its own process, but the Vote page and Java's bytes are fast", () => {
-  const [longest] = Object.entries(DURATIONS).sort(([, a], [, b]) => b - a)[0]!;
-  expect([fast.includes(longest), needsIsolation(longest)]).toEqual([false, true]);
-  expect(fast).toEqual(expect.arrayContaining([...ALWAYS_FAST]));
+test("npm test has the Vote page, Java's bytes, the guards of the repository and the cheap tests of releases", () => {
+  const names = [
+    "inspect/page/vote core/vectors/conformance",
+    "architecture docstrings documents paths regular-expressions seeds spread-arguments",
+    "releases/command releases/ids releases/suites",
+  ].flatMap((line) => line.split(" "));
+  const releasedChecks = all.filter((file) => /^test\/conformance\/.*released/.test(file));
+  const required = [...names.map((name) => `test/${name}.test.ts`), ...releasedChecks];
+  expect(required.filter((file) => !fast.includes(file))).toEqual([]);
+  expect([fast, slow].map((files) => files.includes("test/releases/results.test.ts"))).toEqual([false, true]);
 });
 
 test("a file that mocks a module has its own process", () => {
@@ -22,8 +28,8 @@ test("a file that mocks a module has its own process", () => {
   expect(files.map(needsIsolation)).toEqual([true, false]);
 });
 
-test("durations.json has no file that is gone", () => {
-  expect(Object.keys(DURATIONS).filter((file) => !all.includes(file))).toEqual([]);
+test("slow-files.txt has no file that is gone", () => {
+  expect(SLOW_FILES.filter((file) => !all.includes(file))).toEqual([]);
 });
 
 test("only test/e2e is end to end, however a path names it", () => {

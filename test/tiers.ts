@@ -9,28 +9,17 @@ export type Tier = "fast" | "slow" | "all";
 /** The tier that is running. */
 export const TIER = (process.env.KWIRE_TIER ?? "all") as Tier;
 
-/** The measured time of each file, in ms. `npm run script -- record/durations` writes it. */
-export const DURATIONS: Readonly<Record<string, number>> = JSON.parse(readText("test/durations.json"));
-
-/** A file that takes longer is slow. */
-const MAX_FAST_MS = 1250;
-/** Importing takes longer than most tests, so only a file that takes longer gets a process of its own. */
-const MAX_SHARED_MS = 4000;
-
-/** These are fast whatever they take: the user's Vote page, and Java's bytes for every version. */
-export const ALWAYS_FAST: readonly string[] = [
-  "test/inspect/page/vote.test.ts",
-  "test/core/vectors/conformance.test.ts",
-];
+/** The files that `npm test` leaves out. */
+export const SLOW_FILES: readonly string[] = readText("test/slow-files.txt").match(/^[^#\s].*/gm) ?? [];
 
 /** Whether a path is in `test/e2e/`, whose tests need a build, or programs such as Java and Chromium. */
 export function isEndToEnd(path: string): boolean {
   return relative(ROOT, resolve(ROOT, path)).split(sep).slice(0, 2).includes("e2e");
 }
 
-/** Whether `npm test` runs a file. One that hasn't been measured counts as fast. */
+/** Whether `npm test` runs a file. */
 export function isFast(path: string): boolean {
-  return ALWAYS_FAST.includes(path) || (DURATIONS[path] ?? 0) <= MAX_FAST_MS;
+  return !SLOW_FILES.includes(path);
 }
 
 /** Lists the test files of a tier. A fast file with a sample runs again in the slow tier, with more of its cases. */
@@ -41,9 +30,8 @@ export function listTestFiles(tier: Tier): string[] {
   return paths.filter((path) => !isEndToEnd(path) && (tier === "all" || isInTier(path))).sort();
 }
 
-/** Whether a file needs a process of its own: it is long, mocks modules, or has a line such as `// @isolated: REASON`. */
+/** Whether a file needs a process of its own: it mocks modules, or has a line such as `// @isolated: REASON`. */
 export function needsIsolation(path: string): boolean {
-  if (!isFast(path) && DURATIONS[path]! > MAX_SHARED_MS) return true;
   return mocksModules(path) || /^\/\/ @isolated: /m.test(readText(path));
 }
 

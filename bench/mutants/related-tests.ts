@@ -2,23 +2,23 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { INTERNAL_ALIASES } from "../../scripts/lib/entry-points.ts";
 import { ROOT } from "../../scripts/lib/repository.mjs";
-import { DURATIONS } from "../../test/tiers.ts";
+import { isFast } from "../../test/tiers.ts";
 import type { Mutant } from "./instrument.ts";
 
 const importsByFile = new Map<string, string[]>();
 
 /**
  * Lists for each test file the mutants in the code that it imports, and leaves out the files without any.
- * The nearest files come first, and of those the fastest.
+ * The nearest files come first, and of those the fast ones.
  */
 export function findRelatedTests(tests: readonly string[], mutants: readonly Mutant[]): Map<string, string[]> {
   const related = tests.map((test) => {
     const imported = collectImports(test);
     const own = mutants.filter(({ file }) => imported.has(file));
     const depths = own.map(({ file }) => countSharedFolders(test, file));
-    return { test, ids: own.map(({ id }) => id), depth: Math.max(0, ...depths), ms: DURATIONS[test] ?? 0 };
+    return { test, ids: own.map(({ id }) => id), depth: Math.max(0, ...depths), tier: isFast(test) ? 0 : 1 };
   });
-  const sorted = related.filter(({ ids }) => ids.length > 0).sort((a, b) => b.depth - a.depth || a.ms - b.ms);
+  const sorted = related.filter(({ ids }) => ids.length > 0).sort((a, b) => b.depth - a.depth || a.tier - b.tier);
   return new Map(sorted.map(({ test, ids }) => [test, ids]));
 }
 

@@ -16,7 +16,7 @@ export async function runVitest(args: readonly string[], tier: Tier = "all"): Pr
   const directory = mkdtempSync(join(tmpdir(), "kwire-tests-"));
   const file = join(directory, "report.json");
   try {
-    const reporters = ["default", "json", "./scripts/lib/duration-reporter.ts"].map((name) => `--reporter=${name}`);
+    const reporters = ["--reporter=default", "--reporter=json"];
     const { code } = await run("vitest", ["run", ...reporters, `--outputFile.json=${file}`, ...args], {
       env: { KWIRE_TIER: tier },
     });
