@@ -2,7 +2,17 @@
 import type { Contradiction, Correction } from "./change-kinds.ts";
 
 /** The oldest first. The last one is the next release. */
-export const RELEASE_ORDER: string[] = ["995ee40", "e8d0598", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"];
+export const RELEASE_ORDER: string[] = [
+  "995ee40",
+  "e8d0598",
+  "0.2.0",
+  "0.3.0",
+  "0.4.0",
+  "0.5.0",
+  "0.6.0",
+  "0.7.0",
+  "0.8.0",
+];
 
 export const CORRECTIONS: Correction[] = [
   {

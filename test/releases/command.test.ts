@@ -22,6 +22,9 @@ const program = await createProgram(
   undefined,
 );
 
+/** Most command lines are in every release. */
+const shapesToday: Record<string, string[]> = {};
+
 test("the first five releases are recorded", () => {
   expect(readReleases().map(([name]) => name)).toEqual(
     expect.arrayContaining(["995ee40", "e8d0598", "0.2.0", "0.3.0", "0.4.0"]),
@@ -43,7 +46,9 @@ describe.each(readReleases())("release %s", (name, release) => {
   });
 
   test.each(Object.entries(release.shapes))("%s has its keys and their types", async (line, shape) => {
-    const today = new Set(await shapeOf(outputOf, commands[line] ?? line));
+    const command = commands[line] ?? line;
+    shapesToday[command] ??= await shapeOf(outputOf, command);
+    const today = new Set(shapesToday[command]);
     expect(shape).not.toEqual([]);
     expect(shape.filter((key) => !today.has(key))).toEqual(keys[line] ?? []);
   });

@@ -11,6 +11,9 @@ import { type Ids, readRecording } from "./release.ts";
 const RELEASES = RELEASE_ORDER.slice(RELEASE_ORDER.indexOf("0.3.0"), -1);
 const listsToday = await listIds(ROOT, kwire);
 
+/** Most errors are in every release. */
+const situationsToday: Record<string, string[]> = Object.create(null);
+
 function removeComments(scenario: string): string[] {
   return scenario.split("\n").filter((line) => line !== "" && !line.startsWith("#"));
 }
@@ -38,7 +41,8 @@ describe.each(RELEASES)("release %s", (release) => {
   test("each error keeps the ID and the variant of its situation", () => {
     const renamed = isContradicted ? readRenamedIds() : [];
     const changes = Object.entries(situations).flatMap(([text, ids]) => {
-      const idsToday = identifySituation(library, text).slice(0, ids.length).join() || "none";
+      situationsToday[text] ??= identifySituation(library, text);
+      const idsToday = situationsToday[text].slice(0, ids.length).join() || "none";
       const change = `${ids.join()} → ${idsToday}`;
       return idsToday === ids.join() || renamed.includes(change) ? [] : `${text}: ${change}`;
     });

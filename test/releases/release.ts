@@ -120,3 +120,9 @@ export function writeProject(folder: string, files: Record<string, string>): voi
   }
   copyFileSync(join(INPUTS, "broker.pcap.gz"), join(folder, "broker.pcap.gz"));
 }
+
+/** Leaves out each case that an earlier release has too, because its test would be the same. */
+export function dropRepeats<Case extends { release: string }>(cases: readonly Case[]): Case[] {
+  const groups = Map.groupBy(cases, (entry) => JSON.stringify({ ...entry, release: undefined }));
+  return Array.from(groups.values(), ([first]) => first!);
+}

@@ -5,7 +5,7 @@ import { formatCase, listCaseLines, parseCase } from "../../src/conformance/clie
 import { kwire } from "../cli/run.ts";
 import { sample } from "../sample.ts";
 import { hashVectors, listCases, listChecks } from "./record-suites.ts";
-import { readSuites } from "./release.ts";
+import { dropRepeats, readSuites } from "./release.ts";
 
 const PARTS = 30;
 
@@ -26,24 +26,21 @@ const vectorParts = vectorSets.flatMap(({ release, flags, vectors }) =>
 );
 const caseSets = readSuites().flatMap(([release, { cases }]) => (cases ? { release, cases } : []));
 
-test.each(sample(lists, { fast: 3 }))("conformance $flags has the checks of $release", async ({ flags, released }) => {
+test.each(dropRepeats(lists))("conformance $flags has the checks of $release", async ({ flags, released }) => {
   expect(await listChecks(kwire, flags)).toEqual(released);
 });
 
-test.each(sample(vectorParts, { fast: 1 }))(
+test.each(sample(dropRepeats(vectorParts), { fast: 1 }))(
   "part $part of the vectors $flags is as in $release",
   async ({ flags, hashes }) => {
     expect(await hashVectors(kwire, [...flags, "--messages", Object.keys(hashes).join()])).toMatchObject(hashes);
   },
 );
 
-test.each(sample(caseSets, { fast: 3 }))(
-  "the case files of $release open whole, and their checks keep them",
-  async ({ cases }) => {
-    const todaysCases = await listCases(kwire);
-    for (const [id, text] of Object.entries(cases)) {
-      expect(formatCase(parseCase(text.split("\n"), id))).toBe(text);
-      expect(listCaseLines(todaysCases[id]!), id).toEqual(listCaseLines(text));
-    }
-  },
-);
+test.each(caseSets)("the case files of $release open whole, and their checks keep them", async ({ cases }) => {
+  const todaysCases = await listCases(kwire);
+  for (const [id, text] of Object.entries(cases)) {
+    expect(formatCase(parseCase(text.split("\n"), id))).toBe(text);
+    expect(listCaseLines(todaysCases[id]!), id).toEqual(listCaseLines(text));
+  }
+});

@@ -1,4 +1,4 @@
-// A released check must not change. The snapshots of these tests were recorded with the source of release 0.6.0.
+// A released check must not change. The snapshots of these tests were recorded with the source of a release.
 // If one differs, give the changed check a new ID and suite. Only update a snapshot for a new wording, or for a change of the model.
 import { hash } from "node:crypto";
 import { beforeAll, expect, test } from "vitest";
@@ -11,6 +11,9 @@ import { withModelAdapter } from "./model/model-adapter.ts";
 
 /** The checks of release 0.6.0. */
 export const RELEASED_CHECKS: ClientCheck[] = CLIENT_CHECKS.filter(({ suite = 1 }) => suite <= 2);
+
+/** The checks that release 0.7.0 added. */
+export const SUITE_3_CHECKS: ClientCheck[] = CLIENT_CHECKS.filter(({ suite }) => suite === 3);
 
 /** Returns a short hash. The order of an object's keys doesn't count. */
 export function digest(value: unknown): string {

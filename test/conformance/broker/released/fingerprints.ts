@@ -60,9 +60,7 @@ export function listResults(step: CheckStep): Record<string, unknown[]> {
 }
 
 function describeStep(step: CheckStep): string {
-  const { name, rule, text, page, alternatives = [], stopsSeries = false, ...otherKeys } = step;
-  // Only later suites read it.
-  const flags = { ...otherKeys, growsTo: undefined };
+  const { name, rule, text, page, alternatives = [], stopsSeries = false, ...flags } = step;
   const others = alternatives.map((changes) => describeStep({ ...step, ...changes, alternatives: [] }));
   const parts = [listRequests(step), [rule, text, page], [flags, stopsSeries, others], listResults(step)];
   return `${name} ${parts.map(hash).join(" ")}`;
