@@ -22,6 +22,7 @@ export { tlsOfSection } from "./config/config-tls.ts";
 export { openConfig } from "./config/open-config.ts";
 export { readNumber, type SettingFlaw } from "./config/validation/flaw.ts";
 export { validateConfig } from "./config/validation/validate.ts";
+export { describeWithheldLogin, WITHHELD_HINTS, type WithheldLogin } from "./config/withheld-login.ts";
 export { type BrokerConnection, connect } from "./connect.ts";
 export { explainMissing } from "./explain-missing.ts";
 export {
@@ -56,6 +57,5 @@ export {
   openChannel,
   pinTarget,
   targetOf,
-  WITHHELD_HINT,
 } from "./target.ts";
 export { readPem, readTrust } from "./tls-files.ts";

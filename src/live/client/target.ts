@@ -9,16 +9,18 @@ import { loginOfConfig } from "./config/config-login.ts";
 import { tokenSourceOf } from "./config/config-oauth.ts";
 import { type ConfigFallback, openConfig } from "./config/open-config.ts";
 import { HOW_TO_WRITE } from "./config/readings.ts";
-import { findTlsSource } from "./config/tls-sources.ts";
+import {
+  describeWithheldLogin,
+  findWithheldLogin,
+  WITHHELD_HINTS,
+  type WithheldLogin,
+} from "./config/withheld-login.ts";
 import { type Login, type LoginParts, logIn, loginOf, offeredMechanisms } from "./login.ts";
 import { merged } from "./merged.ts";
 import { routeOf } from "./route.ts";
 
 /** Limits time: each address can take the whole timeout. */
 const MAX_BOOTSTRAP = 256;
-
-/** What to do if kwire withholds a login because of a {@link TargetDraft.tlsSource}. */
-export const WITHHELD_HINT: string = "Add --tls. To log in without TLS anyway, use flags instead of --config.";
 
 /** How to reach a broker, and what you may send to it. */
 export interface BrokerOptions extends ConfigChoice {
@@ -57,8 +59,8 @@ export interface TargetDraft {
   target: Omit<BrokerTarget, "login">;
   parts: LoginParts | undefined;
   file: ConfigFile | undefined;
-  /** Set if the login would go out without TLS, although this key, variable or file could turn TLS on. */
-  tlsSource: string | undefined;
+  /** Set if kwire must not send the login. */
+  withheld: WithheldLogin | undefined;
 }
 
 /**
@@ -71,12 +73,12 @@ export function targetOf(
   secrets: LoginParts = {},
   warn?: ConfigFallback["warn"],
 ): BrokerTarget {
-  const { target, parts, file, tlsSource } = draftOf(options, secrets, { to: options.to, warn });
-  if (tlsSource)
-    throw new KwireError(`kwire doesn't log in without TLS, because ${tlsSource} could turn TLS on`, {
+  const { target, parts, file, withheld } = draftOf(options, secrets, { to: options.to, warn });
+  if (withheld)
+    throw new KwireError(describeWithheldLogin(withheld), {
       code: "file",
       location: options.configFile,
-      hint: WITHHELD_HINT,
+      hint: WITHHELD_HINTS[withheld.reason],
     });
   return { ...target, login: parts && loginOf(parts, () => file && tokenSourceOf(file)) };
 }
@@ -100,8 +102,10 @@ export function draftOf(options: BrokerOptions, secrets: LoginParts, fallback?: 
     clientId: options.clientId ?? file?.get("client.id") ?? "kwire",
     timeoutMs: options.timeoutMs ?? 10_000,
   };
-  const tlsSource = file && sasl && !tls ? findTlsSource(file) : undefined;
-  return { target, parts: sasl && merged({ mechanism, ...secrets }, sasl), file, tlsSource };
+  const parts: LoginParts | undefined = sasl && merged({ mechanism, ...secrets }, sasl);
+  const given = merged(sasl?.password ? {} : secrets, options.sasl) ?? {};
+  const tlsFrom = tls && (options.tls ? "options" : "file");
+  return { target, parts, file, withheld: file && parts && findWithheldLogin(file, { parts, given, tlsFrom }) };
 }
 
 function explainNoBroker(file: ConfigFile | undefined, location: string | undefined): KwireError {

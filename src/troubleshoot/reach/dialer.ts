@@ -161,14 +161,14 @@ export class Dialer {
 
   /** Takes the steps after ApiVersions, or finds out why the try didn't get there. */
   async #proceed(greeter: Greeter, greeting: Greeting, race: { isWon: boolean }): Promise<DialEnd> {
-    const { tls, mechanism, foreignLogin } = this.#setup;
+    const { tls, mechanism, foreignLogin, withheld } = this.#setup;
     if (!greeting.channel)
       return { kind: "failed", step: greeting.step, obstacles: await investigate(greeter, greeting, this.#setup) };
     if (isController(greeting.versions))
       return { kind: "failed", step: "versions", obstacles: [{ kind: "controller" }] };
     const obstacle = await checkListener(greeter, greeting, tls, mechanism);
     if (obstacle) return { kind: "failed", step: "login", obstacles: [obstacle] };
-    if (foreignLogin) return { kind: "cannot-log-in" };
+    if (foreignLogin || withheld) return { kind: "cannot-log-in" };
     if (this.#logins) return this.#logins.logIn(greeting, race, this.#signal);
     if (race.isWon) return { kind: "spare" };
     race.isWon = true;

@@ -13,6 +13,7 @@ import {
   tlsOfSection,
   tokenSourceOf,
   validateConfig,
+  type WithheldLogin,
 } from "../../live/client/index.ts";
 import { secureOptionsOf, type TlsSettings } from "../../live/net/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
@@ -37,8 +38,7 @@ export interface DialSetup {
   login: Login | undefined;
   /** The login that kwire can't run, such as `Kerberos`, or that the application wouldn't send. */
   foreignLogin: string | undefined;
-  /** The key, variable or file that could turn TLS on, if kwire withholds the login for that reason. */
-  tlsSource: string | undefined;
+  withheld: WithheldLogin | undefined;
   file: ConfigFile | undefined;
   /** Where to change TLS and the login. Flags replace the file's settings. */
   dialect: "java" | "kcat" | "flags";
@@ -51,16 +51,16 @@ export interface DialSetup {
  * @throws KwireError `usage`, `file` or `invalid-value`
  */
 export function setupOf(options: BrokerOptions, secrets: LoginParts): DialSetup {
-  const { target, parts, file, tlsSource } = draftOf(options, secrets);
+  const { target, parts, file, withheld } = draftOf(options, secrets);
   const { bootstrap, timeoutMs, tls } = target;
   // Clients don't accept a mechanism in lower case. Only the flag does.
   const mechanism = options.sasl?.mechanism?.toUpperCase() ?? parts?.mechanism;
-  const replaced = file && parts ? describeWithheldLogin(file, parts, options.sasl) : undefined;
-  const withheld = tlsSource ? `plaintext, because ${quoted(tlsSource)} could turn TLS on` : replaced;
+  const refused = file && parts ? describeRefusedLogin(file, parts, options.sasl) : undefined;
   if (file && parts) refusePlaceholders(file, options.sasl);
   const source = file && mechanism === "OAUTHBEARER" && !parts?.token ? tokenSourceOf(file) : undefined;
-  const foreignLogin = withheld ?? (parts && !source ? foreignLoginOf(mechanism!, parts, file) : undefined);
-  if (file && parts && !foreignLogin && mechanism !== "OAUTHBEARER") refuseBrokenLogin(file, parts, options.sasl);
+  const foreignLogin = refused ?? (parts && !source ? foreignLoginOf(mechanism!, parts, file) : undefined);
+  if (file && parts && !withheld && !foreignLogin && mechanism !== "OAUTHBEARER")
+    refuseBrokenLogin(file, parts, options.sasl);
   const dormantTls = tls ?? unusedTlsOf(file);
   const { cert } = secureOptionsOf(dormantTls);
   const hasFlags = Boolean(options.tls || options.sasl?.mechanism);
@@ -71,9 +71,9 @@ export function setupOf(options: BrokerOptions, secrets: LoginParts): DialSetup 
     dormantTls,
     certificate: typeof cert === "string" ? new X509Certificate(cert) : undefined,
     mechanism,
-    login: parts && !foreignLogin ? loginOf(parts, () => source) : undefined,
+    login: parts && !withheld && !foreignLogin ? loginOf(parts, () => source) : undefined,
     foreignLogin,
-    tlsSource,
+    withheld,
     file,
     dialect: !file || file.format || hasFlags ? "flags" : hasKcatNames(file) ? "kcat" : "java",
     hasFileAddresses: options.to === undefined,
@@ -86,10 +86,8 @@ function hasKcatNames(file: ConfigFile): boolean {
 }
 
 /** kwire doesn't send a password that the file's own program wouldn't send. */
-function describeWithheldLogin(file: ConfigFile, parts: LoginParts, given: LoginParts = {}): string | undefined {
+function describeRefusedLogin(file: ConfigFile, parts: LoginParts, given: LoginParts = {}): string | undefined {
   if (given.password || given.token) return undefined;
-  const override = file.unused.find(({ replacesLogin }) => replacesLogin);
-  if (override) return `settings that ${quoted(override.name)} replaces`;
   if (!parts.username || !parts.password || given.mechanism) return undefined;
   const { client, flaws } = validateConfig(file);
   return flaws.some(({ key, isNote }) => !isNote && key.startsWith("sasl."))

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import {
-  findListedVariables,
   findUnusedClientKeys,
+  parseListedVariables,
   pickConnectionSettings,
   type UnusedSetting,
 } from "../../../src/live/client/config/unused.ts";
@@ -56,11 +56,9 @@ test.each([
 
 test("the variables in YAML's lists are found by their whole name", () => {
   const yaml = `env:\n  - KAFKA_SSL=false\n-  name: "KAFKA_BROKERS"\n\t- name: KAFKA_TLS\n  # - KAFKA_USER=a\n  - DB_HOST=a`;
-  expect(findListedVariables(yaml).map((setting) => `${setting.name} ${describeSetting(setting)}`)).toEqual([
-    "KAFKA_SSL security",
-    "KAFKA_BROKERS all",
-    "KAFKA_TLS security switch",
-  ]);
+  expect(
+    pickConnectionSettings(parseListedVariables(yaml)).map((setting) => `${setting.name} ${describeSetting(setting)}`),
+  ).toEqual(["KAFKA_SSL security", "KAFKA_BROKERS all", "KAFKA_TLS security switch"]);
 });
 
 test.each([

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { findTlsSource } from "../../../src/live/client/config/tls-sources.ts";
-import { openConfig } from "../../../src/live/client/index.ts";
+import { draftOf, openConfig } from "../../../src/live/client/index.ts";
 import { describeReading } from "../../../src/troubleshoot/reach/report/settings.ts";
 import { setupOf } from "../../../src/troubleshoot/reach/setup.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
@@ -41,8 +40,8 @@ test.each([
   ["config/application.properties", SPRING_TLS, true],
   ["other.yml", "a: [", false],
 ])("next to Spring's file, %s with %j could turn TLS on: %s", (name, text, isSource) => {
-  const config = openConfig(setUpSources({ [APP]: SPRING, [name]: text }, folder, "a:1"), {})!;
-  expect(findTlsSource(config)).toBe(isSource ? name : undefined);
+  const configFile = setUpSources({ [APP]: SPRING, [name]: text }, folder, "a:1");
+  expect(draftOf({ configFile }, {}).withheld?.source).toBe(isSource ? name : undefined);
 });
 
 test.each([

@@ -180,7 +180,7 @@ test.each([
   ["JAVA_OPTS", "-Dmp.messaging.connector.smallrye-kafka.security.protocol=SASL_SSL", undefined],
   ["MP_MESSAGING_CONNECTOR_SMALLRYE_KAFKA_SECURITY_PROTOCOL", "SASL_PLAINTEXT", "common"],
   ["MP_MESSAGING_INCOMING_JAAS_SSL_TRUSTSTORE_PASSWORD", "other", "common"],
-  ["_DEV_KAFKA_SASL_JAAS_CONFIG", "other", "common"],
+  ["_DEV_KAFKA_SASL_JAAS_CONFIG", "other", undefined],
 ])("with the variable %s=%s, Quarkus's file sends %s", (name, value, sent) => {
   vi.stubEnv(name, value);
   const configFile = file(`kafka.${CLIENT}${writeLogin("kafka.", "common")}`);

@@ -1,9 +1,7 @@
 // `withheld-login.test.ts` runs the same cases with the commands and a listener.
 import { afterEach, expect, test, vi } from "vitest";
-import { findTlsSource } from "../../../src/live/client/config/tls-sources.ts";
-import { openConfig, targetOf } from "../../../src/live/client/index.ts";
+import { draftOf, targetOf } from "../../../src/live/client/index.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { sample } from "../../sample.ts";
 import {
   APP,
   ENV,
@@ -11,6 +9,7 @@ import {
   SPRING,
   SPRING_TLS,
   setUpSources,
+  WITH_OTHER_LOGIN,
   WITH_TLS_SOURCE,
   WITHOUT_TLS_SOURCE,
 } from "./tls-source-cases.ts";
@@ -21,14 +20,15 @@ afterEach(() => vi.unstubAllEnvs());
 
 function findIn(sources: Sources, flags = ""): string | undefined {
   const profile = /--profile (\S+)/.exec(flags)?.[1];
-  return findTlsSource(openConfig(setUpSources(sources, folder, "a:1"), { profile })!);
+  const sasl = flags.includes("--sasl") ? { mechanism: "PLAIN" } : undefined;
+  return draftOf({ configFile: setUpSources(sources, folder, "a:1"), profile, sasl }, {}).withheld?.source;
 }
 
-test.each(sample(WITH_TLS_SOURCE, { fast: 20 }))("%s could turn TLS on: %#", (name, sources, flags) => {
+test.each(WITH_TLS_SOURCE)("%s could turn TLS on: %#", (name, sources, flags) => {
   expect(findIn(sources, flags)).toBe(name);
 });
 
-test.each(sample(WITHOUT_TLS_SOURCE, { fast: 10 }))("nothing can turn TLS on: %#", (sources, flags) => {
+test.each(WITHOUT_TLS_SOURCE)("nothing can turn TLS on: %#", (sources, flags) => {
   expect(findIn(sources, flags)).toBeUndefined();
 });
 
@@ -44,6 +44,30 @@ test.each<[string, Sources, object]>([
   expect(() => targetOf({ configFile, ...options })).toThrow(
     `kwire doesn't log in without TLS, because ${name} could turn TLS on`,
   );
+});
+
+test.each(WITH_OTHER_LOGIN)(
+  "the reason %s comes from %s, also with TLS, until options give the login: %#",
+  (reason, source, sources, profile) => {
+    const configFile = setUpSources(sources, folder, "a:1");
+    const sasl = reason === "mechanism" ? { mechanism: "PLAIN" } : { username: "bob", password: "b" };
+    const found = [{}, { tls: {} }, { sasl }].map(
+      (options) => draftOf({ configFile, profile, ...options }, {}).withheld,
+    );
+    expect(found).toEqual([{ reason, source }, { reason, source }, undefined]);
+  },
+);
+
+test.each<[string, Sources, object]>([
+  ["the TLS that a variable asks for", { [APP]: SPRING, $SPRING_KAFKA_SECURITY_PROTOCOL: "SASL_SSL" }, { tls: {} }],
+  ["TLS and a source that kwire can't see", { [APP]: `${SPRING}${SPRING_TLS}spring.config.import=vault:` }, {}],
+  [
+    "SCRAM, although another file has PLAIN",
+    { ".env": ENV.replace("PLAIN", "SCRAM-SHA-256"), ".env.local": ENV.replace(/.*/, "") },
+    {},
+  ],
+])("a target has its login with %s", (_, sources, options) => {
+  expect(targetOf({ configFile: setUpSources(sources, folder, "a:1"), ...options }).login).toBeDefined();
 });
 
 test("the file of one profile counts for that profile", () => {

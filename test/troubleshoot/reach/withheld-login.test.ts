@@ -9,6 +9,7 @@ import {
   SPRING,
   SPRING_TLS,
   setUpSources,
+  WITH_OTHER_LOGIN,
   WITH_TLS_SOURCE,
   WITHOUT_TLS_SOURCE,
 } from "./tls-source-cases.ts";
@@ -48,6 +49,17 @@ test.each(WITH_TLS_SOURCE)(
 test.each(WITHOUT_TLS_SOURCE)("the password goes out if nothing can turn TLS on: %#", async (sources, flags = "") => {
   expect(await run(sources, flags)).toMatchObject([{ hasPassword: true }, { hasPassword: true }]);
 });
+
+test.each(WITH_OTHER_LOGIN)(
+  "no password goes out for the reason %s of %s: %#",
+  async (reason, name, sources, profile) => {
+    const text = expect.stringContaining(
+      `${name} ${reason === "mechanism" ? "could choose another mechanism" : "replaces"}`,
+    );
+    const withheld = { hasPassword: false, text };
+    expect(await run(sources, profile ? `--profile ${profile}` : "")).toEqual([withheld, withheld]);
+  },
+);
 
 test("a file that needs a choice is no reason to send its password in plaintext", async () => {
   const sources = {

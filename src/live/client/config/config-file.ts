@@ -50,6 +50,11 @@ export class ConfigFile {
     return this.application?.sections[0]?.prefix ?? this.#readings.prefix ?? "";
   }
 
+  /** Whether the file says if it uses TLS. Otherwise, kwire only assumes the protocol. */
+  get statesProtocol(): boolean {
+    return this.has("security.protocol") && !this.format && this.application?.sections[0]?.protocolSource !== "login";
+  }
+
   /** Everything that could change the connection, and that kwire didn't use. */
   get unused(): UnusedSetting[] {
     if (this.#unused) return this.#unused;

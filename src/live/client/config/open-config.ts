@@ -10,7 +10,7 @@ import { ConfigFile } from "./config-file.ts";
 import { checkJaasFile, findClientEntry } from "./jaas.ts";
 import type { Property } from "./properties.ts";
 import { HOW_TO_WRITE, type Readings, readingsOf } from "./readings.ts";
-import { findListedVariables, pickConnectionSettings } from "./unused.ts";
+import { parseListedVariables, pickConnectionSettings } from "./unused.ts";
 
 const BOM = [0xef, 0xbb, 0xbf];
 
@@ -55,7 +55,10 @@ function readWithFallback(path: string, choice: ConfigChoice, fallback: ConfigFa
     if (!(error instanceof KwireError) || !fallback || hasChosen || !(fallback.to || hasServers)) throw error;
     const effect = "kwire reads the file as Java properties instead, and may miss its TLS and login.";
     fallback.warn?.(`Warning: ${error.message}. ${error.hint ? `${error.hint} For now, ` : ""}${effect}`);
-    return { ...plain, unused: pickConnectionSettings(plain.likely).filter(({ tls }) => tls === "switch") };
+    return {
+      ...plain,
+      unused: pickConnectionSettings(plain.likely).filter(({ tls, avoidsPlain }) => tls === "switch" || avoidsPlain),
+    };
   }
 }
 
@@ -80,7 +83,7 @@ function readAnyFormat(
   if (!isNested && /^[ \t]*["']?Kafka(?:Client|Server)["']?\s*[{/]/m.test(text))
     return readJaasAlone(bytes, path, isStrict);
   const application = readApplication(bytes, path, syntax, choice);
-  const listed = isNested ? findListedVariables(text) : [];
+  const listed = isNested ? pickConnectionSettings(parseListedVariables(text)) : [];
   if (!application) {
     const isKnown = keys.length === 0 || (!isNested && clientKeys.length > 0);
     return isKnown ? plain : { ...plain, format: "unknown", unused: listed };

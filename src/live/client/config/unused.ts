@@ -12,6 +12,8 @@ export interface UnusedSetting {
   replacesLogin?: boolean;
   /** A `switch` could turn TLS on. An `option`, such as a CA, only could if the file doesn't state its protocol. */
   tls?: "switch" | "option" | undefined;
+  /** Whether it could choose another mechanism than PLAIN, the only one that sends the password itself. */
+  avoidsPlain?: boolean | undefined;
 }
 
 /** Kafka's name for a login over TLS in any spelling but not in a path, or an address with TLS in its scheme. */
@@ -23,6 +25,12 @@ const TLS_OPTION = /ssl|tls|secur|cert|(?:trust|key).?store|\b(?:ca|cafile|crt|p
 const NO_TLS = /^["'=\s]*(?:(?:false|no|off|0|none|disabled?|(?:sasl.?)?plaintext)["'\s]*)?$/i;
 const SETTINGS_FILE = /(?<!\blog\w{0,8}.)(?:conf|config|properties).(?:file|path)/;
 
+const MECHANISM_WORD = /mechanisms?\]?$/;
+const PLAIN_OR_EMPTY = /^["'=\s]*(?:plain["'\s]*)?$/i;
+const OTHER_MECHANISM = /(?<![\w/.-])scram.?sha.?(?:256|512)(?![\w/.-])|(?:Scram|Krb5|OAuthBearer|IAM)LoginModule/i;
+/** The end of a name that is Kafka's, whatever the user has called the channel or the client before it. */
+const PROTECTION_KEY = /(?:security[._-]?protocol|sasl[._-]?(?:mechanisms?|jaas[._-]?config))(?=\]?$)/i;
+
 const ADDRESS_WORD =
   /bootstrap|(?:server|broker|host|hostname|\bport|ur[li]|dsn|node|proxy|addr|address|endpoint|seed)e?s?\b(?!.id)|connection.?string|(?:conf|config|properties).(?:file|path)/;
 const SECURITY_WORD =
@@ -32,6 +40,12 @@ const KAFKA_WORD =
 const OTHER_SERVICE = /registry|(?:basic|bearer).auth|^logging|^quarkus.log|listeners.https|^spring.kafka.listener/;
 const MORE_SETTINGS =
   /^(?:spring|quarkus|smallrye).(?:config.(?:import|name|location|additional|profile.parent)|application.json|cloud.config.uri)|^services\..*\.(?:env.file|extends|spring.(?:profiles|config|application.json)|quarkus.profile)\b/;
+/** Keys of the extensions that get settings from a server, from the platform or from code, or change their order. */
+const SETTINGS_PROVIDERS = [
+  /^(?:quarkus|smallrye|micronaut|spring\.cloud)\.(?!log\.|stream\.|gateway\.|openfeign\.|kafka\.|config\.(?:log|mapping))(?:\w+\.){0,3}(?:config(?:maps)?|app\.?configuration|(?:key)?vault|secrets|app\.secret|secrets?\.?manager|param(?:eter)?\.?store|service\.binding)\b/,
+  /^(?:spring\.cloud\.(?:consul\.host|zookeeper\.connect|bootstrap)|apollo\.(?:meta|bootstrap)|nacos\.config|aws\.(?:paramstore|secretsmanager))\b/,
+  /^(?:config\.ordinal|service\.binding\.root|vcap\.services|mp\.messaging\..*\.kafka\.configuration)$/,
+];
 const JVM_SECURITY_OPTION = /-[D-](?:java\.security\.(?:auth|krb5)|javax\.net\.ssl)/;
 const PROGRAM_OPTION =
   /(?<=-[D-])((?:(?:spring\.)?kafka[.-]|spring\.config\.|bootstrap|sasl)[\w.[\]-]*)(?:[= ]([\w.]+))?/g;
@@ -44,16 +58,22 @@ const NOT_APPLIED = /^(?:ssl\.(?:cipher|curves|sigalgs|engine|provider)|security
  */
 export function pickConnectionSettings(properties: readonly Property[], prefixes: string[] = []): UnusedSetting[] {
   const roots = prefixes.map(squashName).map((prefix) => prefix.replace(/(?:consumer|producer|admin)$/, ""));
-  return properties.flatMap(({ key, name = key, value }): UnusedSetting | [] => {
+  return properties.flatMap(({ key, name = key, value }): UnusedSetting | UnusedSetting[] => {
+    const protectionKey = PROTECTION_KEY.exec(name)?.[0];
     // Anything else may be a piece of a password.
-    if (!/^[\w.%,[\]-]{1,200}$/.test(name)) return [];
+    if (!/^[\w.%,[\]-]{1,200}$/.test(name))
+      return protectionKey ? pickConnectionSettings([{ key: protectionKey, value, line: 0 }]) : [];
     const options = judgeProgramOptions(value);
     if (options) return { name, ...options };
     const words = name
       .replace(/(?<=[a-z])(?=[A-Z])|[_-]/g, ".")
       .toLowerCase()
       .replace(/^%[^.]*\./, "");
-    if (MORE_SETTINGS.test(words)) return { name, explains: "all", tls: "switch" };
+    const ending = words.replace(/^.*(?:kafka|environment)\b/, "");
+    const tls = judgeTls(ending, value);
+    const avoidsPlain = judgeMechanism(ending, value);
+    if (protectionKey && (tls || avoidsPlain)) return { name, explains: "security", tls, avoidsPlain };
+    if (!protectionKey && loadsSettings(words, value)) return { name, explains: "all", tls: "switch", avoidsPlain };
     const clientKey = splitName(name)?.key;
     // The tested client's prefix can have any word in it, as in `services.topic-registry`.
     const prefix = prefixes.find((tested) => name.startsWith(tested) && !tested.startsWith("spring")) ?? "";
@@ -61,9 +81,10 @@ export function pickConnectionSettings(properties: readonly Property[], prefixes
     const isOtherKey = clientKey
       ? !CONNECTION_KEY.test(clientKey) && !subject.includes("oauth")
       : subject.includes("topic");
-    if (isOtherKey || OTHER_SERVICE.test(subject)) return [];
-    const ending = words.replace(/^.*(?:kafka|environment)\b/, "");
-    const tls = judgeTls(ending, value);
+    // A word in the name is weaker evidence than a value that asks for protection.
+    const asksForTls = tls === "switch" && (TLS_VALUE.test(value) || /^["'=\s]*(?:true|yes|on|1|ssl)\b/i.test(value));
+    const asksForProtection = (asksForTls || avoidsPlain) && !/schema.?registry/.test(ending);
+    if ((isOtherKey || OTHER_SERVICE.test(subject)) && !asksForProtection && !protectionKey) return [];
     if (clientKey === "bootstrap.servers") return { name, explains: "all", tls };
     const isSibling = roots.some((root) =>
       root ? squashName(name).startsWith(root) : words.search(SECURITY_WORD) === 0,
@@ -71,10 +92,22 @@ export function pickConnectionSettings(properties: readonly Property[], prefixes
     const isBareSwitch = tls !== undefined && BARE_TLS_SWITCH.test(words);
     const isProtocol = clientKey === "security.protocol" || /^["'=\s]*sasl.?ssl["'\s]*$/i.test(value) || isBareSwitch;
     if (!isSibling && !KAFKA_WORD.test(words) && !isProtocol) return [];
-    if (SECURITY_WORD.test(ending)) return { name, explains: "security", tls };
+    if (SECURITY_WORD.test(ending) || avoidsPlain) return { name, explains: "security", tls, avoidsPlain };
     if (ADDRESS_WORD.test(ending)) return { name, explains: "all", tls };
     return isProtocol ? { name, explains: "security", tls } : [];
   });
+}
+
+function loadsSettings(words: string, value: string): boolean {
+  const key = words.replace(/^services\..*\.environment\./, "");
+  const isProvider = value !== "false" && SETTINGS_PROVIDERS.some((pattern) => pattern.test(key));
+  return isProvider || MORE_SETTINGS.test(words);
+}
+
+/** A broker's list of mechanisms doesn't say which one a client uses. */
+function judgeMechanism(words: string, value: string): true | undefined {
+  if (/enabled.mechanisms|inter.broker|controller.protocol|listener.name/.test(words)) return undefined;
+  return (MECHANISM_WORD.test(words) ? !PLAIN_OR_EMPTY.test(value) : OTHER_MECHANISM.test(value)) || undefined;
 }
 
 function judgeTls(words: string, value: string): UnusedSetting["tls"] {
@@ -86,7 +119,7 @@ function judgeTls(words: string, value: string): UnusedSetting["tls"] {
 }
 
 /** Judges the options in a command line. Each counts like a setting with its name. */
-function judgeProgramOptions(text: string): Pick<UnusedSetting, "explains" | "tls"> | undefined {
+function judgeProgramOptions(text: string): Pick<UnusedSetting, "explains" | "tls" | "avoidsPlain"> | undefined {
   const options = Array.from(text.matchAll(PROGRAM_OPTION), ([, key, value = "true"]) => ({
     key: key!,
     value,
@@ -98,13 +131,18 @@ function judgeProgramOptions(text: string): Pick<UnusedSetting, "explains" | "tl
   return {
     explains: settings.some(({ explains }) => explains === "all") ? "all" : "security",
     tls: TLS_VALUE.test(text) || levels.includes("switch") ? "switch" : levels.find(Boolean),
+    avoidsPlain: settings.some(({ avoidsPlain }) => avoidsPlain) || undefined,
   };
 }
 
-/** Finds the variables in YAML's lists, which kwire doesn't read: `- NAME=value` and `- name: NAME`. */
-export function findListedVariables(yaml: string): UnusedSetting[] {
-  const items = yaml.matchAll(/^[ \t]*- +(?:name: +)?["']?([A-Z][A-Z\d]*_\w+)(.*)/gm);
-  return pickConnectionSettings(Array.from(items, (item) => ({ key: item[1]!, value: item[2] || "unknown", line: 0 })));
+/** Reads the variables in YAML's lists, which kwire doesn't apply: `- NAME=value` and `- name: NAME`. */
+export function parseListedVariables(yaml: string): Property[] {
+  const items = yaml.matchAll(/^[ \t]*- +(?:name: +)?(["']?)([A-Z][A-Z\d]*_\w+)(.*)/gm);
+  return Array.from(items, ([, quote, key, rest = ""]) => {
+    const assignment = rest.split(" #")[0]!.trimEnd();
+    const value = assignment.startsWith("=") ? assignment.slice(1, quote ? -1 : undefined) : "unknown";
+    return { key: key!, value, line: 0 };
+  });
 }
 
 /** Finds the unused ones among the settings that a client gets. */
@@ -116,9 +154,10 @@ export function findUnusedClientKeys(properties: readonly Property[]): UnusedSet
       return NOT_APPLIED.test(key) ? [{ name, explains: key.includes("engine") ? "security" : "none" }] : [];
     // The client ignores a misspelled key, just as kwire does.
     const isMisspelled = /^(?:ssl|sasl|security|bootstrap)\./.test(key);
-    return pickConnectionSettings([{ ...property, name: key }]).map(({ explains, tls }) => ({
+    return pickConnectionSettings([{ ...property, name: key }]).map(({ explains, tls, avoidsPlain }) => ({
       name,
       tls: isMisspelled ? undefined : tls,
+      avoidsPlain: isMisspelled ? undefined : avoidsPlain,
       explains: isMisspelled ? "none" : explains,
     }));
   });

@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import { listed, quoted } from "../../../core/text/index.ts";
-import { WITHHELD_HINT } from "../../../live/client/index.ts";
+import { describeWithheldLogin, WITHHELD_HINTS } from "../../../live/client/index.ts";
 import type { Described, Status } from "../../diagnosis/index.ts";
 import { type DialOutcome, type DialStep, isSound } from "../obstacle.ts";
 import type { DialSetup } from "../setup.ts";
@@ -128,8 +128,9 @@ function brokersOf(tries: readonly DialOutcome[]): string {
   return `broker${tries.length > 1 ? "s" : ""} ${listed(tries.map(({ nodeId }) => nodeId))}`;
 }
 
-function explainNoLogin({ foreignLogin, tlsSource }: DialSetup): string {
-  return `kwire ${tlsSource ? "doesn't log in over" : "can't log in with"} ${foreignLogin}`;
+function explainNoLogin({ foreignLogin, withheld }: DialSetup): string {
+  if (!withheld) return `kwire can't log in with ${foreignLogin}`;
+  return describeWithheldLogin({ ...withheld, source: quoted(withheld.source) });
 }
 
 function notCheckedOf(outcomes: readonly DialOutcome[], setup: DialSetup): string[] {
@@ -142,7 +143,7 @@ function notCheckedOf(outcomes: readonly DialOutcome[], setup: DialSetup): strin
     if (aborted.length > 0) lines.push(`The connection to ${placeOf(aborted)}: kwire was stopped.`);
   }
   const tokenHint = setup.mechanism === "OAUTHBEARER" ? " Get a token yourself, and add `--token-file FILE`." : "";
-  const remedy = setup.tlsSource ? ` ${WITHHELD_HINT}` : tokenHint;
+  const remedy = setup.withheld ? ` ${WITHHELD_HINTS[setup.withheld.reason]}` : tokenHint;
   if (outcomes.some(({ end }) => end.kind === "cannot-log-in"))
     lines.push(`The login, and all that comes after it: ${explainNoLogin(setup)}.${remedy}`);
   return lines;

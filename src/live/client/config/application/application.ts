@@ -8,7 +8,7 @@ import { pickConnectionSettings, type UnusedSetting } from "../unused.ts";
 import { type FileSyntax, parseDocuments, parseVariables, squashName } from "./documents.ts";
 import { findOverrides, findOverridingFiles, replacesQuarkusLogin } from "./overrides.ts";
 import { createExpander } from "./placeholders.ts";
-import { applyProfiles, findProperty, listKeyProfiles } from "./profiles.ts";
+import { applyProfiles, findProperty, listContested, listKeyProfiles } from "./profiles.ts";
 import { type ClientSection, findSections, splitName } from "./sections.ts";
 import { deriveSecurity } from "./security.ts";
 import { bindSpring, nameForSpring } from "./spring.ts";
@@ -36,6 +36,10 @@ export interface ApplicationSettings {
   /** Kafka's keys under names that Spring Boot doesn't bind. */
   misplaced: { name: string; key: string; value: string; expected: string }[];
   unused: UnusedSetting[];
+  /** Settings that kwire replaced with another file's, although the application may prefer them. */
+  contested: Property[];
+  /** The setting that each placeholder fills, by the placeholder's squashed name. */
+  placeholderUses: ReadonlyMap<string, Property>;
   /** Whether `spring.kafka.jaas` has a login module, but no `enabled`. */
   lacksJaasSwitch: boolean;
 }
@@ -123,13 +127,38 @@ export function readApplication(
   }
   const unused = [
     ...keys,
-    ...findOverrides(sections, new Set([...placeholders].map(squashName))),
+    ...findOverrides(sections, new Set([...placeholders].map(squashName)), values),
     ...findOverridingFiles(path),
   ];
   const withoutServers = spring.sections.flatMap(({ prefix, settings }) => (settings.has(SERVERS) ? [] : prefix));
   const hasJaas = (name: string): boolean => findProperty(properties, `spring.kafka.jaas.${name}`) !== undefined;
   const lacksJaasSwitch = hasJaas("login-module") && !hasJaas("enabled");
-  return { syntax, profiles, isProfileChosen, sections, withoutServers, misplaced, unused, lacksJaasSwitch };
+  const contested = /^spring/i.test(prefixes[0]!) ? [] : listContested(properties);
+  const placeholderUses = tracePlaceholders(sections[0]!, values);
+  return {
+    syntax,
+    profiles,
+    isProfileChosen,
+    sections,
+    withoutServers,
+    misplaced,
+    unused,
+    contested,
+    placeholderUses,
+    lacksJaasSwitch,
+  };
+}
+
+function tracePlaceholders({ settings }: ClientSection, values: ReadonlyMap<string, string>): Map<string, Property> {
+  const uses = new Map<string, Property>();
+  const addUses = (name: string, setting: Property): void => {
+    for (const placeholder of listPlaceholders(values.get(name)))
+      if (!uses.has(placeholder)) uses.set(placeholder, setting);
+  };
+  for (const setting of settings.values()) if (CONNECTION_KEY.test(setting.key)) addUses(setting.name ?? "", setting);
+  // The loop also visits the names that it adds.
+  for (const [name, setting] of uses) addUses(name, setting);
+  return new Map(Array.from(uses, ([name, setting]) => [squashName(name), setting]));
 }
 
 function listPlaceholders(value = ""): string[] {

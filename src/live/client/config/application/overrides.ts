@@ -23,8 +23,13 @@ export function replacesQuarkusLogin({ key: name, value }: Property, tested: Cli
 /**
  * Finds the variables of kwire's environment that an application would prefer to its file.
  * @param placeholders the squashed names that the file refers to, and that kwire has therefore used
+ * @param written the values as the file has them
  */
-export function findOverrides(sections: readonly ClientSection[], placeholders: ReadonlySet<string>): UnusedSetting[] {
+export function findOverrides(
+  sections: readonly ClientSection[],
+  placeholders: ReadonlySet<string>,
+  written: ReadonlyMap<string, string>,
+): UnusedSetting[] {
   const isSpring = sections.some(({ prefix }) => /^spring/i.test(prefix));
   const roots = isSpring
     ? ["springsslbundle"]
@@ -35,7 +40,10 @@ export function findOverrides(sections: readonly ClientSection[], placeholders: 
     const { key: name, value } = variable;
     const squashed = squashName(name);
     const replaced = settings.find((setting) => squashName(setting.name ?? "") === squashed);
-    if (replaced ? replaced.value === value : placeholders.has(squashed)) return [];
+    const isApplied = replaced
+      ? isSameValue(replaced, value) || written.get(replaced.name!) === value
+      : placeholders.has(squashed);
+    if (isApplied) return [];
     if (isSpring && /^springprofiles(?:include|group|default)/.test(squashed))
       return [{ name, explains: "all", tls: "switch" }];
     const isRead = isSpring
@@ -45,10 +53,16 @@ export function findOverrides(sections: readonly ClientSection[], placeholders: 
     const isForChannels = mayBeQuarkus && squashed.startsWith("mpmessaging");
     if (!replaced && !isRead && !isForChannels) return [];
     const key = replaced?.key ?? splitName(name)?.key ?? name;
-    const differs = sections.some((section) => section.settings.get(key)?.value !== value);
+    const differs = sections.some((section) => !isSameValue(section.settings.get(key), value));
     const replacesLogin = differs && LOGIN_WORD.test(squashed === "springapplicationjson" ? value : key);
     return pickConnectionSettings([variable], roots).map((setting) => ({ ...setting, replacesLogin }));
   });
+}
+
+/** A protocol has several spellings, and kwire derives it from a switch such as `KAFKA_SSL=true`. */
+function isSameValue(setting: Property | undefined, value: string): boolean {
+  if (setting?.key !== "security.protocol") return setting?.value === value;
+  return [squashName(setting.value), String(/ssl$/i.test(setting.value))].includes(squashName(value));
 }
 
 /** Finds the files that Spring Boot or Compose would prefer to this one. */

@@ -6,7 +6,8 @@ import type { Property } from "../properties.ts";
 import { parseDocuments, squashName } from "./documents.ts";
 import { createExpander } from "./placeholders.ts";
 
-const FILE_NAME = /^application(?:-([\w.-]+))?\.(?:ya?ml|properties)$/;
+/** A file that kwire applies together with the others of its folder. The group is its profile. */
+export const APPLICATION_FILE: RegExp = /^application(?:-([\w.-]+))?\.(?:ya?ml|properties)$/;
 const PROFILE = /[\w.-]+/g;
 /** As in `%prod.kafka.bootstrap.servers`. */
 const PROFILE_PREFIX = /^%([\w,-]+)\./;
@@ -23,12 +24,12 @@ export function applyProfiles(
   path: string,
   chosen: string | undefined,
 ): { properties: Property[]; profiles: string[]; isProfileChosen: boolean; undecided: Property[] } {
-  const [isSpringName, fileProfile] = FILE_NAME.exec(basename(path)) ?? [];
-  const siblings = isSpringName ? readdirSync(dirname(path)).filter((name) => FILE_NAME.test(name)) : [];
+  const [isSpringName, fileProfile] = APPLICATION_FILE.exec(basename(path)) ?? [];
+  const siblings = isSpringName ? readdirSync(dirname(path)).filter((name) => APPLICATION_FILE.test(name)) : [];
   siblings.sort((a, b) => EXTENSIONS.indexOf(extname(a)) - EXTENSIONS.indexOf(extname(b)));
   const readProfile = (profile: string | undefined): Property[][] =>
     siblings
-      .filter((name) => FILE_NAME.exec(name)![1] === profile)
+      .filter((name) => APPLICATION_FILE.exec(name)![1] === profile)
       .map((name) => join(dirname(path), name))
       .flatMap((sibling) =>
         basename(sibling) === basename(path) ? documents : parseDocuments(readSmallFile(sibling), sibling),
@@ -44,7 +45,7 @@ export function applyProfiles(
   const keyProfiles = chosen ? common.flatMap(listKeyProfiles) : [];
   const offered = new Set([
     ...base.flatMap((document) => findCondition(document)?.match(PROFILE) ?? []),
-    ...siblings.flatMap((name) => FILE_NAME.exec(name)![1] ?? []),
+    ...siblings.flatMap((name) => APPLICATION_FILE.exec(name)![1] ?? []),
     // Quarkus always has these three.
     ...(keyProfiles.length > 0 ? [...keyProfiles, "prod", "dev", "test"] : []),
     "default",
@@ -87,6 +88,19 @@ export function applyProfiles(
     isProfileChosen: Boolean(given) && offered.size > 1,
     undecided: applying.filter(needsPlatform).flat(),
   };
+}
+
+/**
+ * Lists the settings that lose to another file in Spring's order, but could win in another framework.
+ * Spring and Quarkus agree that a profile's file wins over the common keys of a base file with the same extension.
+ */
+export function listContested(properties: readonly Property[]): Property[] {
+  const winners = new Map(properties.map((property) => [property.key, property]));
+  return properties.filter(({ key, name = key, value, path = "" }) => {
+    const winner = winners.get(key)!;
+    const isCommon = name === key && basename(path) === `application${extname(winner.path ?? "")}`;
+    return winner.path !== path && winner.value !== value && !isCommon;
+  });
 }
 
 /** Lists the profiles in the prefix of a key of Quarkus. */
