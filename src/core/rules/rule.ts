@@ -8,6 +8,8 @@ export interface WrittenRule {
   /** Unique among all areas, and the same in every release. A gotcha with this ID explains the rule with bytes. */
   id: string;
   who: Role;
+  /** Set on a sender's rule that also says what a broker does, so that `catalog --text --for broker` has it. */
+  alsoForBrokers?: true;
   /** Each API with its versions, if only some have the rule: `Fetch 4+`. Empty if it holds for all APIs. */
   apis: readonly string[];
   /** One sentence. With “should” instead of “must”, a peer may choose otherwise. */

@@ -66,9 +66,8 @@ export function findScope(catalog: Catalog, { side, apis: chosen }: Selection): 
   return { catalog, side, isWhole, apis, messages, contents: [...contents], formats: new Set(formats), rules };
 }
 
-/** The effect of a client's rule says how Kafka refuses the request, which a broker has to do too. */
-function isForSide({ who, effect = "" }: ProtocolRule, side: SpecificationSide): boolean {
-  return side === "client" ? who !== "receiver" : who !== "sender" || /\b(?:Kafka|broker|coordinator)\b/.test(effect);
+function isForSide({ who, alsoForBrokers }: ProtocolRule, side: SpecificationSide): boolean {
+  return side === "client" ? who !== "receiver" : who !== "sender" || alsoForBrokers === true;
 }
 
 /** The other APIs are only used between the nodes of a cluster. */

@@ -33,6 +33,12 @@ test("each check of a broker tests a rule that receivers must follow", () => {
   expect(listChecks().filter(({ rule }) => !forReceivers.includes(rule.ruleId))).toEqual([]);
 });
 
+test("a sender's rule is also for brokers if its effect is an error code, and no other role has that key", () => {
+  const refused = rules.filter(({ who, effect = "" }) => who === "sender" && /[A-Z]_[A-Z]/.test(effect));
+  expect(refused.filter(({ alsoForBrokers }) => !alsoForBrokers)).toEqual([]);
+  expect(rules.filter(({ who, alsoForBrokers }) => alsoForBrokers && who !== "sender")).toEqual([]);
+});
+
 test("each gotcha explains a rule, unless it asks nothing of a peer", () => {
   const others = allGotchas().filter(({ id, group }) => group !== "foreign" && !ids.has(id));
   expect(others.map(({ id }) => id).join(" ")).toBe(

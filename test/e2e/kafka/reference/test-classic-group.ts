@@ -103,6 +103,13 @@ export function testClassicGroup(cluster: Cluster): void {
     expect(nameError(await sync)).toBe("REBALANCE_IN_PROGRESS");
   });
 
+  test("follow-new-subscription: a static member's restart is the exception", { concurrent: true }, async () => {
+    const group = await createGroup("Stable", { follower: { groupInstanceId: "static" } });
+    group.follower.memberId = "";
+    expect(nameError(await group.join(group.follower, "changed"))).toBe("NONE");
+    expect((await group.describe()).state).toBe("Stable");
+  });
+
   test("keep-waiting-member: a waiting JoinGroup outlasts the session", { concurrent: true }, async () => {
     const group = await createGroup("PreparingRebalance", { leader: { sessionTimeoutMs: SHORT_TIMEOUT_MS } });
     await sleep(SHORT_TIMEOUT_MS + 2000);
