@@ -2,17 +2,19 @@
 // IDs and suites in `data/NAME/`. The tests in this folder then hold every later version to it.
 // Run `npm run build` in the checkout first.
 // Programs in `data/NAME/` are recorded with the examples.
+
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { declaredExports } from "./declared-exports.ts";
+import { recordFaultyRuns } from "./faulty-runs.ts";
 import { LINKS, MESSAGES, SHAPES, USES_GENERATED } from "./probes.ts";
 import { recordIds } from "./record-ids.ts";
 import { recordResults } from "./record-results.ts";
 import { recordSuites } from "./record-suites.ts";
-import { addResults, type Release, recordOnce, writeProject } from "./release.ts";
+import { addResults, type Release, readRecording, recordOnce, writeProject } from "./release.ts";
 import { shapeOf } from "./shapes.ts";
 
 const [name, checkout = "."] = process.argv.slice(2);
@@ -140,3 +142,5 @@ await addResults(name, (stored) => recordResults(join(root, manifest.bin.kwire),
 const run = async (args: string[]) => ({ code: 0, stdout: await kwire(args) });
 await recordOnce(`${name}/ids`, () => recordIds(root, run, require(manifest.name)));
 if (existsSync(join(root, "adapters"))) await recordOnce(`${name}/suites`, () => recordSuites(root, run));
+if (readRecording<Release>(name).flags.conformance?.includes("--baseline="))
+  await recordOnce(`${name}/faulty-runs`, () => recordFaultyRuns(join(root, manifest.bin.kwire)));

@@ -49,7 +49,16 @@ export interface Suites {
   adapters: Record<string, string>;
 }
 
-type Recording = Release | Results | Ids | Suites;
+/** A program with bugs, and the files with which it passed a release's latest suite. Since 0.7.0. */
+export interface FaultyRun {
+  kind: "broker" | "client" | "codec";
+  source: string;
+  flags: string[];
+  /** The known failures and then the baseline, each with the release's exit code. */
+  files: { flag: string; content: string; code: number }[];
+}
+
+type Recording = Release | Results | Ids | Suites | FaultyRun[];
 
 /** An exported name. */
 export interface Export {
@@ -85,7 +94,7 @@ export function readSuites(): [string, Suites][] {
   return names.map((name) => [name, readRecording<Suites>(`${name}/suites`)]);
 }
 
-/** Reads `NAME`, `NAME/results`, `NAME/ids` or `NAME/suites`. */
+/** Reads `NAME`, or a part such as `NAME/results`. */
 export function readRecording<Content extends Recording>(name: string): Content {
   return JSON.parse(gunzipSync(readFileSync(join(DATA, name + ENDING))).toString());
 }

@@ -1,0 +1,31 @@
+// An upgrade must not turn a user's CI red. If this fails, put the harsher check into a new suite.
+import { join } from "node:path";
+import { test } from "vitest";
+import { RELEASE_ORDER } from "./changes.ts";
+import { listFailures, runWithFile } from "./faulty-runs.ts";
+import { ROOT } from "./library.ts";
+import { type FaultyRun, readRecording } from "./release.ts";
+
+const MAIN = join(ROOT, "src/cli/main.ts");
+const LAST_RELEASE = RELEASE_ORDER.at(-2);
+const runs = readRecording<FaultyRun[]>(`${LAST_RELEASE}/faulty-runs`);
+const cases = runs.flatMap((run) => run.files.map((file) => ({ ...run, ...file })));
+
+test.concurrent.for(cases)(
+  `a faulty $kind still passes with the $flag of ${LAST_RELEASE}`,
+  async (entry, { expect }) => {
+    const outcome = await runWithFile(MAIN, entry, [entry.flag], entry.content);
+    const failures = listFailures(outcome);
+    const newFailures = failures.filter((id) => !entry.files[0]!.content.split("\n").includes(id));
+    expect(failures).not.toEqual([]);
+    expect([entry.code, outcome.code], `new failures: ${newFailures}`).toEqual([0, 0]);
+  },
+);
+
+test.for(cases.filter(({ kind }) => kind === "codec"))(
+  "one more bug fails with that $flag",
+  async (entry, { expect }) => {
+    const worse = { ...entry, source: entry.source.replace("unknown-error", "unknown-error|utf8") };
+    expect((await runWithFile(MAIN, worse, [entry.flag], entry.content)).code).toBe(3);
+  },
+);
