@@ -1,9 +1,10 @@
 import { statSync } from "node:fs";
-import { dirname, relative, resolve, sep } from "node:path";
+import { basename, dirname, relative, resolve, sep } from "node:path";
 import { KwireError } from "../../../core/error/index.ts";
 import { decodeLeniently, readSmallFile } from "../small-files.ts";
 import { parseDocuments, squashName } from "./application/documents.ts";
 import { listVariables, PROFILE_VARIABLE } from "./application/overrides.ts";
+import { listKeyProfiles } from "./application/profiles.ts";
 import { splitName } from "./application/sections.ts";
 import type { ConfigFile } from "./config-file.ts";
 import type { Property } from "./properties.ts";
@@ -39,13 +40,17 @@ export function listUnappliedSettings(file: ConfigFile): UnusedSetting[] {
 function readEnvironment(file: ConfigFile): UnusedSetting[] {
   const profiles = listChosenProfiles(file);
   const variables = listVariables().filter(({ key, value }) => {
-    const profile = PROFILE_VARIABLE.exec(key)?.[1];
+    const profile = PROFILE_VARIABLE.exec(key)?.[1] ?? listKeyProfiles({ key })[0];
     return resolve(value) !== resolve(file.path) && (!profile || mayRun(profile, profiles));
   });
   // A variable such as SSL_CERT_FILE is for all programs, so an option doesn't count.
   const settings = judge(variables, file).filter(({ tls }) => tls !== "option");
-  const ofProfiles = variables.filter(({ key }) => PROFILE_VARIABLE.test(key));
-  return [...settings, ...findOtherCredentials(ofProfiles, file)];
+  // `findOverrides` has judged the variables that have a setting's own name.
+  const indirect = variables.filter(
+    (variable) =>
+      PROFILE_VARIABLE.test(variable.key) || variable.key.startsWith("%") || findFilledSetting(variable, file),
+  );
+  return [...settings, ...findOtherCredentials(indirect, file)];
 }
 
 /** A file that is unreadable or adds profiles could set anything. */
@@ -67,7 +72,9 @@ function readRelatedFile({ path, isOutranked, isOverride }: RelatedFile, file: C
       .filter((property) => !isSettled(property));
     const addsProfiles = properties.some(({ key }) => /^spring.profiles.(?:include|group)/i.test(key));
     const listed = parseListedVariables(decodeLeniently(bytes));
-    const variables = [...properties, ...listed].filter(({ key }) => isOverride && /(?:^|\.)[A-Z\d_]+$/.test(key));
+    const isVariable = ({ key }: Property): boolean =>
+      basename(path).startsWith(".env") || /(?:^|\.)[A-Z\d_]+$/.test(key);
+    const variables = isOverride ? [...properties, ...listed].filter(isVariable) : [];
     return [
       ...(addsProfiles && listChosenProfiles(file) ? [anything] : []),
       ...judge(properties, file),
@@ -97,10 +104,18 @@ function findOtherCredentials(variables: readonly Property[], file: ConfigFile):
   const replaces = (variable: Property, credential: Property): boolean =>
     identifySetting(credential.name ?? "") === identifySetting(variable.key)
       ? credential.value !== variable.value
-      : findFilledSetting(variable, file) === credential && !credential.value.includes(variable.value);
+      : findFilledSetting(variable, file) === credential && !hasWholeValue(credential.value, variable.value);
   return variables
     .filter((variable) => credentials.some((credential) => replaces(variable, credential)))
     .map(({ key }) => ({ name: key, explains: "security", replacesLogin: true }));
+}
+
+/** Whether a credential is this value, or has it as the value of a JAAS option. */
+function hasWholeValue(credential: string, value: string): boolean {
+  return (
+    credential === value ||
+    [`"${value}"`, `'${value}'`, `=${value} `, `=${value};`].some((option) => credential.includes(option))
+  );
 }
 
 /** Drops the spelling, service, profile, role and channel from a name. */

@@ -17,7 +17,7 @@ export interface RelatedFile {
   path: string;
   /** Whether the tested file wins for a key that both have. `bench/settings/orders.sh` proves that. */
   isOutranked: boolean;
-  /** Whether it is meant to change the tested file in every profile, as `.env.local` is. */
+  /** Whether it is meant to change the tested file, as `.env.local` and `.env.dev.local` are for `.env.dev`. */
   isOverride: boolean;
 }
 
@@ -44,7 +44,8 @@ export function listRelatedFiles(file: ConfigFile): RelatedFile[] {
     const isBase = variant === "" && [path, tested].every((name) => APPLICATION_FILE.test(basename(name)));
     const isApplied = path === tested || (application && isBase && dirname(path) === dirname(tested));
     if (isApplied ? profiles || !application?.profiles.length : !isLayer(path, family, profiles)) return [];
-    const isOverride = basename(path) === ".env" ? family === "application" : OVERRIDE.test(variant ?? "");
+    const suffix = variant?.replace(`${findVariant(tested, family)}.`, "") ?? "";
+    const isOverride = basename(path) === ".env" ? family === "application" : OVERRIDE.test(suffix);
     return { path, isOutranked: isInSpringConfig && isBase && dirname(path) === root, isOverride };
   });
 }

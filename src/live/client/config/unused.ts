@@ -26,6 +26,8 @@ const NO_TLS = /^["'=\s]*(?:(?:false|no|off|0|none|disabled?|(?:sasl.?)?plaintex
 const SETTINGS_FILE = /(?<!\blog\w{0,8}.)(?:conf|config|properties).(?:file|path)/;
 
 const MECHANISM_WORD = /mechanisms?\]?$/;
+/** Other protocols have SASL mechanisms too. */
+const OTHER_SASL_USER = /^(?!.*kafka)(?:(?:spring|quarkus)\.)?(?:amqp|imap|infinispan|ldap|mail|memcached|smtp)\b/;
 const PLAIN_OR_EMPTY = /^["'=\s]*(?:plain["'\s]*)?$/i;
 const OTHER_MECHANISM = /(?<![\w/.-])scram.?sha.?(?:256|512)(?![\w/.-])|(?:Scram|Krb5|OAuthBearer|IAM)LoginModule/i;
 /** The end of a name that is Kafka's, whatever the user has called the channel or the client before it. */
@@ -42,7 +44,7 @@ const MORE_SETTINGS =
   /^(?:spring|quarkus|smallrye).(?:config.(?:import|name|location|additional|profile.parent)|application.json|cloud.config.uri)|^services\..*\.(?:env.file|extends|spring.(?:profiles|config|application.json)|quarkus.profile)\b/;
 /** Keys of the extensions that get settings from a server, from the platform or from code, or change their order. */
 const SETTINGS_PROVIDERS = [
-  /^(?:quarkus|smallrye|micronaut|spring\.cloud)\.(?!log\.|stream\.|gateway\.|openfeign\.|kafka\.|config\.(?:log|mapping))(?:\w+\.){0,3}(?:config(?:maps)?|app\.?configuration|(?:key)?vault|secrets|app\.secret|secrets?\.?manager|param(?:eter)?\.?store|service\.binding)\b/,
+  /^(?:quarkus|smallrye|micronaut|spring\.cloud)\.(?!log\.|stream\.|gateway\.|openfeign\.|swagger\.|kafka\.|config\.(?:log|mapping))(?:\w+\.){0,3}(?:config(?:maps)?|app\.?configuration|(?:key)?vault|secrets|app\.secret|secrets?\.?manager|param(?:eter)?\.?store|service\.binding)\b/,
   /^(?:spring\.cloud\.(?:consul\.host|zookeeper\.connect|bootstrap)|apollo\.(?:meta|bootstrap)|nacos\.config|aws\.(?:paramstore|secretsmanager))\b/,
   /^(?:config\.ordinal|service\.binding\.root|vcap\.services|mp\.messaging\..*\.kafka\.configuration)$/,
 ];
@@ -71,7 +73,10 @@ export function pickConnectionSettings(properties: readonly Property[], prefixes
       .replace(/^%[^.]*\./, "");
     const ending = words.replace(/^.*(?:kafka|environment)\b/, "");
     const tls = judgeTls(ending, value);
-    const avoidsPlain = judgeMechanism(ending, value);
+    const isSibling = roots.some((root) =>
+      root ? squashName(name).startsWith(root) : words.search(SECURITY_WORD) === 0,
+    );
+    const avoidsPlain = !isSibling && OTHER_SASL_USER.test(words) ? undefined : judgeMechanism(ending, value);
     if (protectionKey && (tls || avoidsPlain)) return { name, explains: "security", tls, avoidsPlain };
     if (!protectionKey && loadsSettings(words, value)) return { name, explains: "all", tls: "switch", avoidsPlain };
     const clientKey = splitName(name)?.key;
@@ -86,9 +91,6 @@ export function pickConnectionSettings(properties: readonly Property[], prefixes
     const asksForProtection = (asksForTls || avoidsPlain) && !/schema.?registry/.test(ending);
     if ((isOtherKey || OTHER_SERVICE.test(subject)) && !asksForProtection && !protectionKey) return [];
     if (clientKey === "bootstrap.servers") return { name, explains: "all", tls };
-    const isSibling = roots.some((root) =>
-      root ? squashName(name).startsWith(root) : words.search(SECURITY_WORD) === 0,
-    );
     const isBareSwitch = tls !== undefined && BARE_TLS_SWITCH.test(words);
     const isProtocol = clientKey === "security.protocol" || /^["'=\s]*sasl.?ssl["'\s]*$/i.test(value) || isBareSwitch;
     if (!isSibling && !KAFKA_WORD.test(words) && !isProtocol) return [];

@@ -114,11 +114,14 @@ export function readApplication(
   // Spring Boot doesn't give these to the tested client either, so they explain none of its failures.
   const outranked = spring.bound.filter(({ key, value }) => sections[0]!.settings.get(key)?.value !== value);
   const ignored = new Set([...misplaced, ...outranked].map(({ name }) => name));
+  // A channel often repeats a tested setting through a placeholder.
+  const references = new Map(Array.from(sections[0]!.settings.values(), ({ name, value }) => [`\${${name}}`, value]));
   const unread = [...unbound, ...outranked]
     .filter(
       ({ key, name = key }) => !read.has(name) && key.startsWith(service) && !key.startsWith("spring.kafka.jaas."),
     )
-    .filter(({ value }) => value !== "" || syntax === "yaml");
+    .filter(({ value }) => value !== "" || syntax === "yaml")
+    .map((property) => ({ ...property, value: references.get(property.value) ?? property.value }));
   const keys = pickConnectionSettings([...unread, ...undecided], prefixes);
   const otherLogin = unread.find((property) => replacesQuarkusLogin(property, sections[0]!));
   for (const setting of keys) {

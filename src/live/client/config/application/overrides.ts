@@ -6,8 +6,10 @@ import { pickConnectionSettings, type UnusedSetting } from "../unused.ts";
 import { squashName } from "./documents.ts";
 import { type ClientSection, splitName } from "./sections.ts";
 
-const JVM_OPTIONS = /^(?:JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|JAVA_OPTS)$/;
+const JVM_OPTIONS = /^(?:JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|JAVA_OPTS|JAVA_OPTS_APPEND)$/;
 const LOGIN_WORD = /jaas|sasl.?(?:user|password)|security.?protocol/i;
+const USER_OR_PASSWORD = /^sasl\.(username|password)$/;
+const CLIENT_PREFIX = /(?:kafka|client|consumer|producer|admin|streams|auth|jaas.options)$/i;
 /** Every channel prefers its connector's keys to `kafka.`. A profile's keys don't count, because other profiles use the common login. */
 const CONNECTOR_PREFIX = "mp.messaging.connector.smallrye-kafka.";
 /** A variable for one profile of Quarkus. */
@@ -52,11 +54,23 @@ export function findOverrides(
     if (mayBeQuarkus && PROFILE_VARIABLE.exec(name)?.[2] === "KAFKA") return pickConnectionSettings([variable]);
     const isForChannels = mayBeQuarkus && squashed.startsWith("mpmessaging");
     if (!replaced && !isRead && !isForChannels) return [];
-    const key = replaced?.key ?? splitName(name)?.key ?? name;
-    const differs = sections.some((section) => !isSameValue(section.settings.get(key), value));
-    const replacesLogin = differs && LOGIN_WORD.test(squashed === "springapplicationjson" ? value : key);
+    const split = splitName(name);
+    const key = replaced?.key ?? split?.key ?? name;
+    const differs = sections.some((section) => !hasSetting(section, key, value));
+    // Without `sasl` in it, a name such as KAFKA_TRUSTSTORE_PASSWORD says whose password it is.
+    const isForOther =
+      !replaced && USER_OR_PASSWORD.test(key) && !squashed.includes("sasl") && !CLIENT_PREFIX.test(split?.prefix ?? "");
+    const replacesLogin = differs && !isForOther && LOGIN_WORD.test(squashed === "springapplicationjson" ? value : key);
     return pickConnectionSettings([variable], roots).map((setting) => ({ ...setting, replacesLogin }));
   });
+}
+
+/** A user or a password can also be an option in `sasl.jaas.config`. */
+function hasSetting({ settings }: ClientSection, key: string, value: string): boolean {
+  const option = USER_OR_PASSWORD.exec(key)?.[1];
+  if (!option || settings.has(key)) return isSameValue(settings.get(key), value);
+  const jaas = settings.get("sasl.jaas.config")?.value ?? "";
+  return [`"${value}"`, `'${value}'`].some((quoted) => jaas.includes(`${option}=${quoted}`));
 }
 
 /** A protocol has several spellings, and kwire derives it from a switch such as `KAFKA_SSL=true`. */
@@ -77,7 +91,11 @@ export function findOverridingFiles(path: string): UnusedSetting[] {
 export function listVariables(): Property[] {
   return Object.entries(process.env).flatMap(([key, value = ""]) =>
     JVM_OPTIONS.test(key)
-      ? Array.from(value.matchAll(/-D([\w.-]+)=(\S*)/g), (option) => ({ key: option[1]!, value: option[2]!, line: 0 }))
+      ? Array.from(value.matchAll(/-D([\w.%[\]-]+)=(\S*)/g), (option) => ({
+          key: option[1]!,
+          value: option[2]!,
+          line: 0,
+        }))
       : { key, value, line: 0 },
   );
 }
