@@ -5,6 +5,7 @@ import "../../../src/cli/commands/conformance/broker/broker-command.ts";
 import "../../../src/conformance/broker/recorded.json" with { type: "json" };
 import { ADDRESS, MadeUpBroker, type MadeUpReply } from "../../conformance/broker/made-up-broker.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { posixTest } from "../../posix.ts";
 import { kwire, type Run } from "../run.ts";
 import { formatRun } from "./with-model.ts";
 
@@ -41,8 +42,10 @@ test("a check is lost if it fails, is skipped or is absent, and the text, JSON a
   const path = file(withVersions("{0-1,4}"), "lost.txt");
   const replies = [TRUNCATED, NO_PERMISSION, {}, TRUNCATED];
   const text = await checkBroker(path, replies, `--only ${ID} --junit ${folder}/lost.xml`);
-  expect(text.stdout).toMatch(/3 checks lost, 1 gained\n$/);
-  const stdout = `${text.stdout.replaceAll(`${folder}/`, "").split("\n\n")[0]}\n`;
+  // The length of the temporary folder's path decides where these lines wrap.
+  const unwrapped = text.stdout.replace(/^Compared with.*?gained$/gms, (line) => line.replaceAll("\n", " "));
+  expect(unwrapped).toMatch(/3 checks lost, 1 gained\n$/);
+  const stdout = `${unwrapped.replaceAll(`${folder}/`, "").split("\n\n")[0]}\n`;
   await expect(formatRun({ ...text, stdout })).toMatchFileSnapshot("golden/baseline-lost.txt");
   expect(read(`${folder}/lost.xml`)).toMatch(
     /name="baseline"><failure [^>]*3 checks lost, 1 gained.*LOST \S+v4 absent/s,
@@ -102,13 +105,17 @@ test.each([
   expect(run.stderr.replaceAll(/\s+/g, " ")).toContain(message);
 });
 
-test("a later suite can use and update the file, also through a link, with CRLF and a byte order mark", async () => {
-  const path = file(`\ufeff${withVersions("0").replaceAll("\n", "\r\n")}`);
-  symlinkSync(path, `${folder}/link`);
-  expect((await checkBroker(`${folder}/link`, [{}, {}], `--only ${ID} --suite 2 --update-baseline`)).code).toBe(0);
-  expect(read(path)).toBe(`kwire-baseline 1 broker --suite 2\n${ID}/v{0-1}\n`);
-  expect(lstatSync(`${folder}/link`).isSymbolicLink()).toBe(true);
-});
+// On Windows, an ordinary user can't create a link to a file.
+posixTest(
+  "a later suite can use and update the file, also through a link, with CRLF and a byte order mark",
+  async () => {
+    const path = file(`\ufeff${withVersions("0").replaceAll("\n", "\r\n")}`);
+    symlinkSync(path, `${folder}/link`);
+    expect((await checkBroker(`${folder}/link`, [{}, {}], `--only ${ID} --suite 2 --update-baseline`)).code).toBe(0);
+    expect(read(path)).toBe(`kwire-baseline 1 broker --suite 2\n${ID}/v{0-1}\n`);
+    expect(lstatSync(`${folder}/link`).isSymbolicLink()).toBe(true);
+  },
+);
 
 test.each<[string, (broker: MadeUpBroker, path: string) => MadeUpReply, string | false]>([
   ["the broker dies", (broker) => Object.assign(broker, { isDead: true }) && "closed", false],

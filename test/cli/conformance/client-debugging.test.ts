@@ -1,5 +1,7 @@
 import { appendFileSync, existsSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { shellWord } from "../../../src/cli/io/shell-word.ts";
 import { Terminal } from "../../../src/cli/io/terminal.ts";
 import { AdapterProcess } from "../../../src/conformance/shared/adapter-process.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
@@ -12,12 +14,12 @@ const BUGS = "-- model confirms-errors skips-records";
 
 test("a saved case runs again with --case, and keeps the files of earlier runs", async () => {
   const saved = mkdtempSync(`${folder}/`);
-  const path = `${saved}/${MOVE.replaceAll("/", ".")}`;
+  const path = join(saved, MOVE.replaceAll("/", "."));
   const first = await checkModel(`--suite 2 --only ${MOVE} --save ${saved} ${BUGS}`);
-  expect(first.stdout).toContain(`  kwire serve ${path}.pcapng\n`);
+  expect(first.stdout).toContain(`  kwire serve ${shellWord(`${path}.pcapng`)}\n`);
   expect(first.stdout).not.toContain("add --save");
   const again = await checkModel(`--case ${saved} --save ${saved} --json ${BUGS}`);
-  const command = `kwire conformance --client --case ${path}.case --only ${MOVE} ${BUGS}`;
+  const command = `kwire conformance --client --case ${shellWord(`${path}.case`)} --only ${MOVE} ${BUGS}`;
   expect(JSON.parse(again.stdout)).toMatchObject({ suite: null, checks: [{ command, capture: `${path}.2.pcapng` }] });
   // Equal files aren't written twice.
   expect(readdirSync(saved).filter((name) => /job|case/.test(name))).toHaveLength(2);
