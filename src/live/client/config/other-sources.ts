@@ -105,8 +105,14 @@ function findOtherCredentials(variables: readonly Property[], file: ConfigFile):
     identifySetting(credential.name ?? "") === identifySetting(variable.key)
       ? credential.value !== variable.value
       : findFilledSetting(variable, file) === credential && !hasWholeValue(credential.value, variable.value);
+  // A JAAS line has the user and the password too.
+  const replacesPart = ({ key, value }: Property, credential: Property): boolean =>
+    identifySetting(key) === identifySetting(credential.name ?? "").replace(/ .*/, " sasl.jaas.config") &&
+    !hasWholeValue(value, credential.value);
   return variables
-    .filter((variable) => credentials.some((credential) => replaces(variable, credential)))
+    .filter((variable) =>
+      credentials.some((credential) => replaces(variable, credential) || replacesPart(variable, credential)),
+    )
     .map(({ key }) => ({ name: key, explains: "security", replacesLogin: true }));
 }
 
@@ -126,9 +132,13 @@ function identifySetting(name: string): string {
   return `${root.startsWith("mpmessaging") ? "kafka" : root} ${key}`;
 }
 
-/** kwire has filled the placeholders from its own environment, so those variables are applied. */
+/** kwire has filled the placeholders from its own environment, so those variables are applied, unless they have a profile. */
 function findFilledSetting({ key }: Property, file: ConfigFile): Property | undefined {
-  return Object.hasOwn(process.env, key) ? undefined : file.application?.placeholderUses.get(squashName(key));
+  const uses = file.application?.placeholderUses;
+  const [, profile, name] = /^[_%]([^_.]+)[_.](.+)/.exec(key) ?? [];
+  if (profile && uses?.has(squashName(name!)))
+    return mayRun(profile, listChosenProfiles(file)) ? uses.get(squashName(name!)) : undefined;
+  return Object.hasOwn(process.env, key) ? undefined : uses?.get(squashName(key));
 }
 
 function listApplied({ application }: ConfigFile): Property[] {
