@@ -1,3 +1,4 @@
+// @isolated: V8's counts depend on what else the process has run.
 import v8 from "node:v8";
 import { Visitor } from "oxc-parser";
 import { expect, test } from "vitest";
