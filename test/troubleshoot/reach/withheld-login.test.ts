@@ -54,7 +54,7 @@ test.each(WITH_OTHER_LOGIN)(
   "no password goes out for the reason %s of %s: %#",
   async (reason, name, sources, profile) => {
     const text = expect.stringContaining(
-      `${name} ${reason === "mechanism" ? "could choose another mechanism" : "replaces"}`,
+      `${name} ${reason === "mechanism" ? "could choose another mechanism" : "could replace it"}`,
     );
     const withheld = { hasPassword: false, text };
     expect(await run(sources, profile ? `--profile ${profile}` : "")).toEqual([withheld, withheld]);

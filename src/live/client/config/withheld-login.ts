@@ -21,7 +21,7 @@ interface PlannedLogin {
 
 /** What to do about each reason. */
 export const WITHHELD_HINTS: Readonly<Record<WithheldLogin["reason"], string>> = {
-  tls: "Add --tls. To log in without TLS anyway, use flags instead of --config.",
+  tls: "Add --tls. To log in without TLS anyway, use flags instead of --config: --to, --sasl, --user and --password-file. If that setting is for another profile, name yours with --profile.",
   mechanism: "Add --sasl with the mechanism that your application uses.",
   replaced: "To choose the login yourself, add --user and --password-file, or --token-file.",
 };
@@ -31,7 +31,7 @@ export function describeWithheldLogin({ reason, source }: WithheldLogin): string
   return {
     tls: `kwire doesn't log in without TLS, because ${source} could turn TLS on`,
     mechanism: `kwire doesn't log in with PLAIN, because ${source} could choose another mechanism`,
-    replaced: `kwire can't log in with settings that ${source} replaces`,
+    replaced: `kwire doesn't send the file's login, because ${source} could replace it`,
   }[reason];
 }
 
