@@ -3,4 +3,4 @@
 export { hasRightCrc, isWholeBatches } from "./batch-size.ts";
 export { firstSelfCount, selfCountsIn } from "./in-records.ts";
 export type { LengthKind, Mistake, SelfCount } from "./mistake.ts";
-export { mistakeLabel, mistakeText, selfCountText } from "./mistake-text.ts";
+export { mistakeLabel, mistakeText, selfCountText, versionsText } from "./mistake-text.ts";

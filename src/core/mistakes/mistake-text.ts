@@ -38,7 +38,8 @@ export function selfCountText({ of, at, expected, got }: SelfCount): string {
   return `The ${LENGTHS[of]}${place} counts itself${more}: expected ${expected}, got ${got}.`;
 }
 
-function versionsText(versions: readonly number[]): string {
+/** `v1`, `v1 or v2`, `one of v3 to v9`. */
+export function versionsText(versions: readonly number[]): string {
   const names = versions.map((version) => `v${version}`);
   const isRun = versions.at(-1)! - versions[0]! === versions.length - 1;
   if (isRun && versions.length > MAX_LISTED) return `one of ${names[0]} to ${names.at(-1)}`;

@@ -39,6 +39,14 @@ export interface Fix {
   edits: readonly ByteEdit[];
 }
 
+/** One thing to change in the code that wrote the bytes, however often it shows in them. */
+export interface EncoderMistake {
+  /** One of the verdict's `faults`. */
+  text: string;
+  /** Where it shows in the wrong bytes, in order. Where bytes are missing, `start` equals `end`. */
+  places: readonly { start: number; end: number }[];
+}
+
 /** Bytes and their decoded form. */
 export interface DecodedBytes {
   bytes: Uint8Array;
@@ -67,6 +75,8 @@ export interface Verdict {
   title: string;
   /** The faults and their places, the main one first. */
   faults: readonly string[];
+  /** The faults that `fix` corrects. The other faults introduce them, tie with them, or remain after the fix. */
+  mistakes?: readonly EncoderMistake[] | undefined;
   /** Values that decode, but that a rule of the protocol forbids or warns of. */
   ruleNotes?: readonly RuleNote[] | undefined;
   /** Meaning and evidence. */

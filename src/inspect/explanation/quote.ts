@@ -20,6 +20,7 @@ export function printable(explanation: Explanation): Explanation {
   for (const verdict of [explanation, ...explanation.frames].flatMap(({ verdicts }) => verdicts)) {
     verdict.title = plain(verdict.title);
     for (const key of ["faults", "why", "advice"] as const) verdict[key] = verdict[key].map(plain);
+    for (const mistake of verdict.mistakes ?? []) mistake.text = plain(mistake.text);
   }
   return { ...explanation, notes: explanation.notes.map(plain) };
 }

@@ -1,26 +1,24 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import type { ByteEdit } from "../../core/wire/index.ts";
 import type { Expected } from "../explanation/index.ts";
-import { lengthBytes, possibleFixes } from "./fixes.ts";
+import type { VersionSource } from "./encoder/explain-fields.ts";
+import { possibleFixes } from "./fixes.ts";
+import { findSizeFault, LARGEST_FRAME, priceSizeFault, type SizeFault } from "./frame-size.ts";
 import type { Pattern } from "./make-patterns.ts";
 import { type Limits, Meter, type State } from "./meter.ts";
 import { modelOf } from "./model.ts";
 import type { PricedBytes } from "./priced-bytes.ts";
-import type { FieldSelfCount } from "./self-count-faults.ts";
-import type { Step } from "./steps.ts";
 
-/** Prices in bits of the parts before a body, and of mistakes in the size of a frame. */
+/** Prices in bits of the parts before a body, and of a frame that ends before its size says. */
 const FRAMING = { "size and header": 0.6, header: 3, body: 3 };
-const SIZE = { "counts itself": 7, "is 0": 7, "is in little-endian order": 8, "is wrong": 12, truncated: 6 };
+const TRUNCATED = 6;
 /** A frame after a request with a size mostly has one too. */
 const OTHER_FRAMING = 12;
-const OTHER_VERSION = 10;
-/** A broker responds in another version about as often as it forgets a field. The bits of the distance are added. */
-const OTHER_RESPONSE_VERSION = 5;
-/** The lengths of one type count themselves. That is one mistake, however many there are. */
-const SELF_COUNT = 7;
-/** If a compact string or bytes field seems to count its length, a byte is mostly missing. A batch proves its end. */
-const COMPACT_SELF_COUNT = 11;
+const UNKNOWN_VERSION = 10;
+/** The search for an encoder tries many readings, so it fits more messages by chance. */
+const SEARCHED = 8;
+/** So many messages that nobody has named get that search. */
+const MOST_SEARCHED = 3;
 /** The bits of the place are added. */
 const BROKEN = 20;
 const REST = 7;
@@ -38,15 +36,14 @@ const SHARE_OF_BEST = 0.5;
 const FIELDS_BACK = 48;
 /** Maximum number of candidates that are searched for a fault. */
 const MOST_BROKEN = 200;
-const LARGEST_FRAME = 1 << 27;
+const FEW_BYTES = 1;
 const SMALLEST_FRAME = 8;
 
-/** The mistakes in a message. */
+/** The faults with which a message got its rank. */
 interface CandidateFaults {
-  size?: keyof typeof SIZE | undefined;
-  /** The change that corrects the bytes. */
+  size?: SizeFault | "truncated" | undefined;
+  /** One change with which the bytes fit. */
   edit?: ByteEdit | undefined;
-  lengths?: FieldSelfCount[] | undefined;
   /** Number of bytes after the message. Negative if bytes are missing at its end, undefined if it can't be read. */
   rest?: number;
 }
@@ -58,6 +55,8 @@ export interface Candidate {
   versions: Pattern["versions"];
   /** The parts that come before the body; `body` if there are none. */
   framing: keyof typeof FRAMING;
+  /** Who has named this message and its version. */
+  source: VersionSource | undefined;
   start: State;
   /** The lowest price so far, and the faults that it includes. */
   bits: number;
@@ -79,6 +78,7 @@ export interface Hint extends Expected {
  * Measures how many bits it takes to explain bytes as each message: how rare it is, how unusual its values are, and what
  * has to be wrong with it. Returns the cheapest ones in order.
  * @param isSized whether the first int32 is exactly the size of the rest. One in four billion other messages starts like that
+ * @param priceMistakes returns the price of the bytes if the simplest wrong encoder of a candidate wrote them
  */
 export function findCandidates(
   catalog: Catalog,
@@ -86,32 +86,48 @@ export function findCandidates(
   isSized: boolean,
   hint: Hint,
   budget: { steps: number },
+  priceMistakes: (candidate: Candidate) => number,
 ): Candidate[] {
   const model = modelOf(catalog);
-  const search = new Search(new Meter(model, bytes, budget), bytes);
+  const search = new Search(new Meter(model, bytes, budget), bytes, priceMistakes);
   const all: Candidate[] = [];
-  const add = (pattern: Pattern, framing: Candidate["framing"], at: number, own = pattern.versions): void => {
-    const versions = hint.name || hint.direction ? own.map((entry) => hinted(hint, pattern, entry)) : own;
+  const givenBy = findVersionSource(hint, model.patterns);
+  const add = (pattern: Pattern, framing: Candidate["framing"], at: number, possible = pattern.versions): void => {
+    const hasVersion = framing !== "body" && pattern.type !== "response";
+    const isGiven =
+      givenBy && !hasVersion && pattern.name === hint.name && pattern.type === (hint.direction ?? pattern.type);
+    const allowed = isGiven ? possible.filter(([version]) => version === hint.version) : possible;
+    if (allowed.length === 0) return;
+    const isInHeader = hasVersion && pattern.type === "request" && allowed[0]![0] === bytes.int(at - 2, 2);
+    const source = isInHeader ? "header" : isGiven ? givenBy : undefined;
+    const versions = hint.name || hint.direction ? allowed.map((entry) => hinted(hint, pattern, entry)) : allowed;
     const other = hint.isOfRequest && framing !== "size and header" ? OTHER_FRAMING : 0;
     const bits = FRAMING[framing] + other - Math.log2(versions.reduce((sum, entry) => sum + 2 ** -entry[1], 0));
     const start = { next: framing === "body" ? pattern.body : 0, at, bits, left: [], classes: [] };
-    all.push({ pattern, versions, framing, start, bits: Infinity, faults: {}, broken: Infinity });
+    all.push({ pattern, versions, framing, source, start, bits: Infinity, faults: {}, broken: Infinity });
   };
   const starts = bytes.size < SMALLEST_FRAME ? [0] : isSized ? [4] : [4, 0];
   for (const at of starts) {
     const framing = at === 4 ? "size and header" : "header";
     const api = bytes.size >= at + 8 ? catalog.findApi(bytes.int(at, 2)) : undefined;
-    for (const pattern of model.patterns.filter(({ type, name }) => type === "request" && name === api?.name)) {
-      const exact = pattern.versions.filter(([version]) => version === bytes.int(at + 2, 2));
-      // The version in the header may not match the body.
-      const other = OTHER_VERSION + Math.log2(1 + Math.abs(bytes.int(at + 2, 2)));
+    const said = bytes.int(at + 2, 2);
+    const requests = model.patterns.filter(({ type, name }) => type === "request" && name === api?.name);
+    const exact = requests.find(({ versions }) => versions.some(([version]) => version === said));
+    if (exact)
+      add(
+        exact,
+        framing,
+        at + 4,
+        exact.versions.filter(([version]) => version === said),
+      );
+    const unknownBits = UNKNOWN_VERSION + Math.log2(1 + Math.abs(said));
+    for (const pattern of exact ? [] : requests)
       add(
         pattern,
         framing,
         at + 4,
-        exact.length > 0 ? exact : pattern.versions.map(([version, bits]) => [version, bits + other]),
+        pattern.versions.map(([version, bits]) => [version, bits + unknownBits]),
       );
-    }
     for (const pattern of model.patterns)
       if (pattern.type === "response" && bytes.size >= at + 4) add(pattern, framing, at);
   }
@@ -129,18 +145,21 @@ export function findCandidates(
     return (framing === "size and header") === isSized && versions.some(([version]) => version === named);
   };
   const intact = all.filter((candidate) => isNamed(candidate) && search.fits(candidate));
-  return (intact.length > 0 ? intact : search.run(all, hint.isOfRequest ? hint.name : undefined)).sort(
-    (a, b) => a.bits - b.bits,
-  );
+  return (intact.length > 0 ? intact : search.run(all)).sort((a, b) => a.bits - b.bits);
+}
+
+/** Words around the bytes bind no version, and neither does one that doesn't exist. */
+function findVersionSource(hint: Hint, patterns: readonly Pattern[]): VersionSource | undefined {
+  const source = hint.isOfRequest ? "request" : hint.trust === 1 ? "user" : undefined;
+  const hasVersion = ({ name, versions }: Pattern): boolean =>
+    name === hint.name && versions.some(([version]) => version === hint.version);
+  return source && patterns.some(hasVersion) ? source : undefined;
 }
 
 function hinted(hint: Hint, { name, type }: Pattern, [version, bits]: [number, number]): [number, number] {
-  if (hint.isOfRequest && hint.name === name && type === "response") {
-    // It no longer matters how rare the message is.
-    const distance = Math.abs(version - hint.version!);
-    const other = distance > 0 ? OTHER_RESPONSE_VERSION + Math.log2(distance) : 0;
-    return [version, other - hint.trust * (EXPECTED.name + EXPECTED.direction)];
-  }
+  // It no longer matters how rare the message is.
+  if (hint.isOfRequest && hint.name === name && type === "response")
+    return [version, -hint.trust * (EXPECTED.name + EXPECTED.direction)];
   const named = hint.name === name ? EXPECTED.name + (hint.version === version ? EXPECTED.version : 0) : 0;
   return [version, bits - hint.trust * (named + (hint.direction === type ? EXPECTED.direction : 0))];
 }
@@ -154,9 +173,11 @@ class Search {
   readonly #bytes: PricedBytes;
   /** Length of the input according to the size in its first int32. */
   readonly #claimed: number;
+  readonly #priceMistakes: (candidate: Candidate) => number;
   #best = Infinity;
 
-  constructor(meter: Meter, bytes: PricedBytes) {
+  constructor(meter: Meter, bytes: PricedBytes, priceMistakes: (candidate: Candidate) => number) {
+    this.#priceMistakes = priceMistakes;
     this.#meter = meter;
     this.#bytes = bytes;
     this.#claimed = 4 + bytes.int(0, 4);
@@ -173,20 +194,39 @@ class Search {
     return true;
   }
 
-  /** @param expected the API whose versions are all read to their end. Otherwise a near miss can hide the one that fits */
-  run(all: Candidate[], expected: string | undefined): Candidate[] {
-    for (const candidate of all.sort((a, b) => a.start.bits - b.start.bits))
-      this.#asIs(candidate, candidate.pattern.name === expected ? Infinity : MARGIN);
+  /** Prices the candidates as they are, then with mistakes, and returns the best ones. */
+  run(all: Candidate[]): Candidate[] {
+    for (const candidate of all.sort((a, b) => a.start.bits - b.start.bits)) this.#asIs(candidate);
+    const findBest = (): Candidate => all.reduce((a, b) => (b.bits < a.bits ? b : a));
+    const isWhole = ({ faults, bits }: Candidate): boolean =>
+      faults.rest === 0 && !faults.edit && bits < this.#bytes.rawBits();
+    // A response's correlation ID can look like the header of a request.
+    const distrustsHeader = isWhole(findBest());
+    const named = all.filter(({ source }) => source && (source !== "header" || !distrustsHeader));
+    const explained = named.filter((candidate) => this.#withMistakes(candidate));
     // Start with those that explain most before they fail, so that the others are dropped early.
     const failing = all.sort((a, b) => a.broken - b.broken).slice(0, MOST_BROKEN);
-    for (const candidate of failing) this.#withFix(candidate);
+    const isSettled = explained.includes(findBest()) && this.#best < this.#bytes.rawBits() - 4 * MARGIN;
+    for (const candidate of isSettled ? [] : failing) this.#withFix(candidate);
+    const { source, faults, bits } = findBest();
+    // One fault mostly explains the bytes so well that more can't do better.
+    const isExplained = faults.rest !== undefined && faults.rest <= FEW_BYTES && bits < this.#bytes.rawBits();
+    if (!source && !isExplained)
+      for (const candidate of failing.slice(0, MOST_SEARCHED)) this.#withMistakes(candidate);
     return all.filter(({ bits }) => bits < this.#best + MARGIN);
   }
 
+  /** Returns whether a wrong encoder explains the bytes. */
+  #withMistakes(candidate: Candidate): boolean {
+    const bits = candidate.start.bits + (candidate.source ? 0 : SEARCHED) + this.#priceMistakes(candidate);
+    this.#keep(candidate, bits, candidate.faults);
+    return bits < Infinity;
+  }
+
   /** Reads a message without changes. Only its end or size may be wrong. */
-  #asIs(candidate: Candidate, margin: number): void {
+  #asIs(candidate: Candidate): void {
     const state = copyOf(candidate.start);
-    const isRead = this.#meter.read(candidate.pattern, state, this.#limits(candidate, margin), ({ at, bits }) => {
+    const isRead = this.#meter.read(candidate.pattern, state, this.#limits(candidate, MARGIN), ({ at, bits }) => {
       candidate.broken = Math.min(candidate.broken, bits + this.#bytes.rawBits(at));
     });
     if (isRead) return this.#settle(candidate, state, {});
@@ -203,7 +243,6 @@ class Search {
       states[count++ % FIELDS_BACK] = copyOf(state);
     });
     const place = Math.log2(Math.max(2, count));
-    this.#withSelfCounts(candidate, states, place);
     for (const state of states.sort((a, b) => b.at - a.at)) {
       const limits = this.#limits(candidate, MARGIN / 2);
       const step = this.#meter.stepOf(pattern, state.next);
@@ -220,48 +259,6 @@ class Search {
     }
   }
 
-  /**
-   * Reads a message as if all lengths of a type counted themselves, and as if only one did.
-   * @param states those before the last fields that could be read
-   */
-  #withSelfCounts(candidate: Candidate, states: readonly State[], place: number): void {
-    const fields = states.map(({ next, at }) => ({ kind: this.#meter.stepOf(candidate.pattern, next).kind, at }));
-    // Other code often writes the header.
-    const namesClient = candidate.pattern.type === "request" && candidate.framing !== "body";
-    const clientIdAt = candidate.start.at + 4;
-    for (const kind of ["records", "bytes", "string"] as const) {
-      const own = fields.filter((field) => field.kind === kind);
-      if (own.length === 0) continue;
-      this.#readSelfCounts(candidate, kind, SELF_COUNT, () => true);
-      if (kind === "string" && namesClient)
-        this.#readSelfCounts(candidate, kind, SELF_COUNT + 1, (at) => at !== clientIdAt);
-      for (const field of own) this.#readSelfCounts(candidate, kind, SELF_COUNT + place, (at) => at === field.at);
-    }
-  }
-
-  /** @param isChosen whether the length at a position counts itself */
-  #readSelfCounts(
-    candidate: Candidate,
-    of: "records" | "bytes" | "string",
-    price: number,
-    isChosen: (at: number) => boolean,
-  ): void {
-    const lengths: FieldSelfCount[] = [];
-    const state = copyOf({ ...candidate.start, bits: candidate.start.bits + price });
-    const countsItself = ({ kind, size }: Step, at: number): boolean => {
-      if (kind !== of || !isChosen(at)) return false;
-      const remove = size === 1 ? this.#bytes.uvarintEnd(at) - at : size;
-      const got = this.#bytes.length(at, size);
-      const expected = got - remove;
-      if (expected < 0 || expected > this.#bytes.size) return false;
-      if (size === 1 && of !== "records" && lengths.length === 0) state.bits += COMPACT_SELF_COUNT;
-      lengths.push({ of, at, expected, got, edit: { at, remove, insert: lengthBytes(size, expected) } });
-      return true;
-    };
-    const isRead = this.#meter.read(candidate.pattern, state, { ...this.#limits(candidate, MARGIN / 2), countsItself });
-    if (isRead && lengths.length > 0 && state.at === this.#bytes.size) this.#settle(candidate, state, { lengths });
-  }
-
   #limits({ framing }: Candidate, margin: number): Limits {
     // The last bytes may be missing.
     const end = Math.max(this.#bytes.size, this.#claimed < LARGEST_FRAME ? this.#claimed : 0) + 8;
@@ -269,7 +266,7 @@ class Search {
   }
 
   /** Prices the end of a message: missing or extra bytes, and a wrong size. */
-  #settle(candidate: Candidate, { bits, at }: State, { edit, lengths }: CandidateFaults): void {
+  #settle(candidate: Candidate, { bits, at }: State, { edit }: CandidateFaults): void {
     const { size } = this.#bytes;
     const added = edit ? edit.insert.length - edit.remove : 0;
     const rest = size - at;
@@ -284,7 +281,6 @@ class Search {
     if (rest < 0) price = Math.min(MISSING + 2 * countBits, isFramed ? Infinity : CUT + countBits);
     this.#offer(candidate, bits + price, {
       edit,
-      lengths,
       size: isFramed && unseen !== 0 ? this.#sizeFault(added) : undefined,
       rest,
     });
@@ -292,18 +288,18 @@ class Search {
 
   /** Describes a wrong size. It is right if it matches the bytes before or after the correction. */
   #sizeFault(added: number): CandidateFaults["size"] {
-    const sizes = [this.#bytes.size, this.#bytes.size + added];
-    if (sizes.includes(this.#claimed)) return undefined;
-    if (sizes.includes(this.#claimed - 4)) return "counts itself";
-    if (this.#claimed === 4) return "is 0";
-    const littleEndian = [3, 2, 1, 0].reduce((value, at) => value * 256 + (this.#bytes.int(at, 1) & 0xff), 0);
-    return sizes.includes(4 + littleEndian) ? "is in little-endian order" : "is wrong";
+    return findSizeFault(this.#claimed - 4, [this.#bytes.size - 4, this.#bytes.size - 4 + added]);
   }
 
-  /** Keeps a reading if it is the candidate's cheapest. Adds the price of its size. */
+  /** Adds the price of its size to a reading. */
   #offer(candidate: Candidate, price: number, faults: CandidateFaults): void {
-    let bits = price + (faults.size ? SIZE[faults.size] : 0);
-    if (faults.size === "is wrong") bits += Math.log2(1 + Math.abs(this.#claimed - this.#bytes.size));
+    const sizeBits =
+      faults.size === "truncated" ? TRUNCATED : priceSizeFault(faults.size, this.#claimed - this.#bytes.size);
+    this.#keep(candidate, price + sizeBits, faults);
+  }
+
+  /** Keeps a reading if it is the candidate's cheapest. */
+  #keep(candidate: Candidate, bits: number, faults: CandidateFaults): void {
     if (bits >= candidate.bits) return;
     candidate.bits = bits;
     candidate.faults = faults;

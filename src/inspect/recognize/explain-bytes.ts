@@ -1,26 +1,19 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { hasOwnSize } from "../../core/protocol/index.ts";
-import type { NodeBudget } from "../../core/trace/index.ts";
 import { explainFewBytes, type Verdict } from "../explanation/index.ts";
 import { findCandidates, type Hint, MARGIN } from "./candidates.ts";
+import { type Budget, createExaminer, priceMistakes } from "./examiner.ts";
 import { foreignVerdict, unknownBytes } from "./foreign.ts";
 import { messageAnswers } from "./message-answer.ts";
 import { modelOf } from "./model.ts";
 import { otherAnswers } from "./other-answers.ts";
-import { PricedBytes } from "./priced-bytes.ts";
-
-/** The work that is left for an explanation: nodes of trees, and steps of the search. */
-export interface Budget extends NodeBudget {
-  steps: number;
-}
+import { MAX_PRICED_BYTES, PricedBytes } from "./priced-bytes.ts";
 
 /** An answer is likely if the next one costs this many bits more. With {@link MARGIN} more, it is certain. */
 const LIKELY = 3;
 const SHOWN = 3;
 /** Price of bytes that aren't Kafka's. An exact size raises it. Otherwise it falls, because long inputs fit more by chance. */
 const NOT_KAFKA = 21;
-/** Only the first bytes of a larger input are measured. */
-const MAX_MEASURED = 2 << 20;
 
 /** Explains bytes that are one thing: a frame, a body, record batches. The likeliest verdict comes first. */
 export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget, hint: Hint): Verdict[] {
@@ -28,10 +21,19 @@ export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget
   const isTold = hint.name !== undefined && hint.trust === 1;
   const plain = isTold ? undefined : (explainFewBytes(catalog, bytes) ?? (isSized ? undefined : foreignVerdict(bytes)));
   if (plain) return [plain];
-  const priced = new PricedBytes(modelOf(catalog).prices, bytes.subarray(0, MAX_MEASURED));
+  const priced = new PricedBytes(modelOf(catalog).prices, bytes.subarray(0, MAX_PRICED_BYTES));
   const unexplained = NOT_KAFKA + (isSized ? MARGIN : -1.5 * Math.log2(1 + priced.size)) + priced.rawBits();
+  const examine = createExaminer(catalog, bytes, priced, budget);
+  const candidates = findCandidates(
+    catalog,
+    priced,
+    isSized,
+    hint,
+    budget,
+    (candidate) => priceMistakes(catalog, candidate, bytes, examine(candidate), budget),
+  );
   const answers = [
-    ...messageAnswers(catalog, findCandidates(catalog, priced, isSized, hint, budget), bytes, budget, hint),
+    ...messageAnswers(candidates, { catalog, bytes, budget, hint, examine }),
     ...(isTold ? [] : otherAnswers(catalog, priced, bytes, budget)),
   ].sort((a, b) => a.bits - b.bits);
   const best = answers[0]?.bits ?? Infinity;
@@ -41,5 +43,5 @@ export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget
   const certainty = gap >= MARGIN && shown.length === 1 ? "certain" : gap >= LIKELY ? "likely" : "possible";
   const verdicts = shown.map(({ bits, describe }, i) => ({ ...describe(i === 0 ? certainty : "possible"), bits }));
   // Without the whole message, a fix can't be tested.
-  return hint.isShortened ? verdicts.map((verdict) => ({ ...verdict, fix: undefined })) : verdicts;
+  return hint.isShortened ? verdicts.map((verdict) => ({ ...verdict, mistakes: undefined, fix: undefined })) : verdicts;
 }

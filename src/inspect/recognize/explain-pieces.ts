@@ -3,7 +3,11 @@ import { hasOwnSize } from "../../core/protocol/index.ts";
 import { joinBytes } from "../../core/wire/index.ts";
 import type { Expected, Explanation, Verdict } from "../explanation/index.ts";
 import { type BytesReading, isShortened } from "../input/index.ts";
+import type { Hint } from "./candidates.ts";
+import type { Budget } from "./examiner.ts";
+import { describeFallback, holdToExpected, isApiVersionsFallback } from "./expectation.ts";
 import { explainBytes } from "./explain-bytes.ts";
+import { MAX_SEARCH_STEPS } from "./find-mistakes.ts";
 import { explainFrames, framesVerdict, splitFrames } from "./frames.ts";
 
 /** Maximum work for an explanation. A node takes about 100 bytes. */
@@ -20,7 +24,7 @@ export function explainPieces(catalog: Catalog, reading: BytesReading, expected:
   const hint = { ...named, isShortened: isShortened(reading) };
   const notes = [...reading.notes, ...others.map((other) => `Read as ${format}; it could also be ${other.format}.`)];
   if (error) notes.push(`${error.message}. Only the bytes before it are explained.`);
-  const budget = { left: MAX_NODES, steps: MAX_STEPS };
+  const budget = { left: MAX_NODES, steps: MAX_STEPS, search: { steps: MAX_SEARCH_STEPS } };
   const dumps = [reading.bytes, ...reading.more].filter(({ length }) => length > 0);
   const pieces = dumps.flatMap((dump) => {
     const [first, ...rest] = splitFrames(dump);
@@ -33,11 +37,20 @@ export function explainPieces(catalog: Catalog, reading: BytesReading, expected:
   });
   const bytes = dumps.length > 1 ? joinBytes(dumps) : reading.bytes;
   if (pieces.length === 1)
-    return { format, notes, bytes, verdicts: explainBytes(catalog, bytes, budget, hint), frames: [] };
+    return { format, notes, bytes, verdicts: explainPiece(catalog, bytes, budget, hint), frames: [] };
   const frames = explainFrames(catalog, pieces, budget, hint);
   if (frames.length < pieces.length)
     notes.push(`Explained only the first ${frames.at(-1)!.end} of ${bytes.length} bytes.`);
   return { format, notes, bytes, verdicts: [framesVerdict(frames)], frames };
+}
+
+function explainPiece(catalog: Catalog, bytes: Uint8Array, budget: Budget, hint: Hint): Verdict[] {
+  const { trust, version } = hint;
+  if (trust < 1) return explainBytes(catalog, bytes, budget, hint);
+  if (!version || !isApiVersionsFallback(hint, bytes))
+    return explainBytes(catalog, bytes, budget, hint).map((verdict) => holdToExpected(verdict, hint));
+  const verdicts = explainBytes(catalog, bytes, budget, { ...hint, version: 0 });
+  return verdicts.map((verdict) => ({ ...verdict, why: [describeFallback(version), ...verdict.why] }));
 }
 
 /** The message that a text names, as logs do: `Response Fetch(key: 1, version: 11)`. */

@@ -1,30 +1,38 @@
 import { hasOwnSize } from "../../core/protocol/index.ts";
-import { type ByteEdit, editedBytes, spacedHex } from "../../core/wire/index.ts";
+import { listed } from "../../core/text/index.ts";
+import { type ByteEdit, editedBytes, isSameBytes, spacedHex } from "../../core/wire/index.ts";
 import type { Fix } from "../explanation/index.ts";
+import { applyChanges, type Change } from "./encoder/change.ts";
 
 const MAX_SHOWN = 8;
-const MAX_PLACES = 4;
+/** Each edit copies all bytes, so more changes become one edit. */
+const MAX_EDITS = 200;
 
 /** Returns the corrected bytes. */
 export function applyFix(bytes: Uint8Array, { edits }: Pick<Fix, "edits">): Uint8Array {
   return editedBytes(bytes, edits);
 }
 
-/**
- * Makes a fix of a change, and corrects the size of the frame too. Returns undefined if nothing has to change.
- * @param isSized whether the bytes start with the size of the rest
- */
-export function fixOf(bytes: Uint8Array, edit: ByteEdit | undefined, isSized: boolean): Fix | undefined {
-  if (edit) return fixOfEdits(bytes, [edit], isSized);
-  const size = isSized ? sizeEdit(bytes) : undefined;
-  return size && { text: editText(size, bytes), edits: [size] };
+/** Returns a frame whose size is that of its bytes. */
+export function withOwnSize(frame: Uint8Array): Uint8Array {
+  const size = sizeEdit(frame);
+  return size ? editedBytes(frame, [size]) : frame;
 }
 
-/** Makes a fix of at least one change. It corrects the size of the frame too. */
-export function fixOfEdits(bytes: Uint8Array, edits: readonly ByteEdit[], isSized: boolean): Fix {
-  const changed = editedBytes(bytes, edits);
+/**
+ * Makes a fix of changes, and corrects the size of the frame too.
+ * @param isSized whether the bytes start with the size of the rest
+ */
+export function createFix(bytes: Uint8Array, changes: readonly Change[], isSized: boolean): Fix {
+  const changed = applyChanges(bytes, changes);
   const size = isSized ? sizeEdit(changed) : undefined;
-  const steps = [edits.length === 1 ? editText(edits[0]!, bytes) : `Correct the fields at ${placesOf(edits)}`];
+  const [first] = changes;
+  if (!first) return { text: editText(size!, bytes), edits: [size!] };
+  const rest = { at: first.at, remove: bytes.length - first.at, insert: changed.subarray(first.at) };
+  // From the end, so that no edit moves the place of the next one.
+  const edits =
+    changes.length > MAX_EDITS ? [rest] : changes.map(({ at, remove, insert }) => ({ at, remove, insert })).reverse();
+  const steps = [changes.length === 1 ? editText(first, bytes) : `Correct the bytes at ${placesOf(changes)}`];
   if (size) steps.push(`set the size to ${changed.length - 4}`);
   return { text: steps.join(", and "), edits: size ? [...edits, size] : edits };
 }
@@ -37,6 +45,8 @@ function sizeEdit(frame: Uint8Array): ByteEdit | undefined {
 }
 
 function editText({ at, remove, insert }: ByteEdit, bytes: Uint8Array): string {
+  if (remove > 0 && remove < insert.length && isSameBytes(bytes.subarray(at, at + remove), insert.subarray(0, remove)))
+    return editText({ at: at + remove, remove: 0, insert: insert.subarray(remove) }, bytes);
   const old = shown(bytes.subarray(at, at + remove));
   const place = `at 0x${at.toString(16)}`;
   if (remove === 0) return `Insert ${shown(insert)} ${place}`;
@@ -44,10 +54,7 @@ function editText({ at, remove, insert }: ByteEdit, bytes: Uint8Array): string {
 }
 
 function placesOf(edits: readonly ByteEdit[]): string {
-  const places = edits.map(({ at }) => at).sort((a, b) => a - b);
-  const names = places.map((at) => `0x${at.toString(16)}`);
-  const last = names.length > MAX_PLACES ? `${names.splice(MAX_PLACES - 1).length} more` : names.pop();
-  return `${names.join(", ")} and ${last}`;
+  return listed(edits.map(({ at }) => `0x${at.toString(16)}`));
 }
 
 function shown(bytes: Uint8Array): string {

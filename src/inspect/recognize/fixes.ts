@@ -69,7 +69,7 @@ export function possibleFixes(
 }
 
 /** Returns the size of all batches that follow each other from a position on. A length that ends with a batch is kept. */
-function measureBatches(bytes: PricedBytes, start: number, said: number): number {
+export function measureBatches(bytes: PricedBytes, start: number, said: number): number {
   let end = start;
   for (let count = 0; count < MAX_COUNT && end < bytes.size && bytes.batchBits(end, bytes.size) < 0; count++) {
     end += LOG_OVERHEAD + bytes.int(end + BATCH.batchLength.at, 4);
@@ -78,7 +78,8 @@ function measureBatches(bytes: PricedBytes, start: number, said: number): number
   return end - start;
 }
 
-function textLength(bytes: PricedBytes, start: number): number {
+/** Counts the visible ASCII characters from a position on. */
+export function textLength(bytes: PricedBytes, start: number): number {
   let length = 0;
   while (length < MAX_TEXT && bytes.int(start + length, 1) >= 0x20) length++;
   return length;

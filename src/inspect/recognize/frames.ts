@@ -2,7 +2,7 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import { type Explanation, type Verdict, verdictOf } from "../explanation/index.ts";
 import type { Hint } from "./candidates.ts";
-import type { Budget } from "./explain-bytes.ts";
+import type { Budget } from "./examiner.ts";
 import { explainAfterRequests, type PastedRequest } from "./pairs.ts";
 
 /** A size and a correlation ID. */

@@ -2,6 +2,8 @@
 
 export type * from "../explanation/index.ts";
 export { explainPieces } from "./explain-pieces.ts";
+export { countMistakes, numberFaults } from "./fault-lines.ts";
+export { findMistakes, type MistakeReport } from "./find-mistakes.ts";
 export { applyFix } from "./fix.ts";
 export { foreignVerdict } from "./foreign.ts";
 export { recognizeScramText } from "./format-answers.ts";

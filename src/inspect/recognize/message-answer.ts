@@ -1,37 +1,30 @@
-import { type Catalog, headerVersionOf } from "../../core/catalog/index.ts";
+import type { Catalog } from "../../core/catalog/index.ts";
 import { hasOwnSize } from "../../core/protocol/index.ts";
 import { findRuleNotes } from "../../core/rules/index.ts";
 import { type Node, type NodeBudget, walk } from "../../core/trace/index.ts";
 import { Reader } from "../../core/wire/index.ts";
-import {
-  type Answer,
-  type Certainty,
-  type DecodedBytes,
-  type Reading,
-  type Verdict,
-  verdictOf,
-} from "../explanation/index.ts";
+import { type Answer, type Certainty, type DecodedBytes, type Verdict, verdictOf } from "../explanation/index.ts";
 import type { Candidate, Hint } from "./candidates.ts";
 import { decodeReading } from "./decode-reading.ts";
+import type { Examiner } from "./examiner.ts";
 import { faultsOf } from "./faults.ts";
-import { applyFix, fixOf } from "./fix.ts";
 import { modelOf } from "./model.ts";
 
 /** Versions that cost this many bits more than the likeliest one aren't named. */
 const FAR = 8;
 const MAX_NAMES = 3;
 
-/**
- * Returns an answer for each message. Candidates with the same layout are one answer, and so are those with the same name.
- * @param hint if it has the version of a request, and the response fits that, others with its layout aren't named
- */
-export function messageAnswers(
-  catalog: Catalog,
-  candidates: readonly Candidate[],
-  bytes: Uint8Array,
-  budget: NodeBudget,
-  hint: Hint,
-): Answer[] {
+/** What all answers about some bytes share. */
+interface AnswerContext {
+  catalog: Catalog;
+  bytes: Uint8Array;
+  budget: NodeBudget;
+  hint: Hint;
+  examine: Examiner;
+}
+
+/** Returns an answer for each message. Candidates with the same layout are one answer, and so are those with the same name. */
+export function messageAnswers(candidates: readonly Candidate[], context: AnswerContext): Answer[] {
   const groups: Candidate[][] = [];
   for (const candidate of candidates) {
     const { name, type, layout } = candidate.pattern;
@@ -45,7 +38,7 @@ export function messageAnswers(
   return groups.map((group) => {
     const least = group[0]!.bits;
     const bits = least - Math.log2(group.reduce((sum, other) => sum + 2 ** (least - other.bits), 0));
-    return { bits, describe: (certainty) => messageVerdict(catalog, group, bytes, budget, certainty, hint) };
+    return { bits, describe: (certainty) => messageVerdict(group, certainty, context) };
   });
 }
 
@@ -53,30 +46,24 @@ function namesItself({ pattern, framing }: Candidate): boolean {
   return pattern.type === "request" && framing !== "body";
 }
 
-function messageVerdict(
-  catalog: Catalog,
-  group: readonly Candidate[],
-  bytes: Uint8Array,
-  budget: NodeBudget,
-  certainty: Certainty,
-  hint: Hint,
-): Verdict {
+function messageVerdict(group: readonly Candidate[], certainty: Certainty, context: AnswerContext): Verdict {
+  const { catalog, bytes, budget, hint, examine } = context;
   const best = group[0]!;
   const { type, layout } = best.pattern;
   const near = [...new Set(group.map(({ pattern }) => pattern.name))];
   const alike = namesItself(best) ? [] : modelOf(catalog).patterns.filter((pattern) => pattern.layout === layout);
   const names = [...new Set([...near, ...alike.map(({ name }) => name)])];
   const [version, least] = best.versions.reduce((a, b) => (b[1] < a[1] ? b : a));
-  const fitting = group
+  const versions = group
     .filter(({ pattern, framing }) => pattern.name === near[0] && pattern.layout === layout && framing === best.framing)
     .flatMap((own) => own.versions.flatMap(([version, bits]) => (bits < least + FAR ? version : [])))
     .sort((a, b) => a - b);
-  const versions = hint.isOfRequest && version === hint.version ? [version] : fitting;
-  const reading = readingOf(catalog, best, version);
-  // With a wrong size, the tree would end too early.
-  const sized = best.faults.size && best.faults.size !== "truncated" && fixOf(bytes, undefined, true);
-  const decoded = { ...decodeReading(catalog, reading, sized ? applyFix(bytes, sized) : bytes, budget), bytes };
-  if (sized) decoded.root.children[0]!.children[0]!.value = new Reader(bytes).int32();
+  const examination = examine(best);
+  const { reading, report } = examination;
+  const isTruncated = best.faults.size === "truncated" && !report?.fix;
+  const decoded = isTruncated ? decodeReading(catalog, reading, bytes, budget) : { ...examination.decoded, bytes };
+  if (!isTruncated) budget.left -= examination.nodeCount;
+  if (best.framing === "size and header") decoded.root.children[0]!.children[0]!.value = new Reader(bytes).int32();
   const title = [
     eitherOf(near),
     (type !== "message" || near.length > MAX_NAMES) && type,
@@ -85,11 +72,12 @@ function messageVerdict(
     .filter(Boolean)
     .join(" ");
   // After a fault, the values aren't what the writer meant.
-  const why = factsOf(catalog, decoded.root, best.faults.edit?.at ?? Infinity);
+  const wrongAt = report?.mistakes[0]?.places[0]?.start || best.faults.edit?.at;
+  const why = factsOf(catalog, decoded.root, wrongAt ?? Infinity);
   if (best.framing === "body") why.push("This is a body without size and header.");
   if (reading.kind === "frame" && !reading.sizePrefix) why.push("It has no size in front.");
   const isCut = hint.isShortened === true && !hasOwnSize(bytes);
-  const { faults, fix } = faultsOf(catalog, best, reading, decoded, budget, isCut);
+  const { faults, mistakes, fix } = faultsOf(catalog, best, examination, decoded, isCut);
   const fits = fix !== undefined || fitsAsItIs(best, decoded);
   const isGuess = !fits && !namesItself(best);
   const isSound = faults.length === 0 && !decoded.error && !isGuess && near.length === 1;
@@ -98,6 +86,7 @@ function messageVerdict(
   return {
     ...verdictOf(type, isGuess ? "possible" : !fits && certainty === "certain" ? "likely" : certainty, title, why),
     faults,
+    ...(mistakes && { mistakes }),
     ...(ruleNotes.length > 0 && { ruleNotes }),
     fix,
     reading,
@@ -119,14 +108,6 @@ function listPossibleVersions(group: readonly Candidate[]): number[] {
   return group
     .filter(({ pattern, framing }) => pattern.layout === group[0]!.pattern.layout && framing === group[0]!.framing)
     .flatMap(({ versions }) => versions.map(([version]) => version));
-}
-
-function readingOf(catalog: Catalog, { pattern: { name, type }, framing }: Candidate, version: number): Reading {
-  if (type === "message") return { kind: "message", name, version, stored: framing !== "body" };
-  const api = catalog.api(name);
-  if (framing === "body") return { kind: "message", name: api[type].name, version, stored: false };
-  const headerVersion = headerVersionOf(catalog, api, type, version);
-  return { kind: "frame", api: name, direction: type, version, sizePrefix: framing !== "header", headerVersion };
 }
 
 /** Returns the IDs in the header and the first error of a message, up to a position. */

@@ -18,8 +18,6 @@ export interface State {
 export interface Limits {
   bits: number;
   end: number;
-  /** Says for the length at a position whether it is read as one that counts itself. */
-  countsItself?: ((step: Step, at: number) => boolean) | undefined;
 }
 
 const KNOWN_TAG = 5;
@@ -113,7 +111,7 @@ export class Meter {
       case "records": {
         if (size === 1) state.at = bytes.uvarintEnd(at);
         const start = state.at;
-        const length = bytes.length(at, size) - (limits.countsItself?.(step, at) ? start - at : 0);
+        const length = bytes.length(at, size);
         if (length < (nullable ? -1 : 0) || length * (value || 1) > limits.end - start) return Infinity;
         const isOverlong = start > at + size && bytes.int(start - 1, 1) === 0;
         const bits = prices.ofNumber(id, classOf(length)) + (isOverlong ? OVERLONG : 0);

@@ -1,15 +1,15 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { FRAME_SIZE, hasOwnSize, readSaslToken, traceRequestHeader } from "../../core/protocol/index.ts";
-import { createNode, formatPart, isFault, type NodeBudget } from "../../core/trace/index.ts";
+import { createNode, formatPart, isFault } from "../../core/trace/index.ts";
 import { formatUuid } from "../../core/wire/index.ts";
 import { type Answer, type Certainty, keyReasons, type Verdict, verdictOf } from "../explanation/index.ts";
 import { findingText } from "../render/index.ts";
-import { decodeReading } from "./decode-reading.ts";
+import { decodeReading, decodingFaults } from "./decode-reading.ts";
 import { envelopeAnswers } from "./envelope-answers.ts";
-import { decodingFaults } from "./faults.ts";
+import type { Budget } from "./examiner.ts";
+import { findMistakes } from "./find-mistakes.ts";
 import { formatAnswers, pointToFormat } from "./format-answers.ts";
 import type { PricedBytes } from "./priced-bytes.ts";
-import { selfCountFaults } from "./self-count-faults.ts";
 
 /** Prices in bits. Those of the bytes are added. */
 const UNKNOWN_API = 15;
@@ -17,7 +17,7 @@ const ONLY_HEADER = 5;
 const ONLY_UUID = 10;
 
 /** Returns what bytes may be besides a known message: records, a SASL token, a header, a UUID, a value with a schema ID. */
-export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8Array, budget: NodeBudget): Answer[] {
+export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8Array, budget: Budget): Answer[] {
   const answers: Answer[] = [];
   const add = (bits: number, describe: Answer["describe"]): unknown => answers.push({ bits, describe });
   const batch = priced.batchBits(0, priced.size);
@@ -49,7 +49,7 @@ export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8
   return [...answers, ...envelopeAnswers(priced, bytes), ...formatAnswers(priced, bytes)];
 }
 
-function recordsVerdict(catalog: Catalog, bytes: Uint8Array, budget: NodeBudget, certainty: Certainty): Verdict {
+function recordsVerdict(catalog: Catalog, bytes: Uint8Array, budget: Budget, certainty: Certainty): Verdict {
   const reading = { kind: "records" } as const;
   const decoded = decodeReading(catalog, reading, bytes, budget);
   const count = Number(decoded.root.value);
@@ -63,10 +63,10 @@ function recordsVerdict(catalog: Catalog, bytes: Uint8Array, budget: NodeBudget,
   const why = count > 0 ? remarks.map((text) => `At the end: ${text}, which is normal.`) : [];
   const cut = count > 0 ? [] : remarks.map((text) => `The input is ${text}. Or the length at byte 0x8 is too high.`);
   const title = bytes[16] === 2 ? batches : `Message set of magic ${bytes[16]}`;
-  const lengths = selfCountFaults(catalog, reading, decoded, [], budget);
-  if (lengths) {
-    const faults = [...lengths.faults, ...(lengths.fixed ? decodingFaults(lengths.fixed) : [])];
-    return { ...verdictOf("records", certainty, title), faults, fix: lengths.fix, reading, decoded };
+  const report = findMistakes(catalog, reading, bytes, { source: undefined, budget: budget.search, decoded });
+  if (report) {
+    const { faults, mistakes, fix } = report;
+    return { ...verdictOf("records", certainty, title), faults, mistakes, fix, reading, decoded };
   }
   return {
     ...verdictOf("records", certainty, title, why),

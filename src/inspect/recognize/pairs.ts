@@ -3,7 +3,9 @@ import { mistakeText } from "../../core/mistakes/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import type { Verdict } from "../explanation/index.ts";
 import type { Hint } from "./candidates.ts";
-import { type Budget, explainBytes } from "./explain-bytes.ts";
+import type { Budget } from "./examiner.ts";
+import { describeFallback, isApiVersionsFallback } from "./expectation.ts";
+import { explainBytes } from "./explain-bytes.ts";
 
 /** A request among several frames. */
 export interface PastedRequest {
@@ -18,8 +20,6 @@ interface Paired {
   verdicts: Verdict[];
   request?: PastedRequest;
 }
-
-const UNSUPPORTED_VERSION = 35;
 
 /**
  * Explains a frame that may be a response. First tries the request with the same correlation ID. If no request has that
@@ -52,23 +52,17 @@ function explainAsResponse(
   { trust, isShortened }: Hint,
 ): Paired {
   const { id, name, version } = request;
-  // A broker that doesn't know the version of ApiVersions responds in v0, with an error.
-  const isFallback = name === "ApiVersions" && frame[8] === 0 && frame[9] === UNSUPPORTED_VERSION;
+  const isFallback = version > 0 && isApiVersionsFallback(request, frame);
   const direction = "response";
   const hint: Hint = { name, version: isFallback ? 0 : version, direction, trust, isOfRequest: true, isShortened };
   const verdicts = explainBytes(catalog, frame, budget, hint);
   const best = verdicts[0]!;
-  const { reading, kind, versions = [] } = best;
+  const { reading, kind } = best;
   if (reading?.kind !== "frame" || kind !== "response" || reading.api !== name) return { verdicts };
   const faults: string[] = [];
   if (reading.sizePrefix && idOf(frame) !== id)
     faults.push(mistakeText({ kind: "wrong-correlation-id", direction, expected: id, got: idOf(frame) }));
-  if (!versions.includes(version))
-    faults.push(
-      isFallback
-        ? `The request is v${version}, but the response is v${reading.version}: the broker doesn't support v${version}, so it responds in v0 with error 35.`
-        : mistakeText({ kind: "wrong-response-version", direction, expected: version, got: versions }),
-    );
+  if (isFallback) faults.push(describeFallback(version));
   best.faults = [...faults, ...best.faults];
   return { verdicts, request };
 }

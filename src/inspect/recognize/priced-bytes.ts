@@ -2,6 +2,9 @@ import { hasRightCrc } from "../../core/mistakes/index.ts";
 import { BATCH, LOG_OVERHEAD, SMALLEST_MESSAGE } from "../../core/records/index.ts";
 import type { Prices } from "./prices.ts";
 
+/** The most bytes that are priced. Their prices take 16 times as much memory. */
+export const MAX_PRICED_BYTES: number = 2 << 20;
+
 /** Zeros around the bytes: for what a fix inserts at the start, and for numbers that are truncated. */
 const ROOM = 32;
 const UUID_VERSION_BITS = 6;
@@ -36,6 +39,13 @@ export class PricedBytes {
   /** The signed integer of 1, 2 or 4 bytes at a position. */
   int(at: number, size: number): number {
     return this.#view.getInt32(at + ROOM) >> (32 - 8 * size);
+  }
+
+  /** The signed integer at a position, with its lowest byte first. */
+  littleEndian(at: number, size: number): number {
+    let value = this.int(at + size - 1, 1);
+    for (let index = size - 2; index >= 0; index--) value = value * 256 + this.#bytes[at + index + ROOM]!;
+    return value;
   }
 
   uvarint(at: number): number {

@@ -82,11 +82,12 @@ export class Prices {
   /** The price of a number that a step reads. */
   ofNumber(step: number, numberClass: number): number {
     const i = step * CLASSES + numberClass;
-    this.#numbers[i] ||= this.#estimate(this.#steps[step]!, numberClass);
+    this.#numbers[i] ||= this.estimate(this.#steps[step]!, numberClass);
     return this.#numbers[i];
   }
 
-  #estimate({ kind, name, size }: Step, numberClass: number): number {
+  /** The price of a number in a field, without a cache. */
+  estimate({ kind, name, size }: { kind: string; name: string; size: number }, numberClass: number): number {
     const chance = groupsOf(kind, name).reduce((wider, group, i) => {
       const counts = this.#values[group] ?? {};
       const all = sum(Object.values(counts));

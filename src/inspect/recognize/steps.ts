@@ -1,5 +1,5 @@
 import { type Catalog, prefixOfMessage } from "../../core/catalog/index.ts";
-import { FIXED_SIZES, type StructLayout, type TypeLayout } from "../../core/layout/index.ts";
+import { FIXED_SIZES, type LengthEncoding, type StructLayout, type TypeLayout } from "../../core/layout/index.ts";
 
 /** One thing to read. A layout becomes a flat list of steps, so that reading can start again at any field. */
 export interface Step {
@@ -16,7 +16,8 @@ export interface Step {
   nullable: boolean;
 }
 
-const LENGTH_SIZES = { uvarint: 1, int16: 2, int32: 4 };
+/** The fewest bytes that a length has. */
+export const LENGTH_SIZES: Readonly<Record<LengthEncoding, number>> = { uvarint: 1, int16: 2, int32: 4 };
 
 /** The messages that bytes fields of these names usually have. */
 const CONTENTS: Readonly<Record<string, string>> = {

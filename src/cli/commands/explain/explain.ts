@@ -5,7 +5,7 @@ import type { JsonObject } from "../../../core/codec/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { fromHex, toHex } from "../../../core/wire/index.ts";
-import type { Expected, Explanation, Verdict } from "../../../inspect/recognize/index.ts";
+import { applyFix, countMistakes, type Expected, type Explanation, numberFaults, type Verdict } from "../../../inspect/recognize/index.ts";
 import { counted } from "../../../inspect/render/index.ts";
 import { explain } from "../../../troubleshoot/explain/index.ts";
 import { expectKind } from "../../io/file-kind.ts";
@@ -258,10 +258,10 @@ function firstLines(verdict: Verdict): string[] {
 }
 
 function verdictLines(verdict: Verdict): string[] {
-  const { faults, ruleNotes = [], fix, why, advice } = verdict;
+  const { ruleNotes = [], fix, why, advice } = verdict;
   return [
-    headOf(verdict),
-    ...faults.map(block),
+    [headOf(verdict), countMistakes(verdict)].filter(Boolean).join(": "),
+    ...numberFaults(verdict).map(block),
     ...ruleNotes.map(({ rule, broken, text }) =>
       block(`${broken ? style("yellow", `Breaks rule ${rule}:`) : "Note:"} ${text}`),
     ),

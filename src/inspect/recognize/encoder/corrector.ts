@@ -1,0 +1,82 @@
+import { lengthBytes } from "../fixes.ts";
+import type { Attempt } from "./attempt.ts";
+import { type Change, measureGrowth } from "./change.ts";
+import { type Encoder, type Move, RIGHT_ENCODER } from "./encoder.ts";
+import { describeWays } from "./mistake-text.ts";
+import type { RecordsField } from "./records-field.ts";
+import { replayAttempt, type WrittenPart } from "./replay.ts";
+import { type SearchTask, searchEncoders } from "./search.ts";
+import { findSimplest } from "./simplest.ts";
+import { Skimmer } from "./skimmer.ts";
+import { readTags } from "./tag-ways.ts";
+import type { Part, Way } from "./way.ts";
+
+const NO_BYTES = new Uint8Array(0);
+
+/** Turns an attempt into the changes that correct its bytes. */
+export class Corrector {
+  readonly #bytes: Uint8Array;
+  readonly #correctRecords: (field: RecordsField) => Change[];
+  /** The last wrong encoder of each tagged field. It mostly wrote the next value too. */
+  readonly #tagEncoders = new Map<readonly Part[], Encoder>();
+
+  constructor(bytes: Uint8Array, correctRecords: (field: RecordsField) => Change[]) {
+    this.#bytes = bytes;
+    this.#correctRecords = correctRecords;
+  }
+
+  /** Returns the changes in order. */
+  correct(task: SearchTask, attempt: Attempt): Change[] {
+    const written = replayAttempt(attempt, task.bytes);
+    const texts = describeWays(attempt, task.parts);
+    const movedValues = new Map(attempt.encoder.moves.flatMap((move) => this.#findMovedValues(move, written)));
+    return written.flatMap((entry) => {
+      const { way, at, take } = entry;
+      const { kind, type } = way.part;
+      const mistake = texts.get(way);
+      if (kind === "tags" && take.count > 0) return this.#correctTags(task, entry, mistake);
+      if (kind === "field" && type?.kind === "records" && take.count > 0)
+        return this.#correctRecords({ type, at, start: take.contentStart, end: take.end, mistake });
+      const old = this.#bytes.subarray(at, take.contentStart);
+      const insert = movedValues.get(entry) ?? way.correct?.(old, take.count) ?? NO_BYTES;
+      return { at, remove: old.length, insert, mistake };
+    });
+  }
+
+  /** A field that has moved into or out of an array has more or fewer values than places. */
+  #findMovedValues({ missing, extra }: Move, written: readonly WrittenPart[]): [WrittenPart, Uint8Array][] {
+    const sources = written.filter(({ way }) => way === extra);
+    const targets = written.filter(({ way }) => way === missing);
+    if (!sources[0] || !targets[0]) return [];
+    const comesEarly = sources[0].at <= targets[0].at;
+    let index = 0;
+    return targets.map((target) => {
+      while (index + 1 < sources.length && sources[comesEarly ? index + 1 : index]!.at < target.at) index++;
+      return [target, this.#bytes.slice(sources[index]!.at, sources[index]!.take.end)];
+    });
+  }
+
+  #correctTags(task: SearchTask, { way, at }: WrittenPart, mistake: string | undefined): Change[] {
+    const known = way.part.tagged!;
+    return readTags(task.bytes, at, known, way.flaw)!.flatMap(({ tag, sizeAt, start, end }) => {
+      const parts = known.get(tag);
+      const changes = parts ? this.#correctValue({ ...task, parts, start, end }) : [];
+      // A compact length is the number plus one.
+      const insert = lengthBytes(1, end - start + measureGrowth(changes) - 1);
+      return mistake || measureGrowth(changes) !== 0
+        ? [{ at: sizeAt, remove: start - sizeAt, insert, mistake }, ...changes]
+        : changes;
+    });
+  }
+
+  #correctValue(task: SearchTask): Change[] {
+    const { bytes, budget, parts, start, end } = task;
+    if (new Skimmer(bytes, RIGHT_ENCODER, budget).read(parts, start) === end) return [];
+    const { wrongWays } = this.#tagEncoders.get(parts) ?? RIGHT_ENCODER;
+    const allows = (way: Way): boolean => !way.flaw || wrongWays.includes(way);
+    const attempt = searchEncoders(task, { maxPrice: Infinity, allows }).attempts[0] ?? findSimplest(task).attempts[0];
+    if (!attempt) return [];
+    this.#tagEncoders.set(parts, attempt.encoder);
+    return this.correct(task, attempt);
+  }
+}

@@ -1,0 +1,148 @@
+import type { Catalog } from "../../../core/catalog/index.ts";
+import { mistakeText, versionsText } from "../../../core/mistakes/index.ts";
+import { describeTruncated, findSizeFault, LARGEST_FRAME, priceSizeFault } from "../frame-size.ts";
+import { type Attempt, priceAttempt } from "./attempt.ts";
+import { type Change, listMistakes, measureGrowth } from "./change.ts";
+import type { Corrector } from "./corrector.ts";
+import { type ExactFit, findExactFits, followVersion } from "./exact-fits.ts";
+import { expectMessage, type MessageReading } from "./expected-message.ts";
+import type { SearchResult, SearchTask } from "./search.ts";
+import { findSimplest, TIE } from "./simplest.ts";
+import { describeTies } from "./ties.ts";
+
+/** Who says which message and version the bytes should be. */
+export type VersionSource = "header" | "request" | "user";
+
+/** Why the fields of a message don't decode. */
+export interface FieldsAnswer {
+  bits: number;
+  /** The part of that price that is for mistakes. Undefined if there are none. */
+  mistakeBits?: number;
+  /** What to say before the mistakes, or in their place. */
+  lead: string[];
+  changes: Change[];
+  /** Other explanations. */
+  ties: string[];
+}
+
+/** What the answer needs besides the task. */
+export interface FieldsContext {
+  catalog: Catalog;
+  reading: MessageReading;
+  corrector: Corrector;
+  source: VersionSource | undefined;
+}
+
+/** Prices of another version, and of another API's response. */
+const OTHER_VERSION = 6;
+const OTHER_API = 9;
+/** Prices of bytes that end early although no size says so: by much, and by a few bytes that may be missing anywhere. */
+const ENDS_EARLY = 12;
+const ENDS_SHORT = 17;
+/** The most that an encoder's values, and those with its mistakes, may cost more than unexplained bytes. */
+const MAX_VALUE_EXCESS = 12;
+const MAX_EXCESS = 30;
+
+/** Weighs the simplest wrong encoder against truncated bytes and other messages. Undefined if nothing simple fits. */
+export function explainFields(task: SearchTask, context: FieldsContext): FieldsAnswer | undefined {
+  const { catalog, reading, source } = context;
+  const fits = source && findExactFits(catalog, reading, task);
+  const found = findSimplest(task);
+  const rawBits = task.bytes.rawBits(task.start);
+  const isPlausible = (attempt: Attempt): boolean =>
+    attempt.encoder.price === 0 ||
+    (attempt.valueBits < rawBits + MAX_VALUE_EXCESS && priceAttempt(attempt) < rawBits + MAX_EXCESS);
+  const attempts = found.attempts[0] && isPlausible(found.attempts[0]) ? found.attempts : [];
+  const byEncoder = fits?.version
+    ? blameVersion(task, context, fits.version, attempts)
+    : blameEncoder(task, context, attempts);
+  const byApi =
+    fits?.api && priceSize(task, context, 0) === 0 && fits.api.bits < rawBits + MAX_VALUE_EXCESS
+      ? blameApi(fits.api)
+      : undefined;
+  const answers = [blameEnd(task, context, found.truncated), byApi, byEncoder].filter((answer) => answer !== undefined);
+  const [best] = answers.sort((a, b) => a.bits - b.bits);
+  if (best && best === byEncoder && byApi && !fits?.version && byApi.bits < best.bits + TIE)
+    best.ties.push(`Or, about as likely: ${byApi.lead[0]}`);
+  return best;
+}
+
+function blameEncoder(
+  task: SearchTask,
+  context: FieldsContext,
+  attempts: readonly Attempt[],
+): FieldsAnswer | undefined {
+  const [best] = attempts;
+  if (!best) return undefined;
+  const changes = context.corrector.correct(task, best);
+  const sizeBits = priceSize(task, context, measureGrowth(changes));
+  const dropped = changes.filter(({ insert, remove }) => remove > insert.length);
+  const droppedBits = dropped.reduce((sum, { at, insert, remove }) => sum + task.bytes.rawBits(at + insert.length, at + remove), 0);
+  const texts = listMistakes(changes).map(({ text }) => text);
+  const ties = describeTies(attempts, task.parts, sizeBits > 0 ? [...texts, "the size"] : texts);
+  return { bits: priceAttempt(best) + sizeBits, mistakeBits: best.encoder.price + sizeBits + droppedBits, lead: [], changes, ties };
+}
+
+function blameVersion(
+  task: SearchTask,
+  context: FieldsContext,
+  fit: ExactFit,
+  attempts: readonly Attempt[],
+): FieldsAnswer {
+  const { catalog, reading } = context;
+  const bits = fit.bits + OTHER_VERSION;
+  const rivals = attempts.filter((attempt) => priceAttempt(attempt) < bits + TIE);
+  if (rivals[0] && priceAttempt(rivals[0]) < bits - TIE) {
+    const answer = blameEncoder(task, context, rivals)!;
+    answer.ties.push(
+      `The bytes also decode as ${versionsText(fit.versions)} instead of v${reading.version}, but with odd values.`,
+    );
+    return answer;
+  }
+  const follower = followVersion(task, expectMessage(catalog, reading).layout, fit.versions.at(-1)!);
+  const { changes = [], ties = [] } = blameEncoder(task, context, follower ? [follower, ...rivals] : attempts) ?? {};
+  return {
+    bits: bits + priceSize(task, context, measureGrowth(changes)),
+    lead: [describeVersions(context, fit)],
+    changes,
+    ties,
+  };
+}
+
+function describeVersions({ source, reading: { version } }: FieldsContext, { versions }: ExactFit): string {
+  if (source === "request")
+    return mistakeText({ kind: "wrong-response-version", direction: "response", expected: version, got: versions });
+  const start =
+    source === "header" ? `The header says v${version}, but the body has` : `Expected v${version}, but the bytes have`;
+  return `${start} the layout of ${versionsText(versions)}.`;
+}
+
+function blameApi({ name, versions, bits }: ExactFit): FieldsAnswer {
+  const lead = [`The bytes fit a response of another API exactly, such as ${name} v${versions.at(-1)}.`];
+  return { bits: bits + OTHER_API, lead, changes: [], ties: [] };
+}
+
+function blameEnd(
+  task: SearchTask,
+  context: FieldsContext,
+  truncated: SearchResult["truncated"],
+): FieldsAnswer | undefined {
+  if (!truncated) return undefined;
+  const written = readSize(task, context) ?? 0;
+  if (written + 4 >= truncated.end && written < LARGEST_FRAME) {
+    const bits = truncated.bits + Math.log2((written + 4) / task.end);
+    return { bits, lead: [describeTruncated(written, task.end - 4)], changes: [], ties: [] };
+  }
+  const price = truncated.end - task.end > 4 ? ENDS_EARLY : ENDS_SHORT;
+  return { bits: truncated.bits + price + priceSize(task, context, 0), lead: [], changes: [], ties: [] };
+}
+
+function readSize({ bytes }: SearchTask, { reading }: FieldsContext): number | undefined {
+  return reading.kind === "frame" && reading.sizePrefix ? bytes.int(0, 4) : undefined;
+}
+
+function priceSize(task: SearchTask, context: FieldsContext, growth: number): number {
+  const size = task.end - 4;
+  const written = readSize(task, context) ?? size;
+  return priceSizeFault(findSizeFault(written, [size, size + growth]), written - size);
+}

@@ -1,0 +1,183 @@
+import { Beam } from "./beam.ts";
+import type { PricedBytes } from "../priced-bytes.ts";
+import { type Attempt, enterElement, priceAttempt, SKIMMED_SHARE, skimElements } from "./attempt.ts";
+import { extendEncoder, priceWay, RIGHT_ENCODER } from "./encoder.ts";
+import type { StepBudget } from "./skimmer.ts";
+import { createPart, createTake, type Part, type Take, type Way } from "./way.ts";
+
+/** Some bytes, and the parts that they should have. */
+export interface SearchTask {
+  parts: readonly Part[];
+  bytes: PricedBytes;
+  start: number;
+  end: number;
+  budget: StepBudget;
+}
+
+/** The encoders that a search may try. */
+export interface SearchLimits {
+  maxPrice: number;
+  /** The highest price of values and mistakes together. */
+  maxBits?: number | undefined;
+  allows?: ((way: Way, at: number) => boolean) | undefined;
+}
+
+/** What a search has found. */
+export interface SearchResult {
+  /** The attempts that end with the bytes, the cheapest first. */
+  attempts: Attempt[];
+  /** If the bytes are the start of a valid message: the price of that start, and the lowest end of the message. */
+  truncated: { bits: number; end: number } | undefined;
+}
+
+/** How many bits an attempt may be behind the best one at any earlier byte, compared with unexplained bytes. */
+const MAX_LAG = 60;
+/** No values cost less than this share of their unexplained bytes. */
+const LEAST_SHARE = 0.1;
+const SEARCHED_ELEMENTS = 2;
+/** A skim with more steps waits for the other attempts. Then only the best ones run. */
+const SHORT_SKIM = 400;
+const LONG_SKIMS = 8;
+const LONG_SKIM_WINDOW = 25;
+/** Trying a way takes as long as this many steps of a skim. */
+const TRY_STEPS = 3;
+
+/** The last part of every search, which reads what is left. */
+const END: Part = createPart({ kind: "end", owner: { kind: "message", name: "" }, inside: [] }, [
+  { flaw: { kind: "trailing" }, price: 12, read: () => undefined },
+]);
+
+/** Finds the simplest encoders that write the bytes. It reads them from left to right, and keeps the best attempts at each byte. */
+export function searchEncoders(task: SearchTask, limits: SearchLimits): SearchResult {
+  return new BeamSearch(task, limits).run();
+}
+
+class BeamSearch {
+  readonly #task: SearchTask;
+  readonly #limits: SearchLimits;
+  readonly #result: SearchResult = { attempts: [], truncated: undefined };
+  /** By position. */
+  readonly #waiting = new Map<number, Beam>();
+  #longSkims: Attempt[] = [];
+  #leastExcess = Infinity;
+
+  constructor(task: SearchTask, limits: SearchLimits) {
+    this.#task = task;
+    this.#limits = limits;
+  }
+
+  run(): SearchResult {
+    const { parts, start, budget } = this.#task;
+    const scope = { parts, left: 0, searchedCount: 0, isRepeat: false, start, startBits: 0, parent: undefined };
+    this.#add({ scope, index: 0, at: start, valueBits: 0, encoder: RIGHT_ENCODER, knownArrays: [], trail: undefined });
+    while (budget.steps > 0 && this.#waiting.size + this.#longSkims.length > 0) {
+      let nearest = Infinity;
+      for (const at of this.#waiting.keys()) nearest = Math.min(nearest, at);
+      if (nearest < Infinity) this.#advanceAt(nearest);
+      else this.#runLongSkims();
+    }
+    // An unfinished search may have missed the simplest encoder.
+    if (budget.steps <= 0) this.#result.attempts = [];
+    this.#result.attempts.sort((a, b) => priceAttempt(a) - priceAttempt(b));
+    return this.#result;
+  }
+
+  #measureExcess(attempt: Attempt, share = 1): number {
+    return priceAttempt(attempt) - share * this.#task.bytes.rawBits(0, attempt.at);
+  }
+
+  /** Returns the highest price with which an attempt with mistakes may come to a position. */
+  #findMaxBits(at: number): number {
+    const { bytes, end } = this.#task;
+    const { allows, maxBits = Infinity } = this.#limits;
+    if (allows) return Infinity;
+    const byLag = this.#leastExcess + MAX_LAG + bytes.rawBits(0, at);
+    return Math.min(byLag, maxBits - LEAST_SHARE * bytes.rawBits(at, end), this.#waiting.get(at)?.maxBits ?? Infinity);
+  }
+
+  #add(attempt: Attempt): void {
+    if (!this.#waiting.has(attempt.at)) this.#waiting.set(attempt.at, new Beam(this.#limits.allows !== undefined));
+    this.#waiting.get(attempt.at)!.add(attempt);
+  }
+
+  #advanceAt(at: number): void {
+    const beam = this.#waiting.get(at)!;
+    beam.maxBits = this.#findMaxBits(at);
+    for (let attempt = beam.takeBest(); attempt && this.#task.budget.steps-- > 0; attempt = beam.takeBest()) {
+      const { scope, index } = attempt;
+      this.#leastExcess = Math.min(this.#leastExcess, this.#measureExcess(attempt));
+      if (index === scope.parts.length) this.#endElement(attempt);
+      else for (const way of scope.parts[index]!.ways) this.#tryWay(attempt, way);
+    }
+    this.#waiting.delete(at);
+  }
+
+  #tryWay(attempt: Attempt, way: Way): void {
+    const { bytes, end, budget } = this.#task;
+    const { scope, at, encoder } = attempt;
+    budget.steps--;
+    const price = encoder.price + priceWay(encoder, way, scope.isRepeat);
+    if (price > this.#limits.maxPrice || this.#limits.allows?.(way, at) === false) return;
+    budget.steps -= TRY_STEPS;
+    const take = way.read(bytes, at);
+    if (!take) return;
+    const isRight = price === 0;
+    if (take.end > end) return isRight ? this.#noteTruncated(attempt, take) : undefined;
+    if (!isRight && price + attempt.valueBits + take.bits >= this.#findMaxBits(take.end)) return;
+    const hasElements = take.count > 0 && way.part.inside.length > 0;
+    if (hasElements && !isRight && take.count > end - take.end && take.count < Infinity) return;
+    const next = this.#take(attempt, way, take);
+    if (next && hasElements)
+      this.#add(enterElement(next, { scope, index: next.index, array: way.part }, take.count - 1, 1));
+    else if (next) this.#add(next);
+  }
+
+  #take(attempt: Attempt, way: Way, take: Take): Attempt | undefined {
+    const { scope, index, at, valueBits, knownArrays } = attempt;
+    const encoder = extendEncoder(attempt.encoder, way, scope.isRepeat);
+    if (encoder.price > this.#limits.maxPrice) return undefined;
+    const trail = { at, before: attempt.trail, way, take };
+    return { scope, index: index + 1, at: take.end, valueBits: valueBits + take.bits, encoder, knownArrays, trail };
+  }
+
+  #noteTruncated({ scope, at, valueBits }: Attempt, take: Take): void {
+    const { bytes, end } = this.#task;
+    const bits = valueBits + (take.contentStart <= end ? take.bits : Math.min(take.bits, bytes.rawBits(at, end)));
+    if (bits < (this.#result.truncated?.bits ?? Infinity))
+      this.#result.truncated = { bits, end: take.end + scope.left };
+  }
+
+  #endElement(attempt: Attempt): void {
+    const { parent, left, searchedCount, start } = attempt.scope;
+    if (!parent) return this.#finish(attempt);
+    // An element without bytes would fit any number of times.
+    if (attempt.at === start) return;
+    if (left === 0 || left === Infinity) this.#add({ ...attempt, scope: parent.scope, index: parent.index });
+    if (left === 0) return;
+    if (searchedCount < SEARCHED_ELEMENTS) return this.#add(enterElement(attempt, parent, left - 1, searchedCount + 1));
+    const shortBudget = { steps: SHORT_SKIM };
+    const stops = skimElements(attempt, this.#task.bytes, shortBudget);
+    this.#task.budget.steps -= SHORT_SKIM - shortBudget.steps;
+    if (shortBudget.steps < 0) this.#longSkims.push(attempt);
+    else for (const stop of stops) this.#endElement(stop);
+  }
+
+  #runLongSkims(): void {
+    const { bytes, budget } = this.#task;
+    const rank = (attempt: Attempt): number => this.#measureExcess(attempt, SKIMMED_SHARE);
+    const sorted = this.#longSkims.sort((a, b) => rank(a) - rank(b));
+    const best = sorted.slice(0, LONG_SKIMS).filter((attempt) => rank(attempt) < rank(sorted[0]!) + LONG_SKIM_WINDOW);
+    this.#longSkims = [];
+    for (const attempt of best) for (const stop of skimElements(attempt, bytes, budget)) this.#endElement(stop);
+  }
+
+  #finish(attempt: Attempt): void {
+    const { bytes, end } = this.#task;
+    const { at } = attempt;
+    const trailing = END.ways[0]!;
+    if (at === end) this.#result.attempts.push(attempt);
+    if (at >= end || this.#limits.allows?.(trailing, at) === false) return;
+    const finished = this.#take(attempt, trailing, createTake(end, 3 * Math.log2(end - at) + bytes.rawBits(at, end)));
+    if (finished) this.#result.attempts.push(finished);
+  }
+}

@@ -1,0 +1,77 @@
+import { type Catalog, headerVersionOf } from "../../core/catalog/index.ts";
+import type { NodeBudget } from "../../core/trace/index.ts";
+import type { DecodedBytes } from "../explanation/index.ts";
+import type { Candidate } from "./candidates.ts";
+import { decodeReading } from "./decode-reading.ts";
+import type { MessageReading } from "./encoder/expected-message.ts";
+import type { StepBudget } from "./encoder/skimmer.ts";
+import { findMistakes, type MistakeReport } from "./find-mistakes.ts";
+import { applyFix, withOwnSize } from "./fix.ts";
+import { Meter } from "./meter.ts";
+import { modelOf } from "./model.ts";
+import { PricedBytes } from "./priced-bytes.ts";
+
+/** The work that is left for an explanation: nodes of trees, steps of ranking messages, and steps of finding mistakes. */
+export interface Budget extends NodeBudget, StepBudget {
+  search: StepBudget;
+}
+
+/** The bytes as one candidate. */
+export interface Examination {
+  reading: MessageReading;
+  /** The tree of all bytes, whatever their size says. */
+  decoded: DecodedBytes;
+  /** What that tree takes from the budget if a verdict keeps it. */
+  nodeCount: number;
+  report: MistakeReport | undefined;
+}
+
+/** Decodes bytes as a candidate, and finds their mistakes. */
+export type Examiner = (candidate: Candidate) => Examination;
+
+/** Returns an examiner that does the work for each candidate once. */
+export function createExaminer(catalog: Catalog, bytes: Uint8Array, priced: PricedBytes, budget: Budget): Examiner {
+  const examined = new Map<Candidate, Examination>();
+  const examine: Examiner = (candidate) => {
+    const reading = chooseReading(catalog, candidate);
+    const nodes = { left: budget.left };
+    const decoded = decodeReading(
+      catalog,
+      reading,
+      candidate.framing === "size and header" ? withOwnSize(bytes) : bytes,
+      nodes,
+    );
+    const report = findMistakes(catalog, reading, bytes, {
+      source: candidate.source,
+      budget: budget.search,
+      decoded,
+      priced,
+    });
+    return { reading, decoded, nodeCount: budget.left - nodes.left, report };
+  };
+  return (candidate) => {
+    if (!examined.has(candidate)) examined.set(candidate, examine(candidate));
+    return examined.get(candidate)!;
+  };
+}
+
+/** Returns the price of a candidate with its mistakes, without that of its start. It's Infinity if it has none. */
+export function priceMistakes(catalog: Catalog, { source, pattern, start }: Candidate, bytes: Uint8Array, { report }: Examination, budget: StepBudget): number {
+  if (!report) return Infinity;
+  if (source === "user" || source === "request") return report.bits;
+  if (!report.fix || report.mistakeBits === undefined) return source && report.fix ? report.bits : Infinity;
+  // A message that nobody has named competes with all others, so its values need the same prices as theirs.
+  const model = modelOf(catalog);
+  const corrected = new PricedBytes(model.prices, applyFix(bytes, report.fix));
+  const state = { ...start, bits: report.mistakeBits, left: [], classes: [] };
+  return new Meter(model, corrected, budget).read(pattern, state, { bits: Infinity, end: corrected.size }) ? state.bits : Infinity;
+}
+
+function chooseReading(catalog: Catalog, { pattern: { name, type }, framing, versions }: Candidate): MessageReading {
+  const [version] = versions.reduce((a, b) => (b[1] < a[1] ? b : a));
+  if (type === "message") return { kind: "message", name, version, stored: framing !== "body" };
+  const api = catalog.api(name);
+  if (framing === "body") return { kind: "message", name: api[type].name, version, stored: false };
+  const headerVersion = headerVersionOf(catalog, api, type, version);
+  return { kind: "frame", api: name, direction: type, version, sizePrefix: framing !== "header", headerVersion };
+}

@@ -1,0 +1,118 @@
+import type { Catalog } from "../../core/catalog/index.ts";
+import { hasOwnSize } from "../../core/protocol/index.ts";
+import { Reader } from "../../core/wire/index.ts";
+import type { DecodedBytes, EncoderMistake, Fix, Reading } from "../explanation/index.ts";
+import { correctBatches } from "./batches/correct-batches.ts";
+import { decodeReading, decodingFaults } from "./decode-reading.ts";
+import { applyChanges, type Change, listMistakes } from "./encoder/change.ts";
+import { Corrector } from "./encoder/corrector.ts";
+import { expectMessage } from "./encoder/expected-message.ts";
+import { explainFields, type FieldsAnswer, type VersionSource } from "./encoder/explain-fields.ts";
+import { correctRecordsField, listRecordsFields, type RecordsField } from "./encoder/records-field.ts";
+import type { StepBudget } from "./encoder/skimmer.ts";
+import { isApiVersionsFallback } from "./expectation.ts";
+import { createFix, withOwnSize } from "./fix.ts";
+import { describeSizeFault, findSizeFault } from "./frame-size.ts";
+import { modelOf } from "./model.ts";
+import { MAX_PRICED_BYTES, PricedBytes } from "./priced-bytes.ts";
+
+/** Why bytes aren't the message that they should be. */
+export interface MistakeReport {
+  /** The whole answer, with the texts of the mistakes among its lines. */
+  faults: string[];
+  /** Empty if the bytes are truncated, or another message. */
+  mistakes: EncoderMistake[];
+  /** Its text and its edits have bytes of the message, which may be secret. */
+  fix: Fix | undefined;
+  /** The price of the bytes with this answer, if their fields were searched. */
+  bits: number;
+  /** The part of that price that is for the mistakes, and for the bytes that they add. */
+  mistakeBits?: number | undefined;
+}
+
+/** Options of {@link findMistakes}. */
+export interface MistakeOptions {
+  /** Undefined if the reading is a guess. The answer then names no other version or API. */
+  source: VersionSource | undefined;
+  /** A budget that several searches share. */
+  budget?: StepBudget | undefined;
+  /** The tree of the bytes with their right size, and their prices, if the caller has those already. */
+  decoded?: DecodedBytes | undefined;
+  priced?: PricedBytes | undefined;
+}
+
+/** The steps of one search. They limit its time, and give the same answer on every machine. */
+export const MAX_SEARCH_STEPS = 8_000_000;
+const MAX_NODES = 500_000;
+
+/**
+ * Names the mistakes of the encoder that wrote some bytes, and corrects them. The fix is a valid message of the reading's
+ * version. Returns undefined if the bytes are valid, or if nothing simple explains them.
+ */
+export function findMistakes(
+  catalog: Catalog,
+  reading: Reading,
+  bytes: Uint8Array,
+  options: MistakeOptions,
+): MistakeReport | undefined {
+  const isSized = reading.kind === "frame" && reading.sizePrefix;
+  if (isSized && bytes.length <= 4) return undefined;
+  if (
+    reading.kind === "frame" &&
+    reading.version > 0 &&
+    isApiVersionsFallback({ ...reading, name: reading.api }, bytes)
+  )
+    return undefined;
+  const decode = (message: Uint8Array): DecodedBytes =>
+    decodeReading(catalog, reading, isSized ? withOwnSize(message) : message, { left: MAX_NODES });
+  const decoded = options.decoded ?? decode(bytes);
+  const answer = findChanges(catalog, reading, { ...decoded, bytes }, options);
+  if (!answer) return undefined;
+  const { bits, lead, changes, ties } = answer;
+  const withoutFix = lead.length > 0 ? { faults: lead, mistakes: [], fix: undefined, bits } : undefined;
+  if (changes.length === 0 && (decoded.error || !isSized || hasOwnSize(bytes))) return withoutFix;
+  const fixed = changes.length > 0 ? decode(applyChanges(bytes, changes)) : decoded;
+  if (fixed.error && fixed.error.code !== "limit") return withoutFix;
+  const mistakes = [...listMistakes(changes), ...(isSized ? findSizeMistakes(bytes, fixed.bytes) : [])];
+  const faults = [
+    ...lead,
+    ...mistakes.map(({ text }) => text),
+    ...ties,
+    ...decodingFaults({ ...fixed, error: undefined }),
+  ];
+  return { faults, mistakes, fix: createFix(bytes, changes, isSized), bits, mistakeBits: answer.mistakeBits };
+}
+
+function findChanges(
+  catalog: Catalog,
+  reading: Reading,
+  decoded: DecodedBytes,
+  options: MistakeOptions,
+): FieldsAnswer | undefined {
+  const { bytes, root, error, findings } = decoded;
+  const { source, budget = { steps: MAX_SEARCH_STEPS } } = options;
+  const inBatches = (changes: Change[]): FieldsAnswer => ({ bits: Infinity, lead: [], changes, ties: [] });
+  if (reading.kind === "records")
+    return inBatches(correctBatches(bytes, { start: 0, end: bytes.length, isProduced: false }, budget));
+  const name = reading.kind === "frame" ? catalog.api(reading.api)[reading.direction].name : reading.name;
+  const correctRecords = (field: RecordsField): Change[] =>
+    correctRecordsField(bytes, field, name === "ProduceRequest", budget);
+  if (!error && findings.every(({ finding }) => finding.code !== "wrong-tag-size"))
+    return inBatches(listRecordsFields(root).flatMap(correctRecords));
+  if (error?.code === "limit" || bytes.length > MAX_PRICED_BYTES) return undefined;
+  const { parts, start } = expectMessage(catalog, reading);
+  const priced = options.priced ?? new PricedBytes(modelOf(catalog).prices, bytes);
+  const corrector = new Corrector(bytes, correctRecords);
+  return explainFields(
+    { parts, bytes: priced, start, end: bytes.length, budget },
+    { catalog, reading, corrector, source },
+  );
+}
+
+function findSizeMistakes(frame: Uint8Array, corrected: Uint8Array): EncoderMistake[] {
+  const written = new Reader(frame).int32();
+  const fault = findSizeFault(written, [frame.length - 4, corrected.length - 4]);
+  // The size is only compared with the corrected bytes if that shows how it is wrong.
+  const { length } = fault === findSizeFault(written, [frame.length - 4]) ? frame : corrected;
+  return fault ? [{ text: describeSizeFault(fault, length - 4, written), places: [{ start: 0, end: 4 }] }] : [];
+}
