@@ -47,6 +47,7 @@ const LAYERS: Record<string, readonly string[]> = {
     "input",
     "render",
   ],
+  malformed: ["trace", "catalog", "protocol", "explanation", "recognize"],
   explain: ["wire", "catalog", "protocol", "input", "explanation", "recognize", "error-texts"],
   generate: ["wire", "trace", "schema", "layout", "codec", "records", "catalog"],
   "conformance/vectors": ["wire", "trace", "schema", "layout", "codec", "records", "catalog", "generate"],

@@ -2,6 +2,7 @@ import { API_KEYS, defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError, WireError } from "../../core/error/index.ts";
 import { type DecodedFrame, decodeFrame } from "../../core/protocol/index.ts";
 import { Reader } from "../../core/wire/index.ts";
+import { type MalformedBytes, toMalformedFrame } from "../../inspect/malformed/index.ts";
 import { foundText } from "../../inspect/render/index.ts";
 import { type Channel, ChannelError, decodeResponse, type Outgoing, requestName } from "../../live/client/index.ts";
 import type { Body, Rows } from "./check.ts";
@@ -39,6 +40,11 @@ export async function exchange(channel: Channel, requests: readonly Outgoing[], 
 /** Returns the body of a response that can be read. */
 export function readableBodyOf({ fault, frame }: BrokerReply): Body | undefined {
   return fault ? undefined : frame?.body;
+}
+
+/** Returns the response if it doesn't decode, or has a broken batch. */
+export function findMalformedResponse({ fault, frame, bytes }: BrokerReply): MalformedBytes | undefined {
+  return frame && fault && fault.kind !== "order" ? toMalformedFrame(frame, bytes!) : undefined;
 }
 
 /** Reads the responses to requests that are already sent. */

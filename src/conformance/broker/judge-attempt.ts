@@ -15,7 +15,7 @@ import {
 } from "./check.ts";
 import { READABLE_RESPONSE } from "./checks/bytes.ts";
 import { VERSIONS_FALLBACK } from "./checks/manners.ts";
-import { type BrokerReply, readableBodyOf } from "./exchange.ts";
+import { type BrokerReply, findMalformedResponse, readableBodyOf } from "./exchange.ts";
 import { findHarmlessDifference, type HarmlessDifference } from "./harmless.ts";
 import {
   type CheckFailure,
@@ -202,5 +202,6 @@ function describeFailure(
     response: reply.bytes,
   };
   const message = reply.frame && { api: reply.frame.api.name, version: reply.frame.version };
-  return { result: "fail", reason: difference.reason, failure, request: requests[0]!.frame, ...message };
+  const malformed = difference.fault && findMalformedResponse(reply);
+  return { result: "fail", reason: difference.reason, failure, malformed, request: requests[0]!.frame, ...message };
 }

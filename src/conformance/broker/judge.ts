@@ -1,4 +1,5 @@
 import type { DecodedFrame } from "../../core/protocol/index.ts";
+import type { MistakeEvidence } from "../shared/index.ts";
 import { createByteFinder } from "./byte-finder.ts";
 import type { CheckStep, KafkaBehaviour, Rows } from "./check.ts";
 import type { BrokerReply, ReplyFault } from "./exchange.ts";
@@ -20,7 +21,7 @@ export const HAS_WAITED = "(has waited)";
 export const SERVED = "(serves the request)";
 
 /** The outcome of a check. */
-export interface CheckResult {
+export interface CheckResult extends MistakeEvidence {
   id: string;
   /** A note never fails a run. Only suite 4 and later have notes. */
   result: "pass" | "note" | "fail" | "absent" | "skipped";

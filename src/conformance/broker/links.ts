@@ -17,8 +17,9 @@ import { ConnectError, describeSocketError } from "../../live/net/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
 import type { Body } from "./check.ts";
 import { CrashError } from "./crash-error.ts";
-import { type BrokerReply, exchange } from "./exchange.ts";
+import { type BrokerReply, exchange, findMalformedResponse } from "./exchange.ts";
 import { requestFrame } from "./request-frame.ts";
+import { UnreadableError } from "./unreadable-error.ts";
 
 /** The connections of a run, one for each broker. */
 export class Links {
@@ -108,7 +109,8 @@ export class Links {
     for (const version of versions.filter((one) => !this.#broken.has(`${api} ${one}`))) {
       const request = outgoingOf(requestFrame(api, version, this.nextHeader(), body));
       if (!this.target.write) checkReadOnly([request], "add --write");
-      const { frame, fault, missing } = await this.send(endpoint, [request]);
+      const reply = await this.send(endpoint, [request]);
+      const { frame, fault, missing } = reply;
       // Bytes after the end leave the values whole.
       if (frame?.version === version && (!fault || frame.error?.code === "leftover")) {
         this.onAsked?.(endpoint, request, frame);
@@ -117,7 +119,9 @@ export class Links {
       if (missing?.kind === "silent" || fault?.field === "size")
         throw missing ?? new KwireError(fault!.reason, { code: "malformed", location });
       if (fault) this.#broken.add(`${api} ${version}`);
-      error = missing ?? (fault ? new KwireError(`${api}: ${fault.reason}`, { code: "malformed", location }) : error);
+      error =
+        missing ??
+        (fault ? new UnreadableError(`${api}: ${fault.reason}`, location, findMalformedResponse(reply)) : error);
     }
     throw error;
   }

@@ -160,8 +160,8 @@ export class CheckRun {
   #addCall(call: NodeCall): void {
     const hadFailed = this.#hasFailed;
     if (this.transcript.calls.length === 0 || call.faults.length > 0) this.state.markProgress();
-    for (const { ruleId, reason, isTolerated } of findRequestFlaws(call)) {
-      if (!isTolerated || ruleId === this.#check.rule) this.state.judge({ result: "fail", reason, ruleId });
+    for (const { ruleId, reason, isTolerated, malformed } of findRequestFlaws(call)) {
+      if (!isTolerated || ruleId === this.#check.rule) this.state.judge({ result: "fail", reason, ruleId, malformed });
       else if (this.#remarks.size < MAX_REMARKS) this.#remarks.add(reason);
     }
     const acks = call.refusal ? undefined : call.decoded?.body.acks;
@@ -306,7 +306,7 @@ export class CheckRun {
     }
     const facts = { check, ruleId: judgement?.ruleId ?? check.rule, remarks: [...this.#remarks] };
     if (!judgement) return { ...facts, result: "pass" };
-    const { result, reason, partition } = judgement;
+    const { result, reason, partition, malformed } = judgement;
     if (result === "absent") return { ...facts, result, reason };
     const unoffered = calls.find(({ refusal }) => refusal === "api");
     if (unoffered && judgement.isStop)
@@ -318,6 +318,14 @@ export class CheckRun {
     const ruleApis = getRule(facts.ruleId).apis.map(({ name }) => name);
     const stderr = adapter.exitCode || result === "timeout" ? adapter.readStderr() : [];
     const harm = hasFailed(judgement) ? (judgement.harm ?? "other") : undefined;
-    return { ...facts, result, reason, harm, exchanges: this.transcript.showExchanges(ruleApis, partition), stderr };
+    return {
+      ...facts,
+      result,
+      reason,
+      harm,
+      malformed,
+      exchanges: this.transcript.showExchanges(ruleApis, partition),
+      stderr,
+    };
   }
 }

@@ -1,4 +1,5 @@
 import { getRule } from "../../core/rules/index.ts";
+import type { MalformedBytes } from "../../inspect/malformed/index.ts";
 import { FaultSchedule, parseFault, ScriptedCluster } from "../cluster/index.ts";
 import type { CaseFacts } from "./case-facts.ts";
 import { Transcript } from "./transcript.ts";
@@ -19,6 +20,8 @@ export interface CheckJudgement {
   ruleId?: string | undefined;
   /** The partition whose exchanges show it. */
   partition?: string | undefined;
+  /** The bytes that don't decode. */
+  malformed?: MalformedBytes | undefined;
   /** The client only stopped or reported an error. It gave no wrong result. */
   isStop?: true;
   /** The library has stopped legally, so its adapter may exit before it has all results. */

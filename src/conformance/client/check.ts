@@ -1,4 +1,5 @@
 import type { NodeCall } from "../cluster/index.ts";
+import type { MistakeEvidence } from "../shared/index.ts";
 import type { CaseFacts } from "./case-facts.ts";
 import type { CheckState, ClientHarm } from "./check-state.ts";
 import type { AdapterEvent } from "./contract.ts";
@@ -33,7 +34,7 @@ export interface ClientJudge {
 }
 
 /** The outcome of a check. */
-export interface ClientResult {
+export interface ClientResult extends MistakeEvidence {
   check: ClientCheck;
   /** A `note` is a legal choice. A `timeout` proves nothing, but it's no pass. */
   result: "pass" | "note" | "fail" | "timeout" | "absent" | "skipped";

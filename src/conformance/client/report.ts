@@ -1,6 +1,15 @@
 import { availableParallelism } from "node:os";
+import { defaultCatalog } from "../../core/catalog/index.ts";
 import { getRule } from "../../core/rules/index.ts";
-import { AdapterReport, findMatches, hasFailed, LEFT_OUT, rejectUsage, selectChecks } from "../shared/index.ts";
+import {
+  AdapterReport,
+  addMistakes,
+  findMatches,
+  hasFailed,
+  LEFT_OUT,
+  rejectUsage,
+  selectChecks,
+} from "../shared/index.ts";
 import { CLIENT_CHECKS } from "./cases/all.ts";
 import type { ClientCheck, ClientResult } from "./check.ts";
 import type { CheckRun } from "./check-run.ts";
@@ -37,6 +46,15 @@ export class ClientReport extends AdapterReport<ClientEntry> {
     return super
       .setKnownFailures(text)
       .filter((pattern) => !unknowable.test(pattern) && findMatches(pattern, CLIENT_CHECKS).length === 0);
+  }
+
+  override async run(signal: AbortSignal): Promise<void> {
+    try {
+      await super.run(signal);
+    } finally {
+      const newFirst = this.checks.toSorted((a, b) => Number(a.isKnown) - Number(b.isKnown));
+      if (!signal.aborted) await addMistakes(defaultCatalog(), newFirst);
+    }
   }
 
   protected async runAdapter(signal: AbortSignal): Promise<void> {
@@ -84,7 +102,7 @@ export class ClientReport extends AdapterReport<ClientEntry> {
 
   protected listDetails(): object {
     const checks = this.checks.map(({ id, result, reason, check, ruleId, remarks, ...entry }) => {
-      const { exchanges, stderr, isKnown: known, command, capture, report, harm } = entry;
+      const { exchanges, stderr, isKnown: known, command, capture, report, harm, mistakes } = entry;
       const { text: rule, page } = getRule(ruleId);
       const facts = { id, result, reason, ruleId, rule, page, latent: check.isLatent === true };
       const evidence = exchanges && {
@@ -97,6 +115,7 @@ export class ClientReport extends AdapterReport<ClientEntry> {
         capture,
         report,
         harm,
+        mistakes,
       };
       return { ...facts, remarks: remarks?.length ? remarks : undefined, ...evidence, ...entry.explored };
     });

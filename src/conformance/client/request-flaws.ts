@@ -4,6 +4,7 @@ import type { DecodedFrame } from "../../core/protocol/index.ts";
 import { findRuleNotes } from "../../core/rules/index.ts";
 import { type Finding, type Found, keyOf, walk } from "../../core/trace/index.ts";
 import { Reader } from "../../core/wire/index.ts";
+import { type MalformedBytes, toMalformed, toMalformedFrame } from "../../inspect/malformed/index.ts";
 import { foundText } from "../../inspect/render/index.ts";
 import type { NodeCall } from "../cluster/index.ts";
 
@@ -13,7 +14,11 @@ export interface RequestFlaw {
   ruleId: string;
   /** A broker serves the request anyway, or a race can explain it. So the flaw only fails the checks of its own rule, and hides no other fault. */
   isTolerated: boolean;
+  /** The bytes, if the flaw is in their encoding. */
+  malformed?: MalformedBytes | undefined;
 }
+
+type EmbeddedError = Pick<RequestFlaw, "malformed"> & { text: string };
 
 /** The findings for which a broker rejects a batch. */
 const REJECTED: Partial<Record<Finding["code"], string>> = {
@@ -69,7 +74,9 @@ export function findRequestFlaws(call: NodeCall): RequestFlaw[] {
     ];
   if (!decoded) return [];
   const { error, findings, root } = decoded;
+  const malformed = toMalformedFrame(decoded, requestBytes);
   const unreadable = error && {
+    malformed,
     ruleId: "exact-fields",
     reason: `${error.message}.`,
     isTolerated: refusal !== "malformed",
@@ -79,10 +86,13 @@ export function findRequestFlaws(call: NodeCall): RequestFlaw[] {
     ...(unreadable ? [unreadable] : []),
     ...findings.map((found) => {
       const ruleId = api === "Produce" ? findRejectingRule(found) : undefined;
-      return flag(ruleId ?? "exact-fields", `${foundText(found)}.`, ruleId === undefined);
+      return { ...flag(ruleId ?? "exact-fields", `${foundText(found)}.`, ruleId === undefined), malformed };
     }),
     ...findRuleNotes(root).map(({ rule, text }) => flag(rule, `${text.split(". ")[0]}.`, !REFUSED.includes(rule))),
-    ...listEmbeddedErrors(decoded).map((text) => flag("embedded-version", `${text}.`, true)),
+    ...listEmbeddedErrors(decoded).map(({ text, ...evidence }) => ({
+      ...flag("embedded-version", `${text}.`, true),
+      ...evidence,
+    })),
     ...listImpossiblePartitions(decoded).map((text) => flag("existing-partition", `${text}.`)),
     ...(exceededLimit ? [flag(exceededLimit.ruleId, `${exceededLimit.fact}.`, true)] : []),
   ];
@@ -111,7 +121,7 @@ function listImpossiblePartitions({ api, root }: DecodedFrame): string[] {
   return [...facts];
 }
 
-function listEmbeddedErrors({ api, body }: DecodedFrame): string[] {
+function listEmbeddedErrors({ api, body }: DecodedFrame): EmbeddedError[] {
   const { protocols = [], assignments = [] } = body as {
     protocols?: { metadata: Uint8Array }[];
     assignments?: { assignment: Uint8Array }[];
@@ -122,10 +132,13 @@ function listEmbeddedErrors({ api, body }: DecodedFrame): string[] {
 }
 
 /** Returns the error that Java would have. */
-function readEmbedded(name: string, bytes: Uint8Array): string[] {
+function readEmbedded(name: string, bytes: Uint8Array): EmbeddedError[] {
   const version = bytes.length < 2 ? -1 : new Reader(bytes).int16();
-  if (version < 0) return [`a ${name} doesn't start with a version`];
+  if (version < 0) return [{ text: `a ${name} doesn't start with a version` }];
   const catalog = defaultCatalog();
-  const { error } = decode(catalog.layout(name, Math.min(version, catalog.newestVersion(name))), bytes, { start: 2 });
-  return error ? [error.message] : [];
+  const layout = catalog.layout(name, Math.min(version, catalog.newestVersion(name)));
+  const { error } = decode(layout, bytes, { start: 2 });
+  if (!error) return [];
+  const reading = { kind: "message", name, version: layout.version, stored: true } as const;
+  return [{ text: error.message, malformed: toMalformed({ reading, bytes, source: "user" }, { error, findings: [] }) }];
 }

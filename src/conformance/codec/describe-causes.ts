@@ -38,15 +38,16 @@ export function findCauses(checks: readonly CodecCheck[], formatRepeat: (id: str
   return [checks.filter((check) => !isKnownFailure(check)), checks.filter(isKnownFailure)]
     .flatMap((results) => groupByCause(results, checks))
     .map((group) => {
-      const [{ id, set, vector, deviation }] = group;
+      const [{ id, set, vector, deviation, mistakes }] = group;
       const { bytes } = vector.makeSample();
-      const field = deviation!.path || vector.path || undefined;
+      // Decoding often stops at a field after the wrong one.
+      const path = mistakes ? undefined : deviation!.path;
+      const field = path || vector.path || undefined;
       return {
         checks: group,
         bytes,
         field,
-        byteOffset:
-          (deviation!.path ? set.locate(bytes, deviation!.path) : undefined) ?? findFirstChange(group[0], bytes),
+        byteOffset: (path ? set.locate(bytes, path) : undefined) ?? findFirstChange(group[0], bytes),
         messages: groupsOf(group, (check) => check.set.schema).map(nameVersions),
         patterns: group[0].result === "fail" ? makePatterns(group, passed) : [],
         command: formatRepeat(id),

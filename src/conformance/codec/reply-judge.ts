@@ -1,8 +1,8 @@
 import type { StructValue } from "../../core/layout/index.ts";
 import { counted } from "../../core/text/index.ts";
-import type { Vector, VectorSample, VectorSet } from "../vectors/index.ts";
+import { readRecordsValue, type Vector, type VectorSample, type VectorSet } from "../vectors/index.ts";
 import type { CodecReply } from "./codec-adapter.ts";
-import { findDifferences } from "./differences.ts";
+import { findDifferences, type ValueDifference } from "./differences.ts";
 import { ForeignValues, isDamagedText } from "./foreign-value.ts";
 import { DAMAGED_TEXT, type Deviation, stripIndexes } from "./result.ts";
 import { hasChangedField, weighDifference } from "./weigh-difference.ts";
@@ -99,13 +99,15 @@ export class ReplyJudge {
       const reason = `Kafka can't read what the codec wrote: ${error.reason}.`;
       return [{ result: "fail", symptom: "unreadable", reason, path: error.path, written }];
     }
-    const deviations = [...findDifferences(expected, value)].flatMap(
-      (difference) => weighDifference(this.#set, vector, difference, "hex", this.#keptTags) ?? [],
-    );
-    if (end < bytes.length && vector.change !== "newer-version" && vector.change !== "partial-batch") {
-      const reason = `The codec wrote ${counted(bytes.length - end, "byte")} after the end of the message.`;
-      deviations.push({ result: "fail", symptom: "surplus", reason, written: { bytes, byteOffset: end } });
-    }
+    const hasSurplus = end < bytes.length && vector.change !== "newer-version" && vector.change !== "partial-batch";
+    // If bytes are left, the values before them may be misread.
+    const deviations = hasSurplus
+      ? [judgeSurplus(bytes, end)]
+      : [...findDifferences(expected, value)].flatMap((difference) => {
+          const deviation = weighDifference(this.#set, vector, difference, "hex", this.#keptTags);
+          if (deviation?.result !== "fail" || !hasBrokenBatch(difference)) return deviation ?? [];
+          return { ...deviation, written: { bytes, byteOffset: this.#set.locate(bytes, difference.path) ?? 0 } };
+        });
     const byteOffset = ["all-tags", "unknown-tag"].includes(vector.change)
       ? this.#set.locateUnorderedTag?.(bytes)
       : undefined;
@@ -115,6 +117,17 @@ export class ReplyJudge {
     }
     return deviations;
   }
+}
+
+function judgeSurplus(bytes: Uint8Array, end: number): Deviation {
+  const reason = `The codec wrote ${counted(bytes.length - end, "byte")} after the end of the message.`;
+  return { result: "fail", symptom: "surplus", reason, written: { bytes, byteOffset: end } };
+}
+
+function hasBrokenBatch({ path, actual }: ValueDifference): boolean {
+  if (!path.endsWith(".records") || !(actual instanceof Uint8Array)) return false;
+  const { error, end } = readRecordsValue(actual);
+  return error !== undefined || end < actual.length;
 }
 
 /** With a round trip, the written bytes show whether the codec has lost anything, or only the adapter. */

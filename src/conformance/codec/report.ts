@@ -1,8 +1,11 @@
+import type { Catalog } from "../../core/catalog/index.ts";
 import { getRule } from "../../core/rules/index.ts";
 import { toHex } from "../../core/wire/index.ts";
+import type { Reading } from "../../inspect/explanation/index.ts";
 import {
   type AdapterOptions,
   AdapterReport,
+  addMistakes,
   compilePatterns,
   LEFT_OUT,
   selectChecks,
@@ -16,13 +19,15 @@ import { runCodecChecks } from "./run-vectors.ts";
 /** The results of a codec. */
 export class CodecReport extends AdapterReport<CodecResult & { isIntended: boolean }> {
   readonly allChecks: readonly Vector[];
+  readonly #catalog: Catalog;
   readonly #sets: readonly VectorSet[];
   readonly #flags: readonly string[];
 
   /** @param catalogFlags the flags that chose the schemas of the sets */
-  constructor(options: AdapterOptions, sets: readonly VectorSet[], catalogFlags: readonly string[]) {
+  constructor(options: AdapterOptions, catalog: Catalog, sets: readonly VectorSet[], catalogFlags: readonly string[]) {
     super(options);
     this.allChecks = sets.flatMap(({ vectors }) => vectors);
+    this.#catalog = catalog;
     this.#sets = sets;
     this.#flags = ["--codec", ...catalogFlags];
   }
@@ -42,12 +47,27 @@ export class CodecReport extends AdapterReport<CodecResult & { isIntended: boole
     return { wanted, skipped };
   }
 
+  override async run(signal: AbortSignal): Promise<void> {
+    try {
+      await super.run(signal);
+    } finally {
+      if (!signal.aborted && this.checks.some(({ malformed }) => malformed))
+        await addMistakes(
+          this.#catalog,
+          this.findCauses().map(({ checks }) => checks[0]),
+        );
+    }
+  }
+
   protected async runAdapter(signal: AbortSignal): Promise<void> {
     const { command, timeoutMs, jobs = 1, save } = this.options;
     const { wanted, skipped } = this.select();
     const isWanted = (vector: Vector): boolean => wanted.has(vector);
     const onResult = (result: CodecResult): void =>
-      this.add({ isIntended: result.deviation?.symptom === "plain-failed", ...result }, wanted.size);
+      this.add(
+        { isIntended: result.deviation?.symptom === "plain-failed", malformed: findMalformed(result), ...result },
+        wanted.size,
+      );
     await runCodecChecks(this.#sets, { command, timeoutMs, jobs, signal, isWanted, onResult });
     const deviation = { ...LEFT_OUT, symptom: "left-out" };
     for (const set of this.#sets)
@@ -68,11 +88,18 @@ export class CodecReport extends AdapterReport<CodecResult & { isIntended: boole
   }
 }
 
+function findMalformed({ id, set, deviation }: CodecResult): CodecResult["malformed"] {
+  if (!deviation?.written || deviation.symptom === "tag-order") return undefined;
+  const { type, schema: name, version, startsWithVersion: stored = false } = set;
+  const reading: Reading = type === "records" ? { kind: "records" } : { kind: "message", name, version, stored };
+  return { reading, bytes: deviation.written.bytes, source: "user", cause: id };
+}
+
 function causeToJson({ checks, bytes, field, byteOffset, messages, patterns, command }: CodecCause): object {
-  const [{ id, result, isKnown: known, vector, deviation }] = checks;
+  const [{ id, result, isKnown: known, vector, deviation, mistakes }] = checks;
   const { id: ruleId, text: rule, page } = getRule(vector.ruleId);
   const { reason, written, stderr } = deviation!;
   const facts = { id, result, known, count: checks.length, reason, ruleId, rule, page, story: describeVector(vector) };
   const evidence = { field, byteOffset, hex: toHex(bytes), written: written && toHex(written.bytes), stderr };
-  return { ...facts, ...evidence, messages, patterns, command };
+  return { ...facts, ...evidence, mistakes, messages, patterns, command };
 }

@@ -1,3 +1,4 @@
+import type { MistakeEvidence } from "../shared/index.ts";
 import type { Vector, VectorSet } from "../vectors/index.ts";
 
 /** The symptom of a codec that turns bytes into text. */
@@ -19,7 +20,7 @@ export interface Deviation {
 }
 
 /** The outcome of one vector. */
-export interface CodecResult {
+export interface CodecResult extends MistakeEvidence {
   id: string;
   set: VectorSet;
   vector: Vector;

@@ -6,5 +6,6 @@ export type { BodyToSend, DecodedBody } from "./any-version.ts";
 export * from "./baseline.ts";
 export * from "./baseline-format.ts";
 export * from "./key-types.ts";
+export * from "./mistakes.ts";
 export * from "./report.ts";
 export * from "./selection.ts";

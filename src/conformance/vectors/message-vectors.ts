@@ -49,6 +49,7 @@ export function makeMessageVectors(catalog: Catalog, name: string, version: numb
     version,
     api,
     struct: layout.struct,
+    startsWithVersion,
     header: encodeHeader(catalog, layout),
     vectors: vectors.concat(changeBytes(layout, plain)).map((vector) => ({
       change: vector.change,

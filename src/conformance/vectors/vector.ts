@@ -40,6 +40,8 @@ export interface VectorSet {
   version: number;
   api?: Api | undefined;
   struct?: StructLayout;
+  /** Whether the bytes have the version before the fields of the schema. */
+  startsWithVersion?: boolean;
   /** The header that goes with a request or response. */
   header?: Uint8Array | undefined;
   /** The plain vector comes first. */

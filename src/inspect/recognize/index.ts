@@ -7,5 +7,6 @@ export { findMistakes, type MistakeReport } from "./find-mistakes.ts";
 export { applyFix } from "./fix.ts";
 export { foreignVerdict } from "./foreign.ts";
 export { recognizeScramText } from "./format-answers.ts";
+export { type MistakeAnswer, toMistakeAnswer } from "./mistake-answer.ts";
 export { addPayloads } from "./payloads.ts";
 export { explainRequestLog } from "./request-log.ts";

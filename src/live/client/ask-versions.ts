@@ -7,6 +7,9 @@ import { isFallback } from "./outgoing.ts";
 /** The body of an ApiVersions response. Before v3, it has no features. */
 export type ApiVersionsBody = Message<"ApiVersionsResponse", 0> & Partial<Message<"ApiVersionsResponse", 4>>;
 
+/** Gets an ApiVersions response before it is decoded. */
+type VersionsListener = (version: number, bytes: Uint8Array) => void;
+
 /** v4 is the first with all features. */
 const VERSIONS = [4, 3, 0] as const;
 
@@ -23,12 +26,14 @@ export const SOFTWARE: { clientSoftwareName: string; clientSoftwareVersion: stri
 export async function askVersions(
   channel: Channel,
   versions: readonly (0 | 3 | 4)[] = VERSIONS,
+  onResponse?: VersionsListener,
 ): Promise<{ body: ApiVersionsBody; bytes: Uint8Array }> {
   for (const version of versions) {
     const header = channel.nextHeader();
     await channel.write(requests.ApiVersions(version).encodeFrame(header, version === 0 ? {} : SOFTWARE));
     const bytes = await channel.readSmall("an ApiVersions response");
     if (isFallback(bytes)) continue;
+    onResponse?.(version, bytes);
     const body: ApiVersionsBody = channel.decode(responses.ApiVersions(version), header.correlationId, bytes);
     if (body.errorCode === 0) return { body, bytes };
     throw brokerError(channel, "ApiVersions failed", body);
@@ -45,10 +50,11 @@ export async function askVersions(
  */
 export async function openWithVersions(
   open: () => Promise<Channel>,
+  onResponse?: VersionsListener,
 ): Promise<{ channel: Channel; body: ApiVersionsBody; bytes: Uint8Array }> {
   const ask = async (channel: Channel, versions: readonly (0 | 3 | 4)[]) => {
     try {
-      return { channel, ...(await askVersions(channel, versions)) };
+      return { channel, ...(await askVersions(channel, versions, onResponse)) };
     } catch (error) {
       channel.close();
       throw error;

@@ -2,6 +2,7 @@ import { counted, duration } from "../../core/text/index.ts";
 import type { Blindspot } from "../../traffic/analysis/index.ts";
 import { flowsOf, type Ledger, selectFlows, topicFlowsOf } from "../ledger/index.ts";
 import { CHECKS } from "./checks/all.ts";
+import { malformedMessage } from "./checks/errors/malformed-message.ts";
 import { clusterReportOf } from "./cluster/cluster-report.ts";
 import { brokersText, clusterLeadOf, type Extent, extentOf, notSeenText } from "./extent.ts";
 import { copyLimitsOf } from "./filtered-copy.ts";
@@ -39,8 +40,8 @@ export function reportOf(
     ? "Nothing was checked: a filter matches no exchange"
     : headlineOf(
         ledger,
-        problemsIn(findings),
-        others > 0,
+        findings,
+        others > 0 || hasMalformed(unfiltered),
         notRead.some(({ isFault, kind }) => isFault && (kind === "file" || !extent.lacksPackets)),
         limits ? undefined : extent,
       );
@@ -90,23 +91,33 @@ function offTargetText({ questions, filter }: ReportChoice): string {
   return `A filter matches no exchange. Check its value.${caveat}`;
 }
 
+/** Malformed messages are only a note, because they may be those of a fork. */
+function hasMalformed(findings: readonly WrittenFinding[]): boolean {
+  return findings.some(({ id }) => id === malformedMessage.id);
+}
+
 function headlineOf(
   { exchanges, hasReadable, start, end, clients }: Ledger,
-  problems: number,
+  findings: readonly WrittenFinding[],
   hasOthers: boolean,
   isDamaged: boolean,
   extent: Extent | undefined,
 ): string {
+  const problems = problemsIn(findings);
   if (!hasReadable && problems === 0) return "Nothing was checked: no Kafka request could be read";
   if (exchanges === 0) return `${counted(problems, "problem")}, and no Kafka request`;
   const senders = `${clients.all.isFull ? "more than " : ""}${counted(clients.all.size, "client")}`;
-  const result = problems > 0 ? counted(problems, "problem") : `No ${hasOthers ? "matching " : ""}problems found`;
-  const traffic = `${isDamaged && problems === 0 ? "the readable part of " : ""}${duration(end - start)} of traffic from ${senders}`;
+  const noProblems = hasMalformed(findings)
+    ? "Malformed messages found"
+    : `No ${hasOthers ? "matching " : ""}problems found`;
+  const result = problems > 0 ? counted(problems, "problem") : noProblems;
+  const isClean = problems === 0 && !hasMalformed(findings);
+  const traffic = `${isDamaged && isClean ? "the readable part of " : ""}${duration(end - start)} of traffic from ${senders}`;
   const brokers = extent && brokersText(extent);
   const notSeen = extent ? notSeenText(extent) : "";
   if (!brokers) return `${result} in ${traffic}${notSeen}`;
   // "1 problem on 1 broker" would blame the broker.
-  return problems > 0
-    ? `${result} in ${traffic}, seen on ${brokers}${notSeen}`
-    : `${result} on ${brokers}, in ${traffic}${notSeen}`;
+  return isClean
+    ? `${result} on ${brokers}, in ${traffic}${notSeen}`
+    : `${result} in ${traffic}, seen on ${brokers}${notSeen}`;
 }

@@ -89,14 +89,14 @@ describe("a failure", () => {
   const start = () => withListGroups((request) => responses.ListGroups(0).encodeFrame(request, {}));
   const ONLY = ["--only", "bytes/ListGroups"];
 
-  test("shows the field, the byte, both responses and a command that repeats it", async () => {
+  test("shows the field, the byte, the mistake and a command that repeats it", async () => {
     using server = await start();
     const { code, stdout } = await kwire(["conformance", server.to, ...ONLY], "", { columns: 80 });
     expect(code).toBe(3);
     expect(stdout).toMatch(
       /: 2 checks failed, 1 passed\n\n 1\. unreadable: ListGroups [^(]+\(2\s+checks\)\n\nFAIL bytes\/ListGroups\/v1\n {2}Sent ListGroups v1\. Kafka responds to each version [^.]*\.\n {2}ListGroups v1, byte 0xe, groups: /,
     );
-    expect(stdout).toMatch(/00 \[end\]\n +Kafka 4\.4 +yours\n/);
+    expect(stdout).toMatch(/00 \[end\]\n +ListGroups response v1: 1 likely mistake\n/);
     expect(stdout).toContain("Similar failures: bytes/ListGroups/v2");
     const again = await kwire(/kwire (send .*)/.exec(stdout)![1]!.split(" "));
     expect([again.code, again.stderr]).toEqual([1, expect.stringContaining("byte 0xe, groups")]);

@@ -67,12 +67,11 @@ describe("the text", () => {
         the request's correlation ID and exactly that version's fields.
         ListGroups v1, byte 0xe, groups: needs 4 bytes, 0 left
         0x0006  00 03 00 00 00 00 00 00 [end]
-                                  Kafka 4.4   yours
-          (outcome)               a response  a response
-          errorCode               NONE (0)    NONE (0)
-          groups.length           1           -
-          groups[0].groupId       "<name>"    -
-          groups[0].protocolType  ""          -
+        ListGroups response v1: 1 likely mistake
+          The request is v1, but the response is v0.
+          The message lacks ThrottleTimeMs, an int32 before ErrorCode (new in v1). The
+          fix makes up a value: 0.
+          Or, about as likely: The message lacks Groups, an array after ErrorCode.
         kwire send --to 127.0.0.1:1 --bytes 0000000f001000010000000300056b77697265
         Guide (run kwire serve): http://127.0.0.1:4321/guides/messages/
         Similar failures: bytes/ListGroups/v2
@@ -273,6 +272,14 @@ test("--json has the evidence of a failure", async () => {
             },
           },
           "known": false,
+          "mistakes": {
+            "headline": "ListGroups response v1: 1 likely mistake",
+            "lines": [
+              "The request is v1, but the response is v0.",
+              "The message lacks ThrottleTimeMs, an int32 before ErrorCode (new in v1). The fix makes up a value: 0.",
+              "Or, about as likely: The message lacks Groups, an array after ErrorCode.",
+            ],
+          },
           "page": "guides/messages/",
           "reason": "needs 4 bytes, 0 left",
           "result": "fail",
@@ -318,12 +325,10 @@ test("--junit has a case for each check", async () => {
     <testcase classname="bytes" name="bytes/ListGroups/v1"><failure message="Sent ListGroups v1. Kafka responds to each version that it advertises, with the request&#39;s correlation ID and exactly that version&#39;s fields. ListGroups v1, byte 0xe, groups: needs 4 bytes, 0 left">Sent ListGroups v1. Kafka responds to each version that it advertises, with the request&#39;s correlation ID and exactly that version&#39;s fields.
     ListGroups v1, byte 0xe, groups: needs 4 bytes, 0 left
     0x0006  00 03 00 00 00 00 00 00 [end]
-                              Kafka 4.4   yours
-      (outcome)               a response  a response
-      errorCode               NONE (0)    NONE (0)
-      groups.length           1           -
-      groups[0].groupId       &#34;&#60;name&#62;&#34;    -
-      groups[0].protocolType  &#34;&#34;          -
+    ListGroups response v1: 1 likely mistake
+      The request is v1, but the response is v0.
+      The message lacks ThrottleTimeMs, an int32 before ErrorCode (new in v1). The fix makes up a value: 0.
+      Or, about as likely: The message lacks Groups, an array after ErrorCode.
     kwire send --to 127.0.0.1:1 --bytes 0000000f001000010000000300056b77697265</failure></testcase>
     <testcase classname="bytes" name="bytes/ListGroups/v2"><skipped message="known failure: needs 4 bytes, 0 left"/></testcase>
     <testcase classname="bytes" name="bytes/ListGroups/v3"><failure message="skipped with --strict: no permission: CLUSTER_AUTHORIZATION_FAILED"/></testcase>

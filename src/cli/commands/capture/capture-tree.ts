@@ -6,6 +6,7 @@ import { mistakeText } from "../../../core/mistakes/index.ts";
 import type { PayloadSchemas } from "../../../core/payload/index.ts";
 import { HIDDEN, traceRequestHeader } from "../../../core/protocol/index.ts";
 import { blankSecrets, openDoc } from "../../../inspect/edit/index.ts";
+import { nameMistakes, toMalformed } from "../../../inspect/malformed/index.ts";
 import { renderTree } from "../../../inspect/render/index.ts";
 import { apiTitle } from "../../../traffic/analysis/index.ts";
 import {
@@ -17,6 +18,7 @@ import {
 } from "../../../traffic/dissect/index.ts";
 import { isSecretTopic } from "../../../troubleshoot/story/index.ts";
 import { limitHeapFor } from "../../io/limit-heap.ts";
+import { formatMistakes, formatMistakesWithFix } from "../../io/mistakes-text.ts";
 import { printTree } from "../../io/print-pieces.ts";
 import { report } from "../../io/report.ts";
 import { style } from "../../io/style.ts";
@@ -111,7 +113,17 @@ export class TreeOutput implements CaptureOutput {
       );
     if (view.error?.code === "leftover") this.#terminal.warn(view.error.message);
     else if (view.error) report(this.#terminal, view.error);
+    if (subject.kind !== "frame" || !isWhole(exchange, direction)) return;
+    const reading = { ...subject, headerVersion: message.headerVersion! };
+    const malformed = toMalformed({ reading, bytes, source: direction === "request" ? "header" : "request" }, view);
+    const answer = malformed && (await nameMistakes(this.#catalog, malformed));
+    if (answer) this.#terminal.note(isOpen ? formatMistakesWithFix(answer) : formatMistakes(answer));
   }
+}
+
+/** Bytes that the capture lacks are no mistake of their sender. */
+function isWhole({ flaws }: Exchange, direction: CapturedMessage["direction"]): boolean {
+  return flaws.every((flaw) => flaw.direction !== direction || ["malformed", "leftover"].includes(flaw.kind));
 }
 
 /** Whether a message is one whose only possible secrets are the records of applications. */

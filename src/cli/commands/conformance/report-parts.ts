@@ -1,6 +1,6 @@
 /** The parts of the text that the kinds of report share. @module */
 
-import { countResults, hasFailed, type SuiteReport } from "../../../conformance/shared/index.ts";
+import { countResults, hasFailed, type MistakeEvidence, type SuiteReport } from "../../../conformance/shared/index.ts";
 import { counted } from "../../../core/text/index.ts";
 import { oneLine, style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
@@ -41,6 +41,11 @@ export function formatStderr(lines: readonly string[]): string[] {
   return lines.length > 0
     ? ["  The adapter's standard error ends with:", ...lines.map((line) => `    ${oneLine(line)}`)]
     : [];
+}
+
+/** Returns the lines that name the mistakes in a failure's bytes. */
+export function formatCheckMistakes({ mistakes }: MistakeEvidence, paragraph: Paragraph): string[] {
+  return mistakes ? [paragraph(mistakes.headline, "  "), ...mistakes.lines.map((line) => paragraph(line, "    "))] : [];
 }
 
 /** Lists the first few names, and counts the others. */

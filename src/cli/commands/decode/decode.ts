@@ -4,6 +4,7 @@ import { loadCodecs } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { recordsAsJson, splitBatches, traceRecords } from "../../../core/protocol/index.ts";
 import { kindOf, type Node } from "../../../core/trace/index.ts";
+import { SearchQuota, toMalformed } from "../../../inspect/malformed/index.ts";
 import { foundText } from "../../../inspect/render/index.ts";
 import { expectKind, isLogSegment } from "../../io/file-kind.ts";
 import { findInput, piecesOf, readInput } from "../../io/input.ts";
@@ -24,7 +25,7 @@ import { decodeLine, LINE_KEYS } from "../json-lines.ts";
 import { addPayloadOptions, namesSchemas, openPayloads, type PayloadFlags } from "../payloads/payload-options.ts";
 import { type Framing, messageReader } from "./message-reader.ts";
 import type { Printing } from "./print-messages.ts";
-import { type OutputForm, printMessages } from "./print-messages.ts";
+import { type OutputForm, printMessages, printMistakes } from "./print-messages.ts";
 
 interface DecodeOptions extends CatalogFlags, Framing, OutputForm, PayloadFlags {
   records?: boolean;
@@ -108,7 +109,14 @@ async function decodeCommand(
   const { name, version, file } = findInput(catalog, "decode", args);
   if (options.records && name !== undefined) throw usage("decode", "--records needs no message name: leave it out");
   const reader = messageReader(catalog, name, version, options);
-  const printing = { terminal, catalog, options, openRecords: await recordOpener(terminal, options) };
+  const printing: Printing = {
+    terminal,
+    catalog,
+    options,
+    quota: new SearchQuota(),
+    source: name === undefined ? "header" : "user",
+    openRecords: await recordOpener(terminal, options),
+  };
   const input = await readInput(terminal, file, "bytes (hex or binary)");
   // A body can begin with any bytes.
   if (!options.body) expectKind(input, file, ["segment", "frame", "hex"]);
@@ -136,26 +144,40 @@ function hasRecords(node: Node): boolean {
 }
 
 /** Prints record batches: one tree, or JSON for each. */
-async function printRecords({ terminal, catalog, options, openRecords }: Printing, bytes: Uint8Array): Promise<void> {
+async function printRecords(printing: Printing, bytes: Uint8Array): Promise<void> {
+  const { terminal, catalog, options, openRecords } = printing;
+  const input = { bytes, reading: { kind: "records" }, source: "user" } as const;
   await loadCodecs();
-  if (options.json) return printJson(terminal, bytes);
+  if (options.json) {
+    const areValid = await printJson(terminal, bytes);
+    if (!areValid) await printMistakes(printing, { ...input, cause: "records" });
+    return;
+  }
   const { root, findings, error } = traceRecords(catalog, bytes);
   await openRecords?.(root);
   if (options.hex) await printHex(terminal, bytes, root, "body");
   await printTree(terminal, root, { catalog });
   for (const found of findings) terminal.warn(foundText(found));
-  if (error) throw error;
+  const malformed = toMalformed(input, { error, findings });
+  if (error) report(terminal, error);
+  if (malformed) await printMistakes(printing, malformed);
 }
 
-/** Decodes each batch separately, so that a segment only takes the memory of its largest batch. */
-async function printJson(terminal: Terminal, bytes: Uint8Array): Promise<void> {
+/**
+ * Decodes each batch separately, so that a segment only takes the memory of its largest batch.
+ * @returns whether all batches are valid
+ */
+async function printJson(terminal: Terminal, bytes: Uint8Array): Promise<boolean> {
   let start = 0;
+  let areValid = true;
   for (const batch of splitBatches(bytes)) {
     const [json] = recordsAsJson().write(batch) as [JsonObject];
     await terminal.write(`${formatJson(json, 2)}\n`);
     const location = `batch at byte 0x${start.toString(16)}`;
     if (json.valid === false) terminal.warn(`${location}: the CRC is wrong`);
     if (typeof json.error === "string") report(terminal, new KwireError(json.error, { code: "malformed", location }));
+    areValid &&= json.valid !== false && json.error === undefined;
     start += batch.length;
   }
+  return areValid;
 }

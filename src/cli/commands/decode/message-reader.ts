@@ -1,4 +1,5 @@
 import type { Api, Catalog } from "../../../core/catalog/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
 import {
   type DecodedFrame,
   type DecodedMessage,
@@ -91,18 +92,28 @@ function sizeAt(input: Uint8Array, start: number): number | undefined {
   return size >= SMALLEST_FRAME - 4 && size <= LARGEST_FRAME ? size : undefined;
 }
 
+/** A small correlation ID is also the API key and version of a Produce request, so the rest of the header decides. */
+function hasRequestHeader(catalog: Catalog, bytes: Uint8Array, sizePrefix: boolean): boolean {
+  try {
+    const { error, header } = decodeRequest(catalog, bytes, { sizePrefix });
+    return !error || (typeof header.clientId === "string" && /^[ -~]+$/.test(header.clientId));
+  } catch (error) {
+    if (error instanceof KwireError) return false;
+    throw error;
+  }
+}
+
 /** Reads requests, and the responses to requests before them. */
 function conversationReader(catalog: Catalog, sizePrefix: boolean): MessageReader["read"] {
   const requests = new Map<unknown, { api: Api; version: number }>();
   const readResponse = (bytes: Uint8Array): DecodedFrame | undefined => {
     const at = sizePrefix ? 4 : 0;
     const asked = bytes.length < at + 4 ? undefined : requests.get(new Reader(bytes, at).int32());
-    const frame = asked && decodeFrame(catalog, asked.api, "response", asked.version, bytes, { sizePrefix });
-    return frame?.error ? undefined : frame;
+    return asked && decodeFrame(catalog, asked.api, "response", asked.version, bytes, { sizePrefix });
   };
   return (bytes) => {
     const response = readResponse(bytes);
-    if (response) return { frame: response };
+    if (response && (!response.error || !hasRequestHeader(catalog, bytes, sizePrefix))) return { frame: response };
     const frame = decodeRequest(catalog, bytes, { sizePrefix });
     requests.set(frame.header.correlationId, frame);
     return { frame };

@@ -2,23 +2,24 @@ import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson, type JsonValue, toJson } from "../../../core/codec/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
-import {
-  type DecodedFrame,
-  type DecodedMessage,
-  decodeMessage,
-  frameJson,
-  isSampleFrame,
-  messageToJson,
-  traceRequestHeader,
-} from "../../../core/protocol/index.ts";
+import { frameJson, isSampleFrame, messageToJson, traceRequestHeader } from "../../../core/protocol/index.ts";
 import { grouped } from "../../../core/text/index.ts";
 import { MAX_NODES, type Node } from "../../../core/trace/index.ts";
 import { toBase64 } from "../../../core/wire/index.ts";
+import {
+  type MalformedBytes,
+  nameMistakes,
+  type SearchQuota,
+  toMalformed,
+  toMalformedFrame,
+} from "../../../inspect/malformed/index.ts";
 import { foundText, renderTree } from "../../../inspect/render/index.ts";
+import { formatMistakesWithFix } from "../../io/mistakes-text.ts";
 import { printHex, printJson, printTree } from "../../io/print-pieces.ts";
 import { report } from "../../io/report.ts";
 import { style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
+import { findFramingHint } from "./framing-hint.ts";
 import type { Framing, MessageReader, ReadMessage } from "./message-reader.ts";
 
 /** Output of `kwire decode`: a tree, with the bytes above it, or JSON. */
@@ -33,6 +34,9 @@ export interface Printing {
   terminal: Terminal;
   catalog: Catalog;
   options: Framing & OutputForm;
+  quota: SearchQuota;
+  /** Who says what the bytes are: the arguments, the headers in the input, or a request that kwire has sent. */
+  source: MalformedBytes["source"];
   /** Adds nodes to the keys and values in a tree. */
   openRecords?: ((root: Node) => Promise<void>) | undefined;
 }
@@ -100,11 +104,38 @@ async function printMessage(
   }
   const place = part === undefined ? "" : `${part}, `;
   for (const found of findings) terminal.warn(`${place}${foundText(found)}`);
-  if (!error) return;
-  if (terminal.hasShortenedInput) throw error;
-  const { reason, code, location } = error;
-  const hint = frame ? await repairOf(catalog, bytes, frame) : prefixHint(catalog, bytes, message, options);
-  throw new KwireError(reason, { code, location, hint });
+  if (error) report(terminal, error, part);
+  const malformed = findMalformed(printing, reading, bytes);
+  if (malformed) await printMistakes(printing, malformed, error !== undefined && printing.source !== "request");
+}
+
+function findMalformed(
+  { options, source }: Printing,
+  { frame, message }: ReadMessage,
+  bytes: Uint8Array,
+): MalformedBytes | undefined {
+  if (frame) {
+    const malformed = toMalformedFrame(frame, bytes, options.sizePrefix);
+    return malformed && source === "user" ? { ...malformed, source } : malformed;
+  }
+  const { name, version } = message.layout;
+  return toMalformed({ bytes, source, reading: { kind: "message", name, version, stored: !options.body } }, message);
+}
+
+/**
+ * Says why bytes are malformed, unless earlier ones failed in the same way.
+ * @param mayBeMisframed whether a wrong flag can be the reason
+ */
+export async function printMistakes(
+  { terminal, catalog, quota }: Printing,
+  malformed: MalformedBytes,
+  mayBeMisframed = false,
+): Promise<void> {
+  if (terminal.hasShortenedInput || !quota.take(malformed.cause)) return;
+  const hint = mayBeMisframed && (await findFramingHint(catalog, malformed));
+  if (hint) return terminal.note(`  ${hint}`);
+  const answer = await nameMistakes(catalog, malformed);
+  if (answer) terminal.note(formatMistakesWithFix(answer));
 }
 
 /** The start of such a message would be millions of lines, and still not the answer. */
@@ -132,23 +163,4 @@ function jsonOf(catalog: Catalog, bytes: Uint8Array, { frame, message }: ReadMes
 
 function kafkaJsonOf(catalog: Catalog, { frame, message }: ReadMessage): JsonValue {
   return frame ? frameJson(catalog, frame) : toJson(message.layout, message.value).json;
-}
-
-/** Whether the bytes fit with the version before them, or without it. */
-function prefixHint(
-  catalog: Catalog,
-  bytes: Uint8Array,
-  { layout }: DecodedMessage,
-  { body = false }: Framing,
-): string | undefined {
-  if (decodeMessage(catalog, layout, bytes, { stored: body }).error) return undefined;
-  return body
-    ? "the bytes begin with the version of the message: leave out --body"
-    : "the bytes are a body without its version: add --body";
-}
-
-async function repairOf(catalog: Catalog, bytes: Uint8Array, frame: DecodedFrame): Promise<string | undefined> {
-  // Most runs don't need it, and it loads a lot.
-  const { repairHint } = await import("./repair-hint.ts");
-  return repairHint(catalog, bytes, frame.api.name, frame.version, frame.direction);
 }

@@ -2,8 +2,10 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
+import { decodeFrame } from "../../../core/protocol/index.ts";
 import { Reader, toHex } from "../../../core/wire/index.ts";
 import { PRESETS } from "../../../inspect/edit/index.ts";
+import { type MalformedBytes, SearchQuota, toMalformedFrame } from "../../../inspect/malformed/index.ts";
 import { errorCodesOf, errorCodesText } from "../../../inspect/render/index.ts";
 import {
   type ApiVersionsBody,
@@ -21,11 +23,13 @@ import {
 } from "../../../live/client/index.ts";
 import { limitHeapFor } from "../../io/limit-heap.ts";
 import { printLines } from "../../io/print-pieces.ts";
+import { report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { ADD_SCHEMAS_OPTION, type CatalogFlags, collect, openCatalog } from "../arguments.ts";
-import { type OutputForm, printMessages } from "../decode/print-messages.ts";
+import { type OutputForm, type Printing, printMessages, printMistakes } from "../decode/print-messages.ts";
 import { addBrokerFlags, type BrokerFlags } from "./broker-flags.ts";
 import { targetOfFlags } from "./flag-target.ts";
+import { describeRequestMistakes } from "./request-mistakes.ts";
 import { type RequestFlags, type RequestSource, readRequestSource } from "./request-source.ts";
 import { renderValues } from "./values-text.ts";
 
@@ -94,11 +98,24 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
   await loadCodecs();
   const catalog = await openCatalog(terminal, flags);
   const source = await readRequestSource(terminal, catalog, args, flags, target.clientId);
+  const printing: Printing = {
+    terminal,
+    catalog,
+    options: { ...flags, sizePrefix: true },
+    quota: new SearchQuota(),
+    source: "request",
+  };
   let channel: Channel | undefined;
   let bytes: Uint8Array | undefined;
   let awaited: Outgoing | undefined;
+  let malformedVersions: MalformedBytes | undefined;
+  const checkVersions = (version: number, response: Uint8Array): void => {
+    const frame = decodeFrame(catalog, catalog.api("ApiVersions"), "response", version, response);
+    malformedVersions = toMalformedFrame(frame, response);
+  };
   try {
-    const opened = source instanceof Uint8Array ? undefined : await openWithVersions(() => openChannel(target));
+    const opened =
+      source instanceof Uint8Array ? undefined : await openWithVersions(() => openChannel(target), checkVersions);
     channel = opened?.channel;
     bytes = source instanceof Uint8Array ? source : negotiated(catalog, opened!, source);
     const requests = splitRequests(bytes, catalog);
@@ -116,32 +133,20 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
       awaited = request;
       const response = await channel.read();
       const owner = request.correlationId === undefined ? request : ownerOf(response, request, requests);
-      await printResponse(terminal, catalog, owner, response, flags);
+      await printResponse(printing, owner, response, flags);
       if (owner !== request) throw orderError(request, owner, channel.address);
       checkCorrelation(request, response, channel.address);
     }
   } catch (error) {
-    const explained = await explainMissing(target, awaited, error);
-    throw terminal.hasShortenedInput ? explained : await addRepair(catalog, bytes, explained);
+    report(terminal, await explainMissing(target, awaited, error));
+    if (malformedVersions && !channel) await printMistakes(printing, malformedVersions);
   } finally {
     channel?.close();
   }
-}
-
-/** Adds the fix for the first malformed request to an error, if `explain` knows one. */
-async function addRepair(catalog: Catalog, bytes: Uint8Array | undefined, error: unknown): Promise<unknown> {
-  if (!bytes || !(error instanceof KwireError)) return error;
-  const requests = splitRequests(bytes, catalog);
-  const index = requests.findIndex(({ frame }) => !frame || frame.error || frame.findings.length > 0);
-  if (index < 0) return error;
-  const { explain } = await import("../../../troubleshoot/explain/index.ts");
-  // With a wrong size, the bytes after the request belong to it too.
-  const { verdicts, frames } = explain(catalog, bytes.subarray(requests[index]!.bytes.byteOffset - bytes.byteOffset));
-  const { kind, title, faults, fix } = (frames[0]?.verdicts ?? verdicts)[0]!;
-  if (kind !== "request" || !fix) return error;
-  const { reason, code, location } = error;
-  const lines = [error.hint, `${index > 0 ? `Frame ${index + 1}, ` : ""}${title}: ${faults[0]}`, `Fix: ${fix.text}.`];
-  return new KwireError(reason, { code, location, hint: lines.filter(Boolean).join("\n  "), cause: error });
+  // A broker responds to some malformed requests, such as those with a broken batch.
+  const mistakes =
+    bytes && !terminal.hasShortenedInput && (await describeRequestMistakes(catalog, bytes, terminal.exitCode !== 0));
+  if (mistakes) terminal.note(mistakes);
 }
 
 /** Writes the request in the highest version that fits. The newest ones may need topic IDs instead of names. */
@@ -179,19 +184,18 @@ function orderError(expected: Outgoing, owner: Outgoing, location: string): Kwir
 }
 
 async function printResponse(
-  terminal: Terminal,
-  catalog: Catalog,
+  printing: Printing,
   request: Outgoing,
   bytes: Uint8Array,
   flags: SendFlags,
 ): Promise<void> {
+  const { terminal, catalog } = printing;
   if (flags.binary) return terminal.write(bytes);
   limitHeapFor(bytes);
   const frame = decodeResponse(request, bytes, catalog);
   if (frame) {
     const isTree = !flags.json && !flags.kafkaJson;
     const errors = isTree && !frame.error ? errorCodesOf(frame.root) : undefined;
-    const printing = { terminal, catalog, options: { ...flags, sizePrefix: true } };
     // Only the tree shows where a response is broken or unusual.
     if (flags.values && !frame.error && frame.findings.length === 0)
       await printLines(terminal, renderValues(catalog, frame, bytes));

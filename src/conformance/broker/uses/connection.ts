@@ -2,10 +2,11 @@ import { API_KEYS, defaultCatalog } from "../../../core/catalog/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
 import { type DecodedFrame, decodeFrame } from "../../../core/protocol/index.ts";
+import type { MalformedBytes } from "../../../inspect/malformed/index.ts";
 import { type ApiVersionsBody, type Channel, isFallback, outgoingOf } from "../../../live/client/index.ts";
 import { socketFailureOf } from "../../../live/net/index.ts";
 import type { Body } from "../check.ts";
-import { type BrokerReply, readReply } from "../exchange.ts";
+import { type BrokerReply, findMalformedResponse, readReply } from "../exchange.ts";
 import { requestFrame } from "../request-frame.ts";
 import { type UseClock, UseProblem } from "./problem.ts";
 import type { WireProfile } from "./profile.ts";
@@ -29,6 +30,8 @@ export class ImitatedConnection {
   readonly #clock: UseClock;
   readonly #turns = new TurnQueue();
   #correlationId = 0;
+  /** The last response, if it is malformed. */
+  #malformed: MalformedBytes | undefined;
 
   constructor(channel: Channel, profile: WireProfile, clientId: string, clock: UseClock) {
     this.#channel = channel;
@@ -73,6 +76,7 @@ export class ImitatedConnection {
       const sentAt = Date.now();
       await this.#channel.write(request.bytes);
       const reply = await readReply(this.#channel, [request], Math.max(1, this.#clock.deadline - sentAt));
+      this.#malformed = findMalformedResponse(reply);
       return { reply, waitedMs: Date.now() - sentAt };
     });
     return turn.catch((error) => {
@@ -128,7 +132,12 @@ export class ImitatedConnection {
 
   #fail(cell: UseProblem["cell"], api: ApiName, version: number, text: string, retry?: "reconnect"): UseProblem {
     this.close();
-    return new UseProblem(cell, `${api} v${version} ${text}`, { api, version, ...(retry && { retry }) });
+    return new UseProblem(cell, `${api} v${version} ${text}`, {
+      api,
+      version,
+      malformed: this.#malformed,
+      ...(retry && { retry }),
+    });
   }
 }
 

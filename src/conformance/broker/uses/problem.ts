@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ApiName } from "../../../core/messages/index.ts";
+import type { MalformedBytes } from "../../../inspect/malformed/index.ts";
 
 /** What a cell of the table says. It never says "works", because kwire only imitates the client. */
 export type UseCell = "passes" | "stops" | "unclear" | "skipped";
@@ -7,6 +8,8 @@ export type UseCell = "passes" | "stops" | "unclear" | "skipped";
 interface ProblemDetails {
   api?: ApiName;
   version?: number;
+  /** The response that the client couldn't read, or has misread. */
+  malformed?: MalformedBytes | undefined;
   /** The advertised versions show it, so it holds even if the broker has crashed since. */
   isCertain?: true;
   /** Why a client would try again: it waits for the broker to get ready, or opens another connection. */

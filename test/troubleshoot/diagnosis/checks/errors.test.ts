@@ -392,7 +392,7 @@ describe("malformed-message", () => {
         [
           "Broker 10.0.0.1:9092 sent 1 malformed ListOffsets response",
           "The bytes don't fit the version in the request's header.",
-          "Open the evidence to see the field where decoding stops. For a fork of Kafka, pass its schemas with --add-schemas.",
+          "Open the evidence with kwire capture --tree, which names the sender's likely mistakes. For a fork of Kafka, pass its schemas with --add-schemas.",
         ],
       ],
       [{ topics: 0 }, "nothing"],

@@ -2,6 +2,7 @@ import { BrokerReport, describeUncheckedRules, LATEST_BROKER_SUITE } from "../..
 import { requireMatches, selectChecks, splitPatterns } from "../../../../conformance/shared/index.ts";
 import { KwireError } from "../../../../core/error/index.ts";
 import type { BrokerTarget } from "../../../../live/client/index.ts";
+import { formatMistakes } from "../../../io/mistakes-text.ts";
 import type { Terminal } from "../../../io/terminal.ts";
 import { usage } from "../../arguments.ts";
 import { targetOfFlags } from "../../send/flag-target.ts";
@@ -41,8 +42,11 @@ export async function testBroker(
       }),
     });
   } catch (error) {
-    if (!(error instanceof KwireError && report.crashCommand)) throw error;
-    const hint = `Restart it, then repeat the request: ${report.crashCommand}`;
+    const { crashCommand, startMistakes } = report;
+    const hint = crashCommand
+      ? `Restart it, then repeat the request: ${crashCommand}`
+      : startMistakes && formatMistakes(startMistakes, "  ").trimStart();
+    if (!(error instanceof KwireError && hint)) throw error;
     throw new KwireError(error.reason, { code: error.code, location: error.location, hint });
   } finally {
     const names = `the topics and groups that start with ${report.prefix}`;

@@ -4,7 +4,7 @@ import {
   type BrokerReport,
   USES_SUITE,
 } from "../../../../conformance/broker/index.ts";
-import { countResults, type Reported } from "../../../../conformance/shared/index.ts";
+import { countResults, listMistakeLines, type Reported } from "../../../../conformance/shared/index.ts";
 import { groupsByKey } from "../../../../core/collections/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 import { ForcedStop } from "../../../io/interruptible.ts";
@@ -118,9 +118,10 @@ function toJunitResult(check: Reported<BrokerEntry>): JunitCase["result"] {
   const { result, reason, failure, isProblem, command } = check;
   if (result === "pass") return undefined;
   if (!isProblem) return { kind: "skipped", message: `${result === "fail" ? "known failure" : result}: ${reason}` };
-  if (!failure && result === "fail") return { kind: "failure", message: reason!, details: check.checkCommand };
+  if (!failure && result === "fail")
+    return { kind: "failure", message: reason!, details: [...listMistakeLines(check), check.checkCommand].join("\n") };
   if (!failure) return { kind: "failure", message: `skipped with --strict: ${reason}` };
   const lines = [ruleLine(failure), failureLine(check)];
-  const details = [...lines, ...failureDetails(failure, 160), command].join("\n");
+  const details = [...lines, ...failureDetails(failure, 160), ...listMistakeLines(check), command].join("\n");
   return { kind: "failure", message: lines.join(" "), details };
 }

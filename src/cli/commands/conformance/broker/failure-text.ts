@@ -5,6 +5,7 @@ import {
   type CheckResult,
   listVersionSenders,
 } from "../../../../conformance/broker/index.ts";
+import { formatMistakes } from "../../../io/mistakes-text.ts";
 import { SERVED_SITE } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { widest } from "../../../io/table.ts";
@@ -24,7 +25,7 @@ export function failureText(
   label: string,
   columns: number | undefined,
 ): string {
-  const { id, version, failure, command, checkCommand } = first;
+  const { id, version, failure, mistakes, command, checkCommand } = first;
   const paragraph = (text: string): string => wrap(`  ${prose(text)}`, columns);
   const lines = [
     `${style("red", "FAIL")} ${style("bold", id)}${label}`,
@@ -32,6 +33,7 @@ export function failureText(
     paragraph(ruleLine(failure!)),
     paragraph(failureLine(first)),
     ...failureDetails(failure!, (columns ?? PIPE_WIDTH) - 2).map((line) => `  ${line}`),
+    ...(mistakes ? [wrap(formatMistakes(mistakes, "  "), columns)] : []),
     // A behaviour needs the steps before it.
     formatToCopy(command!.length <= LONGEST_COMMAND && !id.startsWith("behaviour") ? command! : checkCommand),
     formatToCopy(`Guide (run kwire serve): ${SERVED_SITE}${failure!.rule.page}`),
@@ -79,8 +81,8 @@ function bytesAround({ response, byteOffset }: CheckFailure): string[] {
 }
 
 function sideBySide({ kafka, rows, row, differingRows = [], fault }: CheckFailure, width: number): string[] {
-  // The values of a response to another request mean nothing.
-  if (!kafka || fault === "order") return [];
+  // The values of a response to another request mean nothing, and neither do misread ones.
+  if (!kafka || fault) return [];
   const keys = [...new Set([...Object.keys(kafka.rows), ...Object.keys(rows)])];
   const first = Math.max(0, keys.indexOf(row!) - ROWS_AROUND);
   const shown = keys.slice(first, first + 2 * ROWS_AROUND + 1);

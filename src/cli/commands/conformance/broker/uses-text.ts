@@ -1,6 +1,7 @@
 import type { BrokerReport, UseEntry } from "../../../../conformance/broker/index.ts";
 import { groupsByKey } from "../../../../core/collections/index.ts";
 import { counted } from "../../../../core/text/index.ts";
+import { formatMistakes } from "../../../io/mistakes-text.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { widest } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
@@ -66,5 +67,8 @@ function formatReason(sharing: readonly UseEntry[], number: number, columns: num
   const known = sharing.every(({ check }) => check.isKnown) ? " This is a known failure." : "";
   const label = `${number}. `.padStart(4);
   const text = prose(`${clients}: ${oneLine(sharing[0]!.check.reason!)}.${known}`);
-  return label + wrap(" ".repeat(label.length) + text, columns).trimStart();
+  const indent = " ".repeat(label.length);
+  const { mistakes } = sharing[0]!.check;
+  const lines = [indent + text, ...(mistakes ? [formatMistakes(mistakes, indent)] : [])];
+  return label + wrap(lines.join("\n"), columns).trimStart();
 }

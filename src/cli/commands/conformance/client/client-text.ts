@@ -4,7 +4,13 @@ import {
   type ClientReport,
   listCaseLines,
 } from "../../../../conformance/client/index.ts";
-import { commandLine, countResults, hasFailed, type Reported } from "../../../../conformance/shared/index.ts";
+import {
+  commandLine,
+  countResults,
+  hasFailed,
+  listMistakeLines,
+  type Reported,
+} from "../../../../conformance/shared/index.ts";
 import { groupsByKey, groupsOf, type Some } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
 import type { JunitCase } from "../../../io/junit-xml.ts";
@@ -12,7 +18,14 @@ import { SERVED_SITE } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { table } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
-import { formatStderr, formatToCopy, formatVerdict, listSome, type Paragraph } from "../report-parts.ts";
+import {
+  formatCheckMistakes,
+  formatStderr,
+  formatToCopy,
+  formatVerdict,
+  listSome,
+  type Paragraph,
+} from "../report-parts.ts";
 
 const SHOWN_REMARKS = 5;
 
@@ -67,6 +80,7 @@ export function formatFailure([first, ...others]: Some<Reported<ClientEntry>>, p
   const lines = [
     `${style("red", result.toUpperCase())} ${style("bold", id)}`,
     paragraph(reason!, "  "),
+    ...formatCheckMistakes(first, paragraph),
     paragraph(
       result === "timeout" && !replays
         ? "A timeout doesn't prove a fault. On a slow machine, raise --timeout or lower --jobs."
@@ -103,6 +117,13 @@ export function toJunitCase(reported: Reported<ClientEntry>): JunitCase {
         message: `${hasFailed(reported) ? "known failure" : reported.explored?.unconfirmed ? "unconfirmed" : result}: ${reason}`,
       },
     };
-  const details = [getRule(ruleId).text, check.caseFile ?? check.story, ...exchanges, ...stderr, command].join("\n");
+  const details = [
+    ...listMistakeLines(reported),
+    getRule(ruleId).text,
+    check.caseFile ?? check.story,
+    ...exchanges,
+    ...stderr,
+    command,
+  ].join("\n");
   return { ...names, result: { kind: result === "timeout" ? "error" : "failure", message: reason, details } };
 }

@@ -19,10 +19,11 @@ import { formatCodecReport } from "./codec-text.ts";
 export async function testCodec(terminal: Terminal, adapter: string[], flags: ConformanceFlags): Promise<void> {
   limitHeap();
   const options = readAdapterOptions(adapter, flags, LATEST_CODEC_SUITE);
-  const sets = chooseVectorSets(await openCatalog(terminal, flags));
+  const catalog = await openCatalog(terminal, flags);
+  const sets = chooseVectorSets(catalog);
   const given = { "--schemas": flags.schemas, "--add-schemas": flags.addSchemas, "--release": flags.release };
   const catalogFlags = Object.entries(given).flatMap(([flag, value]) => (value === undefined ? [] : [flag, value]));
-  const report = new CodecReport(options, sets, catalogFlags);
+  const report = new CodecReport(options, catalog, sets, catalogFlags);
   if (flags.list) return listChecks(terminal, report, sets, flags);
   return runAndReport(terminal, flags, report, {
     formatText: () => formatCodecReport(report, terminal.columns),

@@ -1,4 +1,5 @@
 import type { CodecReport } from "../../../../conformance/codec/index.ts";
+import { listMistakeLines } from "../../../../conformance/shared/index.ts";
 import { describeVector } from "../../../../conformance/vectors/index.ts";
 import { groupsOf } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
@@ -11,13 +12,22 @@ export function listCodecCases(report: CodecReport): JunitCase[] {
   const failures = report
     .findCauses()
     .filter((cause) => cause.checks[0].result === "fail")
-    .map(({ checks: [{ id, set, vector, deviation, isKnown }], field, bytes, messages, command }): JunitCase => {
-      const message = `${isKnown ? "known failure: " : ""}${field ? `${field}: ` : ""}${deviation!.reason}`;
-      const details = [getRule(vector.ruleId).text, describeVector(vector), toHex(bytes), messages.join("; "), command]
-        .concat(deviation!.stderr ?? [])
-        .join("\n");
-      return { classname: set.schema, name: id, result: { kind: isKnown ? "skipped" : "failure", message, details } };
-    });
+    .map(
+      ({ checks: [{ id, set, vector, deviation, isKnown, mistakes }], field, bytes, messages, command }): JunitCase => {
+        const message = `${isKnown ? "known failure: " : ""}${field ? `${field}: ` : ""}${deviation!.reason}`;
+        const details = [
+          ...listMistakeLines({ mistakes }),
+          getRule(vector.ruleId).text,
+          describeVector(vector),
+          toHex(bytes),
+          messages.join("; "),
+          command,
+        ]
+          .concat(deviation!.stderr ?? [])
+          .join("\n");
+        return { classname: set.schema, name: id, result: { kind: isKnown ? "skipped" : "failure", message, details } };
+      },
+    );
   const others = groupsOf(report.checks, ({ set }) => set)
     .filter((results) => results.every(({ result }) => result !== "fail"))
     .map((results): JunitCase => {

@@ -9,7 +9,14 @@ import { oneLine, style } from "../../../io/style.ts";
 import { table } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
 import { formatBytesAround } from "../bytes-around.ts";
-import { formatStderr, formatToCopy, formatVerdict, listSome, type Paragraph } from "../report-parts.ts";
+import {
+  formatCheckMistakes,
+  formatStderr,
+  formatToCopy,
+  formatVerdict,
+  listSome,
+  type Paragraph,
+} from "../report-parts.ts";
 
 const SHOWN_CAUSES = 30;
 const SHOWN_PATTERNS = 8;
@@ -67,6 +74,7 @@ function formatFailure(
   const lines = [
     `${style("red", "FAIL")} ${style("bold", oneLine(id))}`,
     paragraph(place ? `${place}: ${reason}` : reason, "  "),
+    ...formatCheckMistakes(checks[0], paragraph),
     paragraph(rule.text, "  "),
     paragraph(`The vector has ${counted(bytes.length, "byte")}. ${describeVector(vector)}`, "  "),
     `    vector   ${formatBytesAround(bytes, byteOffset ?? written?.byteOffset)}`,

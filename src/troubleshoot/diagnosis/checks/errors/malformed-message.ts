@@ -24,7 +24,7 @@ export const malformedMessage: Check<{ call: Call; direction: "request" | "respo
       during: [messages.first, messages.last],
       summary: `${capital(direction === "request" ? theClient(client) : theBroker(broker, ledger))} sent ${amountOf(messages.count, `malformed ${api} ${direction}`)}`,
       details: ["The bytes don't fit the version in the request's header."],
-      fix: "Open the evidence to see the field where decoding stops. For a fork of Kafka, pass its schemas with --add-schemas.",
+      fix: "Open the evidence with kwire capture --tree, which names the sender's likely mistakes. For a fork of Kafka, pass its schemas with --add-schemas.",
       evidence: messages.evidence,
       picture: countPicture("Malformed messages", api, messages),
     };
