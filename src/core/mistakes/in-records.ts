@@ -5,27 +5,6 @@ import { RecordMeasurer } from "./record-measurer.ts";
 
 const COMPRESSION_BITS = 7;
 
-/** A batch, and its lengths that count themselves. Those of compressed records aren't among them. */
-interface MiscountedBatch {
-  start: number;
-  end: number;
-  lengths: SelfCount[];
-}
-
-/** Returns the batches in a range that have lengths that count themselves. */
-export function selfCountsIn(bytes: Uint8Array, start: number, end: number): MiscountedBatch[] {
-  const batches: MiscountedBatch[] = [];
-  for (let at = start; at + BATCH.magic.at < end; ) {
-    const size = actualBatchSize(bytes, at, end);
-    if (size <= BATCH.magic.at || at + size > end) break;
-    const own = batchLengthOf(bytes, at, size);
-    const lengths = [...(own ? [own] : []), ...recordLengthsOf(bytes, at, size)];
-    if (lengths.length > 0) batches.push({ start: at, end: at + size, lengths });
-    at += size;
-  }
-  return batches;
-}
-
 /** Checks only the first batch and its first record, which is fast. A writer repeats its mistake in all of them. */
 export function firstSelfCount(bytes: Uint8Array, start: number, end: number): SelfCount | undefined {
   if (start + BATCH.magic.at >= end) return undefined;

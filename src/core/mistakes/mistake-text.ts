@@ -32,7 +32,7 @@ export function mistakeText(mistake: Mistake): string {
 }
 
 /** Describes a length that counts itself. */
-export function selfCountText({ of, at, expected, got }: SelfCount): string {
+function selfCountText({ of, at, expected, got }: SelfCount): string {
   const place = of === "frame" ? "" : ` at byte 0x${at.toString(16)}`;
   const more = got - expected === OFFSET_AND_LENGTH ? " and the offset before it" : "";
   return `The ${LENGTHS[of]}${place} counts itself${more}: expected ${expected}, got ${got}.`;

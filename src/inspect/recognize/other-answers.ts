@@ -1,13 +1,17 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { FRAME_SIZE, hasOwnSize, readSaslToken, traceRequestHeader } from "../../core/protocol/index.ts";
+import { BATCH, TRUNCATED_BATCH } from "../../core/records/index.ts";
 import { createNode, formatPart, isFault } from "../../core/trace/index.ts";
 import { formatUuid } from "../../core/wire/index.ts";
 import { type Answer, type Certainty, keyReasons, type Verdict, verdictOf } from "../explanation/index.ts";
 import { findingText } from "../render/index.ts";
+import { correctBatches } from "./batches/correct-batches.ts";
+import { findSuspectBatch } from "./batches/suspect-batch.ts";
 import { decodeReading, decodingFaults } from "./decode-reading.ts";
 import { envelopeAnswers } from "./envelope-answers.ts";
 import type { Budget } from "./examiner.ts";
 import { findMistakes } from "./find-mistakes.ts";
+import { applyFix } from "./fix.ts";
 import { formatAnswers, pointToFormat } from "./format-answers.ts";
 import type { PricedBytes } from "./priced-bytes.ts";
 
@@ -62,8 +66,17 @@ function recordsVerdict(catalog: Catalog, bytes: Uint8Array, budget: Budget, cer
   // Brokers truncate the last batch of a response, but never the only one.
   const why = count > 0 ? remarks.map((text) => `At the end: ${text}, which is normal.`) : [];
   const cut = count > 0 ? [] : remarks.map((text) => `The input is ${text}. Or the length at byte 0x8 is too high.`);
-  const title = bytes[16] === 2 ? batches : `Message set of magic ${bytes[16]}`;
-  const report = findMistakes(catalog, reading, bytes, { source: undefined, budget: budget.search, decoded });
+  const suspect = findSuspectBatch(decoded.root.children);
+  // A truncated batch is checked on its own, so that the valid ones before it aren't read again.
+  const isValid =
+    !suspect ||
+    (suspect.of === TRUNCATED_BATCH &&
+      correctBatches(bytes, { start: suspect.start, end: suspect.end, isProduced: false }, budget.search).length === 0);
+  const report = isValid
+    ? undefined
+    : findMistakes(catalog, reading, bytes, { source: undefined, budget: budget.search, decoded });
+  const magic = (report?.fix ? applyFix(bytes, report.fix) : bytes)[BATCH.magic.at]!;
+  const title = magic < 2 ? `Message set of magic ${magic}` : batches;
   if (report) {
     const { faults, mistakes, fix } = report;
     return { ...verdictOf("records", certainty, title), faults, mistakes, fix, reading, decoded };

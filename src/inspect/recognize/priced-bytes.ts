@@ -15,6 +15,10 @@ const CRC_BITS = 32;
 /** Prices of a batch whose length counts itself, and of a few bytes after a batch that are too few for another length. */
 const COUNTS_ITSELF = 7;
 const SCRAP = 10;
+/** The first 3 bytes of a time from 2004 to 2039, in milliseconds. */
+const TIME_PREFIX = 1;
+/** How far a missing or wider field moves the magic of a batch. */
+const HEAD_SHIFTS = [0, -4, 4];
 const MAGIC_AT = BATCH.magic.at;
 const SMALLEST_BATCH = LOG_OVERHEAD + SMALLEST_MESSAGE;
 const LARGEST_BATCH = 1 << 27;
@@ -92,6 +96,26 @@ export class PricedBytes {
 
   /** Returns the extra price of bytes that should be records. It's negative if they look like a batch. */
   batchBits(at: number, length: number): number {
+    const bits = this.#headBits(at, length);
+    // Inside a message, a wrong head more likely means that the records start elsewhere.
+    return at === 0 && bits >= 0 && this.#hasBatchTimes() ? -LIKE_BATCH : bits;
+  }
+
+  /** Whether the bytes start like a batch whose fields before the magic are wrong: with magic 2, and then two times. */
+  #hasBatchTimes(): boolean {
+    const isTime = (at: number): boolean => at < this.size && this.int(at, 4) >> 8 === TIME_PREFIX;
+    return (
+      this.int(0, 4) === 0 &&
+      HEAD_SHIFTS.some(
+        (shift) =>
+          isTime(BATCH.baseTimestamp.at + shift) &&
+          isTime(BATCH.maxTimestamp.at + shift) &&
+          this.int(MAGIC_AT + shift, 1) === 2,
+      )
+    );
+  }
+
+  #headBits(at: number, length: number): number {
     if (length <= MAGIC_AT) return NO_BATCH;
     // Too few bytes to decide.
     if (at + MAGIC_AT >= this.size) return 0;

@@ -30,7 +30,7 @@ async function mistakesIn(capture: Buffer): Promise<string[]> {
 }
 
 /** A title, the messages, the ID of the finding, the warning of the row, and the sentence. */
-const CASES: [string, Sent[], string, string, string][] = [
+const CASES: [string, Sent[], string, string, string, string?][] = [
   [
     "a correlation ID of 0",
     [client(metadataV0(7)), broker(metadataV0Response(0))],
@@ -93,6 +93,7 @@ const CASES: [string, Sent[], string, string, string][] = [
     COUNTS_ITSELF,
     "records length counts itself in the request",
     "records length at byte 0x26 counts itself: expected 73, got 77.",
+    "The length of Records counts itself.",
   ],
   [
     "the compact length of a records field",
@@ -100,6 +101,7 @@ const CASES: [string, Sent[], string, string, string][] = [
     COUNTS_ITSELF,
     "records length counts itself in the request",
     "records length at byte 0x1f counts itself: expected 73, got 74.",
+    "The length of Records counts itself.",
   ],
   [
     "the lengths of a frame, its records and their batch",
@@ -107,6 +109,7 @@ const CASES: [string, Sent[], string, string, string][] = [
     COUNTS_ITSELF,
     "records length counts itself in the request",
     "records length at byte 0x26 counts itself: expected 73, got 77.",
+    "The length of Records counts itself.",
   ],
   [
     "the length of a batch",
@@ -114,6 +117,7 @@ const CASES: [string, Sent[], string, string, string][] = [
     COUNTS_ITSELF,
     "batch length counts itself in the request",
     "batch length at byte 0x28 counts itself: expected 61, got 65.",
+    "BatchLength counts itself.",
   ],
   [
     "the lengths of fetched batches, with their offsets",
@@ -121,6 +125,7 @@ const CASES: [string, Sent[], string, string, string][] = [
     COUNTS_ITSELF,
     "batch length counts itself in the response",
     "batch length at byte 0x3d counts itself and the offset before it: expected 61, got 73.",
+    "BatchLength counts itself and the offset before it.",
   ],
   [
     "the length of a record",
@@ -128,6 +133,7 @@ const CASES: [string, Sent[], string, string, string][] = [
     COUNTS_ITSELF,
     "record length counts itself in the request",
     "record length at byte 0x67 counts itself: expected 11, got 12.",
+    "The length of a record counts itself.",
   ],
   [
     "the length of a string",
@@ -135,15 +141,16 @@ const CASES: [string, Sent[], string, string, string][] = [
     COUNTS_ITSELF,
     "string length counts itself in the request",
     "string length at byte 0x13 counts itself: expected 3, got 5.",
+    "The length of Name counts itself.",
   ],
 ];
 
-describe.each(CASES)("%s", (_, sent, id, warning, sentence) => {
+describe.each(CASES)("%s", (_, sent, id, warning, sentence, explained = sentence) => {
   const capture = captureOf(sent);
 
   test("is named by explain", () => {
     const { verdicts } = explain(defaultCatalog(), together(...sent)[1]);
-    expect(verdicts[0]!.faults.join(" ")).toContain(sentence);
+    expect(verdicts[0]!.faults.join(" ")).toContain(explained);
   });
 
   test("is named in the table, its notes and the tree", async () => {

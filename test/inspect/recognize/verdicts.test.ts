@@ -39,10 +39,18 @@ const PRODUCE = "00000070 0000 0003 00000001 0000 ffff 0001 00007530 00000001 00
 
 test.each([
   ["a right one passes", batch(1), /^$/],
-  ["a lower one is a fault", batch(0), /: expected 1 for these records, got 0$/],
+  ["a lower one is a fault", batch(0), /^LastOffsetDelta doesn't match the last record/],
   ["a higher one is normal after compaction", batch(2), /^$/],
-  ["a higher one is a fault if no leader has stored the batch", batch(2, "ffffffff"), /expected 1 .* got 2$/],
-  ["a higher one is a fault in a Produce request", PRODUCE + batch(2), /^topicData.* expected 1 .* got 2$/],
+  [
+    "a higher one is a fault if no leader has stored the batch",
+    batch(2, "ffffffff"),
+    /^LastOffsetDelta doesn't match the last record/,
+  ],
+  [
+    "a higher one is a fault in a Produce request",
+    PRODUCE + batch(2),
+    /^LastOffsetDelta doesn't match the last record/,
+  ],
 ])("last offset delta: %s", (_title, hex, fault) => expect(first(hex).faults.join()).toMatch(fault));
 
 test.each([
@@ -72,7 +80,7 @@ test("the tree of a frame with a size of 0 has that size, and the whole body", (
 });
 
 test("a fix leaves no error that the API never returns, and the expected size is that of the fix", () => {
-  const { faults, fix } = first("00000012 00000000 0000 0020 02 0012 0000 0004 00 00000000 00");
+  const { mistakes, fix } = first("00000012 00000000 0000 0020 02 0012 0000 0004 00 00000000 00");
   expect(fix!.text).toBe("Remove 00 20 at 0xa, and set the size to 19");
-  expect(faults).toEqual(["2 bytes too many at byte 0xa (before apiKeys).", "The size is wrong: expected 19, got 18."]);
+  expect(mistakes!.map(({ text }) => text)).toEqual(["The message has 2 extra bytes after ErrorCode.", "The size is wrong: expected 19, got 18."]);
 });

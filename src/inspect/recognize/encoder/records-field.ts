@@ -1,6 +1,7 @@
 import type { SizedTypeLayout } from "../../../core/layout/index.ts";
-import { type Node, walk } from "../../../core/trace/index.ts";
+import type { Node } from "../../../core/trace/index.ts";
 import { correctBatches } from "../batches/correct-batches.ts";
+import { findSuspectBatch } from "../batches/suspect-batch.ts";
 import { type Change, measureGrowth } from "./change.ts";
 import { encodeLength } from "./length-ways.ts";
 import type { StepBudget } from "./skimmer.ts";
@@ -11,17 +12,22 @@ export interface RecordsField {
   at: number;
   start: number;
   end: number;
+  /** The batches before this position are known to be valid. */
+  suspectAt?: number;
   /** The mistake in its length, if it has one. */
   mistake?: string | undefined;
 }
 
-/** Lists the records fields of a tree. */
+/** Lists the records fields of a tree whose batches may have mistakes. */
 export function listRecordsFields(root: Node): RecordsField[] {
   const fields: RecordsField[] = [];
-  walk(root, ({ of, children: [length], start, end }) => {
-    if (of.kind === "field" && of.type.kind === "records" && length && length.end < end)
-      fields.push({ type: of.type, at: start, start: length.end, end });
-  });
+  const visit = ({ of, children, start, end }: Node): void => {
+    if (of.kind === "field" && of.type.kind === "records") {
+      const suspect = findSuspectBatch(children.slice(1));
+      if (suspect) fields.push({ type: of.type, at: start, start: children[0]!.end, end, suspectAt: suspect.start });
+    } else for (const child of children) visit(child);
+  };
+  visit(root);
   return fields;
 }
 
@@ -35,8 +41,8 @@ export function correctRecordsField(
   isProduced: boolean,
   budget: StepBudget,
 ): Change[] {
-  const { type, at, start, end, mistake } = field;
-  const changes = correctBatches(bytes, { start, end, isProduced }, budget);
+  const { type, at, start, end, mistake, suspectAt = start } = field;
+  const changes = correctBatches(bytes, { start: suspectAt, end, isProduced }, budget);
   const growth = measureGrowth(changes);
   if (growth === 0 && !mistake) return changes;
   return [{ at, remove: start - at, insert: encodeLength(type, end - start + growth), mistake }, ...changes];
