@@ -16,6 +16,13 @@ export const RELEASE_ORDER: string[] = [
 
 export const CORRECTIONS: Correction[] = [
   {
+    since: "0.8.0",
+    now: "`explain` keeps the version of `--as`, a header or a pasted request",
+    example:
+      "explain 000000160003000100000007000464656d6f7fffffff7fff7fff --json: .output[0].verdicts[0].bits: 116.37867474489127 → 116.39070900816523",
+    covers: [/^explain \w+(?:7fff7fff|\.{3}) --json: .*\.bits: /],
+  },
+  {
     since: "0.7.0",
     now: "gzip data that zlib refuses",
     example:

@@ -16,10 +16,7 @@ export function formatMistakes({ headline, lines }: Omit<MistakeAnswer, "fix">, 
 export function formatMistakesWithFix(answer: MistakeAnswer): string {
   if (!answer.fix) return formatMistakes(answer);
   const { text, bytes, faults } = answer.fix;
-  return [
-    formatMistakes({ ...answer, lines: [...answer.lines, ...faults] }),
-    ...formatFix(text, bytes),
-  ].join("\n");
+  return [formatMistakes({ ...answer, lines: [...answer.lines, ...faults] }), ...formatFix(text, bytes)].join("\n");
 }
 
 /** Indents a line of an answer. It continues to the right of its number. */

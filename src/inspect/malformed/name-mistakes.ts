@@ -15,7 +15,7 @@ export async function nameMistakes(
   if (bytes.length > MAX_SEARCHED_BYTES) return undefined;
   const { findMistakes, toMistakeAnswer } = await import("../recognize/index.ts");
   const report = findMistakes(catalog, reading, bytes, { source });
-  return report && toMistakeAnswer(catalog, reading, bytes, report);
+  return report && toMistakeAnswer(reading, bytes, report);
 }
 
 /**

@@ -1,15 +1,15 @@
 import { type Catalog, headerVersionOf } from "../../core/catalog/index.ts";
 import type { NodeBudget } from "../../core/trace/index.ts";
 import type { DecodedBytes } from "../explanation/index.ts";
-import type { Candidate } from "./candidates.ts";
 import { decodeReading } from "./decode-reading.ts";
 import type { MessageReading } from "./encoder/expected-message.ts";
 import type { StepBudget } from "./encoder/skimmer.ts";
-import { findMistakes, type MistakeReport } from "./find-mistakes.ts";
+import { findMistakes, MAX_SEARCH_STEPS, type MistakeReport } from "./find-mistakes.ts";
 import { applyFix, withOwnSize } from "./fix.ts";
 import { Meter } from "./meter.ts";
 import { modelOf } from "./model.ts";
 import { PricedBytes } from "./priced-bytes.ts";
+import type { Candidate } from "./ranking.ts";
 
 /** The work that is left for an explanation: nodes of trees, steps of ranking messages, and steps of finding mistakes. */
 export interface Budget extends NodeBudget, StepBudget {
@@ -55,16 +55,31 @@ export function createExaminer(catalog: Catalog, bytes: Uint8Array, priced: Pric
   };
 }
 
-/** Returns the price of a candidate with its mistakes, without that of its start. It's Infinity if it has none. */
-export function priceMistakes(catalog: Catalog, { source, pattern, start }: Candidate, bytes: Uint8Array, { report }: Examination, budget: StepBudget): number {
+/**
+ * Returns the price of a candidate with its mistakes, without that of its start. It's Infinity if it has none.
+ * @param winningBits a price below this needn't be exact
+ */
+export function priceMistakes(
+  catalog: Catalog,
+  { source, pattern, start }: Candidate,
+  bytes: Uint8Array,
+  { report }: Examination,
+  winningBits: number,
+): number {
   if (!report) return Infinity;
-  if (source === "user" || source === "request") return report.bits;
-  if (!report.fix || report.mistakeBits === undefined) return source && report.fix ? report.bits : Infinity;
-  // A message that nobody has named competes with all others, so its values need the same prices as theirs.
+  const isGiven = source === "user" || source === "request";
+  if (isGiven && report.bits < winningBits) return report.bits;
+  if (!report.fix || report.mistakeBits === undefined)
+    return isGiven || (source && report.fix) ? report.bits : Infinity;
+  // It competes with other messages, so its values need the same prices as theirs.
   const model = modelOf(catalog);
   const corrected = new PricedBytes(model.prices, applyFix(bytes, report.fix));
   const state = { ...start, bits: report.mistakeBits, left: [], classes: [] };
-  return new Meter(model, corrected, budget).read(pattern, state, { bits: Infinity, end: corrected.size }) ? state.bits : Infinity;
+  const isRead = new Meter(model, corrected, { steps: MAX_SEARCH_STEPS }).read(pattern, state, {
+    bits: Infinity,
+    end: corrected.size,
+  });
+  return Math.min(isRead ? state.bits : Infinity, isGiven ? report.bits : Infinity);
 }
 
 function chooseReading(catalog: Catalog, { pattern: { name, type }, framing, versions }: Candidate): MessageReading {

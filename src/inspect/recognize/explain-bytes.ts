@@ -1,13 +1,14 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { hasOwnSize } from "../../core/protocol/index.ts";
 import { explainFewBytes, type Verdict } from "../explanation/index.ts";
-import { findCandidates, type Hint, MARGIN } from "./candidates.ts";
+import { findCandidates, type Hint } from "./candidates.ts";
 import { type Budget, createExaminer, priceMistakes } from "./examiner.ts";
 import { foreignVerdict, unknownBytes } from "./foreign.ts";
 import { messageAnswers } from "./message-answer.ts";
 import { modelOf } from "./model.ts";
 import { otherAnswers } from "./other-answers.ts";
 import { MAX_PRICED_BYTES, PricedBytes } from "./priced-bytes.ts";
+import { MARGIN } from "./ranking.ts";
 
 /** An answer is likely if the next one costs this many bits more. With {@link MARGIN} more, it is certain. */
 const LIKELY = 3;
@@ -24,13 +25,8 @@ export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget
   const priced = new PricedBytes(modelOf(catalog).prices, bytes.subarray(0, MAX_PRICED_BYTES));
   const unexplained = NOT_KAFKA + (isSized ? MARGIN : -1.5 * Math.log2(1 + priced.size)) + priced.rawBits();
   const examine = createExaminer(catalog, bytes, priced, budget);
-  const candidates = findCandidates(
-    catalog,
-    priced,
-    isSized,
-    hint,
-    budget,
-    (candidate) => priceMistakes(catalog, candidate, bytes, examine(candidate), budget),
+  const candidates = findCandidates(catalog, priced, isSized, hint, budget, (candidate, winningBits) =>
+    hint.isShortened && !isSized ? Infinity : priceMistakes(catalog, candidate, bytes, examine(candidate), winningBits),
   );
   const answers = [
     ...messageAnswers(candidates, { catalog, bytes, budget, hint, examine }),

@@ -2,10 +2,10 @@ import { type Catalog, formatVersions } from "../../core/catalog/index.ts";
 import { counted } from "../../core/text/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import type { DecodedBytes, Reading, Verdict } from "../explanation/index.ts";
-import type { Candidate } from "./candidates.ts";
 import { decodingFaults } from "./decode-reading.ts";
 import type { Examination } from "./examiner.ts";
 import { describeSizeFault, describeTruncated, findSizeFault } from "./frame-size.ts";
+import type { Candidate } from "./ranking.ts";
 
 /**
  * Describes the mistakes in a candidate, with their fix. If none are known, says where decoding stopped.

@@ -4,7 +4,7 @@ import { Reader } from "../../core/wire/index.ts";
 import type { DecodedBytes, EncoderMistake, Fix, Reading } from "../explanation/index.ts";
 import { correctBatches } from "./batches/correct-batches.ts";
 import { decodeReading, decodingFaults } from "./decode-reading.ts";
-import { applyChanges, type Change, listMistakes } from "./encoder/change.ts";
+import { applyChanges, type ByteChange, listMistakes } from "./encoder/change.ts";
 import { Corrector } from "./encoder/corrector.ts";
 import { expectMessage } from "./encoder/expected-message.ts";
 import { explainFields, type FieldsAnswer, type VersionSource } from "./encoder/explain-fields.ts";
@@ -20,6 +20,8 @@ import { MAX_PRICED_BYTES, PricedBytes } from "./priced-bytes.ts";
 export interface MistakeReport {
   /** The whole answer, with the texts of the mistakes among its lines. */
   faults: string[];
+  /** The last faults, which remain after the fix. Only they can quote values. */
+  remaining: string[];
   /** Empty if the bytes are truncated, or another message. */
   mistakes: EncoderMistake[];
   /** Its text and its edits have bytes of the message, which may be secret. */
@@ -69,18 +71,21 @@ export function findMistakes(
   const answer = findChanges(catalog, reading, { ...decoded, bytes }, options);
   if (!answer) return undefined;
   const { bits, lead, changes, ties } = answer;
-  const withoutFix = lead.length > 0 ? { faults: lead, mistakes: [], fix: undefined, bits } : undefined;
+  const withoutFix = lead.length > 0 ? { faults: lead, remaining: [], mistakes: [], fix: undefined, bits } : undefined;
   if (changes.length === 0 && (decoded.error || !isSized || hasOwnSize(bytes))) return withoutFix;
   const fixed = changes.length > 0 ? decode(applyChanges(bytes, changes)) : decoded;
   if (fixed.error && fixed.error.code !== "limit") return withoutFix;
   const mistakes = [...listMistakes(changes), ...(isSized ? findSizeMistakes(bytes, fixed.bytes) : [])];
-  const faults = [
-    ...lead,
-    ...mistakes.map(({ text }) => text),
-    ...ties,
-    ...decodingFaults({ ...fixed, error: undefined }),
-  ];
-  return { faults, mistakes, fix: createFix(bytes, changes, isSized), bits, mistakeBits: answer.mistakeBits };
+  const remaining = decodingFaults({ ...fixed, error: undefined });
+  const faults = [...lead, ...mistakes.map(({ text }) => text), ...ties, ...remaining];
+  return {
+    faults,
+    remaining,
+    mistakes,
+    fix: createFix(bytes, changes, isSized),
+    bits,
+    mistakeBits: answer.mistakeBits,
+  };
 }
 
 function findChanges(
@@ -91,11 +96,11 @@ function findChanges(
 ): FieldsAnswer | undefined {
   const { bytes, root, error, findings } = decoded;
   const { source, budget = { steps: MAX_SEARCH_STEPS } } = options;
-  const inBatches = (changes: Change[]): FieldsAnswer => ({ bits: Infinity, lead: [], changes, ties: [] });
+  const inBatches = (changes: ByteChange[]): FieldsAnswer => ({ bits: Infinity, lead: [], changes, ties: [] });
   if (reading.kind === "records")
     return inBatches(correctBatches(bytes, { start: 0, end: bytes.length, isProduced: false }, budget));
   const name = reading.kind === "frame" ? catalog.api(reading.api)[reading.direction].name : reading.name;
-  const correctRecords = (field: RecordsField): Change[] =>
+  const correctRecords = (field: RecordsField): ByteChange[] =>
     correctRecordsField(bytes, field, name === "ProduceRequest", budget);
   if (!error && findings.every(({ finding }) => finding.code !== "wrong-tag-size"))
     return inBatches(listRecordsFields(root).flatMap(correctRecords));
@@ -104,7 +109,7 @@ function findChanges(
   const priced = options.priced ?? new PricedBytes(modelOf(catalog).prices, bytes);
   const corrector = new Corrector(bytes, correctRecords);
   return explainFields(
-    { parts, bytes: priced, start, end: bytes.length, budget },
+    { parts, bytes: priced, start, end: bytes.length, budget, isGuess: !source },
     { catalog, reading, corrector, source },
   );
 }
@@ -112,7 +117,8 @@ function findChanges(
 function findSizeMistakes(frame: Uint8Array, corrected: Uint8Array): EncoderMistake[] {
   const written = new Reader(frame).int32();
   const fault = findSizeFault(written, [frame.length - 4, corrected.length - 4]);
-  // The size is only compared with the corrected bytes if that shows how it is wrong.
-  const { length } = fault === findSizeFault(written, [frame.length - 4]) ? frame : corrected;
+  const isOfWrongBytes =
+    fault !== "is wrong" && fault !== "is 0" && fault === findSizeFault(written, [frame.length - 4]);
+  const { length } = isOfWrongBytes ? frame : corrected;
   return fault ? [{ text: describeSizeFault(fault, length - 4, written), places: [{ start: 0, end: 4 }] }] : [];
 }

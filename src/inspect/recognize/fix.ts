@@ -2,7 +2,7 @@ import { hasOwnSize } from "../../core/protocol/index.ts";
 import { listed } from "../../core/text/index.ts";
 import { type ByteEdit, editedBytes, isSameBytes, spacedHex } from "../../core/wire/index.ts";
 import type { Fix } from "../explanation/index.ts";
-import { applyChanges, type Change } from "./encoder/change.ts";
+import { applyChanges, type ByteChange } from "./encoder/change.ts";
 
 const MAX_SHOWN = 8;
 /** Each edit copies all bytes, so more changes become one edit. */
@@ -23,7 +23,7 @@ export function withOwnSize(frame: Uint8Array): Uint8Array {
  * Makes a fix of changes, and corrects the size of the frame too.
  * @param isSized whether the bytes start with the size of the rest
  */
-export function createFix(bytes: Uint8Array, changes: readonly Change[], isSized: boolean): Fix {
+export function createFix(bytes: Uint8Array, changes: readonly ByteChange[], isSized: boolean): Fix {
   const changed = applyChanges(bytes, changes);
   const size = isSized ? sizeEdit(changed) : undefined;
   const [first] = changes;
@@ -45,9 +45,14 @@ function sizeEdit(frame: Uint8Array): ByteEdit | undefined {
 }
 
 function editText({ at, remove, insert }: ByteEdit, bytes: Uint8Array): string {
-  if (remove > 0 && remove < insert.length && isSameBytes(bytes.subarray(at, at + remove), insert.subarray(0, remove)))
-    return editText({ at: at + remove, remove: 0, insert: insert.subarray(remove) }, bytes);
-  const old = shown(bytes.subarray(at, at + remove));
+  const removed = bytes.subarray(at, at + remove);
+  if (remove > 0 && remove < insert.length) {
+    if (isSameBytes(removed, insert.subarray(0, remove)))
+      return editText({ at: at + remove, remove: 0, insert: insert.subarray(remove) }, bytes);
+    if (isSameBytes(removed, insert.subarray(-remove)))
+      return editText({ at, remove: 0, insert: insert.subarray(0, -remove) }, bytes);
+  }
+  const old = shown(removed);
   const place = `at 0x${at.toString(16)}`;
   if (remove === 0) return `Insert ${shown(insert)} ${place}`;
   return insert.length === 0 ? `Remove ${old} ${place}` : `Replace ${old} with ${shown(insert)} ${place}`;

@@ -17,7 +17,8 @@ const MAX_TEXT = 250;
 const MAX_COUNT = 1000;
 
 /**
- * Returns changes that may correct a message at a step, and how unusual each fault is. Each one undoes a common mistake: a
+ * Returns changes with which a message may fit at a step, and their prices. They only rank the messages.
+ * Each one undoes a common mistake: a
  * missing or extra byte or field, a number of half the size, or a length that is off by one or has another type.
  * @param place the bits of the place among all fields
  * @param most highest price of a fix
@@ -53,6 +54,7 @@ export function possibleFixes(
   if (said <= bytes.size) {
     addLength(own, said + 1, size > 1 ? OTHER_LENGTH : said < 0 ? EMPTY_AS_NULL : COUNT_ITSELF);
     addLength(own, said - 1, OTHER_LENGTH);
+    if (size > 1 && kind !== "array") addLength(own, said - size, COUNT_ITSELF);
   }
   // The length may have another type, or be missing.
   for (const width of [0, 1, 2, 4]) {

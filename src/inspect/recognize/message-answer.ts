@@ -4,11 +4,12 @@ import { findRuleNotes } from "../../core/rules/index.ts";
 import { type Node, type NodeBudget, walk } from "../../core/trace/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import { type Answer, type Certainty, type DecodedBytes, type Verdict, verdictOf } from "../explanation/index.ts";
-import type { Candidate, Hint } from "./candidates.ts";
+import type { Hint } from "./candidates.ts";
 import { decodeReading } from "./decode-reading.ts";
 import type { Examiner } from "./examiner.ts";
 import { faultsOf } from "./faults.ts";
 import { modelOf } from "./model.ts";
+import type { Candidate } from "./ranking.ts";
 
 /** Versions that cost this many bits more than the likeliest one aren't named. */
 const FAR = 8;
@@ -78,6 +79,10 @@ function messageVerdict(group: readonly Candidate[], certainty: Certainty, conte
   if (reading.kind === "frame" && !reading.sizePrefix) why.push("It has no size in front.");
   const isCut = hint.isShortened === true && !hasOwnSize(bytes);
   const { faults, mistakes, fix } = faultsOf(catalog, best, examination, decoded, isCut);
+  if (fix && decoded.error && !best.source && type === "response")
+    why.push(
+      "A response doesn't name its API or version, so kwire guessed them. Another version would have other mistakes.",
+    );
   const fits = fix !== undefined || fitsAsItIs(best, decoded);
   const isGuess = !fits && !namesItself(best);
   const isSound = faults.length === 0 && !decoded.error && !isGuess && near.length === 1;

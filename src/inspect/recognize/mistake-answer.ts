@@ -1,10 +1,7 @@
-import type { Catalog } from "../../core/catalog/index.ts";
-import type { Reading, Verdict } from "../explanation/index.ts";
-import { decodeReading, decodingFaults } from "./decode-reading.ts";
+import type { Reading } from "../explanation/index.ts";
 import { countMistakes, numberFaults } from "./fault-lines.ts";
+import type { MistakeReport } from "./find-mistakes.ts";
 import { applyFix } from "./fix.ts";
-
-const MAX_NODES = 500_000;
 
 /** What a command says about malformed bytes. Only `fix` has values of the message. */
 export interface MistakeAnswer {
@@ -17,22 +14,11 @@ export interface MistakeAnswer {
 }
 
 /** Splits the result of a search into what any command can print, and what may be secret. */
-export function toMistakeAnswer(
-  catalog: Catalog,
-  reading: Reading,
-  bytes: Uint8Array,
-  report: Pick<Verdict, "faults" | "mistakes" | "fix">,
-): MistakeAnswer {
+export function toMistakeAnswer(reading: Reading, bytes: Uint8Array, report: MistakeReport): MistakeAnswer {
   const headline = [nameReading(reading), countMistakes(report)].filter(Boolean).join(": ");
-  const lines = numberFaults(report);
-  if (!report.fix) return { headline, lines, fix: undefined };
-  const corrected = decodeReading(catalog, reading, applyFix(bytes, report.fix), { left: MAX_NODES });
-  const faults = decodingFaults({ ...corrected, error: undefined });
-  return {
-    headline,
-    lines: lines.filter((line) => !faults.includes(line)),
-    fix: { text: report.fix.text, bytes: corrected.bytes, faults },
-  };
+  const { faults, remaining, fix } = report;
+  const lines = numberFaults(report).slice(0, faults.length - remaining.length);
+  return { headline, lines, fix: fix && { text: fix.text, bytes: applyFix(bytes, fix), faults: remaining } };
 }
 
 function nameReading(reading: Reading): string {

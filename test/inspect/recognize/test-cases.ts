@@ -180,14 +180,14 @@ function testRecognition(cases: ByteCase[], count: number): void {
 
 /** Text that the explanation of each matching case must have. */
 const SAYS: readonly (readonly [ids: RegExp, what: RegExp, hinted?: boolean])[] = [
-  [/^kafkajs-(?:alter|list)PartitionReassignments-v0_.*(?<!stripped)$/, /an extra 00 before [\s\S]*Remove 00 at 0x0/, true],
-  [/missing_throttle_time$/, /lacks ThrottleTimeMs.*\nFix: Insert 00 00 00 00 at 0xd2/, true],
-  [/malformed_response-2-/, /0xf \(apiKeys\[0\]\.maxVersion\): needs 2 bytes, 1 left/, true],
   [
-    /missing_tag_buffer/,
-    /The message lacks its tag buffer[\s\S]*Insert 00 at 0x16, and set the size to 19/,
+    /^kafkajs-(?:alter|list)PartitionReassignments-v0_.*(?<!stripped)$/,
+    /an extra 00 before [\s\S]*Remove 00 at 0x0/,
     true,
   ],
+  [/missing_throttle_time$/, /lacks ThrottleTimeMs.*\nFix: Insert 00 00 00 00 at 0xd2/, true],
+  [/malformed_response-2-/, /0xf \(apiKeys\[0\]\.maxVersion\): needs 2 bytes, 1 left/, true],
+  [/missing_tag_buffer/, /The message lacks its tag buffer[\s\S]*Insert 00 at 0x16, and set the size to 19/, true],
   [/pass-3-ApiVersions-request/, /The header says v1698, but ApiVersions has versions 0-5/],
   [/base-pass-4-ApiVersions-response$/, /^ApiVersions response v0$/m, true],
   [/wrong_array_length/, /The count of ApiKeys lacks the plus one[\s\S]*Replace 01 with 02 at 0xa/, true],
@@ -211,11 +211,7 @@ const SAYS: readonly (readonly [ids: RegExp, what: RegExp, hinted?: boolean])[] 
   [/^nk-http-response/, /^HTTP response/m],
   [/^sasl-raw-plain-sarama/, /SASL\/PLAIN token[\s\S]*authzid=iamtheclient authcid=iamtheclient[\s\S]*SaslHandshake/],
   [/^sasl-raw-plain-as-request/, /SASL\/PLAIN token[\s\S]*authcid=test_app\/data/],
-  [
-    /^av-response-v3-with-header-v1/,
-    /ApiVersions responses never have one there\.\nFix: Remove 00 at 0x8/,
-    true,
-  ],
+  [/^av-response-v3-with-header-v1/, /ApiVersions responses never have one there\.\nFix: Remove 00 at 0x8/, true],
   [/^dtp-response-header-v0/, /The header lacks its tag buffer.*\nFix: Insert 00 at 0x8/],
   [/^md-req-v0-empty-array/, /API key of Produce/],
   [/^md-req-v0-bomb/, /^Metadata request/m, true],

@@ -82,5 +82,8 @@ test("the tree of a frame with a size of 0 has that size, and the whole body", (
 test("a fix leaves no error that the API never returns, and the expected size is that of the fix", () => {
   const { mistakes, fix } = first("00000012 00000000 0000 0020 02 0012 0000 0004 00 00000000 00");
   expect(fix!.text).toBe("Remove 00 20 at 0xa, and set the size to 19");
-  expect(mistakes!.map(({ text }) => text)).toEqual(["The message has 2 extra bytes after ErrorCode.", "The size is wrong: expected 19, got 18."]);
+  expect(mistakes!.map(({ text }) => text)).toEqual([
+    "The message has 2 extra bytes after ErrorCode.",
+    "The size is wrong: expected 19, got 18.",
+  ]);
 });

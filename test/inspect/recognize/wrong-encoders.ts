@@ -9,12 +9,15 @@ import type { Recorded } from "./faults.ts";
 /** Returns how many of a field's first bytes to replace, and with what. Undefined if its type can't have the mistake. */
 type Mistake = (field: FieldLayout, bytes: Buffer) => [count: number, insert: number[]] | undefined;
 
-const isCompact = ({ type }: FieldLayout, bytes: Buffer) => "length" in type && type.length === "uvarint" && bytes[0]! > 0 && bytes[0]! < 0x80;
+const isCompact = ({ type }: FieldLayout, bytes: Buffer) =>
+  "length" in type && type.length === "uvarint" && bytes[0]! > 0 && bytes[0]! < 0x80;
 
 const MISTAKES: Record<string, Mistake> = {
   missing: ({ type }, bytes) => (type.kind === "array" && bytes.length > 20 ? undefined : [bytes.length, []]),
-  wider: ({ type }, bytes) => (/bool|int(?:8|16|32)/.test(type.kind) ? [0, Array(bytes.length).fill(bytes[0]! > 0x7f ? 0xff : 0)] : undefined),
-  "not compact": (field, bytes) => (isCompact(field, bytes) ? [1, [...(field.type.kind === "string" ? [0] : [0, 0, 0]), bytes[0]! - 1]] : undefined),
+  wider: ({ type }, bytes) =>
+    /bool|int(?:8|16|32)/.test(type.kind) ? [0, Array(bytes.length).fill(bytes[0]! > 0x7f ? 0xff : 0)] : undefined,
+  "not compact": (field, bytes) =>
+    isCompact(field, bytes) ? [1, [...(field.type.kind === "string" ? [0] : [0, 0, 0]), bytes[0]! - 1]] : undefined,
   "no plus one": (field, bytes) => (isCompact(field, bytes) && bytes[0]! > 1 ? [1, [bytes[0]! - 1]] : undefined),
 };
 
@@ -34,9 +37,12 @@ export function resize(frame: Uint8Array): Buffer {
 export function plantMistakes(frame: Recorded, count: number, random: () => number) {
   const bytes = Buffer.from(frame.hex, "hex");
   const catalog = defaultCatalog();
-  const body = decodeFrame(catalog, catalog.api(frame.apiKey), frame.direction, frame.version, bytes).root.children.at(-1)!;
+  const body = decodeFrame(catalog, catalog.api(frame.apiKey), frame.direction, frame.version, bytes).root.children.at(
+    -1,
+  )!;
   const nodes: Node[] = [];
-  const isOpaque = ({ of }: Node) => of === TAGGED_FIELDS || (of.kind === "field" && /bytes|records/.test(of.type.kind));
+  const isOpaque = ({ of }: Node) =>
+    of === TAGGED_FIELDS || (of.kind === "field" && /bytes|records/.test(of.type.kind));
   walk(body, (node, above) => {
     if (node.of.kind === "field" && node.index < 0 && !above.some(isOpaque)) nodes.push(node);
   });
@@ -59,4 +65,20 @@ export function plantMistakes(frame: Recorded, count: number, random: () => numb
   const sized = resize(Buffer.from(wrong));
   if (chosen.length < count || decodesAs(frame, sized)) return undefined;
   return { bytes: sized, names: chosen.map(({ field }) => field.name), kinds: chosen.map(({ kind }) => kind) };
+}
+
+/** Writes a Produce v8 response by hand. `writeEnd` gives what follows a partition's RecordErrors. */
+export function writeProduceResponse(
+  count: number,
+  writeEnd: (index: number) => string,
+  isThrottleFirst = false,
+): Buffer {
+  const toHex = (value: number, size: number) => value.toString(16).padStart(2 * size, "0");
+  const partitions = Array.from({ length: count }, (_, index) =>
+    [toHex(index, 4), "0000", toHex(120 + 7 * index, 8), "ff".repeat(8), toHex(3, 8), "00000000", writeEnd(index)].join(
+      "",
+    ),
+  );
+  const topics = `0000000100066f7264657273${toHex(count, 4)}${partitions.join("")}`;
+  return resize(Buffer.from(`000000002b7c51e9${isThrottleFirst ? `00000019${topics}` : `${topics}00000019`}`, "hex"));
 }

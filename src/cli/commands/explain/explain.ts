@@ -5,12 +5,20 @@ import type { JsonObject } from "../../../core/codec/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { fromHex, toHex } from "../../../core/wire/index.ts";
-import { applyFix, countMistakes, type Expected, type Explanation, numberFaults, type Verdict } from "../../../inspect/recognize/index.ts";
+import {
+  applyFix,
+  countMistakes,
+  type Expected,
+  type Explanation,
+  numberFaults,
+  type Verdict,
+} from "../../../inspect/recognize/index.ts";
 import { counted } from "../../../inspect/render/index.ts";
 import { explain } from "../../../troubleshoot/explain/index.ts";
 import { expectKind } from "../../io/file-kind.ts";
 import { limitHeapFor } from "../../io/limit-heap.ts";
 import { answerLines } from "../../io/lines.ts";
+import { formatFaultLine, formatFix } from "../../io/mistakes-text.ts";
 import { printHex, printLines } from "../../io/print-pieces.ts";
 import { style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
@@ -26,6 +34,7 @@ import {
   usage,
 } from "../arguments.ts";
 import { addPayloadOptions, openPayloads, type PayloadFlags } from "../payloads/payload-options.ts";
+import { jsonOf } from "./explanation-json.ts";
 import { hintAtFork } from "./fork-hint.ts";
 import { readPasted } from "./read-pasted.ts";
 import { leadLines, logLines, situationHead, situationLines } from "./situation-text.ts";
@@ -35,6 +44,7 @@ interface ExplainOptions extends CatalogFlags, PayloadFlags {
   json?: boolean;
   lines?: boolean;
   brief?: boolean;
+  corrected?: boolean;
   tree: boolean;
   descriptions: boolean;
   hex?: boolean;
@@ -49,9 +59,10 @@ line, a stack trace or a whole log. A log gives its situations with counts and t
 
 For bytes, says which message they are. Reads hex in any format (xxd, hexdump, Wireshark, od), byte lists and literals of
 programming languages, base64, binary, lines of a broker's request log, and numbers. The first line is the answer. Below it
-are any problems, a fix, and at most two other answers that are nearly as likely.
+are the mistakes of the encoder, the corrected bytes, and at most two other answers that are nearly as likely.
 
-If the only argument is the name of a file, the file is read. If bytes are badly broken, say what you expected with --as.
+If the only argument is the name of a file, the file is read. A response doesn't name its API or version, so name them
+with --as. That version is binding.
 
 Examples:
   kwire explain "Local: Queue full"
@@ -60,7 +71,7 @@ Examples:
   kwire explain "Unexpected api key: 84"
   kwire explain dump.bin
   xxd dump.bin | kwire explain --brief
-  kwire explain --as "Fetch 12 response" body.bin    where does it go wrong?
+  kwire explain --as "Fetch 12 response" body.bin    what must the encoder change?
   kwire explain --json dump.bin | jq -r '.verdicts[0].title'
   kwire explain --lines < questions.jsonl      {"hex":"…"} or {"text":"…"} per line; "as" is optional
 
@@ -74,6 +85,9 @@ export function addExplain(program: Command, terminal: Terminal): void {
     .argument("[text...]", "text or a file; standard input by default")
     .option("--as <message>", 'what you expected: "Fetch", "Fetch 12 response", "GroupMetadataValue 3"')
     .option("--brief", "print one line")
+    .addOption(
+      new Option("--corrected", "print only the corrected bytes, as hex").conflicts(["json", "brief", "lines", "hex"]),
+    )
     .option("--no-tree", "don't print the tree of the first answer")
     .option("--no-descriptions", "leave the descriptions out of the tree, so that its lines are short")
     .option("--hex", "print the bytes above the tree, in rows of hex")
@@ -113,6 +127,7 @@ async function explainCommand(terminal: Terminal, text: readonly string[], optio
   const isExplained = typeof input !== "string" && "verdicts" in input;
   const explanation = isExplained ? input : await explainWhole(terminal, catalog, input, options);
   if (options.json) await terminal.writeJson(jsonOf(explanation));
+  else if (options.corrected) await terminal.write(formatCorrected(explanation));
   else if (options.brief) await terminal.write(`${briefly(explanation.verdicts[0]!)}\n`);
   else await printReport(terminal, catalog, text.join(" "), explanation, options);
   hintAtFork(terminal, catalog, explanation);
@@ -182,6 +197,18 @@ function lineReading({ kind, title, names, reading, bits, faults, ruleNotes, fix
     ...(fix ? { fix: fix.text } : {}),
     ...(situation ? { situation: situation.id } : {}),
   };
+}
+
+/** Returns a line of hex for each message. A valid one stays as it is. */
+function formatCorrected(explanation: Explanation): string {
+  const messages = explanation.frames.length > 0 ? explanation.frames : [explanation];
+  const lines = messages.map(({ verdicts: [verdict] }) => {
+    const { decoded, fix, faults, title } = verdict!;
+    if (decoded && (fix || faults.length === 0))
+      return `${toHex(fix ? applyFix(decoded.bytes, fix) : decoded.bytes)}\n`;
+    throw new KwireError("kwire found no fix", { code: "malformed", location: title, hint: faults[0] });
+  });
+  return lines.join("");
 }
 
 /** The title, and how sure it is if it isn't a fact. */
@@ -261,11 +288,13 @@ function verdictLines(verdict: Verdict): string[] {
   const { ruleNotes = [], fix, why, advice } = verdict;
   return [
     [headOf(verdict), countMistakes(verdict)].filter(Boolean).join(": "),
-    ...numberFaults(verdict).map(block),
+    ...numberFaults(verdict).map((line) => formatFaultLine(line)),
     ...ruleNotes.map(({ rule, broken, text }) =>
       block(`${broken ? style("yellow", `Breaks rule ${rule}:`) : "Note:"} ${text}`),
     ),
-    ...(fix ? [block(`${style("green", "Fix:")} ${fix.text}.`)] : []),
+    ...(fix
+      ? formatFix(fix.text, applyFix(verdict.decoded!.bytes, fix), "To print the corrected bytes, add --corrected.")
+      : []),
     ...[...why, ...advice].map(block),
   ];
 }
@@ -285,34 +314,4 @@ async function printDecoded(
   await terminal.write("\n");
   if (options.hex) await printHex(terminal, bytes, root, reading?.kind === "frame" ? reading.direction : "body");
   await printLines(terminal, colouredTreeLines(root, { catalog, isBare: !options.descriptions }));
-}
-
-/** Deprecated keys that scripts may still read, like `dress`. */
-function formerKeys({ title, fix, reading }: Verdict): object {
-  const edits = fix?.edits.map((edit) => ({ ...edit, insert: toHex(edit.insert) }));
-  return {
-    repairs: fix ? [{ what: fix.text, fitsAs: title, edits }] : [],
-    reading: reading?.kind === "frame" ? { ...reading, lead: 0 } : reading,
-  };
-}
-
-function jsonOf({ format, notes, bytes, verdicts, frames }: Explanation): unknown {
-  const verdict = ({ decoded, fix, ...rest }: Verdict): unknown => ({
-    ...rest,
-    ...formerKeys({ ...rest, fix }),
-    ...(fix ? { fix: { ...fix, edits: fix.edits.map((edit) => ({ ...edit, insert: toHex(edit.insert) })) } } : {}),
-    ...(decoded?.error
-      ? { error: { message: decoded.error.message, byteOffset: decoded.error.byteOffset, path: decoded.error.path } }
-      : {}),
-  });
-  return {
-    format,
-    dress: format,
-    notes,
-    ...(bytes ? { hex: toHex(bytes) } : {}),
-    verdicts: verdicts.map(verdict),
-    ...(frames.length > 0
-      ? { frames: frames.map((frame) => ({ ...frame, verdicts: frame.verdicts.map(verdict) })) }
-      : {}),
-  };
 }

@@ -1,6 +1,6 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { blankSecrets, openDoc } from "../../../inspect/edit/index.ts";
-import { toMalformedFrame } from "../../../inspect/malformed/index.ts";
+import { nameMistakes, toMalformedFrame } from "../../../inspect/malformed/index.ts";
 import { splitRequests } from "../../../live/client/index.ts";
 import { formatMistakes } from "../../io/mistakes-text.ts";
 
@@ -17,16 +17,17 @@ export async function describeRequestMistakes(
   const index = requests.findIndex(({ frame, bytes }) => (frame ? toMalformedFrame(frame, bytes) : hasFailed));
   if (index < 0) return undefined;
   const { explain } = await import("../../../troubleshoot/explain/index.ts");
-  const { toMistakeAnswer } = await import("../../../inspect/recognize/index.ts");
   // With a wrong size, the bytes after the request belong to it too. `explain` finds where it ends.
   const { verdicts, frames } = explain(catalog, input.subarray(requests[index]!.bytes.byteOffset - input.byteOffset));
   const verdict = (frames[0]?.verdicts ?? verdicts)[0]!;
   const { kind, reading, decoded } = verdict;
   if (kind !== "request" || !verdict.fix || !reading || !decoded) return undefined;
-  const { headline, lines, fix } = toMistakeAnswer(catalog, reading, decoded.bytes, verdict);
+  const answer = await nameMistakes(catalog, { reading, bytes: decoded.bytes, source: "header" });
+  if (!answer?.fix) return undefined;
+  const { headline, lines, fix } = answer;
   // `send` never prints a request, and a fix can quote some of its bytes.
-  const { blanked } = blankSecrets(catalog, openDoc(catalog, { subject: reading, bytes: fix!.bytes, locks: [] }));
-  const fixLine = blanked.length > 0 ? "For the fix, pass the request to kwire decode." : `Fix: ${fix!.text}.`;
+  const { blanked } = blankSecrets(catalog, openDoc(catalog, { subject: reading, bytes: fix.bytes, locks: [] }));
+  const fixLine = blanked.length > 0 ? "For the fix, pass the request to kwire decode." : `Fix: ${fix.text}.`;
   return formatMistakes({
     headline: `${index > 0 ? `Frame ${index + 1}, ` : ""}${headline}`,
     lines: [...lines, fixLine],

@@ -1,6 +1,6 @@
 import { BATCH, BATCH_HEADER_SIZE } from "../../../core/records/index.ts";
 import type { EncoderMistake } from "../../explanation/index.ts";
-import { applyChanges, type Change, listMistakes, measureGrowth } from "../encoder/change.ts";
+import { applyChanges, type ByteChange, listMistakes, measureGrowth } from "../encoder/change.ts";
 import type { StepBudget } from "../encoder/skimmer.ts";
 import { PRICES } from "./batch-ways.ts";
 import { BatchBodyReader } from "./body-reader.ts";
@@ -25,14 +25,14 @@ interface BatchTask extends BatchRange {
 
 interface CorrectedBatch {
   end: number;
-  changes: Change[];
+  changes: ByteChange[];
 }
 
 const BATCH_STEPS = 60;
 
 /** Returns the changes that correct the batches in a range, in order. It stops at a batch that nothing simple explains. */
-export function correctBatches(bytes: Uint8Array, range: BatchRange, budget: StepBudget): Change[] {
-  const changes: Change[] = [];
+export function correctBatches(bytes: Uint8Array, range: BatchRange, budget: StepBudget): ByteChange[] {
+  const changes: ByteChange[] = [];
   for (let { start } = range; start < range.end && budget.steps > 0; budget.steps -= BATCH_STEPS) {
     const batch = correctFirstBatch({ ...range, start, bytes, budget });
     if (!batch) break;
@@ -63,13 +63,13 @@ function correctFirstBatch(task: BatchTask): CorrectedBatch | undefined {
 }
 
 /** The CRC proves the outline, so the length and the CRC are corrected even if nothing explains the body. */
-function correctProven(task: BatchTask, outline: BatchOutline, crc: CrcVerdict): Change[] | undefined {
+function correctProven(task: BatchTask, outline: BatchOutline, crc: CrcVerdict): ByteChange[] | undefined {
   const body = searchBody(new BatchBodyReader(task.bytes, outline, task.isProduced), PRICES.max, task.budget);
   return completeChanges(task, outline, body ?? [], crc);
 }
 
 /** The bytes may be damaged or truncated, so the fields must prove the mistakes. */
-function correctUnproven(task: BatchTask, outline: BatchOutline, crc: CrcVerdict): Change[] | undefined {
+function correctUnproven(task: BatchTask, outline: BatchOutline, crc: CrcVerdict): ByteChange[] | undefined {
   const { bytes, isProduced, budget } = task;
   const isLeftOut = crc.mistake !== undefined;
   const hasRightHead = outline.excess === 0 && outline.encoder.length === 0;
@@ -96,9 +96,9 @@ function isUnlikeDamage({ text, places }: EncoderMistake, { start, end }: BatchO
 function completeChanges(
   task: BatchTask,
   outline: BatchOutline,
-  body: Change[],
+  body: ByteChange[],
   crc: CrcVerdict,
-): Change[] | undefined {
+): ByteChange[] | undefined {
   const { isProven, mistake } = crc;
   const head = correctHead(task.bytes, outline, measureGrowth(body));
   if (head && (mistake || (isProven && body.length > 0))) {
@@ -112,7 +112,7 @@ function completeChanges(
 function computeCrcAfter(
   { bytes, budget }: BatchTask,
   { crcAt, end, magic }: BatchOutline,
-  body: readonly Change[],
+  body: readonly ByteChange[],
 ): number {
   const start = crcAt + BATCH.crc.size;
   const covered = bytes.subarray(start, end);

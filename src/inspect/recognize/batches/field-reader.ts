@@ -1,4 +1,4 @@
-import type { Change } from "../encoder/change.ts";
+import type { ByteChange } from "../encoder/change.ts";
 import type { StepBudget } from "../encoder/skimmer.ts";
 import type { BatchField } from "./batch-fields.ts";
 import { type BatchEncoder, type BatchMistake, type BatchWay, defineMistake } from "./batch-ways.ts";
@@ -43,7 +43,7 @@ export class BatchFieldReader {
   readonly bytes: Uint8Array;
   readonly end: number;
   readonly trial: BatchTrial;
-  readonly changes: Change[] = [];
+  readonly changes: ByteChange[] = [];
   at: number;
   /** How many bytes the corrected numbers add. */
   growth = 0;

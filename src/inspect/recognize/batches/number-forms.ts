@@ -110,5 +110,5 @@ function writeZigzag(value: number): Uint8Array {
   if (rest < 0x80) return SINGLE_BYTES[rest]!;
   const bytes: number[] = [];
   for (; rest >= 0x80; rest = Math.floor(rest / 128)) bytes.push((rest % 128) | 0x80);
-  return Uint8Array.of(...bytes, rest);
+  return Uint8Array.from([...bytes, rest]);
 }

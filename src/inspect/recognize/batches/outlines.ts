@@ -1,5 +1,5 @@
 import { BATCH, LOG_OVERHEAD, MESSAGE, SMALLEST_MESSAGE } from "../../../core/records/index.ts";
-import type { Change } from "../encoder/change.ts";
+import type { ByteChange } from "../encoder/change.ts";
 import type { StepBudget } from "../encoder/skimmer.ts";
 import { HEAD, IN_MESSAGE } from "./batch-fields.ts";
 import { type BatchEncoder, defineMistake, HEAD_WAYS } from "./batch-ways.ts";
@@ -66,7 +66,7 @@ export function seemsTruncated({ excess, end, length }: BatchOutline): boolean {
  * Returns the changes that correct the fields before the CRC, or undefined if they can't be corrected.
  * @param growth how many bytes the changes after the CRC add
  */
-export function correctHead(bytes: Uint8Array, outline: BatchOutline, growth: number): Change[] | undefined {
+export function correctHead(bytes: Uint8Array, outline: BatchOutline, growth: number): ByteChange[] | undefined {
   const { magic, bodyStart, end, excess } = outline;
   const { reader, length } = readHead(bytes, outline, { steps: Infinity });
   const size = (magic === 2 ? BATCH : MESSAGE).attributes.at - LOG_OVERHEAD + end - bodyStart + growth;

@@ -1,4 +1,4 @@
-import type { Change } from "../encoder/change.ts";
+import type { ByteChange } from "../encoder/change.ts";
 import type { StepBudget } from "../encoder/skimmer.ts";
 import { type BatchEncoder, type BatchMistake, coversWay, listEncoders } from "./batch-ways.ts";
 import type { BatchBodyReader } from "./body-reader.ts";
@@ -9,7 +9,7 @@ interface BodyFit {
   encoder: BatchEncoder;
   mistakes: ReadonlySet<BatchMistake>;
   price: number;
-  changes: Change[];
+  changes: ByteChange[];
 }
 
 /** The result of a search, which mostly fits the next batch too. */
@@ -26,7 +26,7 @@ const MAX_TIES = 4;
 const lastFound = new WeakMap<StepBudget, FoundEncoder>();
 
 /** Returns the changes for the simplest encoder of a body. Undefined if none fits, or if the budget runs out. */
-export function searchBody(body: BatchBodyReader, maxPrice: number, budget: StepBudget): Change[] | undefined {
+export function searchBody(body: BatchBodyReader, maxPrice: number, budget: StepBudget): ByteChange[] | undefined {
   if (tryEncoder(body, [], 0, budget)) return [];
   const { magic } = body.outline;
   const last = lastFound.get(budget);
@@ -86,7 +86,7 @@ function describeTies(best: BodyFit, ties: readonly BodyFit[]): Map<string, stri
   return texts;
 }
 
-function showTies({ changes }: BodyFit, { tiedTexts }: FoundEncoder): Change[] {
+function showTies({ changes }: BodyFit, { tiedTexts }: FoundEncoder): ByteChange[] {
   for (const change of changes) change.mistake = tiedTexts.get(change.mistake) ?? change.mistake;
   return changes;
 }

@@ -2,18 +2,18 @@ import type { ByteEdit } from "../../../core/wire/index.ts";
 import type { EncoderMistake } from "../../explanation/index.ts";
 
 /** An edit at a position of the wrong bytes. Changes never overlap, and those at one position are in the order of their bytes. */
-export interface Change extends ByteEdit {
+export interface ByteChange extends ByteEdit {
   /** The text of the mistake that it corrects. A length or a CRC that only follows from other changes has none. */
   mistake?: string | undefined;
 }
 
 /** Returns how many bytes the changes add. */
-export function measureGrowth(changes: readonly Change[]): number {
+export function measureGrowth(changes: readonly ByteChange[]): number {
   return changes.reduce((sum, { insert, remove }) => sum + insert.length - remove, 0);
 }
 
 /** Makes changes, which must be in order, in one pass. */
-export function applyChanges(bytes: Uint8Array, changes: readonly Change[]): Uint8Array {
+export function applyChanges(bytes: Uint8Array, changes: readonly ByteChange[]): Uint8Array {
   const changed = new Uint8Array(bytes.length + measureGrowth(changes));
   let [readAt, writeAt] = [0, 0];
   for (const { at, remove, insert } of changes) {
@@ -28,7 +28,7 @@ export function applyChanges(bytes: Uint8Array, changes: readonly Change[]): Uin
 }
 
 /** Lists each mistake once, with all its places. */
-export function listMistakes(changes: readonly Change[]): EncoderMistake[] {
+export function listMistakes(changes: readonly ByteChange[]): EncoderMistake[] {
   const placesByText = new Map<string, { start: number; end: number }[]>();
   for (const { mistake, at, remove } of changes) {
     if (mistake === undefined) continue;

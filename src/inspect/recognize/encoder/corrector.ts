@@ -1,7 +1,7 @@
 import { lengthBytes } from "../fixes.ts";
 import type { Attempt } from "./attempt.ts";
-import { type Change, measureGrowth } from "./change.ts";
-import { type Encoder, type Move, RIGHT_ENCODER } from "./encoder.ts";
+import { type ByteChange, measureGrowth } from "./change.ts";
+import { type Encoder, type MovedPart, RIGHT_ENCODER } from "./encoder.ts";
 import { describeWays } from "./mistake-text.ts";
 import type { RecordsField } from "./records-field.ts";
 import { replayAttempt, type WrittenPart } from "./replay.ts";
@@ -9,24 +9,24 @@ import { type SearchTask, searchEncoders } from "./search.ts";
 import { findSimplest } from "./simplest.ts";
 import { Skimmer } from "./skimmer.ts";
 import { readTags } from "./tag-ways.ts";
-import type { Part, Way } from "./way.ts";
+import type { EncodedPart, Way } from "./way.ts";
 
 const NO_BYTES = new Uint8Array(0);
 
 /** Turns an attempt into the changes that correct its bytes. */
 export class Corrector {
   readonly #bytes: Uint8Array;
-  readonly #correctRecords: (field: RecordsField) => Change[];
+  readonly #correctRecords: (field: RecordsField) => ByteChange[];
   /** The last wrong encoder of each tagged field. It mostly wrote the next value too. */
-  readonly #tagEncoders = new Map<readonly Part[], Encoder>();
+  readonly #tagEncoders = new Map<readonly EncodedPart[], Encoder>();
 
-  constructor(bytes: Uint8Array, correctRecords: (field: RecordsField) => Change[]) {
+  constructor(bytes: Uint8Array, correctRecords: (field: RecordsField) => ByteChange[]) {
     this.#bytes = bytes;
     this.#correctRecords = correctRecords;
   }
 
   /** Returns the changes in order. */
-  correct(task: SearchTask, attempt: Attempt): Change[] {
+  correct(task: SearchTask, attempt: Attempt): ByteChange[] {
     const written = replayAttempt(attempt, task.bytes);
     const texts = describeWays(attempt, task.parts);
     const movedValues = new Map(attempt.encoder.moves.flatMap((move) => this.#findMovedValues(move, written)));
@@ -44,7 +44,7 @@ export class Corrector {
   }
 
   /** A field that has moved into or out of an array has more or fewer values than places. */
-  #findMovedValues({ missing, extra }: Move, written: readonly WrittenPart[]): [WrittenPart, Uint8Array][] {
+  #findMovedValues({ missing, extra }: MovedPart, written: readonly WrittenPart[]): [WrittenPart, Uint8Array][] {
     const sources = written.filter(({ way }) => way === extra);
     const targets = written.filter(({ way }) => way === missing);
     if (!sources[0] || !targets[0]) return [];
@@ -56,7 +56,7 @@ export class Corrector {
     });
   }
 
-  #correctTags(task: SearchTask, { way, at }: WrittenPart, mistake: string | undefined): Change[] {
+  #correctTags(task: SearchTask, { way, at }: WrittenPart, mistake: string | undefined): ByteChange[] {
     const known = way.part.tagged!;
     return readTags(task.bytes, at, known, way.flaw)!.flatMap(({ tag, sizeAt, start, end }) => {
       const parts = known.get(tag);
@@ -69,7 +69,7 @@ export class Corrector {
     });
   }
 
-  #correctValue(task: SearchTask): Change[] {
+  #correctValue(task: SearchTask): ByteChange[] {
     const { bytes, budget, parts, start, end } = task;
     if (new Skimmer(bytes, RIGHT_ENCODER, budget).read(parts, start) === end) return [];
     const { wrongWays } = this.#tagEncoders.get(parts) ?? RIGHT_ENCODER;

@@ -3,21 +3,21 @@ import type { MessageLayout } from "../../../core/layout/index.ts";
 import { headerLayout } from "../../../core/protocol/index.ts";
 import type { Reading } from "../../explanation/index.ts";
 import { listParts } from "./parts.ts";
-import type { Part } from "./way.ts";
+import type { EncodedPart } from "./way.ts";
 
 /** How to read bytes that are one message. */
 export type MessageReading = Exclude<Reading, { kind: "records" }>;
 
 /** The parts of a reading, and where they start. */
-export interface ExpectedMessage {
+export interface ExpectedParts {
   layout: MessageLayout;
-  headerParts: Part[];
-  parts: Part[];
+  headerParts: EncodedPart[];
+  parts: EncodedPart[];
   start: number;
 }
 
 /** Returns what a reading expects in the bytes. */
-export function expectMessage(catalog: Catalog, reading: MessageReading): ExpectedMessage {
+export function expectMessage(catalog: Catalog, reading: MessageReading): ExpectedParts {
   const { version } = reading;
   if (reading.kind === "message") {
     const layout = catalog.layout(reading.name, version);

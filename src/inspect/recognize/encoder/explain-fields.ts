@@ -2,11 +2,11 @@ import type { Catalog } from "../../../core/catalog/index.ts";
 import { mistakeText, versionsText } from "../../../core/mistakes/index.ts";
 import { describeTruncated, findSizeFault, LARGEST_FRAME, priceSizeFault } from "../frame-size.ts";
 import { type Attempt, priceAttempt } from "./attempt.ts";
-import { type Change, listMistakes, measureGrowth } from "./change.ts";
+import { type ByteChange, listMistakes, measureGrowth } from "./change.ts";
 import type { Corrector } from "./corrector.ts";
 import { type ExactFit, findExactFits, followVersion } from "./exact-fits.ts";
 import { expectMessage, type MessageReading } from "./expected-message.ts";
-import type { SearchResult, SearchTask } from "./search.ts";
+import type { SearchTask, TruncatedStart } from "./search.ts";
 import { findSimplest, TIE } from "./simplest.ts";
 import { describeTies } from "./ties.ts";
 
@@ -20,7 +20,7 @@ export interface FieldsAnswer {
   mistakeBits?: number;
   /** What to say before the mistakes, or in their place. */
   lead: string[];
-  changes: Change[];
+  changes: ByteChange[];
   /** Other explanations. */
   ties: string[];
 }
@@ -34,21 +34,26 @@ export interface FieldsContext {
 }
 
 /** Prices of another version, and of another API's response. */
-const OTHER_VERSION = 6;
-const OTHER_API = 9;
-/** Prices of bytes that end early although no size says so: by much, and by a few bytes that may be missing anywhere. */
-const ENDS_EARLY = 12;
-const ENDS_SHORT = 17;
+const OTHER_VERSION = 7.5;
+const OTHER_API = 12;
+/** Prices of bytes that end early although no size says so, by the number of fields that they lack. */
+const ENDS_EARLY = [19, 17, 14, 11];
 /** The most that an encoder's values, and those with its mistakes, may cost more than unexplained bytes. */
 const MAX_VALUE_EXCESS = 12;
-const MAX_EXCESS = 30;
+const MAX_EXCESS = 24;
+/** The most encoders of a tie whose corrections are compared with a wrong size. */
+const MAX_CORRECTED = 3;
 
 /** Weighs the simplest wrong encoder against truncated bytes and other messages. Undefined if nothing simple fits. */
 export function explainFields(task: SearchTask, context: FieldsContext): FieldsAnswer | undefined {
   const { catalog, reading, source } = context;
   const fits = source && findExactFits(catalog, reading, task);
-  const found = findSimplest(task);
   const rawBits = task.bytes.rawBits(task.start);
+  const countsItself = readSize(task, context) === task.end;
+  const found = findSimplest(
+    task,
+    (start) => !countsItself && start.bits < rawBits && isWithinSize(task, context, start),
+  );
   const isPlausible = (attempt: Attempt): boolean =>
     attempt.encoder.price === 0 ||
     (attempt.valueBits < rawBits + MAX_VALUE_EXCESS && priceAttempt(attempt) < rawBits + MAX_EXCESS);
@@ -60,10 +65,15 @@ export function explainFields(task: SearchTask, context: FieldsContext): FieldsA
     fits?.api && priceSize(task, context, 0) === 0 && fits.api.bits < rawBits + MAX_VALUE_EXCESS
       ? blameApi(fits.api)
       : undefined;
-  const answers = [blameEnd(task, context, found.truncated), byApi, byEncoder].filter((answer) => answer !== undefined);
-  const [best] = answers.sort((a, b) => a.bits - b.bits);
-  if (best && best === byEncoder && byApi && !fits?.version && byApi.bits < best.bits + TIE)
-    best.ties.push(`Or, about as likely: ${byApi.lead[0]}`);
+  const byEnd = blameEnd(task, context, found.truncated);
+  const [best] = [byEnd, byApi, byEncoder].filter((answer) => answer !== undefined).sort((a, b) => a.bits - b.bits);
+  if (!best || best !== byEncoder || best.lead.length > 0) return best;
+  // A wrong size is one more mistake, and also leaves open where the message ends.
+  const sizeBits = priceSize(task, context, measureGrowth(best.changes));
+  if (attempts[0]!.encoder.price > 0 && best.bits + sizeBits > rawBits + MAX_EXCESS) return undefined;
+  for (const rival of [byEnd, byApi])
+    if (rival && rival.bits < best.bits + TIE)
+      best.ties.push(`Or, about as likely: ${rival.lead[0] ?? "The bytes are truncated."}`);
   return best;
 }
 
@@ -76,11 +86,23 @@ function blameEncoder(
   if (!best) return undefined;
   const changes = context.corrector.correct(task, best);
   const sizeBits = priceSize(task, context, measureGrowth(changes));
-  const dropped = changes.filter(({ insert, remove }) => remove > insert.length);
-  const droppedBits = dropped.reduce((sum, { at, insert, remove }) => sum + task.bytes.rawBits(at + insert.length, at + remove), 0);
+  // A size that is right for the corrected bytes decides a tie.
+  const bySize = sizeBits > 0 ? blameEncoder(task, context, attempts.slice(1, MAX_CORRECTED)) : undefined;
+  if (bySize && bySize.bits < priceAttempt(best) + sizeBits - TIE) return bySize;
+  const dropped = changes.filter(({ insert, remove }) => remove > insert.length && best.encoder.moves.length === 0);
+  const droppedBits = dropped.reduce(
+    (sum, { at, insert, remove }) => sum + task.bytes.rawBits(at + insert.length, at + remove),
+    0,
+  );
   const texts = listMistakes(changes).map(({ text }) => text);
   const ties = describeTies(attempts, task.parts, sizeBits > 0 ? [...texts, "the size"] : texts);
-  return { bits: priceAttempt(best) + sizeBits, mistakeBits: best.encoder.price + sizeBits + droppedBits, lead: [], changes, ties };
+  return {
+    bits: priceAttempt(best) + sizeBits,
+    mistakeBits: best.encoder.price + sizeBits + droppedBits,
+    lead: [],
+    changes,
+    ties,
+  };
 }
 
 function blameVersion(
@@ -125,16 +147,21 @@ function blameApi({ name, versions, bits }: ExactFit): FieldsAnswer {
 function blameEnd(
   task: SearchTask,
   context: FieldsContext,
-  truncated: SearchResult["truncated"],
+  truncated: TruncatedStart | undefined,
 ): FieldsAnswer | undefined {
   if (!truncated) return undefined;
   const written = readSize(task, context) ?? 0;
-  if (written + 4 >= truncated.end && written < LARGEST_FRAME) {
+  if (isWithinSize(task, context, truncated)) {
     const bits = truncated.bits + Math.log2((written + 4) / task.end);
     return { bits, lead: [describeTruncated(written, task.end - 4)], changes: [], ties: [] };
   }
-  const price = truncated.end - task.end > 4 ? ENDS_EARLY : ENDS_SHORT;
+  const price = ENDS_EARLY[truncated.missingCount] ?? ENDS_EARLY.at(-1)!;
   return { bits: truncated.bits + price + priceSize(task, context, 0), lead: [], changes: [], ties: [] };
+}
+
+function isWithinSize(task: SearchTask, context: FieldsContext, { end }: TruncatedStart): boolean {
+  const written = readSize(task, context);
+  return written !== undefined && written + 4 >= end && written < LARGEST_FRAME;
 }
 
 function readSize({ bytes }: SearchTask, { reading }: FieldsContext): number | undefined {

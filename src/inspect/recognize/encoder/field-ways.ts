@@ -8,11 +8,21 @@ import {
 } from "../../../core/layout/index.ts";
 import { listLengthWays, readWithLength } from "./length-ways.ts";
 import { listNumberWays, type NumberPrice, priceAnyNumber, readInteger, readUuid } from "./number-ways.ts";
-import { createTake, expectInteger, type Owner, readNothing, type Way, type WayOptions } from "./way.ts";
+import {
+  createTake,
+  type EncodedPart,
+  expectInteger,
+  type PartOwner,
+  readNothing,
+  type Way,
+  type WayOptions,
+} from "./way.ts";
 
 const FOREIGN = 9;
 const OTHER_TYPE = 14;
 const EXTRA = 13;
+/** A string that no field explains is little evidence, so it saves at most these bits. */
+const MAX_EXTRA_SAVING = 1;
 const MAX_EXTRA_ELEMENTS = 16;
 
 /** Lists the ways to write a value, the right one first. */
@@ -29,12 +39,12 @@ export function makeUpValue({ type, makeDefault }: FieldLayout): Value {
 }
 
 /** Whether a field is newer than the struct that has it. */
-export function isAddedLater({ schema }: FieldLayout, { field }: Owner): boolean {
-  return schema.versions.lowest > (field?.schema.versions.lowest ?? 0);
+export function isAddedLater({ schema }: FieldLayout, { kind, field }: PartOwner): boolean {
+  return kind !== "header" && schema.versions.lowest > (field?.schema.versions.lowest ?? 0);
 }
 
 /** Lists the ways to leave a field out, or to write a value of another type in its place. */
-export function listWaysWithoutValue(field: FieldLayout, owner: Owner, isFlexible: boolean): WayOptions[] {
+export function listWaysWithoutValue(field: FieldLayout, owner: PartOwner, isFlexible: boolean): WayOptions[] {
   const { type, name } = field;
   const correct = (): Uint8Array => encodeValue(type, makeUpValue(field));
   const isAdded = isAddedLater(field, owner);
@@ -80,14 +90,19 @@ export function listForeignWays({ type, schema }: FieldLayout, version: number, 
 }
 
 /** Lists what encoders write between two fields, beginning with nothing. */
-export function listGapWays(isFlexible: boolean): WayOptions[] {
+export function listGapWays({ owner, next }: Pick<EncodedPart, "owner" | "next">, isFlexible: boolean): WayOptions[] {
   const extra = (got: number | "string" | "array", read: Way["read"]): WayOptions => ({
     flaw: { kind: "extra", got },
     price: EXTRA,
     shape: `${got}`,
     read,
   });
-  const tags: WayOptions = { flaw: { kind: "extra-tags" }, price: 11, shape: "tags", read: expectInteger(1, 0) };
+  const tags: WayOptions = {
+    flaw: { kind: "extra-tags" },
+    price: owner.kind === "message" && !next ? 7.5 : 11,
+    shape: "tags",
+    read: expectInteger(1, 0),
+  };
   return [
     { read: readNothing },
     ...[1, 2, 4, 8].map((size) => extra(size, readInteger(size, priceAnyNumber))),
@@ -121,7 +136,11 @@ function listPresenceWays({ presence }: StructTypeLayout): WayOptions[] {
 /** An empty string is more likely a number. */
 function readString(isFlexible: boolean): Way["read"] {
   const type = { kind: "string", length: isFlexible ? "uvarint" : "int16", nullable: true } as const;
-  return dropContent(readWithLength(type, (length) => (length > 0 ? 3 + Math.log2(length) : 7)));
+  const read = readWithLength(type, (length) => (length > 0 ? 3 + Math.log2(length) : 7));
+  return (bytes, at) => {
+    const take = read(bytes, at);
+    return take && createTake(take.end, Math.max(take.bits, bytes.rawBits(at, take.end) - MAX_EXTRA_SAVING));
+  };
 }
 
 /** Reads an array of int32, such as broker IDs. */

@@ -30,6 +30,10 @@ const WRONG_FORMS: Readonly<Record<LengthEncoding, readonly LengthForm[]>> = {
 const NOT_COMPACT = 7;
 /** The most that text in another script costs more than unexplained bytes. */
 const OTHER_SCRIPT = 20;
+/** Other fields fit the header of a batch well too, so a real batch must count for more. */
+const BATCH_WEIGHT = 2;
+/** The price of a count that is chosen to fit. */
+const ANY_COUNT = 6;
 const CHECKED_CHARACTERS = 64;
 
 /** Encodes the length of a type. -1 is null. */
@@ -52,7 +56,13 @@ export function listLengthWays(type: TypeWithLength, price: NumberPrice): WayOpt
     const read = expectInteger(size, size === 1 ? 0 : -1);
     ways.push({ flaw: { kind: "not-nullable" }, price: 7, habit: "not-nullable", isConditional: true, read });
   } else if (size === 1)
-    ways.push({ flaw: { kind: "wrong-null" }, price: 9, habit: "wrong-null", isConditional: true, read: readMinusOne });
+    ways.push({
+      flaw: { kind: "wrong-null" },
+      price: 9,
+      habit: "wrong-null",
+      isConditional: true,
+      read: expectInteger(1, -1, -1),
+    });
   const correct: Way["correct"] = (_written, count) => encodeLength(type, count);
   return [{ read: readWithLength(type, price) }, ...ways.map((way) => ({ ...way, correct }))];
 }
@@ -114,12 +124,6 @@ function createSelfCountWay(type: TypeWithLength, price: NumberPrice): WayOption
   };
 }
 
-/** Reads -1 as one byte, or as the varint of an int32. */
-function readMinusOne(bytes: PricedBytes, at: number): Take | undefined {
-  if (bytes.uvarint(at) === 2 ** 32 - 1) return createTake(bytes.uvarintEnd(at), 0, -1);
-  return bytes.int(at, 1) === -1 ? createTake(at + 1, 3, -1) : undefined;
-}
-
 function skipLength({ length }: TypeWithLength, bytes: PricedBytes, at: number): number {
   return length === "uvarint" ? bytes.uvarintEnd(at) : at + LENGTH_SIZES[length];
 }
@@ -128,7 +132,7 @@ function skipLength({ length }: TypeWithLength, bytes: PricedBytes, at: number):
 function readMeasured(type: TypeWithLength, price: NumberPrice, hasLength: boolean): Way["read"] {
   return (bytes, at) => {
     const start = hasLength ? skipLength(type, bytes, at) : at;
-    if (type.kind === "array") return createTake(start, 3 + bytes.rawBits(at, start), Infinity);
+    if (type.kind === "array") return createTake(start, ANY_COUNT + bytes.rawBits(at, start), Infinity);
     const length = type.kind === "records" ? measureBatches(bytes, start, -1) : textLength(bytes, start);
     const take = length > 0 ? takeContent(type, price, bytes, start, length) : undefined;
     if (take) take.bits += bytes.rawBits(at, start);
@@ -147,7 +151,7 @@ function takeContent(
   if (type.kind === "array" || length <= 0) return createTake(start, price(length), length);
   const end = start + length;
   const contentBits = type.kind === "string" ? priceText(bytes, start, end) : bytes.rawBits(start, end);
-  const batchBits = type.kind === "records" ? bytes.batchBits(start, length) : 0;
+  const batchBits = type.kind === "records" ? BATCH_WEIGHT * bytes.batchBits(start, length) : 0;
   return createTake(end, price(length) + contentBits + batchBits, length, start);
 }
 
@@ -155,7 +159,13 @@ function priceText(bytes: PricedBytes, start: number, end: number): number {
   const bits = bytes.textBits(start, end);
   const ceiling = OTHER_SCRIPT + bytes.rawBits(start, end);
   if (bits <= ceiling) return bits;
-  for (let at = start; at < Math.min(end, bytes.size, start + CHECKED_CHARACTERS); at++)
-    if (bytes.int(at, 1) >= -1 && bytes.int(at, 1) < 9) return bits;
+  // UTF-8 says how many bytes follow the first of a character.
+  let owedCount = 0;
+  for (let at = start; at < Math.min(end, bytes.size, start + CHECKED_CHARACTERS); at++) {
+    const byte = bytes.int(at, 1) & 0xff;
+    const leadingOnes = Math.clz32(~(byte << 24));
+    if (byte < 9 || leadingOnes > 4 || (leadingOnes === 1) !== owedCount > 0) return bits;
+    owedCount = leadingOnes === 1 ? owedCount - 1 : Math.max(0, leadingOnes - 1);
+  }
   return ceiling;
 }

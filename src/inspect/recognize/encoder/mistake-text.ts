@@ -1,15 +1,16 @@
 import { type ArrayLayout, FIXED_SIZES, type FieldLayout } from "../../../core/layout/index.ts";
 import { capital, counted, listed } from "../../../core/text/index.ts";
 import type { Attempt } from "./attempt.ts";
-import { groupWays, type Move } from "./encoder.ts";
+import { groupWays, type MovedPart } from "./encoder.ts";
 import { isAddedLater, makeUpValue } from "./field-ways.ts";
 import { describeType, describeValue, PartNames, withArticle } from "./part-names.ts";
 import { listForeignParts, listTrail } from "./replay.ts";
-import type { Flaw, Part, Way } from "./way.ts";
+import type { EncodedPart, Way, WayFlaw } from "./way.ts";
 
 /** The words for the parts that have one mistake. */
-interface Subject {
-  part: Part;
+interface MistakeWords {
+  part: EncodedPart;
+  message: string | undefined;
   fields: string;
   owners: string;
   /** `the length of Name`, `the counts of Topics and Partitions`. */
@@ -24,7 +25,7 @@ interface Subject {
  * Returns for each wrong way of an attempt the text of its mistake. A text has no value from the bytes, so it shows no secret.
  * @param isFixed whether the fix follows this attempt. The texts then mark the values that it makes up
  */
-export function describeWays(attempt: Attempt, parts: readonly Part[], isFixed = true): Map<Way, string> {
+export function describeWays(attempt: Attempt, parts: readonly EncodedPart[], isFixed = true): Map<Way, string> {
   const { encoder } = attempt;
   const names = new PartNames(parts);
   const foreignParts = listForeignParts(encoder.wrongWays);
@@ -45,15 +46,16 @@ export function describeWays(attempt: Attempt, parts: readonly Part[], isFixed =
   return texts;
 }
 
-function createSubject(ways: readonly Way[], names: PartNames, isSteady: boolean): Subject {
+function createSubject(ways: readonly Way[], names: PartNames, isSteady: boolean): MistakeWords {
   const parts = ways.map(({ part }) => part);
-  const agree: Subject["agree"] = (singular, plural) => (parts.length === 1 ? singular : plural);
+  const agree: MistakeWords["agree"] = (singular, plural) => (parts.length === 1 ? singular : plural);
   const fields = listAll(parts.flatMap((part) => (part.field ? names.nameField(part) : [])));
   const noun = parts.every(({ type }) => type?.kind === "array") ? "count" : "length";
   const encodings = [...new Set(parts.map(({ type }) => (type as ArrayLayout | undefined)?.length))];
   const integer = encodings.length > 1 ? "an int16 for a string, and otherwise as an int32" : `an ${encodings[0]}`;
   return {
     part: parts[0]!,
+    message: names.message,
     fields,
     owners: listAll(parts.map(({ owner }) => names.nameOwner(owner, isSteady))),
     lengths: `the ${agree(noun, `${noun}s`)} of ${fields}`,
@@ -71,13 +73,15 @@ function listAll(names: readonly string[]): string {
 }
 
 /** @param restSize the number of bytes from the mistake on */
-function describeFlaw(flaw: Flaw, subject: Subject, restSize: number): string {
+function describeFlaw(flaw: WayFlaw, subject: MistakeWords, restSize: number): string {
   const { part, fields, owners, lengths, lengthAdvice, agree } = subject;
   const { field, type } = part;
   const [is, has] = [agree("is", "are"), agree("has", "have")];
   switch (flaw.kind) {
     case "missing":
       return `${owners} lacks ${field!.name}, ${describeType(type!)} ${locate(part)}${describeSince(part)}.`;
+    case "twice":
+      return `${fields} is written twice. It only belongs in ${owners}.`;
     case "foreign":
       return `${owners} has ${field!.name}${describeForeign(field!)}`;
     case "extra": {
@@ -120,8 +124,10 @@ function describeFlaw(flaw: Flaw, subject: Subject, restSize: number): string {
     case "missing-tags":
       return `${owners} ${agree("lacks its", "lack their")} tag buffer. Write 00 after ${agree(part.previous?.name ?? "the header", "the last field of each")}.`;
     case "extra-tags":
+      if (part.owner.kind === "header" && subject.message === "ApiVersionsResponse")
+        return "the header has a tag buffer (00). Leave it out: ApiVersions responses never have one there.";
       return part.kind === "gap"
-        ? `${owners} has an extra 00 ${locateGap(part)}. If that is a tag buffer: only a struct has one, after its last field.`
+        ? `${owners} has an extra 00 ${locateGap(part)}. Only a struct has a tag buffer: once, after its last field.`
         : `${owners} ${has} a tag buffer (00), but must have none in this version.`;
     case "tag-count":
       return `${owners} ${has} 01 as an empty tag buffer. Write 00, because that count has no plus one.`;
@@ -132,12 +138,12 @@ function describeFlaw(flaw: Flaw, subject: Subject, restSize: number): string {
   }
 }
 
-function describeWidth(size: number, { fields, part: { type } }: Subject): string {
+function describeWidth(size: number, { fields, part: { type } }: MistakeWords): string {
   if (Number.isInteger(Math.log2(size))) return `${fields} is an int${8 * size}. It must be ${describeType(type!)}.`;
   return `${fields} has ${size} bytes, but ${describeType(type!)} has ${FIXED_SIZES[type!.kind]}.`;
 }
 
-function describeLength({ got, added }: Extract<Flaw, { kind: "length" }>, { part, agree }: Subject): string {
+function describeLength({ got, added }: Extract<WayFlaw, { kind: "length" }>, { part, agree }: MistakeWords): string {
   const is = agree("is", "are");
   const { length } = part.type as ArrayLayout;
   if (got === length)
@@ -150,7 +156,7 @@ function describeLength({ got, added }: Extract<Flaw, { kind: "length" }>, { par
   return isClassic ? agree(`is an ${got}, not compact`, "aren't compact") : agree(`is an ${got}`, `are ${got}`);
 }
 
-function describeMove({ missing: { part }, extra: { part: gap } }: Move, names: PartNames): string {
+function describeMove({ missing: { part }, extra: { part: gap } }: MovedPart, names: PartNames): string {
   const moved = part.field ? names.nameField(part) : `the tag buffer of ${names.nameOwner(part.owner)}`;
   const target = part.next ? locate(part) : "at the end";
   if (part.owner === gap.owner)
@@ -158,15 +164,15 @@ function describeMove({ missing: { part }, extra: { part: gap } }: Move, names: 
   return `${moved} is in ${names.nameOwner(gap.owner)}, ${locateGap(gap)}. It belongs in ${names.nameOwner(part.owner)}, ${target}.`;
 }
 
-function locate({ previous, next }: Part): string {
+function locate({ previous, next }: EncodedPart): string {
   return previous ? `after ${previous.name}` : next ? `before ${next.name}` : "at the start";
 }
 
-function locateGap(gap: Part): string {
+function locateGap(gap: EncodedPart): string {
   return gap.next ? locate(gap) : "at the end";
 }
 
-function describeSince({ field, owner }: Part): string {
+function describeSince({ field, owner }: EncodedPart): string {
   return isAddedLater(field!, owner) ? ` (new in v${field!.schema.versions.lowest})` : "";
 }
 

@@ -51,7 +51,7 @@ export function readInteger(size: number, price: NumberPrice, isSigned = true, l
 /** Reads a UUID. A mix of zeros and other bytes is mostly some other fields. */
 export function readUuid(bytes: PricedBytes, at: number): ReturnType<Way["read"]> {
   const end = at + UUID_SIZE;
-  return createTake(end, Math.min(bytes.uuidBits(at), ODD_VALUE / 2 + bytes.rawBits(at, end)));
+  return createTake(end, Math.min(bytes.uuidBits(at), ODD_VALUE + bytes.rawBits(at, end)));
 }
 
 function resize(number: Uint8Array, size: number, filler: number): Uint8Array {

@@ -1,6 +1,6 @@
 import type { FieldLayout, TypeLayout, Value } from "../../../core/layout/index.ts";
 import { ZERO_UUID } from "../../../core/wire/index.ts";
-import type { Owner, Part } from "./way.ts";
+import type { EncodedPart, PartOwner } from "./way.ts";
 
 /** The arrays whose elements have a common name. */
 const ELEMENT_NOUNS = {
@@ -15,21 +15,26 @@ const ELEMENT_NOUNS = {
 export class PartNames {
   readonly #fields: FieldLayout[];
 
-  constructor(parts: readonly Part[]) {
-    const listFields = ({ kind, field, inside }: Part): FieldLayout[] =>
+  constructor(parts: readonly EncodedPart[]) {
+    const listFields = ({ kind, field, inside }: EncodedPart): FieldLayout[] =>
       kind === "field" ? [field!, ...inside.flatMap(listFields)] : [];
     this.#fields = parts.flatMap(listFields);
   }
 
+  /** `FetchResponse`. */
+  get message(): string | undefined {
+    return this.#fields.at(-1)?.message;
+  }
+
   /** `Acks`, `Topics.ErrorCode`, `each element of Replicas`. */
-  nameField({ kind, field, owner }: Part): string {
+  nameField({ kind, field, owner }: EncodedPart): string {
     if (kind === "element") return `each element of ${field!.name}`;
     if (this.#fields.every((other) => other === field || other.name !== field!.name)) return field!.name;
     return owner.kind === "message" ? `the top-level ${field!.name}` : field!.schemaPath;
   }
 
   /** `the header`, `every partition`, `every element of ApiKeys`. */
-  nameOwner({ kind, name, field: array }: Owner, isSteady = true): string {
+  nameOwner({ kind, name, field: array }: PartOwner, isSteady = true): string {
     if (kind !== "element") return kind === "struct" ? name : `the ${kind}`;
     const amount = isSteady ? "every" : "one";
     const [noun, pattern] = Object.entries(ELEMENT_NOUNS).find(([, names]) => names.test(name)) ?? [];

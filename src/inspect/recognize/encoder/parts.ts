@@ -11,20 +11,21 @@ import { modelOf } from "../model.ts";
 import { listForeignWays, listGapWays, listValueWays, listWaysWithoutValue } from "./field-ways.ts";
 import { type NumberPrice, priceAnyNumber } from "./number-ways.ts";
 import { listTagWays, listWaysWithoutTags } from "./tag-ways.ts";
-import { createPart, createTake, type Owner, type Part, type WayOptions } from "./way.ts";
+import { createPart, createTake, type EncodedPart, type PartOwner, type WayOptions } from "./way.ts";
 
-type Place = Pick<Part, "owner" | "previous" | "next">;
+type Place = Pick<EncodedPart, "owner" | "previous" | "next">;
 
-/** Prices of an error that the API returns, of another error, and of a missing correlation ID. */
+/** Prices of an error that the API returns, of another error, and of a missing or repeated correlation ID. */
 const USUAL_ERROR = 6;
-const OTHER_ERROR = 12;
-const NO_CORRELATION_ID = 15;
+const OTHER_ERROR = 16;
+const MISSING_ID = 15;
+const REPEATED_ID = 11;
 
-const partsByLayout = new WeakMap<MessageLayout, Part[]>();
+const partsByLayout = new WeakMap<MessageLayout, EncodedPart[]>();
 
 /** Returns the parts of a header or a body, in the order of their bytes. */
-export function listParts(catalog: Catalog, layout: MessageLayout): Part[] {
-  const owner: Owner = { kind: layout.schema.type === "header" ? "header" : "message", name: layout.name };
+export function listParts(catalog: Catalog, layout: MessageLayout): EncodedPart[] {
+  const owner: PartOwner = { kind: layout.schema.type === "header" ? "header" : "message", name: layout.name };
   if (!partsByLayout.has(layout))
     partsByLayout.set(layout, new PartMaker(catalog, layout).fromStruct(layout.struct, owner));
   return partsByLayout.get(layout)!;
@@ -39,9 +40,9 @@ class PartMaker {
     this.#layout = layout;
   }
 
-  fromStruct({ allFields, fields, flexible, taggedFields }: StructLayout, owner: Owner): Part[] {
+  fromStruct({ allFields, fields, flexible, taggedFields }: StructLayout, owner: PartOwner): EncodedPart[] {
     const isHeader = owner.kind === "header";
-    const groups: Part[][] = [];
+    const groups: EncodedPart[][] = [];
     let index = 0;
     for (const field of allFields) {
       const place = { owner, previous: fields[index - 1], next: fields[index] };
@@ -60,11 +61,11 @@ class PartMaker {
     return [...groups.flat(), createPart({ kind: "tags", ...end, inside: [], tagged }, tagWays)];
   }
 
-  #createGap(place: Place): Part {
-    return createPart({ kind: "gap", ...place, inside: [] }, listGapWays(this.#layout.flexible));
+  #createGap(place: Place): EncodedPart {
+    return createPart({ kind: "gap", ...place, inside: [] }, listGapWays(place, this.#layout.flexible));
   }
 
-  #fromField(field: FieldLayout, place: Place): Part[] {
+  #fromField(field: FieldLayout, place: Place): EncodedPart[] {
     const { type } = field;
     const inside = this.#listInside(field);
     if (type.kind === "struct" && !type.presence) return inside;
@@ -79,24 +80,32 @@ class PartMaker {
   }
 
   /** The numbers of a header have named the message, or can be anything. */
-  #listIdWays(field: FieldLayout, owner: Owner): WayOptions[] {
+  #listIdWays(field: FieldLayout, owner: PartOwner): WayOptions[] {
     const size = FIXED_SIZES[field.type.kind]!;
     const right: WayOptions = { read: (bytes, at) => createTake(at + size, bytes.rawBits(at, at + size)) };
     if (field.name !== "CorrelationId") return [right];
-    return [right, { ...listWaysWithoutValue(field, owner, false)[0]!, price: NO_CORRELATION_ID, shape: undefined }];
+    const twice: WayOptions = {
+      flaw: { kind: "twice" },
+      price: REPEATED_ID,
+      read: (bytes, at) =>
+        bytes.int(at, size) !== 0 && bytes.int(at, size) === bytes.int(at + size, size)
+          ? createTake(at + 2 * size, bytes.rawBits(at, at + size), 0, at + size)
+          : undefined,
+    };
+    return [right, twice, { ...listWaysWithoutValue(field, owner, false)[0]!, price: MISSING_ID, shape: undefined }];
   }
 
-  #fromForeignField(field: FieldLayout, place: Place): Part[] {
+  #fromForeignField(field: FieldLayout, place: Place): EncodedPart[] {
     const { type, name } = field;
     const ways = listForeignWays(field, this.#layout.version, this.#createPrice(name, type));
     return [createPart({ kind: "foreign", ...place, field, type, inside: this.#listInside(field) }, ways)];
   }
 
-  #listInside(field: FieldLayout): Part[] {
+  #listInside(field: FieldLayout): EncodedPart[] {
     const { type, name } = field;
     if (type.kind === "struct") return this.fromStruct(type.struct, { kind: "struct", name, field });
     if (type.kind !== "array") return [];
-    const owner: Owner = { kind: "element", name, field };
+    const owner: PartOwner = { kind: "element", name, field };
     if (type.element.kind === "struct") return this.fromStruct(type.element.struct, owner);
     const ways = listValueWays(type.element, this.#createPrice(name, type.element));
     return [

@@ -2,7 +2,7 @@ import type { SizedTypeLayout } from "../../../core/layout/index.ts";
 import type { Node } from "../../../core/trace/index.ts";
 import { correctBatches } from "../batches/correct-batches.ts";
 import { findSuspectBatch } from "../batches/suspect-batch.ts";
-import { type Change, measureGrowth } from "./change.ts";
+import { type ByteChange, measureGrowth } from "./change.ts";
 import { encodeLength } from "./length-ways.ts";
 import type { StepBudget } from "./skimmer.ts";
 
@@ -40,7 +40,7 @@ export function correctRecordsField(
   field: RecordsField,
   isProduced: boolean,
   budget: StepBudget,
-): Change[] {
+): ByteChange[] {
   const { type, at, start, end, mistake, suspectAt = start } = field;
   const changes = correctBatches(bytes, { start: suspectAt, end, isProduced }, budget);
   const growth = measureGrowth(changes);

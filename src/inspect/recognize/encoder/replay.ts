@@ -1,7 +1,7 @@
 import type { PricedBytes } from "../priced-bytes.ts";
-import type { Attempt, Trail } from "./attempt.ts";
+import type { Attempt, AttemptTrail } from "./attempt.ts";
 import { Skimmer } from "./skimmer.ts";
-import { createTake, type Part, type Take, type Way } from "./way.ts";
+import { createTake, type EncodedPart, type Take, type Way } from "./way.ts";
 
 /** A part as the encoder wrote it. */
 export interface WrittenPart {
@@ -18,7 +18,7 @@ export function replayAttempt(attempt: Attempt, bytes: PricedBytes): WrittenPart
   const written: WrittenPart[] = [];
   const foreignParts = listForeignParts(attempt.encoder.wrongWays);
   /** The arrays whose elements must be counted, by their first part. */
-  const uncounted = new Map<Part, Take>();
+  const uncounted = new Map<EncodedPart, Take>();
   const note = (way: Way, at: number, { end, bits, count, contentStart }: Take): void => {
     const { part, flaw } = way;
     if (foreignParts.has(part)) written.at(-1)!.take = createTake(end);
@@ -42,14 +42,14 @@ export function replayAttempt(attempt: Attempt, bytes: PricedBytes): WrittenPart
 }
 
 /** Lists the trail of an attempt from its start. */
-export function listTrail({ trail }: Attempt): Trail[] {
-  const entries: Trail[] = [];
+export function listTrail({ trail }: Attempt): AttemptTrail[] {
+  const entries: AttemptTrail[] = [];
   for (let entry = trail; entry; entry = entry.before) entries.push(entry);
   return entries.reverse();
 }
 
 /** Returns all parts inside the foreign fields that some ways write. */
-export function listForeignParts(ways: readonly Way[]): Set<Part> {
+export function listForeignParts(ways: readonly Way[]): Set<EncodedPart> {
   const parts = new Set(ways.flatMap(({ part }) => (part.kind === "foreign" ? part.inside : [])));
   for (const part of parts) for (const inner of part.inside) parts.add(inner);
   return parts;

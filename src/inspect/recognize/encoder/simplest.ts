@@ -1,35 +1,51 @@
-import { listTrail } from "./replay.ts";
-import { type Attempt, priceAttempt, type Trail } from "./attempt.ts";
+import { type Attempt, type AttemptTrail, priceAttempt } from "./attempt.ts";
 import { groupWays } from "./encoder.ts";
-import { type SearchResult, type SearchTask, searchEncoders } from "./search.ts";
+import { listTrail } from "./replay.ts";
+import { type SearchResult, type SearchTask, searchEncoders, type TruncatedStart } from "./search.ts";
 import type { Way } from "./way.ts";
 
 /** Encoders whose prices differ by fewer bits are a tie. */
 export const TIE = 3.5;
+/** The more mistakes an encoder has, the less exact is its price. So a tie grows by this share of it. */
+const TIE_SHARE = 0.1;
 /** The most that one common mistake costs, and that all mistakes cost. */
 const ONE_MISTAKE = 16;
 const MAX_PRICE = 72;
+/** With more mistakes, bytes fit many messages. */
+const MAX_GUESSED_PRICE = 30;
 const MAX_MISTAKES = 6;
-/** The most bytes after a message that has other mistakes too. */
-const MAX_TRAILING = 8;
+/** The highest price of extra bytes in a message that has other mistakes too. */
+const MAX_EXTRA_BITS = 40;
 
-/** Returns the simplest encoder of some bytes, followed by those that tie with it. */
-export function findSimplest(task: SearchTask): SearchResult {
+/**
+ * Returns the simplest encoder of some bytes, followed by those that tie with it.
+ * @param isTruncated says whether the valid start of a message explains the bytes. Then only single mistakes compete with that
+ */
+export function findSimplest(task: SearchTask, isTruncated?: (start: TruncatedStart) => boolean): SearchResult {
   // A cheap search first gives the wide one a bound.
   const { attempts: simple, truncated } = searchEncoders(task, { maxPrice: ONE_MISTAKE });
-  const maxBits = simple[0] && priceAttempt(simple[0]) + TIE;
-  const maxPrice = simple[0] ? Math.min(MAX_PRICE, simple[0].encoder.price + TIE + measureOddness(task, simple[0])) : MAX_PRICE;
-  const wide = maxPrice > ONE_MISTAKE ? searchEncoders(task, { maxPrice, maxBits }).attempts : [];
-  const found = [...simple, ...wide]
-    .filter(hasEvidence)
-    .sort((a, b) => priceAttempt(a) - priceAttempt(b));
-  if (found.length === 0) return { attempts: [], truncated };
+  const bound = simple.find(hasEvidence);
+  const maxBits = bound && priceAttempt(bound) + measureTie(bound);
+  const maxPrice = Math.min(
+    task.isGuess ? MAX_GUESSED_PRICE : MAX_PRICE,
+    bound ? bound.encoder.price + measureTie(bound) + measureOddness(task, bound) : Infinity,
+  );
+  const needsMore = maxPrice > ONE_MISTAKE && !(truncated && isTruncated?.(truncated));
+  const wide = needsMore ? searchEncoders(task, { maxPrice, maxBits, dropsLagging: true }).attempts : [];
+  const found = [...simple, ...wide].filter(hasEvidence).sort((a, b) => priceAttempt(a) - priceAttempt(b));
+  if (found.length === 0 || task.budget.steps <= 0) return { attempts: [], truncated };
   const attempts = [dropNeedlessMistakes(task, found[0]!)];
-  for (const attempt of found.filter((other) => priceAttempt(other) < priceAttempt(attempts[0]!) + TIE)) {
+  for (const attempt of found.filter(
+    (other) => priceAttempt(other) < priceAttempt(attempts[0]!) + measureTie(attempts[0]!),
+  )) {
     const hasWay = (way: Way): boolean => attempt.encoder.wrongWays.includes(way);
     if (!attempts.some(({ encoder }) => encoder.wrongWays.every(hasWay))) attempts.push(attempt);
   }
   return { attempts, truncated };
+}
+
+function measureTie({ encoder }: Attempt): number {
+  return TIE + TIE_SHARE * encoder.price;
 }
 
 /** Odd values alone are no evidence, so this drops each mistake that the bytes decode without. */
@@ -50,7 +66,7 @@ function dropNeedlessMistakes(task: SearchTask, attempt: Attempt): Attempt {
 
 /** Returns the bits that another encoder could save on an attempt's values. */
 function measureOddness({ bytes }: SearchTask, attempt: Attempt): number {
-  const measure = (entry: Trail): number => {
+  const measure = (entry: AttemptTrail): number => {
     if (!("way" in entry)) return 0;
     const isDropped = entry.way.flaw !== undefined && !entry.way.correct;
     return isDropped ? entry.take.bits : Math.max(0, entry.take.bits - bytes.rawBits(entry.at, entry.take.end));
@@ -58,13 +74,18 @@ function measureOddness({ bytes }: SearchTask, attempt: Attempt): number {
   return listTrail(attempt).reduce((sum, entry) => sum + measure(entry), 0);
 }
 
-/** Enough mistakes explain any bytes. So several of them need as many values that the bytes really have. */
+/** Enough mistakes explain any bytes. So none may drop most of them, and several need as many values that are really there. */
 function hasEvidence(attempt: Attempt): boolean {
   const mistakeCount = groupWays(attempt.encoder).length;
-  if (mistakeCount <= 1) return true;
   const entries = listTrail(attempt).filter((entry) => "way" in entry);
-  const last = entries.at(-1)!;
-  if (last.way.part.kind === "end" && attempt.at - last.at > MAX_TRAILING) return false;
+  const dropped = entries.filter(
+    ({ way }) => way.part.kind === "end" || (way.flaw && way.part.type?.kind === "bytes" && !way.correct),
+  );
+  if (dropped.some(({ at, take }) => 2 * (take.end - at) > attempt.at)) return false;
+  if (mistakeCount <= 1) return true;
+  const isUnexplained = ({ flaw, shape }: Way): boolean =>
+    flaw?.kind === "trailing" || (flaw?.kind === "extra" && shape !== "string" && attempt.encoder.moves.length === 0);
+  if (entries.some(({ way, take }) => isUnexplained(way) && take.bits > MAX_EXTRA_BITS)) return false;
   const values = entries.filter(({ way: { part, flaw }, take }) => {
     const isValue = part.kind === "element" || (part.kind === "field" && part.owner.kind !== "header");
     return isValue && (!flaw || take.contentStart < take.end);

@@ -1,7 +1,15 @@
 import type { PricedBytes } from "../priced-bytes.ts";
 import { RIGHT_ENCODER } from "./encoder.ts";
 import { Skimmer } from "./skimmer.ts";
-import { createTake, expectInteger, type Flaw, type Owner, type Part, readNothing, type WayOptions } from "./way.ts";
+import {
+  createTake,
+  type EncodedPart,
+  expectInteger,
+  type PartOwner,
+  readNothing,
+  type WayFlaw,
+  type WayOptions,
+} from "./way.ts";
 
 /** A tagged field in the bytes. Its size is between `sizeAt` and `start`. */
 export interface WrittenTag {
@@ -11,7 +19,7 @@ export interface WrittenTag {
   end: number;
 }
 
-type KnownTags = NonNullable<Part["tagged"]>;
+type KnownTags = NonNullable<EncodedPart["tagged"]>;
 
 const KNOWN_TAG = 9;
 const UNKNOWN_TAG = 26;
@@ -20,9 +28,9 @@ const MAX_TAGS = 32;
 const MAX_STEPS = 200;
 
 /** Lists the ways to write the tag buffer of a flexible struct, the right one first. */
-export function listTagWays(known: KnownTags, { kind }: Owner): WayOptions[] {
+export function listTagWays(known: KnownTags, { kind }: PartOwner): WayOptions[] {
   const correct = (): Uint8Array => new Uint8Array(1);
-  const withFields = (price: number, flaw?: Flaw): WayOptions => ({
+  const withFields = (price: number, flaw?: WayFlaw): WayOptions => ({
     flaw,
     price,
     isConditional: flaw !== undefined,
@@ -74,13 +82,13 @@ export function listWaysWithoutTags(isHeader: boolean): WayOptions[] {
  * Reads the fields of a tag buffer that isn't empty. Undefined if they don't fit.
  * @param flaw a flaw of their sizes. Each value then shows where it ends
  */
-export function readTags(bytes: PricedBytes, at: number, known: KnownTags, flaw?: Flaw): WrittenTag[] | undefined {
+export function readTags(bytes: PricedBytes, at: number, known: KnownTags, flaw?: WayFlaw): WrittenTag[] | undefined {
   const count = bytes.int(at, 1);
   if (count < 0 || count > MAX_TAGS) return undefined;
   const tags: WrittenTag[] = [];
   while (tags.length < count) {
     const previous = tags.at(-1) ?? { tag: -1, end: at + 1 };
-    if (previous.end >= bytes.size) return [{ ...previous, sizeAt: at, start: at, end: previous.end + 2 }];
+    if (previous.end >= bytes.size) return [{ tag: previous.tag + 1, sizeAt: at, start: at, end: previous.end + 2 }];
     const [tag, sizeAt] = [bytes.uvarint(previous.end), bytes.uvarintEnd(previous.end)];
     if (tag <= previous.tag || (flaw && !known.has(tag))) return undefined;
     const start = flaw?.kind === "no-tag-size" ? sizeAt : bytes.uvarintEnd(sizeAt);

@@ -1,8 +1,8 @@
 import { listed } from "../../../core/text/index.ts";
 import type { Attempt } from "./attempt.ts";
-import type { Move } from "./encoder.ts";
+import type { MovedPart } from "./encoder.ts";
 import { describeWays } from "./mistake-text.ts";
-import type { Part } from "./way.ts";
+import type { EncodedPart } from "./way.ts";
 
 const MAX_SHOWN = 3;
 
@@ -12,7 +12,7 @@ const MAX_SHOWN = 3;
  */
 export function describeTies(
   [best, ...ties]: readonly Attempt[],
-  parts: readonly Part[],
+  parts: readonly EncodedPart[],
   numbered: readonly string[],
 ): string[] {
   const shownTexts = describeWays(best!, parts);
@@ -36,8 +36,8 @@ export function describeTies(
 }
 
 /** If two neighbours are swapped, it doesn't matter which one has moved. */
-function isSameSwap(move: Move, other: Move): boolean {
-  const passes = ({ extra: { part: gap } }: Move, { missing }: Move): boolean =>
+function isSameSwap(move: MovedPart, other: MovedPart): boolean {
+  const passes = ({ extra: { part: gap } }: MovedPart, { missing }: MovedPart): boolean =>
     [gap.previous, gap.next].includes(missing.part.field);
   return passes(move, other) && passes(other, move);
 }

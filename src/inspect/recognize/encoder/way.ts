@@ -1,12 +1,13 @@
-import type { FieldLayout, TypeLayout } from "../../../core/layout/index.ts";
+import { FIXED_SIZES, type FieldLayout, type TypeLayout } from "../../../core/layout/index.ts";
 import type { PricedBytes } from "../priced-bytes.ts";
+import { LENGTH_SIZES } from "../steps.ts";
 
 /** The types in which encoders write a length. */
 export type LengthType = "uvarint" | "zigzag" | "int8" | "int16" | "int24" | "int32" | "little-endian";
 
 /** What is wrong with a way to write a part. */
-export type Flaw =
-  | { kind: "missing" | "foreign" | "little-endian" | "trailing" }
+export type WayFlaw =
+  | { kind: "missing" | "twice" | "foreign" | "little-endian" | "trailing" }
   /** Bytes that the schema doesn't have: a number of that size, or a value with a length. */
   | { kind: "extra"; got: number | "string" | "array" }
   | { kind: "width"; size: number }
@@ -18,16 +19,16 @@ export type Flaw =
   | { kind: "missing-tags" | "extra-tags" | "tag-count" | "no-tag-size" | "wrong-tag-size" };
 
 /** The struct around a part, or the array if its elements have no fields. */
-export interface Owner {
+export interface PartOwner {
   kind: "message" | "header" | "element" | "struct";
   name: string;
   field?: FieldLayout;
 }
 
 /** A place where an encoder writes something. A gap is between two fields, and a foreign field isn't in this version. */
-export interface Part {
+export interface EncodedPart {
   kind: "field" | "foreign" | "element" | "tags" | "gap" | "end";
-  owner: Owner;
+  owner: PartOwner;
   field?: FieldLayout | undefined;
   type?: TypeLayout | undefined;
   /** The fields of the same struct before and after it. */
@@ -36,9 +37,9 @@ export interface Part {
   /** The right way is the first. */
   ways: Way[];
   /** The parts of one element, or of a nullable struct. */
-  inside: Part[];
+  inside: EncodedPart[];
   /** For a tag buffer, the parts of each known tag's value. */
-  tagged?: ReadonlyMap<number, Part[]> | undefined;
+  tagged?: ReadonlyMap<number, EncodedPart[]> | undefined;
 }
 
 /** What a way has read. */
@@ -55,7 +56,7 @@ export interface Take {
 /** One way to write a part, without that part. */
 export interface WayOptions {
   /** Undefined for the right way. */
-  flaw?: Flaw | undefined;
+  flaw?: WayFlaw | undefined;
   /** How rare the flaw is, in bits. */
   price?: number | undefined;
   /** Ways with the same habit come from one function of the encoder, so they are one mistake. */
@@ -73,14 +74,14 @@ export interface WayOptions {
 
 /** One way to write a part. */
 export interface Way extends WayOptions {
-  part: Part;
+  part: EncodedPart;
   price: number;
 }
 
 /** Creates a part with its ways. */
-export function createPart(facts: Omit<Part, "ways">, ways: readonly WayOptions[]): Part {
+export function createPart(facts: Omit<EncodedPart, "ways">, ways: readonly WayOptions[]): EncodedPart {
   const { kind, owner, field, type, previous, next, inside, tagged } = facts;
-  const part: Part = { kind, owner, field, type, previous, next, inside, tagged, ways: [] };
+  const part: EncodedPart = { kind, owner, field, type, previous, next, inside, tagged, ways: [] };
   // With the same keys in each way, the search is faster.
   for (const { flaw, price = 0, habit, follows, isConditional, shape, read, correct } of ways)
     part.ways.push({ part, flaw, price, habit, follows, isConditional, shape, read, correct });
@@ -100,4 +101,10 @@ export function readNothing(_bytes: PricedBytes, at: number): Take {
 /** Returns a function that only reads one integer. */
 export function expectInteger(size: number, value: number, count = 0): Way["read"] {
   return (bytes, at) => (bytes.int(at, size) === value ? createTake(at + size, 0, count) : undefined);
+}
+
+/** Returns the fewest bytes that a part has if it's right. */
+export function findLeastSize({ ways, type }: EncodedPart): number {
+  if (ways[0]!.read === readNothing) return 0;
+  return type && "length" in type ? LENGTH_SIZES[type.length] : ((type && FIXED_SIZES[type.kind]) ?? 1);
 }

@@ -1,0 +1,34 @@
+import { toHex } from "../../../core/wire/index.ts";
+import { applyFix, type Explanation, type Verdict } from "../../../inspect/recognize/index.ts";
+
+/** Deprecated keys that scripts may still read, like `dress`. */
+function formerKeys({ title, fix, reading }: Verdict): object {
+  const edits = fix?.edits.map((edit) => ({ ...edit, insert: toHex(edit.insert) }));
+  return {
+    repairs: fix ? [{ what: fix.text, fitsAs: title, edits }] : [],
+    reading: reading?.kind === "frame" ? { ...reading, lead: 0 } : reading,
+  };
+}
+
+/** Returns what `explain --json` prints. */
+export function jsonOf({ format, notes, bytes, verdicts, frames }: Explanation): unknown {
+  const verdict = ({ decoded, fix, ...rest }: Verdict): unknown => ({
+    ...rest,
+    ...formerKeys({ ...rest, fix }),
+    ...(fix ? { fix: { ...fix, edits: fix.edits.map((edit) => ({ ...edit, insert: toHex(edit.insert) })) } } : {}),
+    ...(fix && decoded && { corrected: toHex(applyFix(decoded.bytes, fix)) }),
+    ...(decoded?.error
+      ? { error: { message: decoded.error.message, byteOffset: decoded.error.byteOffset, path: decoded.error.path } }
+      : {}),
+  });
+  return {
+    format,
+    dress: format,
+    notes,
+    ...(bytes ? { hex: toHex(bytes) } : {}),
+    verdicts: verdicts.map(verdict),
+    ...(frames.length > 0
+      ? { frames: frames.map((frame) => ({ ...frame, verdicts: frame.verdicts.map(verdict) })) }
+      : {}),
+  };
+}

@@ -1,0 +1,217 @@
+import type { ByteEdit } from "../../core/wire/index.ts";
+import type { VersionSource } from "./encoder/explain-fields.ts";
+import { possibleFixes, textLength } from "./fixes.ts";
+import { findSizeFault, LARGEST_FRAME, priceSizeFault, type SizeFault } from "./frame-size.ts";
+import type { Pattern } from "./make-patterns.ts";
+import type { Limits, Meter, State } from "./meter.ts";
+import type { PricedBytes } from "./priced-bytes.ts";
+
+/** The price of a frame that ends before its size says. */
+const TRUNCATED = 6;
+
+/** The search for an encoder tries many readings, so it fits more messages by chance. */
+const SEARCHED = 8;
+/** The bits that a request saves if its header leaves no doubt. */
+const CLEAR_HEADER = 20;
+/** So many messages that nobody has named get that search. */
+const MOST_SEARCHED = 3;
+/** The bits of the place are added. */
+const BROKEN = 20;
+const REST = 7;
+const MISSING = 5;
+/** Logs print only the first bytes. */
+const CUT = 12;
+
+/** Candidates that cost this many bits more than the best one are dropped. */
+export const MARGIN = 10;
+/** The lowest price per byte that any candidate is expected to reach, as a share of the best one's. */
+const SHARE_OF_BEST = 0.5;
+/** Number of fields that are searched for a fault, back from the place where reading fails. */
+const FIELDS_BACK = 48;
+/** Maximum number of candidates that are searched for a fault. */
+const MOST_BROKEN = 200;
+const FEW_BYTES = 1;
+
+/** The faults with which a message got its rank. */
+interface CandidateFaults {
+  size?: SizeFault | "truncated" | undefined;
+  /** One change with which the bytes fit. */
+  edit?: ByteEdit | undefined;
+  /** Number of bytes after the message. Negative if bytes are missing at its end, undefined if it can't be read. */
+  rest?: number;
+}
+
+/** A message that the bytes may be. */
+export interface Candidate {
+  pattern: Pattern;
+  /** The versions, and how rare each one is here. */
+  versions: Pattern["versions"];
+  /** The parts that come before the body; `body` if there are none. */
+  framing: "size and header" | "header" | "body";
+  /** Who has named this message and its version. */
+  source: VersionSource | undefined;
+  start: State;
+  /** The lowest price so far, and the faults that it includes. */
+  bits: number;
+  faults: CandidateFaults;
+  /** The price if reading stops at the best place and the rest is unexplained. */
+  broken: number;
+}
+
+/** Returns the price of the bytes if a candidate's simplest wrong encoder wrote them. */
+export type MistakePricer = (candidate: Candidate, winningBits: number) => number;
+
+function copyOf({ next, at, bits, left, classes }: State): State {
+  return { next, at, bits, left: left.slice(), classes: classes.slice() };
+}
+
+/** Gives each candidate its lowest price. */
+export class Ranking {
+  readonly #meter: Meter;
+  readonly #bytes: PricedBytes;
+  /** Length of the input according to the size in its first int32. */
+  readonly #claimed: number;
+  readonly #priceMistakes: MistakePricer;
+  #best = Infinity;
+
+  constructor(meter: Meter, bytes: PricedBytes, priceMistakes: MistakePricer) {
+    this.#priceMistakes = priceMistakes;
+    this.#meter = meter;
+    this.#bytes = bytes;
+    this.#claimed = 4 + bytes.int(0, 4);
+  }
+
+  /** Whether a message ends where the bytes do. Then it costs less than unexplained bytes. */
+  fits(candidate: Candidate): boolean {
+    const state = copyOf(candidate.start);
+    // Only the start of a very long frame is measured.
+    const end = candidate.framing === "size and header" ? this.#claimed : this.#bytes.size;
+    const isRead = this.#meter.read(candidate.pattern, state, { bits: Infinity, end });
+    if (!isRead || state.at < this.#bytes.size || state.at > end) return false;
+    this.#offer(candidate, Math.min(state.bits, this.#bytes.rawBits() - MARGIN), { rest: 0 });
+    return true;
+  }
+
+  /** Prices the candidates as they are, then with mistakes, and returns the best ones. */
+  run(all: Candidate[]): Candidate[] {
+    for (const candidate of all.sort((a, b) => a.start.bits - b.start.bits)) this.#asIs(candidate);
+    const findBest = (): Candidate => all.reduce((a, b) => (b.bits < a.bits ? b : a));
+    const isWhole = ({ faults, bits }: Candidate): boolean =>
+      faults.rest === 0 && !faults.edit && bits < this.#bytes.rawBits();
+    // Start with those that explain most before they fail, so that the others are dropped early.
+    const failing = all.sort((a, b) => a.broken - b.broken).slice(0, MOST_BROKEN);
+    // A response's correlation ID can look like the header of a request.
+    const whole = isWhole(findBest()) ? findBest() : undefined;
+    const named = all.filter(({ source }) => source && !(whole && (whole.source || source === "header")));
+    const explained = named.filter((candidate) => this.#withMistakes(candidate));
+    const isSettled = explained.includes(findBest()) && this.#best < this.#bytes.rawBits() - 4 * MARGIN;
+    for (const candidate of isSettled ? [] : failing) this.#withFix(candidate);
+    const { source, faults, bits } = findBest();
+    // One fault mostly explains the bytes so well that more can't do better.
+    const isExplained = faults.rest !== undefined && faults.rest <= FEW_BYTES && bits < this.#bytes.rawBits();
+    if (!source && !isExplained) for (const candidate of failing.slice(0, MOST_SEARCHED)) this.#withMistakes(candidate);
+    return all.filter(({ bits }) => bits < this.#best + MARGIN);
+  }
+
+  /** Returns whether a wrong encoder explains the bytes. */
+  #withMistakes(candidate: Candidate): boolean {
+    const bits =
+      candidate.start.bits +
+      this.#priceDoubt(candidate) +
+      this.#priceMistakes(candidate, this.#best - candidate.start.bits);
+    this.#keep(candidate, bits, candidate.faults);
+    return bits < Infinity;
+  }
+
+  #priceDoubt({ source, start }: Candidate): number {
+    if (source !== "header") return source ? 0 : SEARCHED;
+    const clientIdLength = this.#bytes.int(start.at + 4, 2);
+    const hasClientId = clientIdLength > 1 && textLength(this.#bytes, start.at + 6) >= clientIdLength;
+    // Most correlation IDs begin with the API key of Produce, and a topic's name often follows.
+    return hasClientId && this.#bytes.int(start.at - 4, 2) !== 0 ? -CLEAR_HEADER : 0;
+  }
+
+  /** Reads a message without changes. Only its end or size may be wrong. */
+  #asIs(candidate: Candidate): void {
+    const state = copyOf(candidate.start);
+    const isRead = this.#meter.read(candidate.pattern, state, this.#limits(candidate, MARGIN), ({ at, bits }) => {
+      candidate.broken = Math.min(candidate.broken, bits + this.#bytes.rawBits(at));
+    });
+    if (isRead) return this.#settle(candidate, state, {});
+    const size = candidate.framing === "size and header" ? this.#sizeFault(0) : undefined;
+    this.#offer(candidate, candidate.broken + BROKEN + Math.log2(this.#bytes.size), { size });
+  }
+
+  /** Looks for a fault inside a message, and for the change that corrects it. */
+  #withFix(candidate: Candidate): void {
+    const { pattern, start } = candidate;
+    const states: State[] = [];
+    let count = 0;
+    this.#meter.read(pattern, copyOf(start), this.#limits(candidate, 0), (state) => {
+      states[count++ % FIELDS_BACK] = copyOf(state);
+    });
+    const place = Math.log2(Math.max(2, count));
+    for (const state of states.sort((a, b) => b.at - a.at)) {
+      const limits = this.#limits(candidate, MARGIN / 2);
+      const step = this.#meter.stepOf(pattern, state.next);
+      const most = limits.bits - this.#meter.leastBits(state);
+      for (const { edit, bits } of possibleFixes(this.#bytes, pattern, step, state, place, most)) {
+        // The new bytes end where the old ones did, so the rest stays in place.
+        const at = edit.at + edit.remove - edit.insert.length;
+        const fixed = copyOf({ ...state, at, bits: state.bits + bits });
+        const old = this.#bytes.replace(at, edit.insert);
+        const isRead = this.#meter.read(pattern, fixed, limits);
+        this.#bytes.replace(at, old);
+        if (isRead) this.#settle(candidate, fixed, { edit });
+      }
+    }
+  }
+
+  #limits({ framing }: Candidate, margin: number): Limits {
+    // The last bytes may be missing.
+    const end = Math.max(this.#bytes.size, this.#claimed < LARGEST_FRAME ? this.#claimed : 0) + 8;
+    return { bits: this.#best + margin, end: framing === "size and header" ? end : LARGEST_FRAME };
+  }
+
+  /** Prices the end of a message: missing or extra bytes, and a wrong size. */
+  #settle(candidate: Candidate, { bits, at }: State, { edit }: CandidateFaults): void {
+    const { size } = this.#bytes;
+    const added = edit ? edit.insert.length - edit.remove : 0;
+    const rest = size - at;
+    const isFramed = candidate.framing === "size and header";
+    const unseen = this.#claimed - added - at;
+    if (isFramed && rest < 0 && unseen >= 0 && this.#claimed > size && this.#claimed < LARGEST_FRAME) {
+      const price = Math.log2(this.#claimed / size) + Math.log2(1 + unseen);
+      this.#offer(candidate, bits + price, { edit, size: "truncated", rest });
+    }
+    const countBits = Math.log2(1 + Math.abs(rest));
+    let price = rest > 0 ? REST + 3 * countBits + this.#bytes.rawBits(at) : 0;
+    if (rest < 0) price = Math.min(MISSING + 2 * countBits, isFramed ? Infinity : CUT + countBits);
+    this.#offer(candidate, bits + price, {
+      edit,
+      size: isFramed && unseen !== 0 ? this.#sizeFault(added) : undefined,
+      rest,
+    });
+  }
+
+  /** Describes a wrong size. It is right if it matches the bytes before or after the correction. */
+  #sizeFault(added: number): CandidateFaults["size"] {
+    return findSizeFault(this.#claimed - 4, [this.#bytes.size - 4, this.#bytes.size - 4 + added]);
+  }
+
+  /** Adds the price of its size to a reading. */
+  #offer(candidate: Candidate, price: number, faults: CandidateFaults): void {
+    const sizeBits =
+      faults.size === "truncated" ? TRUNCATED : priceSizeFault(faults.size, this.#claimed - this.#bytes.size);
+    this.#keep(candidate, price + sizeBits, faults);
+  }
+
+  /** Keeps a reading if it is the candidate's cheapest. */
+  #keep(candidate: Candidate, bits: number, faults: CandidateFaults): void {
+    if (bits >= candidate.bits) return;
+    candidate.bits = bits;
+    candidate.faults = faults;
+    this.#best = Math.min(this.#best, bits);
+    this.#meter.leastShare = Math.max(0.1, (SHARE_OF_BEST * this.#best) / this.#bytes.rawBits());
+  }
+}
