@@ -1,4 +1,4 @@
-// The home page's request with a wrong byte. The build draws it first, and the browser draws it after each change.
+// The home page's request with two wrong lengths. The build draws it first, and the browser draws it after each change.
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { decodeFrame, encodeFrame } from "kafka-wire/internal/protocol";
 import type { RegionLeaf } from "kafka-wire/internal/render";
@@ -12,10 +12,13 @@ const catalog = defaultCatalog();
 const api = catalog.api("ApiVersions");
 const VERSION = 4;
 
-/** The offset of the byte that the visitor can change: the length of the software name. */
-export const EDITABLE_OFFSET = 0x15;
+/** The bytes that the visitor can change: the lengths of the two strings. */
+const LENGTHS = [
+  { byteOffset: 0x15, name: "software name", text: "my-client" },
+  { byteOffset: 0x1f, name: "software version", text: "1.0" },
+] as const;
 
-/** A name and an explanation for each field, in their order. The explanations hold for any value of the editable byte. */
+/** A name and an explanation for each field, in their order. The explanations hold for any value of the editable bytes. */
 const FIELDS = [
   ["size", "Every message starts with its size. The size doesn't count itself."],
   ["API", "API key 18 (hex 12) is ApiVersions: “Which APIs do you support?”"],
@@ -29,12 +32,16 @@ const FIELDS = [
 ] as const;
 const UNDECODED = ["can't be read", "The decoder stopped at this byte."] as const;
 
-/** Returns the request of a client that forgot to add one to a compact length. */
-export function createWrongRequest(): Uint8Array {
+/**
+ * Returns the request of a client that doesn't add one to its compact lengths.
+ * @param lengths other bytes for the two lengths
+ */
+export function createWrongRequest(lengths: readonly number[] = []): Uint8Array {
   const header = { correlationId: 7, clientId: "my-app" };
-  const body = { clientSoftwareName: "my-client", clientSoftwareVersion: "1.0" };
-  const bytes = encodeFrame(catalog, { api, direction: "request", version: VERSION, header, body });
-  return bytes.with(EDITABLE_OFFSET, body.clientSoftwareName.length);
+  const body = { clientSoftwareName: LENGTHS[0].text, clientSoftwareVersion: LENGTHS[1].text };
+  const bytes = encodeFrame(catalog, { api, direction: "request", version: VERSION, header, body }).slice();
+  for (const [index, { byteOffset, text }] of LENGTHS.entries()) bytes[byteOffset] = lengths[index] ?? text.length;
+  return bytes;
 }
 
 /** Decodes the bytes, and draws them with their labels. */
@@ -55,12 +62,13 @@ export function linkToWorkbench(bytes: Uint8Array): string {
 function labelField({ bytes }: Traced, leaf: RegionLeaf, index: number): Glossed {
   const { start, end } = leaf.node;
   const [name, say] = (leaf.region !== "undecoded" && FIELDS[index]) || UNDECODED;
-  if (start !== EDITABLE_OFFSET) return { leaf, name, say };
-  const input = `<input id="byte" value="${toHex(bytes.subarray(start, start + 1))}" size="2" aria-label="The length of the software name, in hex" autocomplete="off" autocapitalize="off" spellcheck="false">`;
-  return {
-    leaf,
-    name,
-    say: `${say} Type two hex digits to change it.`,
-    digits: `${input} ${digitsHtml(bytes.subarray(start + 1, end))}`.trimEnd(),
-  };
+  const digits = Array.from({ length: end - start }, (_, i) => renderByte(bytes, start + i)).join(" ");
+  return { leaf, name, say, digits };
+}
+
+function renderByte(bytes: Uint8Array, at: number): string {
+  const byte = bytes.subarray(at, at + 1);
+  const length = LENGTHS.find(({ byteOffset }) => byteOffset === at);
+  if (!length) return digitsHtml(byte);
+  return `<input value="${toHex(byte)}" size="2" aria-label="The length of the ${length.name}, in hex" aria-invalid="${byte[0] !== length.text.length + 1}" autocomplete="off" autocapitalize="off" spellcheck="false">`;
 }

@@ -3,7 +3,7 @@ import { editedBytes } from "kafka-wire/internal/wire";
 import { messagesOf } from "../scripts/fields.ts";
 import type { Opinion } from "../workbench/recognition.ts";
 import { Recognizer } from "../workbench/recognizer.ts";
-import { createWrongRequest, EDITABLE_OFFSET, linkToWorkbench, renderRequest } from "./first-request.ts";
+import { createWrongRequest, linkToWorkbench, renderRequest } from "./first-request.ts";
 import { describeVerdict } from "./request-verdict.ts";
 
 /** The card with the request's bytes, the verdict and the button. */
@@ -17,9 +17,9 @@ export class RequestEditor {
     this.#recognizer.prepare();
   }
 
-  /** Replaces the editable byte of the first request, and shows the result. */
-  setByte(value: number): void {
-    this.#show(createWrongRequest().with(EDITABLE_OFFSET, value));
+  /** Replaces the two lengths of the first request, and shows the result. */
+  setLengths(lengths: readonly number[]): void {
+    this.#show(createWrongRequest(lengths));
   }
 
   /** Applies kwire's fix. If there is nothing to fix, the wrong request comes back. */
@@ -30,13 +30,13 @@ export class RequestEditor {
   #show(bytes: Uint8Array): void {
     this.#bytes = bytes;
     const oldFigure = this.#card.querySelector("figure")!;
-    const hadFocus = oldFigure.contains(document.activeElement);
+    const focusedIndex = [...oldFigure.querySelectorAll("input")].findIndex((input) => input.matches(":focus"));
     // A new element has none of the old listeners.
     const figure = oldFigure.cloneNode() as HTMLElement;
     figure.innerHTML = renderRequest(bytes);
     oldFigure.replaceWith(figure);
     messagesOf(this.#card);
-    if (hadFocus) figure.querySelector("input")!.focus();
+    figure.querySelectorAll("input")[focusedIndex]?.focus();
     this.#card.querySelector("a")!.href = linkToWorkbench(bytes);
     this.#examine((opinion) => {
       const { state, html, action } = describeVerdict(opinion);

@@ -1,3 +1,4 @@
+import { countMistakes, numberFaults } from "kafka-wire/internal/recognize";
 import { prose } from "../lib/html.ts";
 import { splitSentences } from "../search/sentences.ts";
 import type { Opinion } from "../workbench/recognition.ts";
@@ -11,11 +12,16 @@ interface RequestVerdict {
 }
 
 /** Says what is wrong with the home page's request, in the words of the workbench. */
-export function describeVerdict({ title, faults, fix, ruleNotes = [] }: Opinion): RequestVerdict {
+export function describeVerdict(opinion: Opinion): RequestVerdict {
+  const { title, faults, fix, mistakes = [], ruleNotes = [] } = opinion;
   const fault = faults[0] ?? ruleNotes[0]?.text;
-  const action = fix?.text ?? "Break it again";
+  const action = fix ? "Apply fix" : fault === undefined ? "Break it again" : "Start again";
   if (fault === undefined)
     return { state: "fits", html: `<b>This is a valid ${prose(title)}.</b> Every byte belongs to a field.`, action };
+  if (mistakes.length > 0 && faults.length > 1) {
+    const lines = [`<b>${countMistakes(opinion)}</b>`, ...numberFaults(opinion).map(prose)];
+    return { state: "wrong", html: lines.join("<br>"), action };
+  }
   const [finding = "", ...advice] = splitSentences(fault);
   return { state: "wrong", html: `<b>${prose(finding)}</b> ${prose(advice.join(" "))}`, action };
 }

@@ -1,4 +1,4 @@
-// The field opens the search. The request lights up under the pointer, and its wrong byte can be changed.
+// The field opens the search. The request lights up under the pointer, and its wrong bytes can be changed.
 import type { RequestEditor } from "../home/request-editor.ts";
 import { messagesOf } from "./fields.ts";
 import { searchLongPastes, showSearch } from "./search.ts";
@@ -21,7 +21,9 @@ card.addEventListener("input", (event) => {
   const typed = input.value.length > 2 ? ((event as InputEvent).data ?? "") : input.value;
   const digits = typed.replace(/^0x|[^\da-f]/gi, "").slice(0, 2);
   input.value = digits;
-  if (digits.length === 2) void edit((loaded) => loaded.setByte(Number.parseInt(digits, 16)));
+  if (digits.length < 2) return;
+  const lengths = Array.from(card.querySelectorAll("input"), ({ value }) => Number.parseInt(value, 16));
+  void edit((loaded) => loaded.setLengths(lengths));
 });
 // One digit isn't a byte, and the page must show the bytes that its verdict is about.
 card.addEventListener("focusout", ({ target }) => {

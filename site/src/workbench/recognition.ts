@@ -8,6 +8,7 @@ import { isOnlyOverLimit } from "./over-limit.ts";
 
 /** One thing that the input may be, as data that can be sent between threads. */
 export interface Opinion extends Pick<Verdict, "title" | "certainty" | "faults" | "why" | "advice" | "fix"> {
+  mistakes: Verdict["mistakes"];
   ruleNotes: Verdict["ruleNotes"];
   situation: Verdict["situation"];
   lead: Verdict["lead"];
@@ -61,6 +62,7 @@ function opinionOf(verdict: Verdict): Opinion {
     title,
     certainty,
     faults,
+    mistakes: verdict.mistakes,
     ruleNotes,
     why: why.map((text) => (text.startsWith(label) ? text.slice(label.length) : text)),
     advice,

@@ -6,34 +6,40 @@ import { open, useSite } from "./open-site.ts";
 
 useSite();
 
+const NAME_LENGTH = ".wrong-byte input >> nth=0";
+const VERSION_LENGTH = ".wrong-byte input >> nth=1";
+
 const listValues = (page: Page) => page.locator(".wrong-byte .g > b").allTextContents();
 
-test("the button fixes the wrong byte, and the decoder only loads then", async () => {
+test("the button fixes both lengths, and the decoder only loads then", async () => {
   const page = await open("");
   const requests: string[] = [];
   page.on("request", (request) => requests.push(request.url()));
   expect((await listValues(page)).slice(6)).toEqual(['"my-clien"', ""]);
-  expect(await page.textContent(".wrong-byte output")).toMatch(/^Wrong length at byte 0x15/);
-  await page.getByRole("button", { name: "Replace 09 with 0a at 0x15" }).click();
+  expect(await page.textContent(".wrong-byte output")).toMatch(/^The lengths of \w+ and \w+ lack the plus one/);
+  await page.getByRole("button", { name: "Apply fix" }).click();
   await page.getByText("This is a valid ApiVersions request v4.").waitFor();
   expect((await listValues(page)).slice(6)).toEqual(['"my-client"', '"1.0"', "0"]);
   expect(requests.join()).toContain("recognition-worker");
   await page.getByRole("button", { name: "Break it again" }).click();
   await page.waitForSelector("[data-state=wrong]");
-  expect(await page.inputValue("#byte")).toBe("09");
+  expect(await page.inputValue(NAME_LENGTH)).toBe("09");
 });
 
 test("typing over the byte decodes the request again, and the workbench gets those bytes", async () => {
   const page = await open("");
-  await page.click("#byte");
-  await page.click("#byte");
+  await page.click(NAME_LENGTH);
+  await page.click(NAME_LENGTH);
   await page.keyboard.type("z0x0b");
-  await page.getByRole("button", { name: "Replace 0b with 0a at 0x15" }).waitFor();
+  await page.getByText("2 likely mistakes").waitFor();
   await page.keyboard.type("0A");
+  await page.getByText(/^The length of ClientSoftwareVersion lacks/).waitFor();
+  await page.click(VERSION_LENGTH);
+  await page.keyboard.type("04");
   await page.waitForSelector("[data-state=fits]");
   await page.keyboard.type("7");
   await page.getByRole("link", { name: "Open in the workbench" }).focus();
-  expect(await page.inputValue("#byte")).toBe("0a");
+  expect(await page.inputValue(VERSION_LENGTH)).toBe("04");
   await page.keyboard.press("Enter");
   await page.locator(".tree", { hasText: '"my-client"' }).waitFor();
 });
@@ -42,12 +48,13 @@ test("the button does nothing while its text is about other bytes", async () => 
   const page = await open("");
   const { promise: mayArrive, resolve: letArrive } = Promise.withResolvers<void>();
   await page.context().route("**/recognition-worker*", (route) => mayArrive.then(() => route.continue()));
-  await page.fill("#byte", "0a");
+  await page.fill(NAME_LENGTH, "0a");
   await page.getByText("Decoding…").waitFor();
+  await page.fill(VERSION_LENGTH, "04");
   await page.click(".wrong-byte button");
   letArrive();
   await page.waitForSelector("[data-state=fits]");
-  expect(await page.inputValue("#byte")).toBe("0a");
+  expect(await page.inputValue(NAME_LENGTH)).toBe("0a");
 });
 
 test("the page says so if the decoder doesn't load", async () => {
