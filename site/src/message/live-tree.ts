@@ -72,7 +72,6 @@ export function liveTreeHtml(root: Node, options: LiveTreeOptions): string {
     const classes = ["n"];
     if (why !== undefined) classes.push("bad");
     else if (!hasParts) classes.push(regionOf(node, regionInside(node, region)));
-    if (why !== undefined && node.start === node.end) classes.push("lacks");
     const summary = hasParts && !isShown ? summaryOf(node) : "";
     if (summary !== "") classes.push("sums");
     const line = { ...words, node, branch: "", range };

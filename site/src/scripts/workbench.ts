@@ -4,6 +4,7 @@ import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { loadCodecs } from "kafka-wire/internal/compression";
 import { Bench } from "../workbench/bench.ts";
 import { offerKeptTap } from "../workbench/kept-tap.ts";
+import { loadOpinions } from "../workbench/load-opinions.ts";
 import { byId, PAGE_ADDRESS, resetAddress, showOnly } from "../workbench/page.ts";
 import { textOf } from "../workbench/pasted.ts";
 import { setUpPresetForm } from "../workbench/preset-form.ts";
@@ -69,6 +70,7 @@ addEventListener("popstate", () => {
 });
 addEventListener("load", () => {
   bench.recognizer.prepare();
+  void loadOpinions();
   // These are needed later, maybe without a network.
   setTimeout(() => void Promise.allSettled([loadCodecs(), loadFormats(), loadWords(), loadSchemas()]), 1500);
 });

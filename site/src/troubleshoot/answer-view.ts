@@ -1,3 +1,4 @@
+import { numberFaults } from "kafka-wire/internal/recognize";
 import { grouped } from "kafka-wire/internal/text";
 import { button, make, withCode } from "../workbench/dom.ts";
 import type { Opinion, Recognized } from "../workbench/recognition.ts";
@@ -32,7 +33,7 @@ function otherView(opinion: Opinion): HTMLElement {
 }
 
 function detailsOf(opinion: Opinion): HTMLElement[] {
-  return [...[...opinion.faults, ...opinion.why].map(paragraph), ...adviceView(opinion, "h3")];
+  return [...[...numberFaults(opinion), ...opinion.why].map(paragraph), ...adviceView(opinion, "h3")];
 }
 
 function seenText({ count, firstLine, lastLine, firstTime, lastTime }: NonNullable<Opinion["seen"]>): string {

@@ -3,8 +3,9 @@ import { type Doc, type ExpectedMessage, MAX_LINK_BYTES, type Shared } from "kaf
 import { grouped } from "kafka-wire/internal/text";
 import { ExpectedFields } from "./expected-fields.ts";
 import { forgetMessage } from "./kept-message.ts";
+import { loadedOpinions, loadOpinions } from "./load-opinions.ts";
+import { NOT_LOADED } from "./notice.ts";
 import { type MessageHost, OpenMessage } from "./open-message.ts";
-import { opinionVerdict } from "./opinion-verdict.ts";
 import { byId, SITE_ROOT } from "./page.ts";
 import { type Pasted, summaryOf, textOf } from "./pasted.ts";
 import type { Opinion, Recognized } from "./recognition.ts";
@@ -75,9 +76,11 @@ export class Bench implements MessageHost {
     answered: (answer: Answer) => void,
   ): void {
     this.#recognizing.show(status);
-    this.recognizer.ask(input, expected, (answer) => {
+    const loading = loadOpinions();
+    this.recognizer.ask(input, expected, async (answer) => {
+      const isLoaded = await loading;
       this.#recognizing.hide();
-      answered(answer);
+      answered(isLoaded ? answer : { error: NOT_LOADED });
     });
   }
 
@@ -117,7 +120,7 @@ export class Bench implements MessageHost {
       return this.#showMessage(pasted, message, wanted);
     }
     const verdict: BenchVerdict = opinion
-      ? opinionVerdict(opinion, recognized, (other) => this.openOpinion(recognized, other))
+      ? loadedOpinions().opinionVerdict(opinion, recognized, (other) => this.openOpinion(recognized, other))
       : { state: "unsure", title: "Nothing recognized", sentences: recognized.notes };
     this.#showOnlyVerdict(pasted, verdict);
     if (recognized.byteCount > 0) this.expecting.show(wanted, undefined);

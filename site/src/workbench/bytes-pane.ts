@@ -6,6 +6,7 @@ import { byteLayoutHtml, HALF, HEADS, layoutRowsHtml, ROW } from "../message/byt
 import { tracedBytes } from "../message/traced.ts";
 import { type ByteRange, lightUp, rangeOf } from "../scripts/fields.ts";
 import { button, make, onLostClick } from "./dom.ts";
+import type { PlaceMarks } from "./mistakes/place-marks.ts";
 
 /** What the byte layout shows. */
 export interface BytesState {
@@ -16,6 +17,7 @@ export interface BytesState {
   /** Bytes that a CRC covers. */
   covered: ByteRange | undefined;
   wrong(node: Node): boolean;
+  places: PlaceMarks | undefined;
   changes: readonly Change[];
   /** Whether the bytes were decompressed, so that they can't be changed one by one. */
   isInner: boolean;
@@ -102,6 +104,7 @@ export class BytesPane {
   /** Draws a message. */
   show(state: BytesState): void {
     this.#state = state;
+    this.element.classList.toggle("has-places", state.places !== undefined);
     this.#above.hidden = !state.isInner;
     this.#size.textContent = `Decompressed records, ${counted(state.bytes.length, "byte")}. `;
     this.#place();
@@ -127,12 +130,20 @@ export class BytesPane {
     if (this.#state) this.#light(range ?? this.#state.selected);
   }
 
+  /** Brings a byte onto the screen. */
+  scrollTo(byteOffset: number): void {
+    if (!this.#halfAt(byteOffset)) {
+      this.#place(byteOffset);
+      this.#draw();
+    }
+    this.#halfAt(byteOffset)?.scrollIntoView({ block: "nearest" });
+  }
+
   /** Puts an input over a byte. */
   edit(byteOffset: number): void {
     const state = this.#state;
     if (!state || state.isInner || byteOffset >= state.bytes.length) return;
-    const row = this.#rows[Math.floor(byteOffset / ROW) - this.#from];
-    const half = row?.children[Math.floor((byteOffset % ROW) / HALF)];
+    const half = this.#halfAt(byteOffset);
     if (!half) return;
     this.#input.remove();
     this.#typed = byteOffset;
@@ -187,15 +198,20 @@ export class BytesPane {
     return offset < this.#state!.bytes.length ? offset : undefined;
   }
 
+  /** The half row of a byte, if it's drawn. The end of the message is in the last one. */
+  #halfAt(byteOffset: number): Element | undefined {
+    const at = Math.min(byteOffset, this.#state!.bytes.length - 1);
+    return this.#rows[Math.floor(at / ROW) - this.#from]?.children[Math.floor((at % ROW) / HALF)];
+  }
+
   get #rows(): HTMLElement[] {
     return [...this.#box.querySelectorAll<HTMLElement>(".row")];
   }
 
-  /** Chooses the rows to draw: all of them, or those around the selected field. */
-  #place(): void {
-    const { bytes, selected } = this.#state!;
-    const count = Math.ceil(bytes.length / ROW);
-    const row = Math.floor(selected.start / ROW);
+  /** Chooses the rows to draw: all of them, or those around a byte. */
+  #place(byteOffset: number = this.#state!.selected.start): void {
+    const count = Math.ceil(this.#state!.bytes.length / ROW);
+    const row = Math.floor(byteOffset / ROW);
     if (count <= WHOLE) [this.#from, this.#to] = [0, count];
     else if (row < this.#from || row >= Math.min(this.#to, count) || this.#to - this.#from > 2 * STEP) {
       this.#from = Math.max(0, Math.min(row - STEP / 4, count - STEP));
@@ -221,7 +237,7 @@ export class BytesPane {
   }
 
   #draw(): void {
-    const { bytes, root, body, selected, wrong, changes } = this.#state!;
+    const { bytes, root, body, selected, wrong, places, changes } = this.#state!;
     const [start, end] = [this.#from * ROW, Math.min(this.#to * ROW, bytes.length)];
     const message = tracedBytes(bytes, root, body, { start, end });
     const changed = (node: Node): boolean =>
@@ -244,6 +260,7 @@ export class BytesPane {
     this.#legend.replaceChildren(
       ...shown.map((region) => make("li", { className: `f ${region}` }, REGIONS[region].name)),
     );
+    places?.draw(this.#box, start, this.#legend);
     this.#light(selected);
     if (typing === undefined) return;
     // Somebody is typing a byte, so the input moves to the new row.
@@ -266,7 +283,7 @@ export class BytesPane {
   }
 
   #reveal(): void {
-    const lit = this.#box.querySelector(".f.lit, .f.in")?.closest(".row");
+    const lit = this.#box.querySelector(".f.lit, .f.in")?.closest(".row") ?? this.#halfAt(this.#state!.selected.start);
     if (!lit) return;
     const [own, box] = [lit.getBoundingClientRect(), this.#box.getBoundingClientRect()];
     if (own.top < box.top + 22) this.#box.scrollTop += own.top - box.top - 30;

@@ -8,7 +8,6 @@ import {
   editingOf,
   History,
   idOf,
-  openBroken,
   openDoc,
   type Place,
   placeAt,
@@ -18,7 +17,6 @@ import {
   type View,
 } from "kafka-wire/internal/edit";
 import { KwireError, WireError } from "kafka-wire/internal/error";
-import type { Fix } from "kafka-wire/internal/recognize";
 import { BATCH, MESSAGE } from "kafka-wire/internal/records";
 import { counted, findingText, nameOf, readingOf } from "kafka-wire/internal/render";
 import { isFault, type Node, nodesAt } from "kafka-wire/internal/trace";
@@ -26,6 +24,8 @@ import type { ByteRange } from "../scripts/fields.ts";
 import { BytesPane } from "./bytes-pane.ts";
 import { button, make } from "./dom.ts";
 import { FieldPanel } from "./field-panel.ts";
+import type { KnownMistakes } from "./mistakes/known-mistakes.ts";
+import type { CorrectedView } from "./mistakes/open-corrected.ts";
 import { loadedSchemas, loadSchemas } from "./schemas/load-schemas.ts";
 import { withStatus } from "./status.ts";
 import { TreePane } from "./tree-pane.ts";
@@ -60,20 +60,21 @@ export class Editor {
   /** The ID of what the reader selected or edited last. A mistake before it can hide it for a while. */
   #wanted = "";
   /** What corrects some bytes. It lets everything after a mistake be read. */
-  #known: { bytes: Uint8Array; fix: Fix } | undefined;
+  #known: KnownMistakes | undefined;
+  #corrected: CorrectedView | undefined;
   #wrong: ReadonlyMap<Node, string> = new Map();
   #changes: readonly Change[] = [];
 
   /**
    * @param select the ID of the selected place, or a function that finds it; by default what is wrong, or the first field of the body
-   * @param fix what corrects the message, if that's known
+   * @param correction what corrects the message, if that's known
    */
   constructor(
     catalog: Catalog,
     doc: Doc,
     events: EditorEvents,
     select?: string | ((view: View) => string | undefined),
-    fix?: Fix,
+    correction?: KnownMistakes,
   ) {
     this.#catalog = catalog;
     this.#events = events;
@@ -101,7 +102,7 @@ export class Editor {
     this.element.append(this.#bytes.element, this.#panel.element, tree);
     this.element.addEventListener("keydown", (event) => this.#key(event));
     this.#history = new History(doc, doc.bytes.length);
-    this.#known = fix && { bytes: doc.bytes, fix };
+    this.#known = correction;
     this.#view = this.#open(doc);
     const selected = typeof select === "function" ? select(this.#view) : select;
     this.#selected = (selected === undefined ? undefined : placeOf(this.#view, selected)) ?? this.#first();
@@ -118,6 +119,11 @@ export class Editor {
 
   get view(): View {
     return this.#view;
+  }
+
+  /** The mistakes in the bytes that the editor has now, if they are known. */
+  get correction(): KnownMistakes | undefined {
+    return this.#known?.bytes === this.doc.bytes ? this.#known : undefined;
   }
 
   /** The ID of the selected place. */
@@ -159,6 +165,8 @@ export class Editor {
     this.#undo.hidden = !this.#history.canUndo;
     this.#redo.hidden = !this.#history.canRedo;
     this.#note.replaceChildren(loadedSchemas()?.noteOnView(this.#view) ?? "");
+    if (this.#corrected?.view === this.#view)
+      this.#note.append(make("p", { className: "remark" }, "The fields are decoded as if the fix were applied."));
     this.#tree.show({ view: this.#view, body, selected: this.#selected, wrong: this.#wrong });
     this.#showBytes();
     this.#showPanel();
@@ -213,17 +221,30 @@ export class Editor {
   }
 
   /** Shows the message as it is with a fix that was found for it. */
-  diagnose(fix: Fix): void {
+  diagnose(correction: KnownMistakes): void {
     const { bytes } = this.doc;
     const { activeElement: active } = document;
     const isTyping = active instanceof HTMLInputElement && active.value !== active.defaultValue;
     if (isTyping && this.element.contains(active) && !active.matches(".byte")) {
       // A value that is being typed would be lost.
-      const later = (): void => void setTimeout(() => this.doc.bytes === bytes && this.diagnose(fix));
+      const later = (): void => void setTimeout(() => this.doc.bytes === bytes && this.diagnose(correction));
       return active.addEventListener("blur", later, { once: true });
     }
-    this.#known = { bytes: this.doc.bytes, fix };
+    this.#known = correction;
     this.refresh();
+  }
+
+  /** Highlights all places of a mistake in the bytes, or none. */
+  highlightMistake(number: number | undefined): void {
+    this.correction?.marks.highlight(number);
+  }
+
+  /** Selects the field at a place of a mistake, and scrolls to that place. */
+  goToPlace(range: ByteRange): void {
+    const root = rootOf(this.#view);
+    const field = this.#corrected?.fieldAt(range);
+    this.#select((field && placeOfNode(root, field)) ?? placeAt(root, range.start) ?? root);
+    this.#bytes.scrollTo(range.start);
   }
 
   undo(): void {
@@ -243,16 +264,10 @@ export class Editor {
   /** Decodes a message, and finds what is wrong with it. */
   #open(doc: Doc): View {
     const options = { payloads: loadedSchemas()?.payloads };
-    if (this.#known?.bytes !== doc.bytes) {
-      const view = openDoc(this.#catalog, doc, options);
-      this.#wrong = wrongIn(view);
-      return view;
-    }
-    const { edits, text } = this.#known.fix;
-    const { view, wrong } = openBroken(this.#catalog, doc, edits, options);
-    this.#wrong = new Map(
-      wrong.slice(0, 1).map((node) => [node, `${text}. The other fields are decoded with this fix applied.`]),
-    );
+    const correction = this.#known?.bytes === doc.bytes ? this.#known : undefined;
+    this.#corrected = correction?.open(this.#catalog, doc, options);
+    const view = this.#corrected?.view ?? openDoc(this.#catalog, doc, options);
+    this.#wrong = this.#corrected?.remarks ?? wrongIn(view);
     return view;
   }
 
@@ -343,13 +358,15 @@ export class Editor {
   #showBytes(): void {
     const { node, inside } = this.#selected;
     const inner = inside?.node.notes?.inner;
+    const places = inner ? undefined : this.correction?.marks;
     this.#bytes.show({
       bytes: inner?.bytes ?? this.doc.bytes,
       root: inner?.root ?? this.#view.root,
       body: this.body,
       selected: node,
       covered: this.#covered(),
-      wrong: (node) => this.#wrong.has(node),
+      wrong: (node) => !places && this.#wrong.has(node),
+      places,
       changes: inner ? [] : this.#changes,
       isInner: inner !== undefined,
     });

@@ -3,7 +3,8 @@ import { withStatus } from "./status.ts";
 
 /** How long an error stays. */
 export const ERROR_MS = 32_000;
-const NOT_LOADED = "A part of the workbench didn't load. Check your connection, then reload the page.";
+/** What the page says if one of its modules is missing. */
+export const NOT_LOADED = "A part of the workbench didn't load. Check your connection, then reload the page.";
 
 let hiding: ReturnType<typeof setTimeout> | undefined;
 

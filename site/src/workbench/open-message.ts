@@ -7,13 +7,13 @@ import { editedBytes } from "kafka-wire/internal/wire";
 import { Editor } from "./editor.ts";
 import type { ExpectedFields } from "./expected-fields.ts";
 import { keepMessage } from "./kept-message.ts";
+import { loadedOpinions } from "./load-opinions.ts";
 import { whenLoaded } from "./notice.ts";
-import { opinionVerdict } from "./opinion-verdict.ts";
 import { isOnlyOverLimit } from "./over-limit.ts";
 import { byId } from "./page.ts";
 import type { Opinion, Recognized } from "./recognition.ts";
 import type { Answer } from "./recognition-worker.ts";
-import { isSameSubject, titleOf } from "./subjects.ts";
+import { describeMismatch, isSameSubject, titleOf } from "./subjects.ts";
 import { toolsOf } from "./tools.ts";
 import type { VerdictText } from "./verdict.ts";
 
@@ -56,7 +56,10 @@ export class OpenMessage {
 
   constructor(host: MessageHost, doc: Doc, selected?: string, chosen?: ChosenOpinion) {
     this.#host = host;
-    this.editor = new Editor(host.catalog, doc, { changed: () => this.#changed() }, selected, chosen?.opinion.fix);
+    const events = { changed: () => this.#changed() };
+    this.editor = chosen
+      ? loadedOpinions().createEditor(host.catalog, doc, events, chosen.opinion)
+      : new Editor(host.catalog, doc, events, selected);
     this.#shown = this.editor.view;
     this.#judged = chosen && { ...chosen, bytes: this.editor.doc.bytes };
   }
@@ -77,6 +80,10 @@ export class OpenMessage {
 
   get #isOpen(): boolean {
     return this.#host.message === this;
+  }
+
+  get #mismatch(): string | undefined {
+    return describeMismatch(this.editor.doc.subject, this.#host.expecting.expected);
   }
 
   #changed(): void {
@@ -101,10 +108,7 @@ export class OpenMessage {
 
   #showTools(): void {
     const { catalog, expecting } = this.#host;
-    const tools = toolsOf(catalog, this.editor, () => {
-      const fix = this.chosen?.opinion.fix;
-      return { expected: expecting.expected, fixed: fix && this.#withFix(fix) };
-    });
+    const tools = toolsOf(catalog, this.editor, () => expecting.expected);
     byId("tools").replaceChildren(...tools);
   }
 
@@ -114,7 +118,7 @@ export class OpenMessage {
     this.#host.showInput();
     const { doc, view } = this.editor;
     const [finding] = view.findings;
-    const wrong = view.error?.message ?? (finding && foundText(finding));
+    const wrong = view.error?.message ?? (finding && foundText(finding)) ?? this.#mismatch;
     const verdict: VerdictText = {
       state: isOnlyOverLimit(view) ? "unsure" : wrong ? "wrong" : "fits",
       title: titleOf(doc.subject),
@@ -123,8 +127,7 @@ export class OpenMessage {
       hasMessage: true,
     };
     if (doc.bytes === this.#fixed) verdict.action = { text: "Undo", isMain: false, run: () => this.editor.undo() };
-    else if (verdict.state === "wrong" && doc.subject.kind === "frame") this.#diagnose(doc.subject, verdict);
-    else if (verdict.state === "wrong") verdict.action = this.#repairAction();
+    else if (verdict.state === "wrong") this.#diagnose(doc.subject, verdict);
     this.#host.tell(verdict);
     if (!wrong) this.#addRuleNotes(verdict);
   }
@@ -149,28 +152,43 @@ export class OpenMessage {
    * Finds out more about a message with a mistake.
    * @param verdict what is known already
    */
-  #diagnose(subject: Extract<Subject, { kind: "frame" }>, verdict: VerdictText): void {
+  #diagnose(subject: Subject, verdict: VerdictText): void {
     const { bytes } = this.editor.doc;
-    const { api, version, direction } = subject;
-    const expected = this.#host.expecting.expected ?? { name: api, version, direction };
+    const ofSubject =
+      subject.kind === "frame" ? { name: subject.api, version: subject.version, direction: subject.direction } : {};
+    const expected = this.#host.expecting.expected ?? ofSubject;
     this.#host.recognize("Looking for the mistake", bytes, expected, (answer) => {
       const isOutdated = !this.#isOpen || this.editor.doc.bytes !== bytes;
       if (isOutdated) return;
       const recognized = "recognized" in answer ? answer.recognized : undefined;
       const opinion = recognized?.opinions[0];
-      const isSameMessage = opinion?.message !== undefined && isSameSubject(opinion.message.subject, subject);
+      const isSameMessage =
+        opinion?.message !== undefined &&
+        isSameSubject(opinion.message.subject, subject) &&
+        opinion.message.bytes.length === bytes.length;
       if (!recognized || !isSameMessage) return this.#host.tell({ ...verdict, action: this.#repairAction() });
       this.#judged = { opinion, recognized, bytes };
       this.#showVerdict();
-      if (opinion.fix) this.editor.diagnose(opinion.fix);
+      loadedOpinions().showMistakes(this.editor, opinion);
     });
   }
 
   /** Says what an opinion means, with a button that corrects the message. */
   #tellOpinion({ opinion, recognized }: ChosenOpinion): void {
-    const verdict = opinionVerdict(opinion, recognized, (other) => this.#host.openOpinion(recognized, other));
+    const verdict = loadedOpinions().opinionVerdict(
+      opinion,
+      recognized,
+      (other) => this.#host.openOpinion(recognized, other),
+      this.editor,
+    );
     const { fix } = opinion;
-    if (fix) verdict.action = { text: fix.text, isMain: true, run: () => this.#correct(this.#withFix(fix), "fix") };
+    if (fix)
+      verdict.action = {
+        text: "Apply fix",
+        about: `${fix.text}.`,
+        isMain: true,
+        run: () => this.#correct(this.#withFix(fix), "fix"),
+      };
     else if (verdict.state === "wrong") verdict.action = this.#repairAction();
     this.#host.tell(verdict);
     if (verdict.state === "fits" && verdict.ruleNotes?.length) this.#addRuleNotes(verdict);
@@ -178,6 +196,7 @@ export class OpenMessage {
 
   /** Corrects sizes, lengths, counts and CRCs, if that is all that's wrong. */
   #repairAction(): VerdictText["action"] {
+    if (this.#mismatch) return undefined;
     if (!findRepair) {
       whenLoaded("Looking for a fix", import("./later.ts"), (later) => {
         findRepair = later.findRepair;

@@ -1,6 +1,8 @@
+import { countMistakes } from "kafka-wire/internal/recognize";
 import { formatOffset } from "kafka-wire/internal/render";
 import { badgeOf, headlineOf } from "../troubleshoot/headline.ts";
 import { make } from "./dom.ts";
+import { createFaultList, type MistakeDisplay } from "./mistakes/fault-list.ts";
 import { whenLoaded } from "./notice.ts";
 import type { Opinion, Recognized } from "./recognition.ts";
 import type { Choice, VerdictText } from "./verdict.ts";
@@ -9,11 +11,13 @@ import type { Choice, VerdictText } from "./verdict.ts";
  * What to say about an opinion, without a button.
  * @param recognized the input that it's about, with the other opinions
  * @param choose opens another opinion
+ * @param display shows the places of mistakes, if the opinion has a message
  */
 export function opinionVerdict(
   opinion: Opinion,
   { notes, opinions, frames }: Recognized,
   choose: (other: Opinion) => void,
+  display?: MistakeDisplay,
 ): VerdictText {
   const { title, certainty, faults, why, advice, fix, page, message, situation, lead, isOverLimit } = opinion;
   const isAboutText = !message && (situation ?? lead) !== undefined;
@@ -29,6 +33,12 @@ export function opinionVerdict(
     missingCodecs: opinion.missingCodecs,
     hasMessage: message !== undefined,
   };
+  const mistakeCount = countMistakes(opinion);
+  if (display && mistakeCount) {
+    verdict.title = `${title}: ${mistakeCount}`;
+    verdict.faultList = createFaultList(opinion, display);
+    verdict.sentences = [...notes, ...why, ...advice];
+  }
   if (isAboutText) verdict.answer = { badges: badgeOf(opinion), advice: adviceOf(opinion), notes };
   if (page) verdict.page = { href: `../${page}`, text: "Troubleshoot this" };
   const choice = (other: Opinion, about: string): Choice => ({
@@ -50,7 +60,7 @@ export function opinionVerdict(
       readings: { title: "Found in this text", choices: certain.map((other) => choice(other, "")) },
     };
   if (opinions[0]?.certainty !== "possible" || opinions.length < 2) return verdict;
-  const choices = opinions.map((other) => choice(other, other.faults[0] ?? other.why[0] ?? ""));
+  const choices = opinions.map((other) => choice(other, countMistakes(other) ?? other.faults[0] ?? other.why[0] ?? ""));
   return { ...verdict, readings: { title: "Possible readings", choices } };
 }
 

@@ -1,24 +1,17 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
-import {
-  blankSecrets,
-  type Doc,
-  idOf,
-  openDoc,
-  placeOf,
-  type Shared,
-  shareFragment,
-  type View,
-} from "kafka-wire/internal/edit";
+import { blankSecrets, idOf, placeOf, type Shared, shareFragment, type View } from "kafka-wire/internal/edit";
 import { counted } from "kafka-wire/internal/render";
 import { payloadFactsOf } from "kafka-wire/internal/trace";
 import { button, make } from "./dom.ts";
+import { blankBroken } from "./mistakes/blank-broken.ts";
+import type { Correction } from "./mistakes/correction.ts";
 
 const MAX_LISTED = 8;
 
 /**
  * Opens a dialog with a link that contains the message. It's in the fragment, which browsers don't send.
  * @param view the message to share
- * @param fixed the same message without its mistake, if it's known: only this can tell which bytes are secrets
+ * @param correction its mistakes, if they are known
  * @param rest the selected place, and what the reader expected
  * @param page the address of the workbench
  * @throws KwireError `limit` for a message that is too long for a link
@@ -26,18 +19,18 @@ const MAX_LISTED = 8;
 export function openShareDialog(
   catalog: Catalog,
   view: View,
-  fixed: Doc | undefined,
+  correction: Correction | undefined,
   rest: Omit<Shared, "doc">,
   page: string,
 ): void {
-  const hasSecrets = !fixed || blankSecrets(catalog, openDoc(catalog, fixed)).blanked.length > 0;
+  const withoutSecrets = correction ? blankBroken(catalog, view.doc, correction) : blankSecrets(catalog, view);
   const keep = make("input", { type: "checkbox" });
   const choice = make("p", {}, make("label", {}, keep, " Include secrets"));
   const link = make("textarea", { readOnly: true, rows: 4, ariaLabel: "Link" });
   const said = make("output");
   const list = make("p", { className: "secrets" });
   const update = (): void => {
-    const { doc, blanked } = keep.checked || !hasSecrets ? { doc: view.doc, blanked: [] } : blankSecrets(catalog, view);
+    const { doc, blanked } = keep.checked ? { doc: view.doc, blanked: [] } : withoutSecrets;
     link.value = `${page}#${shareFragment({ ...rest, doc, select: blanked.length > 0 ? outsidePayloads(view, rest.select) : rest.select })}`;
     const names = blanked.slice(0, MAX_LISTED).map(({ path, byteCount }) => `${path} (${counted(byteCount, "byte")})`);
     const more = blanked.length > names.length ? ` and ${blanked.length - names.length} more` : "";

@@ -1,5 +1,5 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
-import type { Subject } from "kafka-wire/internal/edit";
+import type { ExpectedMessage, Subject } from "kafka-wire/internal/edit";
 
 /** What a message is called: `Fetch response v12`. */
 export function titleOf(subject: Subject): string {
@@ -10,8 +10,21 @@ export function titleOf(subject: Subject): string {
 
 /** Returns whether both read a message in the same way. */
 export function isSameSubject(a: Subject, b: Subject): boolean {
+  if (a.kind === "frame" && b.kind === "frame" && a.sizePrefix !== b.sizePrefix) return false;
   const headers = [a, b].map((subject) => (subject.kind === "frame" ? subject.headerVersion : undefined));
   return titleOf(a) === titleOf(b) && (headers.includes(undefined) || headers[0] === headers[1]);
+}
+
+/** Says so if a frame isn't read in the version that the reader expects. */
+export function describeMismatch(
+  subject: Subject,
+  { name, version, direction }: ExpectedMessage = {},
+): string | undefined {
+  if (subject.kind !== "frame" || name === undefined || version === undefined) return undefined;
+  const expected = titleOf({ ...subject, api: name, version, direction: direction ?? subject.direction });
+  return expected === titleOf(subject)
+    ? undefined
+    : `Expected ${expected}, but this is decoded as ${titleOf(subject)}.`;
 }
 
 /** The address of a message's reference page below the site's root; undefined if it has none. */

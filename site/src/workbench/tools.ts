@@ -1,5 +1,5 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
-import { type Doc, type ExpectedMessage, PRESETS, type Preset } from "kafka-wire/internal/edit";
+import { type ExpectedMessage, PRESETS, type Preset } from "kafka-wire/internal/edit";
 import { KwireError } from "kafka-wire/internal/error";
 import { LITERALS } from "kafka-wire/internal/render";
 import { toHex } from "kafka-wire/internal/wire";
@@ -8,19 +8,26 @@ import type { Editor } from "./editor.ts";
 import { whenLoaded } from "./notice.ts";
 import { chooseSchemas } from "./page.ts";
 
-/** Returns what is known about the message now. */
-type About = () => { expected?: ExpectedMessage | undefined; fixed?: Doc | undefined };
+/** Returns what the reader expects now. */
+type GetExpected = () => ExpectedMessage | undefined;
 
 /**
  * Creates the controls that copy, download and share a message.
  * @param said shows their results
  */
-export function exportTools(catalog: Catalog, editor: Editor, said: HTMLElement, about?: About): HTMLElement[] {
+export function exportTools(
+  catalog: Catalog,
+  editor: Editor,
+  said: HTMLElement,
+  getExpected?: GetExpected,
+): HTMLElement[] {
   const share = (): void =>
     whenLoaded("Creating the link", import("./later.ts"), ({ openShareDialog }) => {
-      const { expected, fixed } = about?.() ?? {};
+      const expected = getExpected?.();
       const page = location.origin + location.pathname;
-      attempt(said, () => openShareDialog(catalog, editor.view, fixed, { select: editor.selected, expected }, page));
+      attempt(said, () =>
+        openShareDialog(catalog, editor.view, editor.correction, { select: editor.selected, expected }, page),
+      );
     });
   return [
     copyMenu(editor, said),
@@ -30,10 +37,10 @@ export function exportTools(catalog: Catalog, editor: Editor, said: HTMLElement,
 }
 
 /** Creates all controls for a whole message: those that export it, convert it to another version and fill it. */
-export function toolsOf(catalog: Catalog, editor: Editor, about: About): HTMLElement[] {
+export function toolsOf(catalog: Catalog, editor: Editor, getExpected: GetExpected): HTMLElement[] {
   const said = make("output");
   const { subject } = editor.doc;
-  const tools = exportTools(catalog, editor, said, about);
+  const tools = exportTools(catalog, editor, said, getExpected);
   if (subject.kind === "frame" && subject.direction === "request") {
     const send = (): void =>
       whenLoaded("Preparing to send", import("../send/send-dialog.ts"), ({ openSendDialog }) =>

@@ -8,6 +8,8 @@ export interface VerdictText {
   title: string;
   /** The most important sentence comes first. Only that one is shown if there is a message below. */
   sentences: readonly string[];
+  /** The mistakes in the message. They take the place of the first sentence. */
+  faultList?: HTMLElement | undefined;
   /** Values that fit, but that a rule forbids or warns of. */
   ruleNotes?: readonly RuleNote[] | undefined;
   /** The compression types whose records weren't checked. */
@@ -16,7 +18,7 @@ export interface VerdictText {
   answer?: { badges: readonly HTMLElement[]; advice: HTMLElement; notes: readonly string[] } | undefined;
   /** The page that explains the message. */
   page?: { href: string; text: string } | undefined;
-  action?: { text: string; isMain: boolean; run(): void } | undefined;
+  action?: { text: string; about?: string; isMain: boolean; run(): void } | undefined;
   /** Other things that the input may be, or its frames. */
   readings?: { title: string; choices: readonly Choice[] } | undefined;
   /** Whether a message is shown below. */
@@ -36,7 +38,9 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
   const { title, sentences, ruleNotes = [], missingCodecs = [], answer, page, action, readings, hasMessage } = verdict;
   const state = chooseState(verdict);
   const sign = { wrong: "!", unsure: "?", fits: "" }[state];
-  const [first, ...others] = sentences;
+  const { faultList } = verdict;
+  const first = faultList ? undefined : sentences[0];
+  const others = faultList ? sentences : sentences.slice(1);
   // A screen reader announces changes of an element that stays.
   const words = box.querySelector<HTMLElement>("[role=status]")!;
   words.replaceChildren(
@@ -44,7 +48,8 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
   );
   const text = make("p", {}, ...withCode(first ?? ""));
   if (page) text.append(first ? " " : "", make("a", { href: page.href }, page.text));
-  if (first || page) words.append(text);
+  if (faultList) words.append(faultList);
+  else if (first || page) words.append(text);
   for (const type of missingCodecs)
     words.append(make("p", {}, `The records aren't checked, because the code for ${type} hasn't loaded.`));
   for (const note of ruleNotes) {
@@ -52,7 +57,9 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
     words.append(make("p", { className: "rule-note" }, ...withCode(note.text), " ", link));
   }
   const rest = others.map((sentence) => make("p", {}, ...withCode(sentence)));
-  if (hasMessage && rest.length > 0) words.append(make("details", {}, make("summary", {}, "Why"), ...rest));
+  if (faultList && page) rest.push(text);
+  if (hasMessage && rest.length > 0)
+    words.append(make("details", {}, make("summary", {}, faultList ? "Details" : "Why"), ...rest));
   else words.append(...rest);
   if (answer) words.append(answer.advice, ...answer.notes.map((note) => make("p", {}, ...withCode(note))));
   const focused = document.activeElement?.closest(".do, .readings")?.className;
@@ -60,7 +67,7 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
   if (action) {
     const button = make("button", { type: "button", className: action.isMain ? "button main" : "button" }, action.text);
     button.addEventListener("click", action.run);
-    words.after(make("div", { className: "do" }, button));
+    words.after(make("div", { className: "do" }, button, action.about ?? ""));
     if (focused === "do") button.focus();
   }
   if (!readings) return;

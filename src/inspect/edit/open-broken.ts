@@ -1,74 +1,120 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import type { PayloadOptions } from "../../core/protocol/index.ts";
-import { createNode, formatPart, type Node, nodesAt, type Part } from "../../core/trace/index.ts";
-import { type ByteEdit, editedBytes } from "../../core/wire/index.ts";
+import { createNode, formatPart, type Node, type Part } from "../../core/trace/index.ts";
+import { type ByteEdit, joinBytes } from "../../core/wire/index.ts";
 import { type Doc, openDoc, type View } from "./doc.ts";
 import { writtenAs } from "./fields.ts";
 
 /** Bytes that don't belong in a message. */
 const EXTRA: Part = formatPart("undecoded", "extra", "");
 
+/** A leaf that an edit corrects: extra bytes, a wrong value, or a field that is missing and so has no bytes. */
+interface TouchedLeaf {
+  node: Node;
+  edit: ByteEdit;
+}
+
+/** An edit, with the range of its inserted bytes in the corrected message. */
+interface AppliedEdit {
+  edit: ByteEdit;
+  start: number;
+  end: number;
+}
+
 /**
- * Opens a doc whose mistake is known. It decodes the corrected bytes and puts their trace onto the doc's own bytes, so that a
+ * Opens a doc whose mistakes are known. It decodes the corrected bytes and puts their trace onto the doc's own bytes, so that a
  * byte too many or too few doesn't hide what comes after it.
- * @param edits correct the doc's bytes
- * @returns the view, and the nodes that are wrong: extra bytes, fields that are missing and so have no bytes, or wrong values
+ * @param edits correct the doc's bytes. They don't overlap, and the one at the last position comes first.
+ * @returns the view, and the leaves that the edits touch, in the order of the bytes
  */
 export function openBroken(
   catalog: Catalog,
   doc: Doc,
   edits: readonly ByteEdit[],
   options: PayloadOptions = {},
-): { view: View; wrong: Node[] } {
-  const view = openDoc(catalog, { ...doc, bytes: editedBytes(doc.bytes, edits) }, options);
-  const wrong: Node[] = [];
-  const replaced: Node[] = [];
-  for (const edit of edits.toReversed()) {
-    const touched = undo(view.root, edit);
-    const list = edit.remove === edit.insert.length ? replaced : wrong;
-    for (const node of touched) list.push(node);
-  }
-  for (const node of replaced) node.value = numberAt(doc.bytes, node) ?? node.value;
-  return { view: { ...view, doc }, wrong: wrong.length > 0 ? wrong : replaced };
+): { view: View; touched: TouchedLeaf[] } {
+  const { bytes, applied } = applyInOnePass(doc.bytes, edits.toReversed());
+  const view = openDoc(catalog, { ...doc, bytes }, options);
+  const touched = moveBack(view.root, applied, doc.bytes.length - bytes.length);
+  const resized = new Set(touched.filter(({ edit }) => edit.remove !== edit.insert.length).map(({ node }) => node));
+  for (const { node } of touched) if (!resized.has(node)) node.value = numberAt(doc.bytes, node) ?? node.value;
+  return { view: { ...view, doc }, touched };
 }
 
-/** Moves the nodes of a trace to their positions before an edit, and returns the leaves that the edit touches. */
-function undo(root: Node, { at, remove, insert }: ByteEdit): Node[] {
-  const after = at + insert.length;
-  const longer = remove - insert.length;
-  const inside = (position: number): number => at + Math.min(position - at, remove);
-  const touched: Node[] = [];
-  const move = (node: Node, limit: number): void => {
-    const { start, end, children } = node;
-    if (children.length === 0 && start < after && end > at) touched.push(node);
-    const from = start >= after ? start + longer : start > at ? inside(start) : start;
-    const to = end <= at ? end : end >= after ? end + longer : inside(end);
-    node.start = node === root ? start : Math.min(from, limit);
-    node.end = node === root ? end + longer : Math.min(Math.max(from, to), limit);
-    for (const child of children) move(child, node.end);
-  };
-  move(root, root.end + longer);
-  fillGaps(root);
-  const extra = remove > insert.length ? nodesAt(root, at + insert.length).at(-1) : undefined;
-  return extra && !touched.includes(extra) ? [extra, ...touched] : touched;
+function applyInOnePass(bytes: Uint8Array, edits: readonly ByteEdit[]): { bytes: Uint8Array; applied: AppliedEdit[] } {
+  const pieces: Uint8Array[] = [];
+  const applied: AppliedEdit[] = [];
+  let [position, growth] = [0, 0];
+  for (const edit of edits) {
+    const { at, remove, insert } = edit;
+    pieces.push(bytes.subarray(position, at), insert);
+    applied.push({ edit, start: at + growth, end: at + growth + insert.length });
+    position = at + remove;
+    growth += insert.length - remove;
+  }
+  pieces.push(bytes.subarray(position));
+  return { bytes: joinBytes(pieces), applied };
 }
 
-/** Adds leaves for bytes that no leaf covers. */
-function fillGaps(node: Node): void {
-  if (node.children.length === 0) return;
-  const children: Node[] = [];
-  let at = node.start;
-  const fill = (end: number): void => {
-    if (end > at) children.push(createNode(EXTRA, at, end));
+/**
+ * Moves the nodes of a trace to their positions before the edits, and adds leaves for the removed bytes.
+ * @param surplus how many more bytes there were before the edits
+ */
+function moveBack(root: Node, applied: readonly AppliedEdit[], surplus: number): TouchedLeaf[] {
+  const touched: TouchedLeaf[] = [];
+  const touch = (node: Node, from: number, to: number): void => {
+    for (const { edit } of applied.slice(from, to)) touched.push({ node, edit });
   };
-  for (const child of node.children) {
-    fill(child.start);
-    children.push(child);
-    fillGaps(child);
-    at = child.end;
+  const createExtra = (start: number, end: number): Node[] => {
+    if (end <= start) return [];
+    const extra = createNode(EXTRA, start, end);
+    const first = countWhile(applied, ({ edit }) => edit.at + edit.remove <= start);
+    const last = countWhile(applied, ({ edit }) => edit.at < end);
+    touch(extra, first, last);
+    return [extra];
+  };
+  const move = (node: Node, start: number, end: number): void => {
+    if (node.children.length === 0) {
+      const first = countWhile(applied, (edit) => edit.end <= node.start);
+      const last = countWhile(applied, (edit) => edit.start < node.end);
+      touch(node, first, last);
+    } else {
+      const children: Node[] = [];
+      let position = start;
+      for (const child of node.children) {
+        // Bytes that were removed between two nodes belong to neither.
+        const from = Math.min(positionBefore(applied, child.start, child.start), end);
+        const to = Math.min(positionBefore(applied, child.end, child.end - 1), end);
+        children.push(...createExtra(position, from), child);
+        position = Math.max(from, to);
+        move(child, from, position);
+      }
+      node.children = children.concat(createExtra(position, end));
+    }
+    node.start = start;
+    node.end = end;
+  };
+  move(root, root.start, root.end + surplus);
+  return touched;
+}
+
+/** Returns where a position of the corrected bytes was, before the edits that start at `lastStart` or earlier. */
+function positionBefore(applied: readonly AppliedEdit[], position: number, lastStart: number): number {
+  const count = countWhile(applied, ({ start }) => start <= lastStart);
+  if (count === 0) return position;
+  const { edit, start, end } = applied[count - 1]!;
+  return edit.at + (position >= end ? edit.remove + position - end : Math.min(position - start, edit.remove));
+}
+
+/** Counts the edits that pass a test, by a binary search. They must all come before those that fail it. */
+function countWhile(applied: readonly AppliedEdit[], passes: (edit: AppliedEdit) => boolean): number {
+  let [low, high] = [0, applied.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (passes(applied[middle]!)) low = middle + 1;
+    else high = middle;
   }
-  fill(node.end);
-  if (children.length > node.children.length) node.children = children;
+  return low;
 }
 
 /** Returns the number in a node's bytes; undefined if it isn't a number of fixed size. */

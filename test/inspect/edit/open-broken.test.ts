@@ -12,13 +12,13 @@ const frame = (api: string, direction: "request" | "response", version: number) 
 
 const leavesAt = (hex: string, edits: readonly ByteEdit[]) => {
   const doc = { subject: frame("ApiVersions", "response", 4), bytes: fromHex(hex)!, locks: [] };
-  const { view, wrong } = openBroken(catalog, doc, edits);
+  const { view, touched } = openBroken(catalog, doc, edits);
   const texts = leavesOf(view.root).map((leaf) => [
     nameOf(leaf),
     toHex(doc.bytes.subarray(leaf.start, leaf.end)),
     leaf.value,
   ]);
-  return { texts, wrong: wrong.map((node) => [nameOf(node), node.start, node.end]) };
+  return { texts, wrong: touched.map(({ node }) => [nameOf(node), node.start, node.end]) };
 };
 
 test("a byte too many is a leaf of its own, and everything after it is read", () => {
@@ -27,7 +27,10 @@ test("a byte too many is a leaf of its own, and everything after it is read", ()
     { at: 8, remove: 1, insert: new Uint8Array(0) },
     { at: 0, remove: 4, insert: Uint8Array.of(0, 0, 0, 0x13) },
   ]);
-  expect(wrong).toEqual([["extra", 8, 9]]);
+  expect(wrong).toEqual([
+    ["size", 0, 4],
+    ["extra", 8, 9],
+  ]);
   expect(texts.slice(0, 6)).toEqual([
     ["size", "00000014", 20],
     ["correlation_id", "00000007", 7],

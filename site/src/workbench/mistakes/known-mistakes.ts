@@ -1,0 +1,24 @@
+import type { Catalog } from "kafka-wire/internal/catalog";
+import type { Doc } from "kafka-wire/internal/edit";
+import type { PayloadOptions } from "kafka-wire/internal/protocol";
+import type { Opinion } from "../recognition.ts";
+import { type Correction, toCorrection } from "./correction.ts";
+import { type CorrectedView, openCorrected } from "./open-corrected.ts";
+import { PlaceMarks } from "./place-marks.ts";
+
+/** A correction with the code that shows it. The editor can't import that, because the page's first load has no room. */
+export interface KnownMistakes extends Correction {
+  marks: PlaceMarks;
+  open(catalog: Catalog, doc: Doc, options: PayloadOptions): CorrectedView | undefined;
+}
+
+/** Returns undefined if the opinion has no fix. */
+export function toKnownMistakes(bytes: Uint8Array, opinion: Opinion): KnownMistakes | undefined {
+  const correction = toCorrection(bytes, opinion);
+  if (!correction) return undefined;
+  return {
+    ...correction,
+    marks: new PlaceMarks(correction),
+    open: (catalog, doc, options) => openCorrected(catalog, doc, correction, options),
+  };
+}
