@@ -29,6 +29,8 @@ export interface BrokerReply {
   fault: ReplyFault | undefined;
   /** What happened instead of the login. */
   loginFacts?: Rows;
+  /** A response that doesn't decode, with the bytes that came after it. */
+  received?: Uint8Array | undefined;
 }
 
 /** Writes requests at once, and reads their responses until one is missing or has a fault. */
@@ -43,8 +45,13 @@ export function readableBodyOf({ fault, frame }: BrokerReply): Body | undefined 
 }
 
 /** Returns the response if it doesn't decode, or has a broken batch. */
-export function findMalformedResponse({ fault, frame, bytes }: BrokerReply): MalformedBytes | undefined {
-  return frame && fault && fault.kind !== "order" ? toMalformedFrame(frame, bytes!) : undefined;
+export function findMalformedResponse({
+  fault,
+  frame,
+  bytes,
+  received = bytes,
+}: BrokerReply): MalformedBytes | undefined {
+  return frame && fault && fault.kind !== "order" ? toMalformedFrame(frame, received!) : undefined;
 }
 
 /** Reads the responses to requests that are already sent. */
@@ -61,6 +68,7 @@ export async function readReply(
       if (request.apiKey === API_KEYS.ApiVersions) checkVersionsSize(bytes, channel.address);
       const frame = decodeResponse(request, bytes) ?? fallbackOf(request, bytes);
       reply = { ...none, bytes, frame, fault: orderFault(request, requests, bytes) ?? faultOf(frame) };
+      if (frame?.error && request === requests.at(-1)) reply.received = channel.withUnreadBytes(bytes);
     } catch (error) {
       if (!(error instanceof ChannelError)) throw error;
       if (error.kind !== "broken") return { ...none, missing: error };

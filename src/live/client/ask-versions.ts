@@ -33,7 +33,7 @@ export async function askVersions(
     await channel.write(requests.ApiVersions(version).encodeFrame(header, version === 0 ? {} : SOFTWARE));
     const bytes = await channel.readSmall("an ApiVersions response");
     if (isFallback(bytes)) continue;
-    onResponse?.(version, bytes);
+    onResponse?.(version, channel.withUnreadBytes(bytes));
     const body: ApiVersionsBody = channel.decode(responses.ApiVersions(version), header.correlationId, bytes);
     if (body.errorCode === 0) return { body, bytes };
     throw brokerError(channel, "ApiVersions failed", body);

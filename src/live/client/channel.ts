@@ -55,6 +55,11 @@ export class Channel {
     return this.#heldBytes > 0;
   }
 
+  /** Adds the bytes that came after a response. If no other response is due, they belong to it, and its size is too low. */
+  withUnreadBytes(response: Uint8Array): Uint8Array {
+    return this.hasUnreadBytes ? Buffer.concat([response, this.#joined()]) : response;
+  }
+
   /** Sets the size limit of the next responses. Without an argument, it is the usual 100 MiB again. */
   limitResponses(maxMiB: number = MAX_RESPONSE_MIB): void {
     this.#maxMiB = maxMiB;
@@ -92,9 +97,10 @@ export class Channel {
       this.#socket.destroy();
     }, timeoutMs);
     let size = 4;
+    const followsFrame = this.hasUnreadBytes;
     try {
       await this.#fill(size);
-      size += this.#announcedSize();
+      size += this.#announcedSize(followsFrame);
       await this.#fill(size);
     } catch (cause) {
       if (cause instanceof ChannelError) throw cause;
@@ -106,7 +112,8 @@ export class Channel {
           ? this.#fail("silent", `no response within ${wait}`)
           : this.#fail("closed", `no response: ${end}`, cause);
       const got = `expected ${size === 4 ? "a response" : counted(size, "byte")}, got ${counted(this.#heldBytes, "byte")}`;
-      throw this.#fail("broken", isLate ? `${got} within ${wait}` : `${got}, then ${end}`);
+      const doubt = this.#heldBytes === size - 4 ? ". The size may count its own four bytes" : "";
+      throw this.#fail("broken", (isLate ? `${got} within ${wait}` : `${got}, then ${end}`) + doubt);
     } finally {
       clearTimeout(timer);
     }
@@ -186,12 +193,14 @@ export class Channel {
     return this.#held[0]!;
   }
 
-  #announcedSize(): number {
+  /** @param followsFrame whether these bytes came together with the last response */
+  #announcedSize(followsFrame: boolean): number {
     const start = this.#joined();
     const size = start.readInt32BE();
     if (size >= 4 && size <= this.#maxMiB << 20) return size;
     const what = recognizeForeign(start)?.what;
-    if (!what) throw this.#fail("broken", `expected a size from 4 bytes to ${this.#maxMiB} MiB, got ${size}`);
+    const doubt = followsFrame ? ". The size of the response before it may be too low" : "";
+    if (!what) throw this.#fail("broken", `expected a size from 4 bytes to ${this.#maxMiB} MiB, got ${size}${doubt}`);
     const advice = startsLikeTls(start)
       ? "This port needs TLS: add --tls, or change security.protocol in --config"
       : "Check the port";

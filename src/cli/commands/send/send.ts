@@ -133,7 +133,9 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
       awaited = request;
       const response = await channel.read();
       const owner = request.correlationId === undefined ? request : ownerOf(response, request, requests);
-      await printResponse(printing, owner, response, flags);
+      const mayBeLonger = channel.hasUnreadBytes && request === requests.at(-1) && !flags.binary;
+      const isCutShort = mayBeLonger && decodeResponse(owner, response, catalog)?.error !== undefined;
+      await printResponse(printing, owner, isCutShort ? channel.withUnreadBytes(response) : response, flags);
       if (owner !== request) throw orderError(request, owner, channel.address);
       checkCorrelation(request, response, channel.address);
     }
