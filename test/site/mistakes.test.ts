@@ -18,21 +18,11 @@ test.each([2, 1000])("each of %i partitions has its missing field at its gap", (
     direction: "response",
   }).opinions;
   const doc = { ...opinion!.message!, locks: [] };
-  const { view, remarks } = openCorrected(catalog, doc, toCorrection(doc.bytes, opinion!)!, {})!;
+  const { view, remarks } = openCorrected(catalog, doc, toCorrection(doc.bytes, opinion!)!, {});
   expect(tilingProblems(view.root)).toEqual([]);
   expect(Array.from(remarks, ([node, remark]) => [nameOf(node), node.start, remark])).toEqual(
     Array.from({ length: count }, (_, index) => ["ErrorMessage", 58 + 34 * index, "Missing. See mistake 1."]),
   );
-});
-
-test("an edit that also changes the bytes between its places isn't split", () => {
-  const mistakes = [{ text: "", places: [0, 2].map((start) => ({ start, end: start + 1 })) }];
-  const split = (hex: string) => {
-    const fix = { text: "", edits: [{ at: 0, remove: 4, insert: fromHex(hex)! }] };
-    return toCorrection(fromHex("01aa02bb")!, { fix, mistakes })!.edits?.map(({ insert }) => toHex(insert));
-  };
-  expect(split("0001aa0002bb")).toEqual(["0002", "0001"]);
-  expect(split("0001cc0002bb")).toBeUndefined();
 });
 
 describe("a link to a wrong request", () => {

@@ -9,8 +9,14 @@ export interface ByteEdit {
 
 /** Makes edits. Each applies to the bytes that the one before it left. */
 export function editedBytes(bytes: Uint8Array, edits: readonly ByteEdit[]): Uint8Array {
-  return edits.reduce(
-    (left, { at, remove, insert }) => joinBytes([left.subarray(0, at), insert, left.subarray(at + remove)]),
-    bytes,
-  );
+  // While the edits go towards the start, nothing is copied. `pieces` has what follows `head`, the last piece first.
+  let head = bytes;
+  const pieces: Uint8Array[] = [];
+  const join = (): Uint8Array => (pieces.length > 0 ? joinBytes([head, ...pieces.splice(0).reverse()]) : head);
+  for (const { at, remove, insert } of edits) {
+    if (at + remove > head.length) head = join();
+    pieces.push(head.subarray(at + remove), insert);
+    head = head.subarray(0, at);
+  }
+  return join();
 }

@@ -5,8 +5,6 @@ import type { Fix } from "../explanation/index.ts";
 import { applyChanges, type ByteChange } from "./encoder/change.ts";
 
 const MAX_SHOWN = 8;
-/** Each edit copies all bytes, so more changes become one edit. */
-const MAX_EDITS = 200;
 
 /** Returns the corrected bytes. */
 export function applyFix(bytes: Uint8Array, { edits }: Pick<Fix, "edits">): Uint8Array {
@@ -28,10 +26,8 @@ export function createFix(bytes: Uint8Array, changes: readonly ByteChange[], isS
   const size = isSized ? sizeEdit(changed) : undefined;
   const [first] = changes;
   if (!first) return { text: editText(size!, bytes), edits: [size!] };
-  const rest = { at: first.at, remove: bytes.length - first.at, insert: changed.subarray(first.at) };
   // From the end, so that no edit moves the place of the next one.
-  const edits =
-    changes.length > MAX_EDITS ? [rest] : changes.map(({ at, remove, insert }) => ({ at, remove, insert })).reverse();
+  const edits = changes.map(({ at, remove, insert }) => ({ at, remove, insert })).reverse();
   const steps = [changes.length === 1 ? editText(first, bytes) : `Correct the bytes at ${placesOf(changes)}`];
   if (size) steps.push(`set the size to ${changed.length - 4}`);
   return { text: steps.join(", and "), edits: size ? [...edits, size] : edits };

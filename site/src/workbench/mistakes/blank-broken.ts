@@ -10,12 +10,12 @@ const FILLER = 0x78;
  * Blanks the secrets of a wrong message, and keeps its mistakes. Only the corrected message shows where the secrets are.
  * Bytes that the fix removes could be anything, so they only stay if they look like a small number.
  */
-export function blankBroken(catalog: Catalog, doc: Doc, { fix, edits }: Correction): ReturnType<typeof blankSecrets> {
+export function blankBroken(catalog: Catalog, doc: Doc, { fix }: Correction): ReturnType<typeof blankSecrets> {
   const corrected = blankSecrets(catalog, openDoc(catalog, { ...doc, bytes: editedBytes(doc.bytes, fix.edits) }));
   const safeBytes = corrected.doc.bytes;
   const bytes = new Uint8Array(doc.bytes.length).fill(FILLER);
   let [position, growth, byteCount] = [0, 0, 0];
-  for (const { at, remove, insert } of (edits ?? fix.edits).toReversed()) {
+  for (const { at, remove, insert } of fix.edits.toReversed()) {
     bytes.set(safeBytes.subarray(position + growth, at + growth), position);
     const removed = doc.bytes.subarray(at, at + remove);
     const isNumber = removed.filter(mayBeText).length <= LONGEST_NUMBER;

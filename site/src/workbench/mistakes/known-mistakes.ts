@@ -9,7 +9,7 @@ import { PlaceMarks } from "./place-marks.ts";
 /** A correction with the code that shows it. The editor can't import that, because the page's first load has no room. */
 export interface KnownMistakes extends Correction {
   marks: PlaceMarks;
-  open(catalog: Catalog, doc: Doc, options: PayloadOptions): CorrectedView | undefined;
+  open(catalog: Catalog, doc: Doc, options: PayloadOptions): CorrectedView;
 }
 
 /** Returns undefined if the opinion has no fix. */

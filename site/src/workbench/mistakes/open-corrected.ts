@@ -15,15 +15,14 @@ export interface CorrectedView {
   fieldAt(place: ByteRange): Node | undefined;
 }
 
-/** Decodes a message as if it were fixed. Returns undefined if the fix has no edit for each place. */
+/** Decodes a message as if it were fixed. */
 export function openCorrected(
   catalog: Catalog,
   doc: Doc,
-  { edits, places }: Correction,
+  { fix, places }: Correction,
   options: PayloadOptions,
-): CorrectedView | undefined {
-  if (!edits) return undefined;
-  const { view, touched } = openBroken(catalog, doc, edits, options);
+): CorrectedView {
+  const { view, touched } = openBroken(catalog, doc, fix.edits, options);
   const numbersByKey = new Map(places.map((place) => [keyOfRange(place), place.numbers]));
   const numbersByNode = new Map<Node, Set<number>>();
   const fields = new Map<string, Node>();
