@@ -76,6 +76,11 @@ describe("decode", () => {
     expect([stderr.match(/^frame/gm)!.length, stderr.match(/likely mistake/g)!.length, code]).toEqual([200, 1, 1]);
   });
 
+  test("a segment that is too large for the search keeps its exit code", { timeout: 60_000 }, async () => {
+    const segment = Buffer.from(WRONG_BATCH.replaceAll(" ", "").repeat(25_000), "hex");
+    expect((await kwire(["decode", "--records", "--json"], segment)).code).toBe(0);
+  });
+
   test("a wrong CRC is only a warning", async () => {
     expect((await kwire(["decode"], WRONG_PRODUCE)).code).toBe(0);
   });
@@ -107,6 +112,14 @@ test.each([[["ApiVersions", "4"]], [["Metadata"]]])("send %j names the mistakes 
 test("send names the mistakes of a request that gets a response", async () => {
   using broker = await startWrongBroker();
   expect(await textOf(["send", "--allow-changes", "--to", broker.to], WRONG_REQUEST)).toMatch(NO_PLUS_ONE);
+});
+
+test("send doesn't quote a password that the fix removes", async () => {
+  using broker = await startWrongBroker();
+  const request = frameOf("0024 0001 00000007 0004 73686f70 00000000 00616c00707731");
+  const text = await textOf(["send", "--allow-changes", "--to", broker.to], request);
+  expect(text).toContain("likely mistake");
+  expect(text).not.toContain("70 77 31");
 });
 
 test("diagnose begins with malformed messages, and its evidence names the mistake", async () => {

@@ -1,4 +1,5 @@
 import type { Catalog } from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
 import { hasOwnSize } from "../../core/protocol/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import type { DecodedBytes, EncoderMistake, Fix, Reading } from "../explanation/index.ts";
@@ -65,16 +66,17 @@ export function findMistakes(
     isApiVersionsFallback({ ...reading, name: reading.api }, bytes)
   )
     return undefined;
-  const decode = (message: Uint8Array): DecodedBytes =>
-    decodeReading(catalog, reading, isSized ? withOwnSize(message) : message, { left: MAX_NODES });
+  const decode = (message: Uint8Array): DecodedBytes | undefined =>
+    decodeWithinLimit(catalog, reading, isSized ? withOwnSize(message) : message);
   const decoded = options.decoded ?? decode(bytes);
+  if (!decoded) return undefined;
   const answer = findChanges(catalog, reading, { ...decoded, bytes }, options);
   if (!answer) return undefined;
   const { bits, lead, changes, ties } = answer;
   const withoutFix = lead.length > 0 ? { faults: lead, remaining: [], mistakes: [], fix: undefined, bits } : undefined;
   if (changes.length === 0 && (decoded.error || !isSized || hasOwnSize(bytes))) return withoutFix;
   const fixed = changes.length > 0 ? decode(applyChanges(bytes, changes)) : decoded;
-  if (fixed.error && fixed.error.code !== "limit") return withoutFix;
+  if (!fixed || (fixed.error && fixed.error.code !== "limit")) return withoutFix;
   const mistakes = [...listMistakes(changes), ...(isSized ? findSizeMistakes(bytes, fixed.bytes) : [])];
   const remaining = decodingFaults({ ...fixed, error: undefined });
   const faults = [...lead, ...mistakes.map(({ text }) => text), ...ties, ...remaining];
@@ -86,6 +88,16 @@ export function findMistakes(
     bits,
     mistakeBits: answer.mistakeBits,
   };
+}
+
+/** Returns undefined for more batches than a tree may have. */
+function decodeWithinLimit(catalog: Catalog, reading: Reading, bytes: Uint8Array): DecodedBytes | undefined {
+  try {
+    return decodeReading(catalog, reading, bytes, { left: MAX_NODES });
+  } catch (error) {
+    if (error instanceof KwireError && error.code === "limit") return undefined;
+    throw error;
+  }
 }
 
 function findChanges(

@@ -27,7 +27,12 @@ export async function describeRequestMistakes(
   const { headline, lines, fix } = answer;
   // `send` never prints a request, and a fix can quote some of its bytes.
   const { blanked } = blankSecrets(catalog, openDoc(catalog, { subject: reading, bytes: fix.bytes, locks: [] }));
-  const fixLine = blanked.length > 0 ? "For the fix, pass the request to kwire decode." : `Fix: ${fix.text}.`;
+  // What the fix removes is in no field, so it may be a secret too.
+  const removesData = verdict.mistakes!.some(({ places }) =>
+    places.some(({ start, end }) => start > 0 && decoded.bytes.subarray(start, end).filter(Boolean).length > 1),
+  );
+  const fixLine =
+    blanked.length > 0 || removesData ? "For the fix, pass the request to kwire decode." : `Fix: ${fix.text}.`;
   return formatMistakes({
     headline: `${index > 0 ? `Frame ${index + 1}, ` : ""}${headline}`,
     lines: [...lines, fixLine],
