@@ -1,5 +1,6 @@
 import { Reader } from "../../core/wire/index.ts";
 import type { Expected, Verdict } from "../explanation/index.ts";
+import type { Hint } from "./candidates.ts";
 
 const UNSUPPORTED_VERSION = 35;
 /** The bytes of an ApiVersions v0 response before its first API, and those of each API. */
@@ -25,8 +26,10 @@ export function describeFallback(version: number): string {
 }
 
 /** A given version is binding. So a verdict on another message or version says so, and gets no fix. */
-export function holdToExpected(verdict: Verdict, { name, version, direction }: Expected): Verdict {
-  const { reading, names, kind, title, faults } = verdict;
+export function holdToExpected(verdict: Verdict, hint: Hint): Verdict {
+  const { name, version, direction, trust } = hint;
+  const { reading, names, kind, title, faults, decoded } = verdict;
+  if (trust < 1 || (decoded && isApiVersionsFallback(hint, decoded.bytes))) return verdict;
   if (name === undefined || version === undefined || !reading || reading.kind === "records") return verdict;
   if (names?.[0] === name && reading.version === version && (kind === "message" || kind === (direction ?? kind)))
     return verdict;

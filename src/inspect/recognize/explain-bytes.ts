@@ -3,6 +3,7 @@ import { hasOwnSize } from "../../core/protocol/index.ts";
 import { explainFewBytes, type Verdict } from "../explanation/index.ts";
 import { findCandidates, type Hint } from "./candidates.ts";
 import { type Budget, createExaminer, priceMistakes } from "./examiner.ts";
+import { describeFallback, isApiVersionsFallback } from "./expectation.ts";
 import { foreignVerdict, unknownBytes } from "./foreign.ts";
 import { messageAnswers } from "./message-answer.ts";
 import { modelOf } from "./model.ts";
@@ -25,8 +26,10 @@ export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget
   const priced = new PricedBytes(modelOf(catalog).prices, bytes.subarray(0, MAX_PRICED_BYTES));
   const unexplained = NOT_KAFKA + (isSized ? MARGIN : -1.5 * Math.log2(1 + priced.size)) + priced.rawBits();
   const examine = createExaminer(catalog, bytes, priced, budget);
+  // Guessed messages would use up the steps that the batches need.
+  const skipsSearch = !isSized && (hint.isShortened || (!isTold && priced.batchBits(0, priced.size) < 0));
   const candidates = findCandidates(catalog, priced, isSized, hint, budget, (candidate, winningBits) =>
-    hint.isShortened && !isSized ? Infinity : priceMistakes(catalog, candidate, bytes, examine(candidate), winningBits),
+    skipsSearch ? Infinity : priceMistakes(catalog, candidate, bytes, examine(candidate), winningBits),
   );
   const answers = [
     ...messageAnswers(candidates, { catalog, bytes, budget, hint, examine }),
@@ -40,4 +43,12 @@ export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget
   const verdicts = shown.map(({ bits, describe }, i) => ({ ...describe(i === 0 ? certainty : "possible"), bits }));
   // Without the whole message, a fix can't be tested.
   return hint.isShortened ? verdicts.map((verdict) => ({ ...verdict, mistakes: undefined, fix: undefined })) : verdicts;
+}
+
+/** Like {@link explainBytes}, for bytes that follow no request. A broker may refuse the given version of ApiVersions. */
+export function explainUnpaired(catalog: Catalog, bytes: Uint8Array, budget: Budget, hint: Hint): Verdict[] {
+  const { trust, version } = hint;
+  if (trust < 1 || !version || !isApiVersionsFallback(hint, bytes)) return explainBytes(catalog, bytes, budget, hint);
+  const verdicts = explainBytes(catalog, bytes, budget, { ...hint, version: 0 });
+  return verdicts.map((verdict) => ({ ...verdict, why: [describeFallback(version), ...verdict.why] }));
 }

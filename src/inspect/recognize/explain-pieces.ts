@@ -3,10 +3,8 @@ import { hasOwnSize } from "../../core/protocol/index.ts";
 import { joinBytes } from "../../core/wire/index.ts";
 import type { Expected, Explanation, Verdict } from "../explanation/index.ts";
 import { type BytesReading, isShortened } from "../input/index.ts";
-import type { Hint } from "./candidates.ts";
-import type { Budget } from "./examiner.ts";
-import { describeFallback, holdToExpected, isApiVersionsFallback } from "./expectation.ts";
-import { explainBytes } from "./explain-bytes.ts";
+import { holdToExpected } from "./expectation.ts";
+import { explainBytes, explainUnpaired } from "./explain-bytes.ts";
 import { MAX_SEARCH_STEPS } from "./find-mistakes.ts";
 import { explainFrames, framesVerdict, splitFrames } from "./frames.ts";
 
@@ -36,21 +34,14 @@ export function explainPieces(catalog: Catalog, reading: BytesReading, expected:
     return isStream ? [first!, ...rest] : [dump];
   });
   const bytes = dumps.length > 1 ? joinBytes(dumps) : reading.bytes;
-  if (pieces.length === 1)
-    return { format, notes, bytes, verdicts: explainPiece(catalog, bytes, budget, hint), frames: [] };
+  if (pieces.length === 1) {
+    const verdicts = explainUnpaired(catalog, bytes, budget, hint).map((verdict) => holdToExpected(verdict, hint));
+    return { format, notes, bytes, verdicts, frames: [] };
+  }
   const frames = explainFrames(catalog, pieces, budget, hint);
   if (frames.length < pieces.length)
     notes.push(`Explained only the first ${frames.at(-1)!.end} of ${bytes.length} bytes.`);
   return { format, notes, bytes, verdicts: [framesVerdict(frames)], frames };
-}
-
-function explainPiece(catalog: Catalog, bytes: Uint8Array, budget: Budget, hint: Hint): Verdict[] {
-  const { trust, version } = hint;
-  if (trust < 1) return explainBytes(catalog, bytes, budget, hint);
-  if (!version || !isApiVersionsFallback(hint, bytes))
-    return explainBytes(catalog, bytes, budget, hint).map((verdict) => holdToExpected(verdict, hint));
-  const verdicts = explainBytes(catalog, bytes, budget, { ...hint, version: 0 });
-  return verdicts.map((verdict) => ({ ...verdict, why: [describeFallback(version), ...verdict.why] }));
 }
 
 /** The message that a text names, as logs do: `Response Fetch(key: 1, version: 11)`. */

@@ -28,8 +28,9 @@ export function faultsOf(
     };
   if (isCut && rest < 0)
     return { faults: [...faults, `Truncated: the text has only ${counted(bytes.length, "byte")} of the message.`] };
-  if (report?.fix && !isCut)
-    return { faults: [...faults, ...report.faults], mistakes: report.mistakes, fix: report.fix };
+  // An unknown version can have any fields, and no fix would make it valid.
+  if (report?.fix && !isCut && faults.length === 0)
+    return { faults: report.faults, mistakes: report.mistakes, fix: report.fix };
   if (report && !report.fix) return { faults: [...faults, ...report.faults, ...decodingFaults(decoded)] };
   const sizeFault = findSizeFault(written, [actual]);
   if (sizeFault) faults.push(describeSizeFault(sizeFault, actual, written));

@@ -3,6 +3,7 @@ import { Reader } from "../../core/wire/index.ts";
 import { type Explanation, type Verdict, verdictOf } from "../explanation/index.ts";
 import type { Hint } from "./candidates.ts";
 import type { Budget } from "./examiner.ts";
+import { holdToExpected } from "./expectation.ts";
 import { explainAfterRequests, type PastedRequest } from "./pairs.ts";
 
 /** A size and a correlation ID. */
@@ -48,14 +49,17 @@ export function explainFrames(
   for (const piece of pieces.slice(0, MAX_FRAMES)) {
     const { verdicts, request } = explainAfterRequests(catalog, piece, sent, budget, hint);
     if (frames.length > 0 && (budget.steps < 0 || budget.left < 0)) break;
-    const { reading, kind } = verdicts[0]!;
+    const { reading, kind, names } = verdicts[0]!;
     if (reading?.kind === "frame" && kind === "request" && reading.sizePrefix) {
       const id = new Reader(piece, 8).int32();
       sent.set(id, { id, name: reading.api, version: reading.version });
     }
     if (request) sent.delete(request.id);
     const start = frames.at(-1)?.end ?? 0;
-    frames.push({ start, end: start + piece.length, verdicts });
+    // A conversation has other messages too, and a response has the version of its request.
+    const isExpected = !request && names?.[0] === hint.name && kind === (hint.direction ?? kind);
+    const shown = isExpected ? verdicts.map((verdict) => holdToExpected(verdict, hint)) : verdicts;
+    frames.push({ start, end: start + piece.length, verdicts: shown });
   }
   return frames;
 }

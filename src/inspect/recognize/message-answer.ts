@@ -79,17 +79,20 @@ function messageVerdict(group: readonly Candidate[], certainty: Certainty, conte
   if (reading.kind === "frame" && !reading.sizePrefix) why.push("It has no size in front.");
   const isCut = hint.isShortened === true && !hasOwnSize(bytes);
   const { faults, mistakes, fix } = faultsOf(catalog, best, examination, decoded, isCut);
-  if (fix && decoded.error && !best.source && type === "response")
+  const hasGuessedFix = fix && decoded.error && !best.source && type === "response";
+  if (hasGuessedFix)
     why.push(
       "A response doesn't name its API or version, so kwire guessed them. Another version would have other mistakes.",
     );
   const fits = fix !== undefined || fitsAsItIs(best, decoded);
   const isGuess = !fits && !namesItself(best);
+  // Only a few messages are searched for more than one edit, so a better one may be missing.
+  const isDoubtful = !fits || (hasGuessedFix && mistakes!.flatMap(({ places }) => places).length > 1);
   const isSound = faults.length === 0 && !decoded.error && !isGuess && near.length === 1;
   const possibleVersions = version === hint.version ? [version] : listPossibleVersions(group);
   const ruleNotes = isSound ? findRuleNotes(decoded.root, possibleVersions) : [];
   return {
-    ...verdictOf(type, isGuess ? "possible" : !fits && certainty === "certain" ? "likely" : certainty, title, why),
+    ...verdictOf(type, isGuess ? "possible" : isDoubtful && certainty === "certain" ? "likely" : certainty, title, why),
     faults,
     ...(mistakes && { mistakes }),
     ...(ruleNotes.length > 0 && { ruleNotes }),

@@ -5,7 +5,7 @@ import type { Verdict } from "../explanation/index.ts";
 import type { Hint } from "./candidates.ts";
 import type { Budget } from "./examiner.ts";
 import { describeFallback, isApiVersionsFallback } from "./expectation.ts";
-import { explainBytes } from "./explain-bytes.ts";
+import { explainBytes, explainUnpaired } from "./explain-bytes.ts";
 
 /** A request among several frames. */
 export interface PastedRequest {
@@ -34,7 +34,7 @@ export function explainAfterRequests(
   hint: Hint,
 ): Paired {
   const [oldest] = sent.values();
-  if (!oldest) return { verdicts: explainBytes(catalog, frame, budget, hint) };
+  if (!oldest) return { verdicts: explainUnpaired(catalog, frame, budget, hint) };
   const named = sent.get(idOf(frame));
   const byId = named && explainAsResponse(catalog, frame, named, budget, { ...hint, trust: 1 });
   const fitsById = byId?.request !== undefined && byId.verdicts[0]!.faults.length === 0;

@@ -71,6 +71,11 @@ test("one search serves 1,000 partitions", () => {
   expect(fixed === writeProduce(writeBatch(2), 1000)).toBe(true);
 });
 
+test("guessed messages leave enough steps for 12,000 batches", { timeout: 60_000 }, () => {
+  const { fixed } = explainAndFix(writeBatch(1, { crc: () => int(4)(0) }).repeat(12_000));
+  expect(fixed === writeBatch(1).repeat(12_000)).toBe(true);
+});
+
 test("the null key of a header becomes empty", () => {
   expect(explainAndFix(writeBatch(1, { headers: () => "020101" }))).toEqual({
     faults: [expect.stringMatching(/key is null.*makes up/)],

@@ -56,6 +56,12 @@ const MISTAKES = [
   ["2b7c51e9 0000 02 0012 0000 0004 00 00000019 01 01 <09|08> 0000000000000021", "ApiVersions 3"],
   ["2b7c51e9 0000 02 0012 0000 0004 00 00000019 <0000000000000021|> 00", "ApiVersions 3"],
   [`2b7c51e9 0000 02 0012 0000 0004 00 00000019 01 00 <0e|0d> 02 <0006|07>${ORDERS} 0001 0007 00`, "ApiVersions 3"],
+  [`000c 0000 H <0006|0008>6772c3b6c39f656e 00000005 0009${HOST}`],
+  [`0003 0001 H 00000002 0006${ORDERS} <0008|000a>f09f9880${ORDERS}`],
+  [`000a 0000 H <0004|0006>${ORDERS}`],
+  [`000f 0003 H 00000001 <0005|0006>${ORDERS} 01`],
+  [`2b7c51e9 00000001 00000005 0009${HOST} <98b4|000098b4> 00000001 0003 0006${ORDERS} 00000000`, "Metadata 0"],
+  [`2b7c51e9 <|00000019> 00000002 0006${ORDERS} 0003 <00000019|> 0009${HOST} 0003 <00000020|>`, "DeleteTopics 1"],
 ];
 
 test("each kind of mistake is named once, and its fix gives the right bytes", async () => {
@@ -137,6 +143,24 @@ describe("a given version is binding", () => {
     });
   });
 
+  test("the tagged fields of a newer version aren't taken for other fields", () => {
+    const v3 = toFrame("2b7c51e9 0000 02 0012 0000 0004 00 00000019 01 01 08 0000000000000021");
+    expect(examine(v3, "ApiVersions 2").corrected).toBe(toFrame(v2).toString("hex"));
+  });
+
+  test.each([
+    [
+      "request",
+      "0012 0000 00000007 0004 73686f70",
+      ["Expected ApiVersions request v4, but the bytes are a valid ApiVersions request v0."],
+    ],
+    ["response", "2b7c51e9 0023 00000001 0012 0000 0003", []],
+  ] as const)("a %s gets the same answer among several frames", (direction, hex, faults) => {
+    const as = { name: "ApiVersions", version: 4, direction };
+    const { frames } = explain(catalog, Buffer.concat([toFrame(hex), toFrame(hex)]), { as });
+    expect(frames.map(({ verdicts }) => verdicts[0]!.faults)).toEqual([faults, faults]);
+  });
+
   test("a broker may refuse ApiVersions in v0", () => {
     const verdict = examine(toFrame("2b7c51e9 0023 00000001 0012 0000 0003"), "ApiVersions 4");
     expect(verdict).toMatchObject({ title: "ApiVersions response v0", faults: [] });
@@ -157,6 +181,13 @@ describe("no mistake is invented", () => {
   test("for a response of another API", () => {
     const { faults, fix } = examine(valid, "ListOffsets 4");
     expect([faults[0], fix]).toEqual([expect.stringMatching(/Produce (?:response )?v8/), undefined]);
+  });
+
+  test("for the new field of an unknown version", () => {
+    const { faults, fix } = examine(
+      toFrame(`000c 0009 00000007 0004 73686f70 00 07${ORDERS} 00000005 0a${HOST} 00 00000009 00`),
+    );
+    expect([faults[0], fix]).toEqual([expect.stringContaining("The header says v9"), undefined]);
   });
 
   test("for odd values with which the frame decodes", () => {
@@ -198,4 +229,13 @@ test("--corrected passes valid bytes on, and fails without a fix", async () => {
   const request = "0000000e0012000000000001000464656d6f";
   expect((await kwire(["explain", "--corrected", request + request])).stdout).toBe(`${request}\n${request}\n`);
   expect(await kwire(["explain", "--corrected", request.slice(0, -4)])).toMatchObject({ stdout: "", code: 1 });
+});
+
+test("--corrected doesn't drop the frames beyond the limit", async () => {
+  const requests = "0000000e0012000000000001000464656d6f".repeat(1002);
+  expect(await kwire(["explain", "--corrected"], requests)).toMatchObject({ stdout: "", code: 1 });
+});
+
+test("a guessed response with a repeated mistake isn't certain", () => {
+  expect(examine(writeProduceResponse(100, () => "", true)).certainty).toBe("likely");
 });

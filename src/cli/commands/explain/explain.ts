@@ -127,7 +127,7 @@ async function explainCommand(terminal: Terminal, text: readonly string[], optio
   const isExplained = typeof input !== "string" && "verdicts" in input;
   const explanation = isExplained ? input : await explainWhole(terminal, catalog, input, options);
   if (options.json) await terminal.writeJson(jsonOf(explanation));
-  else if (options.corrected) await terminal.write(formatCorrected(explanation));
+  else if (options.corrected) await printCorrected(terminal, explanation);
   else if (options.brief) await terminal.write(`${briefly(explanation.verdicts[0]!)}\n`);
   else await printReport(terminal, catalog, text.join(" "), explanation, options);
   hintAtFork(terminal, catalog, explanation);
@@ -199,8 +199,14 @@ function lineReading({ kind, title, names, reading, bits, faults, ruleNotes, fix
   };
 }
 
-/** Returns a line of hex for each message. A valid one stays as it is. */
-function formatCorrected(explanation: Explanation): string {
+/** Prints a line of hex for each message. A valid one stays as it is. */
+async function printCorrected(terminal: Terminal, explanation: Explanation): Promise<void> {
+  const end = explanation.frames.at(-1)?.end;
+  if (end !== undefined && end < explanation.bytes!.length)
+    throw new KwireError("too many frames to correct at once", {
+      code: "limit",
+      hint: `Split the input after ${end} bytes.`,
+    });
   const messages = explanation.frames.length > 0 ? explanation.frames : [explanation];
   const lines = messages.map(({ verdicts: [verdict] }) => {
     const { decoded, fix, faults, title } = verdict!;
@@ -208,7 +214,7 @@ function formatCorrected(explanation: Explanation): string {
       return `${toHex(fix ? applyFix(decoded.bytes, fix) : decoded.bytes)}\n`;
     throw new KwireError("kwire found no fix", { code: "malformed", location: title, hint: faults[0] });
   });
-  return lines.join("");
+  await terminal.write(lines.join(""));
 }
 
 /** The title, and how sure it is if it isn't a fact. */

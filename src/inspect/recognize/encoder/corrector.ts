@@ -1,3 +1,4 @@
+import { toHex } from "../../../core/wire/index.ts";
 import { lengthBytes } from "../fixes.ts";
 import type { Attempt } from "./attempt.ts";
 import { type ByteChange, measureGrowth } from "./change.ts";
@@ -30,6 +31,9 @@ export class Corrector {
     const written = replayAttempt(attempt, task.bytes);
     const texts = describeWays(attempt, task.parts);
     const movedValues = new Map(attempt.encoder.moves.flatMap((move) => this.#findMovedValues(move, written)));
+    for (const { missing, extra } of attempt.encoder.moves.filter((move) => this.#losesValues(move, written)))
+      for (const way of [missing, extra])
+        texts.set(way, `${texts.get(way)} Its values differ, and the fix keeps only one.`);
     return written.flatMap((entry) => {
       const { way, at, take } = entry;
       const { kind, type } = way.part;
@@ -54,6 +58,14 @@ export class Corrector {
       while (index + 1 < sources.length && sources[comesEarly ? index + 1 : index]!.at < target.at) index++;
       return [target, this.#bytes.slice(sources[index]!.at, sources[index]!.take.end)];
     });
+  }
+
+  #losesValues(move: MovedPart, written: readonly WrittenPart[]): boolean {
+    if (move.missing.part.owner === move.extra.part.owner) return false;
+    const kept = new Set(this.#findMovedValues(move, written).map(([, value]) => toHex(value)));
+    const isLost = ({ way, at, take }: WrittenPart): boolean =>
+      way === move.extra && !kept.has(toHex(this.#bytes.subarray(at, take.end)));
+    return kept.size > 0 && written.some(isLost);
   }
 
   #correctTags(task: SearchTask, { way, at }: WrittenPart, mistake: string | undefined): ByteChange[] {

@@ -68,8 +68,10 @@ export function explainFields(task: SearchTask, context: FieldsContext): FieldsA
   const byEnd = blameEnd(task, context, found.truncated);
   const [best] = [byEnd, byApi, byEncoder].filter((answer) => answer !== undefined).sort((a, b) => a.bits - b.bits);
   if (!best || best !== byEncoder || best.lead.length > 0) return best;
-  // A wrong size is one more mistake, and also leaves open where the message ends.
-  const sizeBits = priceSize(task, context, measureGrowth(best.changes));
+  // A wrong size counts twice, because it leaves open where the message ends. One that is off by 1 hardly does.
+  const growth = measureGrowth(best.changes);
+  const isNearSize = Math.abs((readSize(task, context) ?? 0) + 4 - task.end - growth) === 1;
+  const sizeBits = isNearSize ? 0 : priceSize(task, context, growth);
   if (attempts[0]!.encoder.price > 0 && best.bits + sizeBits > rawBits + MAX_EXCESS) return undefined;
   for (const rival of [byEnd, byApi])
     if (rival && rival.bits < best.bits + TIE)
@@ -122,7 +124,7 @@ function blameVersion(
     return answer;
   }
   const follower = followVersion(task, expectMessage(catalog, reading).layout, fit.versions.at(-1)!);
-  const { changes = [], ties = [] } = blameEncoder(task, context, follower ? [follower, ...rivals] : attempts) ?? {};
+  const { changes = [], ties = [] } = blameEncoder(task, context, follower ? [follower, ...rivals] : rivals) ?? {};
   return {
     bits: bits + priceSize(task, context, measureGrowth(changes)),
     lead: [describeVersions(context, fit)],

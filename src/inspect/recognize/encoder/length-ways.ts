@@ -35,6 +35,8 @@ const BATCH_WEIGHT = 2;
 /** The price of a count that is chosen to fit. */
 const ANY_COUNT = 6;
 const CHECKED_CHARACTERS = 64;
+const MAX_COUNTED_CHARACTERS = 255;
+const TAB = 9;
 
 /** Encodes the length of a type. -1 is null. */
 export function encodeLength({ length }: TypeWithLength, count: number): Uint8Array {
@@ -52,6 +54,7 @@ export function listLengthWays(type: TypeWithLength, price: NumberPrice): WayOpt
   if (type.kind === "array")
     ways.push({ flaw: { kind: "single-element" }, price: 10, read: (_bytes, at) => createTake(at, 0, 1) });
   else if (size > 1 || type.kind === "records") ways.push(createSelfCountWay(type, price));
+  if (type.kind === "string") ways.push(createCharacterCountWay(type, price));
   if (!type.nullable) {
     const read = expectInteger(size, size === 1 ? 0 : -1);
     ways.push({ flaw: { kind: "not-nullable" }, price: 7, habit: "not-nullable", isConditional: true, read });
@@ -124,6 +127,40 @@ function createSelfCountWay(type: TypeWithLength, price: NumberPrice): WayOption
   };
 }
 
+/** It counts UTF-16 units, as Java, JavaScript and C# do. */
+function createCharacterCountWay(type: TypeWithLength, price: NumberPrice): WayOptions {
+  return {
+    flaw: { kind: "character-count" },
+    price: 7,
+    habit: "character-count",
+    isConditional: true,
+    read(bytes, at) {
+      const start = skipLength(type, bytes, at);
+      const count = bytes.length(at, LENGTH_SIZES[type.length]);
+      if (count <= 0 || count > MAX_COUNTED_CHARACTERS) return undefined;
+      let end = start;
+      for (let left = count; left > 0; ) {
+        const size = measureCharacter(bytes, end);
+        if (size === undefined) return undefined;
+        end += size;
+        left -= size === 4 ? 2 : 1;
+      }
+      return end - start > count ? takeContent(type, price, bytes, start, end - start) : undefined;
+    },
+  };
+}
+
+/** Returns the size of a character in UTF-8. Undefined if the bytes aren't text. */
+function measureCharacter(bytes: PricedBytes, at: number): number | undefined {
+  const first = bytes.int(at, 1);
+  if (first >= 0) return first < TAB ? undefined : 1;
+  const size = Math.clz32(~(first << 24));
+  if (size === 1 || size > 4) return undefined;
+  for (let next = at + 1; next < Math.min(at + size, bytes.size); next++)
+    if ((bytes.int(next, 1) & 0xc0) !== 0x80) return undefined;
+  return size;
+}
+
 function skipLength({ length }: TypeWithLength, bytes: PricedBytes, at: number): number {
   return length === "uvarint" ? bytes.uvarintEnd(at) : at + LENGTH_SIZES[length];
 }
@@ -159,13 +196,10 @@ function priceText(bytes: PricedBytes, start: number, end: number): number {
   const bits = bytes.textBits(start, end);
   const ceiling = OTHER_SCRIPT + bytes.rawBits(start, end);
   if (bits <= ceiling) return bits;
-  // UTF-8 says how many bytes follow the first of a character.
-  let owedCount = 0;
-  for (let at = start; at < Math.min(end, bytes.size, start + CHECKED_CHARACTERS); at++) {
-    const byte = bytes.int(at, 1) & 0xff;
-    const leadingOnes = Math.clz32(~(byte << 24));
-    if (byte < 9 || leadingOnes > 4 || (leadingOnes === 1) !== owedCount > 0) return bits;
-    owedCount = leadingOnes === 1 ? owedCount - 1 : Math.max(0, leadingOnes - 1);
+  for (let at = start; at < Math.min(end, bytes.size, start + CHECKED_CHARACTERS); ) {
+    const size = measureCharacter(bytes, at);
+    if (size === undefined) return bits;
+    at += size;
   }
   return ceiling;
 }

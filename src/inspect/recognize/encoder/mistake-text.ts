@@ -107,6 +107,8 @@ function describeFlaw(flaw: WayFlaw, subject: MistakeWords, restSize: number): s
     }
     case "self-count":
       return `${lengths} ${agree("counts itself", "count themselves")}. Count only the bytes after a length.`;
+    case "character-count":
+      return `${lengths} ${agree("counts", "count")} characters. Count the bytes of the text in UTF-8.`;
     case "no-length":
       return `${lengths} is missing. ${lengthAdvice}`;
     case "wrong-length":
@@ -128,7 +130,7 @@ function describeFlaw(flaw: WayFlaw, subject: MistakeWords, restSize: number): s
         return "the header has a tag buffer (00). Leave it out: ApiVersions responses never have one there.";
       return part.kind === "gap"
         ? `${owners} has an extra 00 ${locateGap(part)}. Only a struct has a tag buffer: once, after its last field.`
-        : `${owners} ${has} a tag buffer (00), but must have none in this version.`;
+        : `${owners} ${has} a tag buffer, but must have none in this version.`;
     case "tag-count":
       return `${owners} ${has} 01 as an empty tag buffer. Write 00, because that count has no plus one.`;
     case "no-tag-size":

@@ -27,11 +27,14 @@ export function listNumberWays(type: FixedTypeLayout, price: NumberPrice): WayOp
   const widths = [...new Set([1, 2, 4, 8, size - 1, size - 2])].filter((width) => width > 0 && width !== size);
   const otherWidths = widths.map((width): WayOptions => {
     const doublings = Math.abs(Math.log2(width / size));
+    const [readSigned, readUnsigned] = [true, false].map((hasSign) => readInteger(width, price, hasSign, limit));
+    // Kafka's negative numbers are near 0. So 98 b4 is the port 39092, and not -26444.
+    const isNegative = (firstByte: number): boolean => isSigned && (firstByte & 0xff) === 0xff;
     return {
       flaw: { kind: "width", size: width },
       price: Number.isInteger(doublings) ? 8 + 3 * doublings : 16,
-      read: readInteger(width, price, isSigned, limit),
-      correct: (written) => resize(written, size, isSigned && written[0]! > 0x7f ? 0xff : 0),
+      read: (bytes, at) => (isNegative(bytes.int(at, 1)) ? readSigned! : readUnsigned!)(bytes, at),
+      correct: (written) => resize(written, size, isNegative(written[0]!) ? 0xff : 0),
     };
   });
   const ways = [{ read: readInteger(size, price, isSigned) }, ...otherWidths];

@@ -55,7 +55,8 @@ class PartMaker {
     }
     const end = { owner, previous: fields.at(-1) };
     const tagged = new Map(taggedFields.map((field) => [field.tag!, this.#fromField(field, { owner })]));
-    const tagWays = flexible ? listTagWays(tagged, owner) : listWaysWithoutTags(isHeader);
+    const allTags = allFields.flatMap(({ schema }) => schema.tag ?? []);
+    const tagWays = flexible ? listTagWays(tagged, owner) : listWaysWithoutTags(isHeader, allTags);
     // Without a tag buffer, the header's last gap is the body's first.
     if (flexible || !isHeader) groups.push([this.#createGap(end)]);
     return [...groups.flat(), createPart({ kind: "tags", ...end, inside: [], tagged }, tagWays)];

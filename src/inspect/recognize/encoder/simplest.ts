@@ -1,3 +1,4 @@
+import { textLength } from "../fixes.ts";
 import { type Attempt, type AttemptTrail, priceAttempt } from "./attempt.ts";
 import { groupWays } from "./encoder.ts";
 import { listTrail } from "./replay.ts";
@@ -24,7 +25,8 @@ const MAX_EXTRA_BITS = 40;
 export function findSimplest(task: SearchTask, isTruncated?: (start: TruncatedStart) => boolean): SearchResult {
   // A cheap search first gives the wide one a bound.
   const { attempts: simple, truncated } = searchEncoders(task, { maxPrice: ONE_MISTAKE });
-  const bound = simple.find(hasEvidence);
+  const isCredible = (attempt: Attempt): boolean => hasEvidence(attempt) && !shortensText(task, attempt);
+  const bound = simple.find(isCredible);
   const maxBits = bound && priceAttempt(bound) + measureTie(bound);
   const maxPrice = Math.min(
     task.isGuess ? MAX_GUESSED_PRICE : MAX_PRICE,
@@ -32,7 +34,7 @@ export function findSimplest(task: SearchTask, isTruncated?: (start: TruncatedSt
   );
   const needsMore = maxPrice > ONE_MISTAKE && !(truncated && isTruncated?.(truncated));
   const wide = needsMore ? searchEncoders(task, { maxPrice, maxBits, dropsLagging: true }).attempts : [];
-  const found = [...simple, ...wide].filter(hasEvidence).sort((a, b) => priceAttempt(a) - priceAttempt(b));
+  const found = [...simple, ...wide].filter(isCredible).sort((a, b) => priceAttempt(a) - priceAttempt(b));
   if (found.length === 0 || task.budget.steps <= 0) return { attempts: [], truncated };
   const attempts = [dropNeedlessMistakes(task, found[0]!)];
   for (const attempt of found.filter(
@@ -72,6 +74,18 @@ function measureOddness({ bytes }: SearchTask, attempt: Attempt): number {
     return isDropped ? entry.take.bits : Math.max(0, entry.take.bits - bytes.rawBits(entry.at, entry.take.end));
   };
   return listTrail(attempt).reduce((sum, entry) => sum + measure(entry), 0);
+}
+
+/** Letters right after a string are its end, and not extra bytes. */
+function shortensText({ bytes }: SearchTask, attempt: Attempt): boolean {
+  let textEnd = -1;
+  for (const { way, at, take } of listTrail(attempt).filter((entry) => "way" in entry)) {
+    const isExtra = way.flaw?.kind === "trailing" || (way.flaw?.kind === "extra" && typeof way.flaw.got === "number");
+    const continuesText = isExtra && at === textEnd && at + textLength(bytes, at) >= take.end;
+    if (continuesText && bytes.textBits(at, take.end) < bytes.rawBits(at, take.end)) return true;
+    if (way.part.type?.kind === "string" && take.count > 0) textEnd = take.end;
+  }
+  return false;
 }
 
 /** Enough mistakes explain any bytes. So none may drop most of them, and several need as many values that are really there. */

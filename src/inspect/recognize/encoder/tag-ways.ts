@@ -7,6 +7,7 @@ import {
   expectInteger,
   type PartOwner,
   readNothing,
+  type Way,
   type WayFlaw,
   type WayOptions,
 } from "./way.ts";
@@ -72,9 +73,19 @@ export function listTagWays(known: KnownTags, { kind }: PartOwner): WayOptions[]
   ];
 }
 
-/** Lists the ways to end a struct that has no tag buffer, the right one first. */
-export function listWaysWithoutTags(isHeader: boolean): WayOptions[] {
-  const extra: WayOptions = { flaw: { kind: "extra-tags" }, follows: "newer", read: expectInteger(1, 0) };
+/**
+ * Lists the ways to end a struct that has no tag buffer, the right one first.
+ * @param laterTags the tags that it has in later versions
+ */
+export function listWaysWithoutTags(isHeader: boolean, laterTags: readonly number[]): WayOptions[] {
+  const read: Way["read"] = (bytes, at) => {
+    if (bytes.int(at, 1) === 0) return createTake(at + 1);
+    const tags = bytes.int(at, 1) <= laterTags.length ? readTags(bytes, at, new Map()) : undefined;
+    if (!tags?.every(({ tag, start, end }) => laterTags.includes(tag) && end > start)) return undefined;
+    const bits = tags.reduce((sum, { start, end }) => sum + KNOWN_TAG + bytes.rawBits(start, end), 0);
+    return createTake(tags.at(-1)!.end, bits);
+  };
+  const extra: WayOptions = { flaw: { kind: "extra-tags" }, follows: "newer", read };
   return [{ read: readNothing }, isHeader ? { ...extra, price: 5 } : { ...extra, price: 9, habit: "extra tags" }];
 }
 

@@ -15,7 +15,7 @@ export type WayFlaw =
   /** The encoder writes the length plus `added`. */
   | { kind: "length"; got: LengthType; added: number }
   | { kind: "self-count" | "no-length" | "wrong-length" | "single-element" | "not-nullable" | "wrong-null" }
-  | { kind: "no-presence" | "uuid-length" }
+  | { kind: "no-presence" | "uuid-length" | "character-count" }
   | { kind: "missing-tags" | "extra-tags" | "tag-count" | "no-tag-size" | "wrong-tag-size" };
 
 /** The struct around a part, or the array if its elements have no fields. */
