@@ -239,3 +239,10 @@ test("--corrected doesn't drop the frames beyond the limit", async () => {
 test("a guessed response with a repeated mistake isn't certain", () => {
   expect(examine(writeProduceResponse(100, () => "", true)).certainty).toBe("likely");
 });
+
+test("five bytes with their highest bit set aren't a varint", () => {
+  const start = "00000002 00000000 0000 454158a9";
+  const partition = `01000000010003 ${"ff".repeat(17)} 80808080 ${"ff".repeat(12)} 0000ff00`;
+  const bytes = toFrame(`${start} 00000001 0009 6672616e7a2d6f6c64 0000003131 ${partition}`);
+  expect(() => examine(bytes, "Fetch 10")).not.toThrow();
+});

@@ -83,8 +83,9 @@ function createVarintWay(type: FixedTypeLayout, price: NumberPrice, limit: numbe
     price: 19,
     habit: "varint",
     read(bytes, at) {
-      const value = bytes.uvarint(at);
-      return value < Math.min(limit, 2 ** 31) ? createTake(bytes.uvarintEnd(at), price(value)) : undefined;
+      const [value, end] = [bytes.uvarint(at), bytes.uvarintEnd(at)];
+      const isComplete = bytes.int(end - 1, 1) >= 0;
+      return isComplete && value < Math.min(limit, 2 ** 31) ? createTake(end, price(value)) : undefined;
     },
     correct(written) {
       const value = new Reader(written).unsignedVarint();
