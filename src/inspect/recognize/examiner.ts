@@ -4,7 +4,7 @@ import type { DecodedBytes } from "../explanation/index.ts";
 import { decodeReading } from "./decode-reading.ts";
 import type { MessageReading } from "./encoder/expected-message.ts";
 import type { StepBudget } from "./encoder/skimmer.ts";
-import { findMistakes, MAX_SEARCH_STEPS, type MistakeReport } from "./find-mistakes.ts";
+import { findMistakes, MAX_SEARCH_STEPS, type MistakeReport, type SearchBudget } from "./find-mistakes.ts";
 import { applyFix, withOwnSize } from "./fix.ts";
 import { Meter } from "./meter.ts";
 import { modelOf } from "./model.ts";
@@ -13,7 +13,7 @@ import type { Candidate } from "./ranking.ts";
 
 /** The work that is left for an explanation: nodes of trees, steps of ranking messages, and steps of finding mistakes. */
 export interface Budget extends NodeBudget, StepBudget {
-  search: StepBudget;
+  search: SearchBudget;
 }
 
 /** The bytes as one candidate. */

@@ -9,8 +9,14 @@ import { applyChanges, type ByteChange, listMistakes } from "./encoder/change.ts
 import { Corrector } from "./encoder/corrector.ts";
 import { expectMessage } from "./encoder/expected-message.ts";
 import { explainFields, type FieldsAnswer, type VersionSource } from "./encoder/explain-fields.ts";
-import { correctRecordsField, listRecordsFields, type RecordsField } from "./encoder/records-field.ts";
+import {
+  correctRecordsField,
+  listRecordsFields,
+  type RecordsField,
+  startsInsideBatch,
+} from "./encoder/records-field.ts";
 import type { StepBudget } from "./encoder/skimmer.ts";
+import type { Way } from "./encoder/way.ts";
 import { isApiVersionsFallback } from "./expectation.ts";
 import { createFix, withOwnSize } from "./fix.ts";
 import { describeSizeFault, findSizeFault } from "./frame-size.ts";
@@ -33,12 +39,17 @@ export interface MistakeReport {
   mistakeBits?: number | undefined;
 }
 
+/** The steps of several searches, and what they have found for each cause. */
+export interface SearchBudget extends StepBudget {
+  waysByCause?: Map<string, Set<Way>>;
+}
+
 /** Options of {@link findMistakes}. */
 export interface MistakeOptions {
   /** Undefined if the reading is a guess. The answer then names no other version or API. */
   source: VersionSource | undefined;
   /** A budget that several searches share. */
-  budget?: StepBudget | undefined;
+  budget?: SearchBudget | undefined;
   /** The tree of the bytes with their right size, and their prices, if the caller has those already. */
   decoded?: DecodedBytes | undefined;
   priced?: PricedBytes | undefined;
@@ -47,6 +58,8 @@ export interface MistakeOptions {
 /** The steps of one search. They limit its time, and give the same answer on every machine. */
 export const MAX_SEARCH_STEPS = 8_000_000;
 const MAX_NODES = 500_000;
+/** After a search has read all fields, a tree of the first ones is enough to confirm its fix. */
+const CONFIRMED_NODES = 100_000;
 
 /**
  * Names the mistakes of the encoder that wrote some bytes, and corrects them. The fix is a valid message of the reading's
@@ -66,16 +79,17 @@ export function findMistakes(
     isApiVersionsFallback({ ...reading, name: reading.api }, bytes)
   )
     return undefined;
-  const decode = (message: Uint8Array): DecodedBytes | undefined =>
-    decodeWithinLimit(catalog, reading, isSized ? withOwnSize(message) : message);
-  const decoded = options.decoded ?? decode(bytes);
+  const decode = (message: Uint8Array, maxNodes: number): DecodedBytes | undefined =>
+    decodeWithinLimit(catalog, reading, isSized ? withOwnSize(message) : message, maxNodes);
+  const decoded = options.decoded ?? decode(bytes, MAX_NODES);
   if (!decoded) return undefined;
   const answer = findChanges(catalog, reading, { ...decoded, bytes }, options);
   if (!answer) return undefined;
   const { bits, lead, changes, ties } = answer;
   const withoutFix = lead.length > 0 ? { faults: lead, remaining: [], mistakes: [], fix: undefined, bits } : undefined;
   if (changes.length === 0 && (decoded.error || !isSized || hasOwnSize(bytes))) return withoutFix;
-  const fixed = changes.length > 0 ? decode(applyChanges(bytes, changes)) : decoded;
+  const fixed =
+    changes.length > 0 ? decode(applyChanges(bytes, changes), bits < Infinity ? CONFIRMED_NODES : MAX_NODES) : decoded;
   if (!fixed || (fixed.error && fixed.error.code !== "limit")) return withoutFix;
   const mistakes = [...listMistakes(changes), ...(isSized ? findSizeMistakes(bytes, fixed.bytes) : [])];
   const remaining = decodingFaults({ ...fixed, error: undefined });
@@ -91,9 +105,14 @@ export function findMistakes(
 }
 
 /** Returns undefined for more batches than a tree may have. */
-function decodeWithinLimit(catalog: Catalog, reading: Reading, bytes: Uint8Array): DecodedBytes | undefined {
+function decodeWithinLimit(
+  catalog: Catalog,
+  reading: Reading,
+  bytes: Uint8Array,
+  maxNodes: number,
+): DecodedBytes | undefined {
   try {
-    return decodeReading(catalog, reading, bytes, { left: MAX_NODES });
+    return decodeReading(catalog, reading, bytes, { left: maxNodes });
   } catch (error) {
     if (error instanceof KwireError && error.code === "limit") return undefined;
     throw error;
@@ -114,14 +133,21 @@ function findChanges(
   const name = reading.kind === "frame" ? catalog.api(reading.api)[reading.direction].name : reading.name;
   const correctRecords = (field: RecordsField): ByteChange[] =>
     correctRecordsField(bytes, field, name === "ProduceRequest", budget);
-  if (!error && findings.every(({ finding }) => finding.code !== "wrong-tag-size"))
-    return inBatches(listRecordsFields(root).flatMap(correctRecords));
+  if (!error && findings.every(({ finding }) => finding.code !== "wrong-tag-size")) {
+    const fields = listRecordsFields(root);
+    const changes = fields.flatMap(correctRecords);
+    if (changes.length > 0 || !fields.some((field) => startsInsideBatch(bytes, field))) return inBatches(changes);
+  }
   if (error?.code === "limit" || bytes.length > MAX_PRICED_BYTES) return undefined;
   const { parts, start } = expectMessage(catalog, reading);
   const priced = options.priced ?? new PricedBytes(modelOf(catalog).prices, bytes);
   const corrector = new Corrector(bytes, correctRecords);
+  const cause = `${JSON.stringify(reading)} ${error?.path?.replace(/\[\d+\]/g, "")}`;
+  budget.waysByCause ??= new Map();
+  const knownWays = budget.waysByCause.get(cause) ?? new Set();
+  budget.waysByCause.set(cause, knownWays);
   return explainFields(
-    { parts, bytes: priced, start, end: bytes.length, budget, isGuess: !source },
+    { parts, bytes: priced, start, end: bytes.length, budget, isGuess: !source, knownWays },
     { catalog, reading, corrector, source },
   );
 }

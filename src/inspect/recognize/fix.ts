@@ -5,6 +5,7 @@ import type { Fix } from "../explanation/index.ts";
 import { applyChanges, type ByteChange } from "./encoder/change.ts";
 
 const MAX_SHOWN = 8;
+const MAX_PLACES = 4;
 
 /** Returns the corrected bytes. */
 export function applyFix(bytes: Uint8Array, { edits }: Pick<Fix, "edits">): Uint8Array {
@@ -55,7 +56,10 @@ function editText({ at, remove, insert }: ByteEdit, bytes: Uint8Array): string {
 }
 
 function placesOf(edits: readonly ByteEdit[]): string {
-  return listed(edits.map(({ at }) => `0x${at.toString(16)}`));
+  const places = edits.filter(({ at }, index) => at !== edits[index - 1]?.at);
+  const names = places.slice(0, MAX_PLACES).map(({ at }) => `0x${at.toString(16)}`);
+  if (places.length > MAX_PLACES) names[MAX_PLACES - 1] = `${places.length - MAX_PLACES + 1} more`;
+  return listed(names);
 }
 
 function shown(bytes: Uint8Array): string {

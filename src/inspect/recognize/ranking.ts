@@ -13,6 +13,8 @@ const TRUNCATED = 6;
 const SEARCHED = 8;
 /** The bits that a request saves if its header leaves no doubt. */
 const CLEAR_HEADER = 20;
+/** If a named message saves this much against unexplained bytes, no other one is repaired. */
+const SETTLED = 40;
 /** So many messages that nobody has named get that search. */
 const MOST_SEARCHED = 3;
 /** The bits of the place are added. */
@@ -61,6 +63,10 @@ export interface Candidate {
 /** Returns the price of the bytes if a candidate's simplest wrong encoder wrote them. */
 export type MistakePricer = (candidate: Candidate, winningBits: number) => number;
 
+function findBest(candidates: readonly Candidate[]): Candidate {
+  return candidates.reduce((a, b) => (b.bits < a.bits ? b : a));
+}
+
 function copyOf({ next, at, bits, left, classes }: State): State {
   return { next, at, bits, left: left.slice(), classes: classes.slice() };
 }
@@ -94,23 +100,35 @@ export class Ranking {
 
   /** Prices the candidates as they are, then with mistakes, and returns the best ones. */
   run(all: Candidate[]): Candidate[] {
+    if (all.length === 0) return [];
+    const request = all.find((candidate) => candidate.source === "header" && this.#hasClearHeader(candidate));
+    if (request && this.#claimed === this.#bytes.size && this.#withMistakes(request) && this.#isBelievable(request))
+      return [request];
     for (const candidate of all.sort((a, b) => a.start.bits - b.start.bits)) this.#asIs(candidate);
-    const findBest = (): Candidate => all.reduce((a, b) => (b.bits < a.bits ? b : a));
-    const isWhole = ({ faults, bits }: Candidate): boolean =>
-      faults.rest === 0 && !faults.edit && bits < this.#bytes.rawBits();
     // Start with those that explain most before they fail, so that the others are dropped early.
     const failing = all.sort((a, b) => a.broken - b.broken).slice(0, MOST_BROKEN);
-    // A response's correlation ID can look like the header of a request.
-    const whole = isWhole(findBest()) ? findBest() : undefined;
-    const named = all.filter(({ source }) => source && !(whole && (whole.source || source === "header")));
-    const explained = named.filter((candidate) => this.#withMistakes(candidate));
-    const isSettled = explained.includes(findBest()) && this.#best < this.#bytes.rawBits() - 4 * MARGIN;
+    const explained = this.#listNamed(all).filter((candidate) => this.#withMistakes(candidate));
+    const isSettled = explained.includes(findBest(all)) && this.#best < this.#bytes.rawBits() - SETTLED;
     for (const candidate of isSettled ? [] : failing) this.#withFix(candidate);
-    const { source, faults, bits } = findBest();
+    const best = findBest(all);
     // One fault mostly explains the bytes so well that more can't do better.
-    const isExplained = faults.rest !== undefined && faults.rest <= FEW_BYTES && bits < this.#bytes.rawBits();
-    if (!source && !isExplained) for (const candidate of failing.slice(0, MOST_SEARCHED)) this.#withMistakes(candidate);
+    const isExplained = (best.faults.rest ?? Infinity) <= FEW_BYTES && this.#isBelievable(best);
+    if (!best.source && !isExplained)
+      for (const candidate of failing.slice(0, MOST_SEARCHED)) this.#withMistakes(candidate);
     return all.filter(({ bits }) => bits < this.#best + MARGIN);
+  }
+
+  /** Lists the named candidates that need a search for mistakes, after all were read as they are. */
+  #listNamed(all: readonly Candidate[]): Candidate[] {
+    const best = findBest(all);
+    const isWhole = best.faults.rest === 0 && this.#isBelievable(best);
+    if (best.source && (isWhole || best.faults.size === "truncated")) return [best];
+    // A response's correlation ID can look like the header of a request.
+    return all.filter(({ source }) => source && !(isWhole && source === "header"));
+  }
+
+  #isBelievable({ bits }: Candidate): boolean {
+    return bits < this.#bytes.rawBits();
   }
 
   /** Returns whether a wrong encoder explains the bytes. */
@@ -123,12 +141,16 @@ export class Ranking {
     return bits < Infinity;
   }
 
-  #priceDoubt({ source, start }: Candidate): number {
-    if (source !== "header") return source ? 0 : SEARCHED;
+  #priceDoubt(candidate: Candidate): number {
+    if (!candidate.source) return SEARCHED;
+    return candidate.source === "header" && this.#hasClearHeader(candidate) ? -CLEAR_HEADER : 0;
+  }
+
+  #hasClearHeader({ start }: Candidate): boolean {
     const clientIdLength = this.#bytes.int(start.at + 4, 2);
     const hasClientId = clientIdLength > 1 && textLength(this.#bytes, start.at + 6) >= clientIdLength;
     // Most correlation IDs begin with the API key of Produce, and a topic's name often follows.
-    return hasClientId && this.#bytes.int(start.at - 4, 2) !== 0 ? -CLEAR_HEADER : 0;
+    return hasClientId && this.#bytes.int(start.at - 4, 2) !== 0;
   }
 
   /** Reads a message without changes. Only its end or size may be wrong. */

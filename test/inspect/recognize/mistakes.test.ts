@@ -246,3 +246,29 @@ test("five bytes with their highest bit set aren't a varint", () => {
   const bytes = toFrame(`${start} 00000001 0009 6672616e7a2d6f6c64 0000003131 ${partition}`);
   expect(() => examine(bytes, "Fetch 10")).not.toThrow();
 });
+
+test("a thousand frames with one cause all get their answer", () => {
+  const { frames } = explain(catalog, Array(1000).fill(BOTH_STRINGS.replaceAll(" ", "")).join(""));
+  expect(frames.filter(({ verdicts }) => verdicts[0]!.mistakes?.length === 1)).toHaveLength(1000);
+});
+
+test("a count and the length of bytes aren't one habit", () => {
+  const hex =
+    "0000004a000b00050000000700087079636c69656e7400036772700000afc8000493e000000008636f6e73756d657200000001000572616e6765001200000000000100066f7264657273ffffffff";
+  expect(examine(Buffer.from(hex, "hex")).faults.join()).toMatch(
+    /^The message lacks GroupInstanceId.*length of Metadata is an int16/,
+  );
+});
+
+test("missing fields are found if the start of a batch decodes in their place", () => {
+  const hex =
+    "0000008300000007000000000000000100066f72646572730000000100000000000000000000000000020000005900000000000000000000004dffffffff021ae619270000000000010000018bcfe568000000018bcfe56805ffffffffffffffffffffffffffff000000021a000000046b310a68656c6c6f001a000a02046b310a68656c6c6f00";
+  expect(examine(Buffer.from(hex, "hex"), "Fetch 4").faults.join()).toMatch(
+    /lacks LastStableOffset.*lacks AbortedTransactions/,
+  );
+});
+
+test("an answer that leaves an unusual value says so", () => {
+  const { faults } = examine(toFrame("00000007 00000000 0000 0000 e803000000000000 0300"), "InitProducerId 1");
+  expect(faults.at(-1)).toContain("an unusual value in ProducerId");
+});

@@ -127,8 +127,11 @@ async function explainCommand(terminal: Terminal, text: readonly string[], optio
   const isExplained = typeof input !== "string" && "verdicts" in input;
   const explanation = isExplained ? input : await explainWhole(terminal, catalog, input, options);
   if (options.json) await terminal.writeJson(jsonOf(explanation));
-  else if (options.corrected) await printCorrected(terminal, explanation);
-  else if (options.brief) await terminal.write(`${briefly(explanation.verdicts[0]!)}\n`);
+  else if (options.corrected) {
+    await printCorrected(terminal, explanation);
+    // They say which values are made up, and what is still wrong.
+    for (const fault of explanation.verdicts[0]!.faults) terminal.warn(fault);
+  } else if (options.brief) await terminal.write(`${briefly(explanation.verdicts[0]!)}\n`);
   else await printReport(terminal, catalog, text.join(" "), explanation, options);
   hintAtFork(terminal, catalog, explanation);
   if (explanation.verdicts.every(({ certainty }) => certainty === "unknown")) terminal.exitCode = 1;

@@ -1,4 +1,4 @@
-import { type ByteEdit, editedBytes } from "../../../core/wire/index.ts";
+import type { ByteEdit } from "../../../core/wire/index.ts";
 import type { EncoderMistake } from "../../explanation/index.ts";
 
 /** An edit at a position of the wrong bytes. Changes never overlap, and those at one position are in the order of their bytes. */
@@ -12,9 +12,19 @@ export function measureGrowth(changes: readonly ByteChange[]): number {
   return changes.reduce((sum, { insert, remove }) => sum + insert.length - remove, 0);
 }
 
-/** Makes changes, which must be in order, in one pass. */
+/** Makes changes, which must be in order, without holding a piece for each. */
 export function applyChanges(bytes: Uint8Array, changes: readonly ByteChange[]): Uint8Array {
-  return editedBytes(bytes, changes.toReversed());
+  const changed = new Uint8Array(bytes.length + measureGrowth(changes));
+  let [readAt, writeAt] = [0, 0];
+  for (const { at, remove, insert } of changes) {
+    changed.set(bytes.subarray(readAt, at), writeAt);
+    writeAt += at - readAt;
+    changed.set(insert, writeAt);
+    writeAt += insert.length;
+    readAt = at + remove;
+  }
+  changed.set(bytes.subarray(readAt), writeAt);
+  return changed;
 }
 
 /** Lists each mistake once, with all its places. */

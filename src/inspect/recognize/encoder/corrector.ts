@@ -2,15 +2,15 @@ import { toHex } from "../../../core/wire/index.ts";
 import { lengthBytes } from "../fixes.ts";
 import type { Attempt } from "./attempt.ts";
 import { type ByteChange, measureGrowth } from "./change.ts";
-import { type Encoder, type MovedPart, RIGHT_ENCODER } from "./encoder.ts";
+import { type MovedPart, RIGHT_ENCODER } from "./encoder.ts";
 import { describeWays } from "./mistake-text.ts";
 import type { RecordsField } from "./records-field.ts";
 import { replayAttempt, type WrittenPart } from "./replay.ts";
-import { type SearchTask, searchEncoders } from "./search.ts";
+import type { SearchTask } from "./search.ts";
 import { findSimplest } from "./simplest.ts";
 import { Skimmer } from "./skimmer.ts";
 import { readTags } from "./tag-ways.ts";
-import type { EncodedPart, Way } from "./way.ts";
+import { readNothing, type Way } from "./way.ts";
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -18,8 +18,10 @@ const NO_BYTES = new Uint8Array(0);
 export class Corrector {
   readonly #bytes: Uint8Array;
   readonly #correctRecords: (field: RecordsField) => ByteChange[];
-  /** The last wrong encoder of each tagged field. It mostly wrote the next value too. */
-  readonly #tagEncoders = new Map<readonly EncodedPart[], Encoder>();
+  /** The wrong ways in the tagged fields so far. */
+  readonly #tagWays = new Set<Way>();
+  /** What each way lacks. Its places share those bytes, because there can be many. */
+  readonly #missingBytes = new Map<Way, Uint8Array>();
 
   constructor(bytes: Uint8Array, correctRecords: (field: RecordsField) => ByteChange[]) {
     this.#bytes = bytes;
@@ -41,10 +43,20 @@ export class Corrector {
       if (kind === "tags" && take.count > 0) return this.#correctTags(task, entry, mistake);
       if (kind === "field" && type?.kind === "records" && take.count > 0)
         return this.#correctRecords({ type, at, start: take.contentStart, end: take.end, mistake });
-      const old = this.#bytes.subarray(at, take.contentStart);
-      const insert = movedValues.get(entry) ?? way.correct?.(old, take.count) ?? NO_BYTES;
-      return { at, remove: old.length, insert, mistake };
+      return {
+        at,
+        remove: take.contentStart - at,
+        insert: movedValues.get(entry) ?? this.#correctPart(entry),
+        mistake,
+      };
     });
+  }
+
+  #correctPart({ way, at, take }: WrittenPart): Uint8Array {
+    if (!way.correct) return NO_BYTES;
+    if (way.read !== readNothing) return way.correct(this.#bytes.subarray(at, take.contentStart), take.count);
+    if (!this.#missingBytes.has(way)) this.#missingBytes.set(way, way.correct(NO_BYTES, 0));
+    return this.#missingBytes.get(way)!;
   }
 
   /** A field that has moved into or out of an array has more or fewer values than places. */
@@ -84,11 +96,7 @@ export class Corrector {
   #correctValue(task: SearchTask): ByteChange[] {
     const { bytes, budget, parts, start, end } = task;
     if (new Skimmer(bytes, RIGHT_ENCODER, budget).read(parts, start) === end) return [];
-    const { wrongWays } = this.#tagEncoders.get(parts) ?? RIGHT_ENCODER;
-    const allows = (way: Way): boolean => !way.flaw || wrongWays.includes(way);
-    const attempt = searchEncoders(task, { maxPrice: Infinity, allows }).attempts[0] ?? findSimplest(task).attempts[0];
-    if (!attempt) return [];
-    this.#tagEncoders.set(parts, attempt.encoder);
-    return this.correct(task, attempt);
+    const [attempt] = findSimplest({ ...task, knownWays: this.#tagWays }).attempts;
+    return attempt ? this.correct(task, attempt) : [];
   }
 }

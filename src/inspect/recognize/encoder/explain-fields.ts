@@ -4,11 +4,12 @@ import { describeTruncated, findSizeFault, LARGEST_FRAME, priceSizeFault } from 
 import { type Attempt, priceAttempt } from "./attempt.ts";
 import { type ByteChange, listMistakes, measureGrowth } from "./change.ts";
 import type { Corrector } from "./corrector.ts";
+import { groupWays } from "./encoder.ts";
 import { type ExactFit, findExactFits, followVersion } from "./exact-fits.ts";
 import { expectMessage, type MessageReading } from "./expected-message.ts";
 import type { SearchTask, TruncatedStart } from "./search.ts";
 import { findSimplest, TIE } from "./simplest.ts";
-import { describeTies } from "./ties.ts";
+import { describeOddValues, describeTies } from "./ties.ts";
 
 /** Who says which message and version the bytes should be. */
 export type VersionSource = "header" | "request" | "user";
@@ -68,10 +69,9 @@ export function explainFields(task: SearchTask, context: FieldsContext): FieldsA
   const byEnd = blameEnd(task, context, found.truncated);
   const [best] = [byEnd, byApi, byEncoder].filter((answer) => answer !== undefined).sort((a, b) => a.bits - b.bits);
   if (!best || best !== byEncoder || best.lead.length > 0) return best;
-  // A wrong size counts twice, because it leaves open where the message ends. One that is off by 1 hardly does.
-  const growth = measureGrowth(best.changes);
-  const isNearSize = Math.abs((readSize(task, context) ?? 0) + 4 - task.end - growth) === 1;
-  const sizeBits = isNearSize ? 0 : priceSize(task, context, growth);
+  // A wrong size leaves open where the message ends. With several other mistakes, it counts twice.
+  const sizeBits =
+    groupWays(attempts[0]!.encoder).length > 1 ? priceSize(task, context, measureGrowth(best.changes)) : 0;
   if (attempts[0]!.encoder.price > 0 && best.bits + sizeBits > rawBits + MAX_EXCESS) return undefined;
   for (const rival of [byEnd, byApi])
     if (rival && rival.bits < best.bits + TIE)
@@ -103,7 +103,7 @@ function blameEncoder(
     mistakeBits: best.encoder.price + sizeBits + droppedBits,
     lead: [],
     changes,
-    ties,
+    ties: [...ties, ...describeOddValues(best, task)],
   };
 }
 

@@ -96,7 +96,7 @@ function createLengthWay(type: TypeWithLength, price: NumberPrice, [got, added, 
   const way: WayOptions = {
     flaw: { kind: "length", got, added },
     price: bits,
-    habit: `${got} ${added} ${type.length}`,
+    habit: `${got} ${added} ${type.length === "uvarint" ? "compact" : type.kind}`,
     read,
   };
   if (got === "little-endian") return { ...way, flaw: { kind: got }, habit: got };

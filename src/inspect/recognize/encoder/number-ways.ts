@@ -8,7 +8,7 @@ import { createTake, type Way, type WayOptions } from "./way.ts";
 export type NumberPrice = (value: number) => number;
 
 /** The most that an odd value costs more than unexplained bytes. Tests have odd values on purpose. */
-const ODD_VALUE = 14;
+export const ODD_VALUE = 14;
 const UUID_SIZE = 16;
 
 /** Prices a number of which nothing is known. People try their code with small numbers, whatever real traffic has. */

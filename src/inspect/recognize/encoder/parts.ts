@@ -18,7 +18,7 @@ type Place = Pick<EncodedPart, "owner" | "previous" | "next">;
 /** Prices of an error that the API returns, of another error, and of a missing or repeated correlation ID. */
 const USUAL_ERROR = 6;
 const OTHER_ERROR = 16;
-const MISSING_ID = 15;
+const MISSING_ID = 18;
 const REPEATED_ID = 11;
 
 const partsByLayout = new WeakMap<MessageLayout, EncodedPart[]>();

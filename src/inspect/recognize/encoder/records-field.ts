@@ -1,4 +1,6 @@
 import type { SizedTypeLayout } from "../../../core/layout/index.ts";
+import { hasRightCrc } from "../../../core/mistakes/index.ts";
+import { LOG_OVERHEAD, SMALLEST_MESSAGE } from "../../../core/records/index.ts";
 import type { Node } from "../../../core/trace/index.ts";
 import { correctBatches } from "../batches/correct-batches.ts";
 import { findSuspectBatch } from "../batches/suspect-batch.ts";
@@ -46,4 +48,11 @@ export function correctRecordsField(
   const growth = measureGrowth(changes);
   if (growth === 0 && !mistake) return changes;
   return [{ at, remove: start - at, insert: encodeLength(type, end - start + growth), mistake }, ...changes];
+}
+
+/** Whether the field's length is really that of a valid batch. The fields before it then only decode by chance. */
+export function startsInsideBatch(bytes: Uint8Array, { start, end }: RecordsField): boolean {
+  return (
+    start >= LOG_OVERHEAD && end - start >= SMALLEST_MESSAGE && hasRightCrc(bytes.subarray(start - LOG_OVERHEAD, end))
+  );
 }

@@ -22,6 +22,8 @@ export interface SearchTask {
   budget: StepBudget;
   /** Whether nobody has said that the bytes are this message. */
   isGuess: boolean;
+  /** The wrong ways of earlier bytes that failed alike. They are tried first, and a search adds those that it finds. */
+  knownWays?: Set<Way> | undefined;
 }
 
 /** The encoders that a search may try. */

@@ -23,18 +23,7 @@ const MAX_EXTRA_BITS = 40;
  * @param isTruncated says whether the valid start of a message explains the bytes. Then only single mistakes compete with that
  */
 export function findSimplest(task: SearchTask, isTruncated?: (start: TruncatedStart) => boolean): SearchResult {
-  // A cheap search first gives the wide one a bound.
-  const { attempts: simple, truncated } = searchEncoders(task, { maxPrice: ONE_MISTAKE });
-  const isCredible = (attempt: Attempt): boolean => hasEvidence(attempt) && !shortensText(task, attempt);
-  const bound = simple.find(isCredible);
-  const maxBits = bound && priceAttempt(bound) + measureTie(bound);
-  const maxPrice = Math.min(
-    task.isGuess ? MAX_GUESSED_PRICE : MAX_PRICE,
-    bound ? bound.encoder.price + measureTie(bound) + measureOddness(task, bound) : Infinity,
-  );
-  const needsMore = maxPrice > ONE_MISTAKE && !(truncated && isTruncated?.(truncated));
-  const wide = needsMore ? searchEncoders(task, { maxPrice, maxBits, dropsLagging: true }).attempts : [];
-  const found = [...simple, ...wide].filter(isCredible).sort((a, b) => priceAttempt(a) - priceAttempt(b));
+  const { attempts: found, truncated } = searchKnownWays(task) ?? searchAllWays(task, isTruncated);
   if (found.length === 0 || task.budget.steps <= 0) return { attempts: [], truncated };
   const attempts = [dropNeedlessMistakes(task, found[0]!)];
   for (const attempt of found.filter(
@@ -43,7 +32,40 @@ export function findSimplest(task: SearchTask, isTruncated?: (start: TruncatedSt
     const hasWay = (way: Way): boolean => attempt.encoder.wrongWays.includes(way);
     if (!attempts.some(({ encoder }) => encoder.wrongWays.every(hasWay))) attempts.push(attempt);
   }
+  for (const way of attempts.flatMap(({ encoder }) => encoder.wrongWays)) task.knownWays?.add(way);
   return { attempts, truncated };
+}
+
+function searchKnownWays(task: SearchTask): SearchResult | undefined {
+  const { knownWays } = task;
+  if (!knownWays?.size) return undefined;
+  const { attempts, truncated } = searchEncoders(task, {
+    maxPrice: MAX_PRICE,
+    allows: (way) => !way.flaw || knownWays.has(way),
+  });
+  const steady = keepCredible(task, attempts).filter(({ encoder }) => encoder.unsteadyParts.length === 0);
+  return steady.length > 0 ? { attempts: steady, truncated } : undefined;
+}
+
+function searchAllWays(task: SearchTask, isTruncated?: (start: TruncatedStart) => boolean): SearchResult {
+  // A cheap search first gives the wide one a bound.
+  const { attempts: simple, truncated } = searchEncoders(task, { maxPrice: ONE_MISTAKE });
+  const [bound] = keepCredible(task, simple);
+  const maxBits = bound && priceAttempt(bound) + measureTie(bound);
+  const maxPrice = Math.min(
+    task.isGuess ? MAX_GUESSED_PRICE : MAX_PRICE,
+    bound ? bound.encoder.price + measureTie(bound) + measureOddness(task, bound) : Infinity,
+  );
+  const needsMore = maxPrice > ONE_MISTAKE && !(truncated && isTruncated?.(truncated));
+  const wide = needsMore ? searchEncoders(task, { maxPrice, maxBits, dropsLagging: true }).attempts : [];
+  return { attempts: keepCredible(task, [...simple, ...wide]), truncated };
+}
+
+/** Returns the cheapest attempt first. */
+function keepCredible(task: SearchTask, attempts: readonly Attempt[]): Attempt[] {
+  return attempts
+    .filter((attempt) => hasEvidence(attempt) && !shortensText(task, attempt))
+    .sort((a, b) => priceAttempt(a) - priceAttempt(b));
 }
 
 function measureTie({ encoder }: Attempt): number {

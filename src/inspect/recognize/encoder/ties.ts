@@ -2,6 +2,10 @@ import { listed } from "../../../core/text/index.ts";
 import type { Attempt } from "./attempt.ts";
 import type { MovedPart } from "./encoder.ts";
 import { describeWays } from "./mistake-text.ts";
+import { ODD_VALUE } from "./number-ways.ts";
+import { PartNames } from "./part-names.ts";
+import { listTrail } from "./replay.ts";
+import type { SearchTask } from "./search.ts";
 import type { EncodedPart } from "./way.ts";
 
 const MAX_SHOWN = 3;
@@ -40,4 +44,21 @@ function isSameSwap(move: MovedPart, other: MovedPart): boolean {
   const passes = ({ extra: { part: gap } }: MovedPart, { missing }: MovedPart): boolean =>
     [gap.previous, gap.next].includes(missing.part.field);
   return passes(move, other) && passes(other, move);
+}
+
+/** Names the numbers that stay far from any usual value. A mistake that still decodes may have caused them. */
+export function describeOddValues(attempt: Attempt, { bytes, parts }: SearchTask): string[] {
+  const names = new PartNames(parts);
+  const odd = listTrail(attempt)
+    .filter((entry) => "way" in entry)
+    .filter(
+      ({ way: { part }, at, take }) =>
+        part.kind === "field" &&
+        part.type!.kind.includes("int") &&
+        take.bits >= ODD_VALUE + bytes.rawBits(at, take.end),
+    );
+  if (odd.length === 0) return [];
+  return [
+    `There may be more mistakes, or others: this leaves an unusual value in ${listed(odd.map(({ way }) => names.nameField(way.part)))}.`,
+  ];
 }
