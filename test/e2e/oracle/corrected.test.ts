@@ -4,7 +4,7 @@ import { explainAndFix, hintOf, readWrongFrames, type WrongFrame } from "../../i
 import { FIRST_BUILDS_MS, RELEASES, startDecoder, versionsOf } from "./client.ts";
 
 /** Files in test/inspect/recognize/data. */
-const FILES = ["wrong-batches.jsonl", "wrong-encoders.jsonl"];
+const FILES = ["wrong-batches.jsonl", "wrong-encoders.jsonl", "unseen-encoders.jsonl"];
 
 type Decoder = ReturnType<typeof startDecoder>;
 

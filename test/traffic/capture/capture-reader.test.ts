@@ -1,3 +1,4 @@
+// @isolated: it measures the memory of its process.
 import { readdirSync, readFileSync } from "node:fs";
 import { gunzipSync, gzipSync, zstdCompressSync } from "node:zlib";
 import { describe, expect, test } from "vitest";

@@ -77,7 +77,8 @@ export function listWaysWithoutValue(field: FieldLayout, owner: PartOwner, isFle
 /** Lists the ways to treat a field that this version lacks or tags, the right one first. */
 export function listForeignWays({ type, schema }: FieldLayout, version: number, price: NumberPrice): WayOptions[] {
   const follows = schema.versions.highest < version ? "older" : "newer";
-  const ways = listValueWays(type, price).filter(({ flaw, follows }) => !flaw || follows);
+  const typeElsewhere = "nullable" in type ? { ...type, nullable: !schema.nullableVersions.isEmpty } : type;
+  const ways = listValueWays(typeElsewhere, price).filter(({ flaw, follows }) => !flaw || follows);
   const written = ways.map(
     ({ read }, index): WayOptions => ({
       flaw: { kind: "foreign" },
