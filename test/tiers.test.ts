@@ -29,7 +29,7 @@ test("a file that mocks a module has its own process", () => {
 });
 
 test("slow-files.txt has no file that is gone", () => {
-  expect(SLOW_FILES.filter((file) => !all.includes(file))).toEqual([]);
+  expect(SLOW_FILES.filter((entry) => !all.some((file) => file.startsWith(entry)))).toEqual([]);
 });
 
 test("only test/e2e is end to end, however a path names it", () => {

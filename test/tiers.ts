@@ -9,7 +9,7 @@ export type Tier = "fast" | "slow" | "all";
 /** The tier that is running. */
 export const TIER = (process.env.KWIRE_TIER ?? "all") as Tier;
 
-/** The files that `npm test` leaves out. */
+/** The files and folders that `npm test` leaves out. */
 export const SLOW_FILES: readonly string[] = readText("test/slow-files.txt").match(/^[^#\s].*/gm) ?? [];
 
 /** Whether a path is in `test/e2e/`, whose tests need a build, or programs such as Java and Chromium. */
@@ -19,7 +19,7 @@ export function isEndToEnd(path: string): boolean {
 
 /** Whether `npm test` runs a file. */
 export function isFast(path: string): boolean {
-  return !SLOW_FILES.includes(path);
+  return !SLOW_FILES.some((entry) => path.startsWith(entry));
 }
 
 /** Lists the test files of a tier. A fast file with a sample runs again in the slow tier, with more of its cases. */
