@@ -20,6 +20,12 @@ const FETCH = "encode FetchResponse 12 --preset realistic --frame | decode Fetch
 const SEGMENT = "logs/java-txn-0/00000000000000000002.log";
 const RECORDS = JSON.stringify({ schema: "records", hex: readFileSync(`${INPUTS}/${SEGMENT}`, "hex") });
 
+/** By output: what must stay in every release, although today's sentences differ. */
+export const LASTING_FACTS: Record<string, RegExp> = {
+  // All lines but the text of the fault.
+  "explain-bytes.out": /^(?! {2}(?:1 byte missing|The message lacks its tag buffer|Or, about as likely)).*\n/gm,
+};
+
 /** By release. */
 export const DIFFERENCES: Record<string, Differences> = {
   "0.3.0": { upgrades: { "tap-report.ts": (code) => code.replace(/lost-responses|moved-coordinator/g, "$&@0.3") } },

@@ -7,7 +7,7 @@ import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
 import { chooseByTier } from "../sample.ts";
 import { RELEASE_ORDER } from "./changes.ts";
-import { DIFFERENCES } from "./differences.ts";
+import { DIFFERENCES, LASTING_FACTS } from "./differences.ts";
 import { type Release, readReleases, writeProject } from "./release.ts";
 
 /** The root of the checkout. */
@@ -75,7 +75,7 @@ export function testPrograms(cwd: string, name: string, release: Release): void 
     const program = file.replace(/out$/, "ts");
     const upgrade = DIFFERENCES[name]?.upgrades?.[program];
     if (upgrade) writeFileSync(join(cwd, program), upgrade(release.programs[program]!));
-    const facts = DIFFERENCES[name]?.facts?.[file] ?? /.*\n/g;
+    const facts = DIFFERENCES[name]?.facts?.[file] ?? LASTING_FACTS[file] ?? /.*\n/g;
     expect(output).toMatch(facts);
     expect(node(program).match(facts)).toEqual(output.match(facts));
   });

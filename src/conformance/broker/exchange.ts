@@ -68,7 +68,8 @@ export async function readReply(
       if (request.apiKey === API_KEYS.ApiVersions) checkVersionsSize(bytes, channel.address);
       const frame = decodeResponse(request, bytes) ?? fallbackOf(request, bytes);
       reply = { ...none, bytes, frame, fault: orderFault(request, requests, bytes) ?? faultOf(frame) };
-      if (frame?.error && request === requests.at(-1)) reply.received = channel.withUnreadBytes(bytes);
+      if (frame?.error && channel.hasUnreadBytes && request === requests.at(-1))
+        reply.received = channel.withUnreadBytes(bytes);
     } catch (error) {
       if (!(error instanceof ChannelError)) throw error;
       if (error.kind !== "broken") return { ...none, missing: error };

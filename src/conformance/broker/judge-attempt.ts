@@ -203,5 +203,12 @@ function describeFailure(
   };
   const message = reply.frame && { api: reply.frame.api.name, version: reply.frame.version };
   const malformed = difference.fault && findMalformedResponse(reply);
-  return { result: "fail", reason: difference.reason, failure, malformed, request: requests[0]!.frame, ...message };
+  return {
+    result: "fail",
+    reason: difference.reason,
+    failure,
+    ...(malformed && { malformed }),
+    request: requests[0]!.frame,
+    ...message,
+  };
 }

@@ -85,7 +85,7 @@ function moveBack(root: Node, applied: readonly AppliedEdit[], surplus: number):
         // Bytes that were removed between two nodes belong to neither.
         const from = Math.min(positionBefore(applied, child.start, child.start), end);
         const to = Math.min(positionBefore(applied, child.end, child.end - 1), end);
-        children.push(...createExtra(position, from), child);
+        for (const part of [...createExtra(position, from), child]) children.push(part);
         position = Math.max(from, to);
         move(child, from, position);
       }
