@@ -63,7 +63,7 @@ function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined):
     }
     const rest = bytes.subarray(at);
     const isWorthIt = frame < MAX_CALLS && (header.window < LARGE_WINDOW || rest.length > FEW_BYTES);
-    if (!zlib || !isWorthIt || output.left === 0) {
+    if (!zlib || !isWorthIt || output.left === 0 || isTruncated(bytes, header)) {
       at = readByOurs(header);
       continue;
     }
@@ -76,6 +76,17 @@ function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined):
     output.adopt(inflated.bytes);
     at += inflated.read;
   }
+}
+
+/** Follows the headers of the blocks. Some releases of Node, such as 24.18, decompress a truncated frame without an error. */
+function isTruncated(bytes: Uint8Array, { end, hasChecksum }: ZstdFrameHeader): boolean {
+  for (let at = end; at + 3 <= bytes.length; ) {
+    const blockHeader = bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16);
+    const repeatsOneByte = (blockHeader & 6) === 2;
+    at += 3 + (repeatsOneByte ? 1 : blockHeader >> 3);
+    if (blockHeader & 1) return at + (hasChecksum ? 4 : 0) > bytes.length;
+  }
+  return true;
 }
 
 /** Writes a frame without compression, for platforms that have none. */
