@@ -9,12 +9,11 @@ beforeAll(() => loadCodecs());
 
 async function listFaults(batch: Uint8Array): Promise<string[]> {
   const frame = requests.Produce(9).encodeFrame({ correlationId: 1, clientId: "test" }, produceBody("orders", batch));
-  const [summary] = (await kwire(["explain"], Buffer.from(frame))).stdout.split("Correlation ID");
-  const remarks = summary!
-    .replace(/\s+/g, " ")
-    .split(/topicData\S+ /)
-    .slice(1);
-  return remarks.map((remark) => remark.trim()).filter((remark) => !remark.endsWith("Kafka doesn't check it"));
+  const { stdout } = await kwire(["explain", "--json"], Buffer.from(frame));
+  const faults: string[] = JSON.parse(stdout).verdicts[0].faults;
+  return faults
+    .map((fault) => fault.replace(/^topicData\S+ /, ""))
+    .filter((remark) => !remark.endsWith("Kafka doesn't check it"));
 }
 
 test.each(COMPRESSION_CASES)("kwire agrees with Kafka on $type with $name", async ({ batch, error }) => {
@@ -28,4 +27,9 @@ test.each([
   ["a low reserved bit of BD", "lz4: expected the reserved bits of the BD byte to be 0, got 0x41"],
 ])("%s is named, and the records aren't reported as missing", async (wanted, fault) => {
   expect(await listFaults(COMPRESSION_CASES.find(({ name }) => name === wanted)!.batch)).toEqual([fault]);
+});
+
+test("the count isn't blamed for the records of a second lz4 frame", async () => {
+  const { batch } = COMPRESSION_CASES.find(({ type, name }) => type === "lz4" && name === "two frames")!;
+  expect(await listFaults(batch)).toEqual([expect.not.stringContaining("count of Records")]);
 });
