@@ -272,3 +272,20 @@ test("an answer that leaves an unusual value says so", () => {
   const { faults } = examine(toFrame("00000007 00000000 0000 0000 e803000000000000 0300"), "InitProducerId 1");
   expect(faults.at(-1)).toContain("an unusual value in ProducerId");
 });
+
+test.each(["0004 73686f70", "0000"])("a valid request with the client ID %s isn't a wrong response", (clientId) => {
+  const request = toFrame(`000c 0000 00000007 ${clientId} 0006${ORDERS} 00000005 0009${HOST}`);
+  expect(examine(request)).toMatchObject({ title: "Heartbeat request v0", faults: [] });
+  expect(examine(request, "Heartbeat 0").fix).toBeUndefined();
+});
+
+test("a given direction is binding too", () => {
+  expect(examine(toFrame("0012 0000 00000007 0004 73686f70"), "ApiVersions 0").faults).toEqual([
+    "Expected ApiVersions response v0, but the bytes are a valid ApiVersions request v0.",
+  ]);
+});
+
+test("several mistakes need values that are really there", () => {
+  const as = { name: "Heartbeat", version: 0, direction: "request" } as const;
+  expect(explain(catalog, "fffe 00000000", { as }).verdicts[0]!.fix).toBeUndefined();
+});
