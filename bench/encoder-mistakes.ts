@@ -82,7 +82,7 @@ function measureRecordedFrames(): void {
   );
   const guesses = responses.flatMap((frame) =>
     [1, 2].flatMap((count) => {
-      const bytes = plantMistakes(frame, count, random)?.bytes;
+      const bytes = plantMistakes(frame, count, random);
       return bytes ? isRight(library.explain(catalog, bytes).verdicts[0]!, frame) : [];
     }),
   );

@@ -4,3 +4,4 @@ export { hasRightCrc, isWholeBatches } from "./batch-size.ts";
 export { firstSelfCount } from "./in-records.ts";
 export type { LengthKind, Mistake, SelfCount } from "./mistake.ts";
 export { mistakeLabel, mistakeText, versionsText } from "./mistake-text.ts";
+export { swapBytes } from "./swap-bytes.ts";

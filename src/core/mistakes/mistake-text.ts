@@ -1,4 +1,5 @@
 import type { LengthKind, Mistake, SelfCount } from "./mistake.ts";
+import { swapBytes } from "./swap-bytes.ts";
 
 const LENGTHS: Readonly<Record<LengthKind, string>> = {
   frame: "size",
@@ -27,7 +28,7 @@ export function mistakeText(mistake: Mistake): string {
   const { expected, kind, got } = mistake;
   if (kind === "wrong-response-version")
     return `The request is v${expected}, but the response is ${versionsText(got)}.`;
-  const order = got === swapped(expected) ? " Its bytes are in little-endian order." : "";
+  const order = got === swapBytes(expected) ? " Its bytes are in little-endian order." : "";
   return `Expected correlation ID ${expected}, as in the request, got ${got}.${order}`;
 }
 
@@ -45,10 +46,4 @@ export function versionsText(versions: readonly number[]): string {
   if (isRun && versions.length > MAX_LISTED) return `one of ${names[0]} to ${names.at(-1)}`;
   const last = names.pop()!;
   return names.length > 0 ? `${names.join(", ")} or ${last}` : last;
-}
-
-function swapped(id: number): number {
-  const view = new DataView(new ArrayBuffer(4));
-  view.setInt32(0, id);
-  return view.getInt32(0, true);
 }

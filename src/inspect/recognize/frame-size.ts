@@ -1,3 +1,4 @@
+import { swapBytes } from "../../core/mistakes/index.ts";
 import { counted } from "../../core/text/index.ts";
 
 /** The ways in which the size of a frame is wrong. */
@@ -21,8 +22,7 @@ export function findSizeFault(written: number, sizes: readonly number[]): SizeFa
   if (sizes.includes(written)) return undefined;
   if (sizes.includes(written - 4)) return "counts itself";
   if (written === 0) return "is 0";
-  const littleEndian = [0, 8, 16, 24].reduce((value, shift) => value * 256 + ((written >> shift) & 0xff), 0);
-  return sizes.includes(littleEndian) ? "is in little-endian order" : "is wrong";
+  return sizes.includes(swapBytes(written) >>> 0) ? "is in little-endian order" : "is wrong";
 }
 
 /** Returns how rare a fault is, in bits, if the size is off by some bytes. */

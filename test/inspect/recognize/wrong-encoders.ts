@@ -47,9 +47,9 @@ export function plantMistakes(frame: Recorded, count: number, random: () => numb
     if (node.of.kind === "field" && node.index < 0 && !above.some(isOpaque)) nodes.push(node);
   });
   let choices = [...Map.groupBy(nodes, ({ of }) => of as FieldLayout)].flatMap(([field, places]) =>
-    Object.entries(MISTAKES).flatMap(([kind, mistake]) => {
+    Object.values(MISTAKES).flatMap((mistake) => {
       const edits = places.map(({ start, end }) => ({ start, change: mistake(field, bytes.subarray(start, end)) }));
-      return edits.every(({ change }) => change) ? { field, kind, edits } : [];
+      return edits.every(({ change }) => change) ? { field, edits } : [];
     }),
   );
   const chosen: typeof choices = [];
@@ -64,7 +64,7 @@ export function plantMistakes(frame: Recorded, count: number, random: () => numb
     wrong.splice(start, change![0], ...change![1]);
   const sized = resize(Buffer.from(wrong));
   if (chosen.length < count || decodesAs(frame, sized)) return undefined;
-  return { bytes: sized, names: chosen.map(({ field }) => field.name), kinds: chosen.map(({ kind }) => kind) };
+  return sized;
 }
 
 /** Writes a Produce v8 response by hand. `writeEnd` gives what follows a partition's RecordErrors. */

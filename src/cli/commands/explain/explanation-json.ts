@@ -1,7 +1,7 @@
 import { toHex } from "../../../core/wire/index.ts";
 import { applyFix, type Explanation, type Verdict } from "../../../inspect/recognize/index.ts";
 
-/** Deprecated keys that scripts may still read, like `dress`. */
+/** Returns the keys of earlier releases, which scripts may still read. */
 function formerKeys({ title, fix, reading }: Verdict): object {
   const edits = fix?.edits.map((edit) => ({ ...edit, insert: toHex(edit.insert) }));
   return {
@@ -23,6 +23,7 @@ export function jsonOf({ format, notes, bytes, verdicts, frames }: Explanation):
   });
   return {
     format,
+    // Earlier releases used this key for `format`.
     dress: format,
     notes,
     ...(bytes ? { hex: toHex(bytes) } : {}),

@@ -5,7 +5,7 @@ import { KwireError } from "../../../core/error/index.ts";
 import { decodeFrame } from "../../../core/protocol/index.ts";
 import { Reader, toHex } from "../../../core/wire/index.ts";
 import { PRESETS } from "../../../inspect/edit/index.ts";
-import { type MalformedBytes, SearchQuota, toMalformedFrame } from "../../../inspect/malformed/index.ts";
+import { SearchQuota, toMalformedFrame } from "../../../inspect/malformed/index.ts";
 import { errorCodesOf, errorCodesText } from "../../../inspect/render/index.ts";
 import {
   type ApiVersionsBody,
@@ -108,14 +108,13 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
   let channel: Channel | undefined;
   let bytes: Uint8Array | undefined;
   let awaited: Outgoing | undefined;
-  let malformedVersions: MalformedBytes | undefined;
-  const checkVersions = (version: number, response: Uint8Array): void => {
-    const frame = decodeFrame(catalog, catalog.api("ApiVersions"), "response", version, response);
-    malformedVersions = toMalformedFrame(frame, response);
+  let lastVersions: { version: number; response: Uint8Array } | undefined;
+  const keepVersions = (version: number, response: Uint8Array): void => {
+    lastVersions = { version, response };
   };
   try {
     const opened =
-      source instanceof Uint8Array ? undefined : await openWithVersions(() => openChannel(target), checkVersions);
+      source instanceof Uint8Array ? undefined : await openWithVersions(() => openChannel(target), keepVersions);
     channel = opened?.channel;
     bytes = source instanceof Uint8Array ? source : negotiated(catalog, opened!, source);
     const requests = splitRequests(bytes, catalog);
@@ -134,14 +133,21 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
       const response = await channel.read();
       const owner = request.correlationId === undefined ? request : ownerOf(response, request, requests);
       const mayBeLonger = channel.hasUnreadBytes && request === requests.at(-1) && !flags.binary;
-      const isCutShort = mayBeLonger && decodeResponse(owner, response, catalog)?.error !== undefined;
-      await printResponse(printing, owner, isCutShort ? channel.withUnreadBytes(response) : response, flags);
+      const isTruncated = mayBeLonger && decodeResponse(owner, response, catalog)?.error !== undefined;
+      await printResponse(printing, owner, isTruncated ? channel.withUnreadBytes(response) : response, flags);
       if (owner !== request) throw orderError(request, owner, channel.address);
       checkCorrelation(request, response, channel.address);
     }
   } catch (error) {
     report(terminal, await explainMissing(target, awaited, error));
-    if (malformedVersions && !channel) await printMistakes(printing, malformedVersions);
+    if (lastVersions && !channel) {
+      const { version, response } = lastVersions;
+      const malformed = toMalformedFrame(
+        decodeFrame(catalog, catalog.api("ApiVersions"), "response", version, response),
+        response,
+      );
+      if (malformed) await printMistakes(printing, malformed);
+    }
   } finally {
     channel?.close();
   }

@@ -1,8 +1,9 @@
+import { swapBytes } from "../../../core/mistakes/index.ts";
 import { BATCH, BATCH_HEADER_SIZE } from "../../../core/records/index.ts";
 import { listed } from "../../../core/text/index.ts";
 import { crc32, crc32c, joinBytes } from "../../../core/wire/index.ts";
 import type { StepBudget } from "../encoder/skimmer.ts";
-import { RIGHT, swapBytes } from "./number-forms.ts";
+import { RIGHT } from "./number-forms.ts";
 import type { BatchOutline } from "./outlines.ts";
 
 /** What the CRC of a batch says about its bytes. */

@@ -1,3 +1,4 @@
+import { swapBytes } from "../../../core/mistakes/index.ts";
 /** A position in bytes. Reading moves it, even beyond the end. */
 export interface NumberCursor {
   readonly bytes: Uint8Array;
@@ -53,11 +54,6 @@ export function withNullAs(nullForm: NumberForm): NumberForm {
       return readZigzag(cursor);
     },
   };
-}
-
-/** Returns an int32 with its bytes in the other order. */
-export function swapBytes(value: number): number {
-  return (value << 24) | ((value & 0xff00) << 8) | ((value >> 8) & 0xff00) | (value >>> 24);
 }
 
 function createInteger(size: number): RightForm {

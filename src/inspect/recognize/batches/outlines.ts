@@ -1,10 +1,11 @@
+import { swapBytes } from "../../../core/mistakes/index.ts";
 import { BATCH, LOG_OVERHEAD, MESSAGE, SMALLEST_MESSAGE } from "../../../core/records/index.ts";
 import type { ByteChange } from "../encoder/change.ts";
 import type { StepBudget } from "../encoder/skimmer.ts";
 import { HEAD, IN_MESSAGE } from "./batch-fields.ts";
 import { type BatchEncoder, defineMistake, HEAD_WAYS } from "./batch-ways.ts";
 import { BatchFieldReader, startTrial, type WrittenNumber } from "./field-reader.ts";
-import { RIGHT, swapBytes } from "./number-forms.ts";
+import { RIGHT } from "./number-forms.ts";
 
 /** A guess at the first fields of a batch or old message, and at its end. */
 export interface BatchOutline {
