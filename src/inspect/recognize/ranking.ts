@@ -11,6 +11,8 @@ const TRUNCATED = 6;
 
 /** The search for an encoder tries many readings, so it fits more messages by chance. */
 const SEARCHED = 8;
+/** Without a size, the first field of a body also passes for a correlation ID, and then seems to be missing. */
+const UNSIZED_RESPONSE = 6;
 /** The bits that a request saves if its header leaves no doubt. */
 const CLEAR_HEADER = 20;
 /** If a named message saves this much against unexplained bytes, no other one is repaired. */
@@ -143,6 +145,7 @@ export class Ranking {
 
   #priceDoubt(candidate: Candidate): number {
     if (!candidate.source) return SEARCHED;
+    if (candidate.framing === "header" && candidate.pattern.type === "response") return UNSIZED_RESPONSE;
     return candidate.source === "header" && this.#hasClearHeader(candidate) ? -CLEAR_HEADER : 0;
   }
 

@@ -181,8 +181,14 @@ function testRecognition(cases: ByteCase[], count: number): void {
 /** Text that the explanation of each matching case must have. */
 const SAYS: readonly (readonly [ids: RegExp, what: RegExp, hinted?: boolean])[] = [
   [
-    /^kafkajs-(?:alter|list)PartitionReassignments-v0_.*(?<!stripped)$/,
+    /^kafkajs-(?:alter|list)PartitionReassignments-v0_request.*(?<!stripped)$/,
     /an extra 00 before [\s\S]*Remove 00 at 0x0/,
+    true,
+  ],
+  // The extra 00 is among zeros, so its place is a tie.
+  [
+    /^kafkajs-(?:alter|list)PartitionReassignments-v0_response.*(?<!stripped)$/,
+    /as likely: The message has an extra 00 before ThrottleTimeMs[\s\S]*Remove 00 at 0x[46]\nThis is a body/,
     true,
   ],
   [/missing_throttle_time$/, /lacks ThrottleTimeMs.*\nFix: Insert 00 00 00 00 at 0xd2/, true],
