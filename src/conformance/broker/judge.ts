@@ -6,6 +6,7 @@ import type { BrokerReply, ReplyFault } from "./exchange.ts";
 import type { KafkaResponse } from "./expectations.ts";
 import { type Observation, showRows } from "./observe.ts";
 import type { Relation } from "./relations/claims.ts";
+import type { UseObstacle } from "./uses/obstacle.ts";
 
 /** The row that says whether a response came. */
 export const OUTCOME = "(outcome)";
@@ -34,6 +35,8 @@ export interface CheckResult extends MistakeEvidence {
   /** The failed check that it is skipped for. */
   blockedBy?: string;
   failure?: CheckFailure;
+  /** Why a use stops, or is unclear. If kwire's time was up, it has none. */
+  obstacle?: UseObstacle | undefined;
   /** The request whose response was judged, if kwire can decode it. */
   request?: DecodedFrame | undefined;
 }

@@ -12,6 +12,12 @@ export const FIRST_THOROUGH_SUITE = 3;
  */
 export const FIRST_FAIR_SUITE = 4;
 
+/**
+ * From this suite on, one fault hides no other: a run goes on wherever a client would, and a use that can't finish stops.
+ * Older suites skip those checks, or call the use unclear, because a new failure would turn a green run red.
+ */
+export const FIRST_PERSISTENT_SUITE = 5;
+
 /** These rules are about requests that are wrong in any state of the cluster. */
 const RULES_OF_INVALID_REQUESTS =
   /^(?:reject-.+|valid-.+|limit-.+-timeout|topic-name|topic-size|unknown-version|known-assignor)$/;

@@ -43,7 +43,7 @@ export interface ListedCheck {
 }
 
 /** The number of the suite that has all checks. */
-export const LATEST_BROKER_SUITE = 4;
+export const LATEST_BROKER_SUITE = 5;
 
 /** Returns the series for a broker. */
 export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_BROKER_SUITE): CheckSeries[] {

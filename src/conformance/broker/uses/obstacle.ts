@@ -1,0 +1,26 @@
+/** What the broker did to a use, as data. The result has the API and version of the request that is to blame. */
+export type UseSymptom =
+  /** The broker doesn't advertise the API, or none of the client's versions. */
+  | { kind: "missing-api" }
+  /** Nothing listens at an advertised address, or another cluster does. */
+  | { kind: "unreachable" }
+  | { kind: "closed" | "silent" }
+  | { kind: "unreadable"; fault: "order" | "layout" | "content" }
+  /** `error` is the name of the error code. */
+  | { kind: "error"; error: string }
+  /** `field` is the last part of the field's path, such as `records` or `nodeId`. */
+  | { kind: "value"; field: string };
+
+/** One request of an imitated client, with its response. */
+export interface UseExchange {
+  address: string;
+  request: Uint8Array;
+  response: Uint8Array | undefined;
+}
+
+/** Why a use didn't pass. */
+export interface UseObstacle {
+  symptom: UseSymptom;
+  /** The request that shows it. A missing API has none. */
+  exchange: UseExchange | undefined;
+}
