@@ -392,7 +392,8 @@ test.each([
     "`responses.partitions.highWatermark` is negative",
   ],
 ])("in %s, the odd value of %o is %s", (api, body, text) => {
-  expect(findOddValue(api, body)).toBe(text);
+  const odd = findOddValue(api, body);
+  expect(odd && `\`${odd.path}\` is ${odd.oddity}`).toBe(text);
 });
 
 test.each([
@@ -411,6 +412,6 @@ test.each([
   ["a version", [{ apiKey: 0, minVersion: 99, maxVersion: 99 }]],
 ])("the lack of %s stops a use, even if the broker has crashed since", (_, apiKeys) => {
   expect(() => chooseVersion(CLIENT_PROFILES[0]!, { apiKeys } as never, "Produce")).toThrow(
-    expect.objectContaining({ cell: "stops", details: { api: "Produce", isCertain: true } }),
+    expect.objectContaining({ cell: "stops", details: { api: "Produce", symptom: { kind: "missing-api" } } }),
   );
 });

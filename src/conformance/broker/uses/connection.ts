@@ -2,13 +2,13 @@ import { API_KEYS, defaultCatalog } from "../../../core/catalog/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
 import { type DecodedFrame, decodeFrame } from "../../../core/protocol/index.ts";
-import type { MalformedBytes } from "../../../inspect/malformed/index.ts";
-import { type ApiVersionsBody, type Channel, isFallback, outgoingOf } from "../../../live/client/index.ts";
+import { type Channel, isFallback, outgoingOf } from "../../../live/client/index.ts";
 import { socketFailureOf } from "../../../live/net/index.ts";
 import type { Body } from "../check.ts";
 import { type BrokerReply, findMalformedResponse, readReply } from "../exchange.ts";
 import { requestFrame } from "../request-frame.ts";
-import { type UseClock, UseProblem } from "./problem.ts";
+import type { UseSymptom } from "./obstacle.ts";
+import { blame, type UseCall, type UseClock, UseProblem } from "./problem.ts";
 import type { WireProfile } from "./profile.ts";
 import { TurnQueue } from "./turn-queue.ts";
 
@@ -20,6 +20,18 @@ const MAX_THROTTLE_MS = 30_000;
 const ENDLESS_THROTTLE_MS = 540_000;
 const API_KEYS_AT = 10;
 
+/** A response that a client can read. */
+export interface AnsweredCall {
+  call: UseCall;
+  body: Body;
+}
+
+interface EndedCall {
+  call: UseCall;
+  reply: BrokerReply;
+  waitedMs: number;
+}
+
 /** One connection of an imitated client. Its requests take turns. */
 export class ImitatedConnection {
   /** Whether it has failed, so that the next request needs another one. */
@@ -30,8 +42,6 @@ export class ImitatedConnection {
   readonly #clock: UseClock;
   readonly #turns = new TurnQueue();
   #correlationId = 0;
-  /** The last response, if it is malformed. */
-  #malformed: MalformedBytes | undefined;
 
   constructor(channel: Channel, profile: WireProfile, clientId: string, clock: UseClock) {
     this.#channel = channel;
@@ -41,26 +51,28 @@ export class ImitatedConnection {
   }
 
   /** Sends a request, and returns its response. */
-  async send(api: ApiName, version: number, body: Body): Promise<Body> {
-    return this.#read(api, version, await this.#exchange(api, version, body));
+  async send(api: ApiName, version: number, body: Body): Promise<AnsweredCall> {
+    return this.#read(await this.#exchange(api, version, body));
   }
 
   /** Asks for the broker's versions, and steps down if the broker refuses the request's own. */
-  async askVersions(highest: number, body: Body): Promise<ApiVersionsBody> {
+  async askVersions(highest: number, body: Body): Promise<AnsweredCall> {
     for (let version = highest; ; ) {
-      const exchanged = await this.#exchange("ApiVersions", version, body);
-      const { bytes, frame, fault } = exchanged.reply;
+      const ended = await this.#exchange("ApiVersions", version, body);
+      const { bytes, frame, fault } = ended.reply;
       if (frame && fault && fault.kind !== "order" && this.#profile.habits.includes("fallsBackToV0")) {
         const inV0 = decodeFrame(defaultCatalog(), frame.api, "response", 0, bytes!);
-        if (!isReadable(frame) && !isFallback(bytes!) && isReadable(inV0))
-          return inV0.body as unknown as ApiVersionsBody;
+        if (!isReadable(frame) && !isFallback(bytes!) && isReadable(inV0)) return { call: ended.call, body: inV0.body };
       }
-      if (!frame || !isFallback(bytes!) || fault?.kind === "order" || version === 0)
-        return this.#read("ApiVersions", version, exchanged) as ApiVersionsBody;
-      const named = this.#readRefusal(version, exchanged.reply);
+      if (!frame || !isFallback(bytes!) || fault?.kind === "order" || version === 0) return this.#read(ended);
+      const named = this.#readRefusal(ended);
       if (this.#profile.habits.includes("stepsDownVersions")) version--;
       else if (named >= 0 && named < version) version = named;
-      else throw this.#fail("unclear", "ApiVersions", version, `is refused, but the response offers v${named}`);
+      else
+        throw this.#fail(ended, "unclear", `is refused, but the response offers v${named}`, {
+          kind: "value",
+          field: "maxVersion",
+        });
     }
   }
 
@@ -69,15 +81,15 @@ export class ImitatedConnection {
     this.#channel.close();
   }
 
-  #exchange(api: ApiName, version: number, body: Body): Promise<{ reply: BrokerReply; waitedMs: number }> {
+  #exchange(api: ApiName, version: number, body: Body): Promise<EndedCall> {
     const turn = this.#turns.run(async () => {
       const header = { correlationId: ++this.#correlationId, clientId: this.#clientId };
       const request = outgoingOf(requestFrame(api, version, header, { ...this.#profile.values[api], ...body }));
       const sentAt = Date.now();
       await this.#channel.write(request.bytes);
       const reply = await readReply(this.#channel, [request], Math.max(1, this.#clock.deadline - sentAt));
-      this.#malformed = findMalformedResponse(reply);
-      return { reply, waitedMs: Date.now() - sentAt };
+      const exchange = { address: this.#channel.address, request: request.bytes, response: reply.bytes };
+      return { call: { api, version, request: request.frame, exchange }, reply, waitedMs: Date.now() - sentAt };
     });
     return turn.catch((error) => {
       throw error instanceof KwireError ? new UseProblem("unclear", error.reason, { api, version }) : error;
@@ -85,59 +97,79 @@ export class ImitatedConnection {
   }
 
   /** Returns the highest version of ApiVersions that a refusal offers, or 0. */
-  #readRefusal(version: number, { bytes, frame: inV0 }: BrokerReply): number {
+  #readRefusal(ended: EndedCall): number {
+    const { bytes, frame: inV0 } = ended.reply;
     const { habits, stopsAt } = this.#profile;
-    const asRequested = decodeFrame(defaultCatalog(), inV0!.api, "response", version, bytes!);
+    const asRequested = decodeFrame(defaultCatalog(), inV0!.api, "response", ended.call.version, bytes!);
     const readings = habits.includes("fallsBackToV0") ? [asRequested, inV0] : [inV0];
     const body: Body | undefined = readings.find(isReadable)?.body;
-    if (body)
-      this.#checkThrottle("ApiVersions", version, body, "gets a refusal that isn't in v0. The client reads it as");
+    if (body) this.#checkThrottle(ended, body, "gets a refusal that isn't in v0. The client reads it as");
     // A negative length, which starts with this bit, is an empty list for franz-go.
     const isTooShort = !body && !(bytes![API_KEYS_AT]! & 0x80);
     if ((!body && stopsAt.includes("undecodable")) || (isTooShort && stopsAt.includes("refusalNotInV0")))
-      throw this.#fail("stops", "ApiVersions", version, "is refused with a response that doesn't decode as v0");
+      throw this.#fail(ended, "stops", "is refused with a response that doesn't decode as v0", {
+        kind: "unreadable",
+        fault: "layout",
+      });
     return body?.apiKeys.find(({ apiKey }: Body) => apiKey === API_KEYS.ApiVersions)?.maxVersion ?? 0;
   }
 
-  #read(api: ApiName, version: number, { reply, waitedMs }: { reply: BrokerReply; waitedMs: number }): Body {
+  #read(ended: EndedCall): AnsweredCall {
+    const { call, reply, waitedMs } = ended;
+    const { api, version } = call;
     const { frame, fault, missing } = reply;
-    const fail = (cell: UseProblem["cell"], text: string, retry?: "reconnect"): UseProblem =>
-      this.#fail(cell, api, version, text, retry);
     if (missing?.kind === "closed") {
       const mayStepDown = api === "ApiVersions" && version > 0 && this.#profile.habits.includes("stepsDownAfterReset");
       const isReset = mayStepDown && missing.cause !== undefined && socketFailureOf(missing.cause) === "reset";
-      throw fail(isReset ? "unclear" : "stops", `${isReset ? "resets" : "closes"} the connection`, "reconnect");
+      throw this.#fail(ended, isReset ? "unclear" : "stops", `${isReset ? "resets" : "closes"} the connection`, {
+        kind: "closed",
+      });
     }
     if (missing) {
       const hasLasted = waitedMs >= this.#clock.lastingMs && !WAITING_APIS.includes(api);
-      throw fail(hasLasted ? "stops" : "unclear", `gets no response within ${Math.round(waitedMs / 1000)} s`);
+      throw this.#fail(
+        ended,
+        hasLasted ? "stops" : "unclear",
+        `gets no response within ${Math.round(waitedMs / 1000)} s`,
+        hasLasted ? { kind: "silent" } : undefined,
+      );
     }
     if (fault && frame?.error?.code !== "leftover") {
       const isRefused = fault.kind !== "content" && this.#profile.stopsAt.includes("undecodable");
       const place = fault.field ? ` at \`${fault.field}\`` : "";
-      throw fail(isRefused ? "stops" : "unclear", `gets a response that doesn't decode${place}: ${fault.reason}`);
+      throw this.#fail(
+        ended,
+        isRefused ? "stops" : "unclear",
+        `gets a response that doesn't decode${place}: ${fault.reason}`,
+        { kind: "unreadable", fault: fault.kind },
+      );
     }
-    this.#checkThrottle(api, version, frame!.body, "has");
-    return frame!.body;
+    this.#checkThrottle(ended, frame!.body, "has");
+    return { call, body: frame!.body };
   }
 
-  #checkThrottle(api: ApiName, version: number, { throttleTimeMs = 0 }: Body, start: string): void {
+  #checkThrottle(ended: EndedCall, { throttleTimeMs = 0 }: Body, start: string): void {
     if (throttleTimeMs <= MAX_THROTTLE_MS) return;
+    const { api, version } = ended.call;
     // Before v2, the broker does the waiting (KIP-219).
     const isEndless = api === "ApiVersions" && version >= 2 && throttleTimeMs > ENDLESS_THROTTLE_MS;
     const cell = isEndless && this.#profile.stopsAt.includes("endlessThrottle") ? "stops" : "unclear";
     const effect = cell === "stops" ? ". The client closes the idle connection before that ends" : "";
-    throw this.#fail(cell, api, version, `${start} a \`throttleTimeMs\` of ${throttleTimeMs}${effect}`);
+    throw this.#fail(ended, cell, `${start} a \`throttleTimeMs\` of ${throttleTimeMs}${effect}`, {
+      kind: "value",
+      field: "throttleTimeMs",
+    });
   }
 
-  #fail(cell: UseProblem["cell"], api: ApiName, version: number, text: string, retry?: "reconnect"): UseProblem {
+  #fail(
+    { call, reply }: EndedCall,
+    cell: UseProblem["cell"],
+    text: string,
+    symptom: UseSymptom | undefined,
+  ): UseProblem {
     this.close();
-    return new UseProblem(cell, `${api} v${version} ${text}`, {
-      api,
-      version,
-      malformed: this.#malformed,
-      ...(retry && { retry }),
-    });
+    const retry = symptom?.kind === "closed" ? "reconnect" : undefined;
+    return blame(call, cell, text, { symptom, retry, malformed: findMalformedResponse(reply) });
   }
 }
 

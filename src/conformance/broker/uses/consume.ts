@@ -46,7 +46,11 @@ async function awaitStableGroup(members: readonly ImitatedMember[], partitionCou
   // A member that is still waiting for the broker can explain the failure better, so let it report first.
   await sleep(PAUSE_MS);
   const lastRebalance = members.findLast((member) => member.lastRebalance)?.lastRebalance;
-  throw new UseProblem("unclear", `the group doesn't become stable${lastRebalance ? `. Last, ${lastRebalance}` : ""}`);
+  throw new UseProblem(
+    "unclear",
+    `the group doesn't become stable${lastRebalance ? `. Last, ${lastRebalance.message}` : ""}`,
+    lastRebalance?.details,
+  );
 }
 
 async function readAndCommit(member: ImitatedMember, { generationId }: Membership, index: number): Promise<void> {
@@ -63,7 +67,12 @@ async function readAndCommit(member: ImitatedMember, { generationId }: Membershi
   const offset = { committedOffset: reader.position, committedLeaderEpoch: reader.leaderEpoch, committedMetadata };
   const topics = [{ name, topicId, partitions: [{ partitionIndex: index, ...offset }] }];
   const result = await member.call("OffsetCommit", { generationIdOrMemberEpoch: generationId, topics });
-  if (result.errorCode !== 0) throw new UseProblem("unclear", `${member.lastRebalance} in a stable group`);
+  if (result.errorCode !== 0)
+    throw new UseProblem(
+      "unclear",
+      `${member.lastRebalance!.message} in a stable group`,
+      member.lastRebalance!.details,
+    );
   findPartition(client, result, result.body.topics, index);
 }
 
@@ -80,5 +89,5 @@ async function fetchCommitted(member: ImitatedMember, memberEpoch: number, index
   const { groups } = result.body;
   const entry = groups ? groups.find(({ groupId }: Body) => groupId === client.name) : result.body;
   if (findPartition(client, result, entry?.topics, index).committedOffset >= 0n)
-    throw result.lacks("the offset -1 for a group that has committed nothing");
+    throw result.lacks("committedOffset", "the offset -1 for a group that has committed nothing");
 }

@@ -32,7 +32,7 @@ export class ImitatedFetcher {
       };
       const result = await client.call(leader, "ListOffsets", request);
       const { offset, oldStyleOffsets = [offset] } = findPartition(client, result, result.body.topics, this.#index);
-      if (!(oldStyleOffsets[0] >= 0n)) throw result.lacks("an offset");
+      if (!(oldStyleOffsets[0] >= 0n)) throw result.lacks("offset", "an offset");
       return oldStyleOffsets[0];
     });
   }
@@ -43,8 +43,8 @@ export class ImitatedFetcher {
     await this.#client.persist(async () => {
       const result = await this.#fetch();
       values = values.concat(this.#readValues(result));
-      if (values.length < expected.length) throw result.lacks("the records that kwire wrote", "later");
-      if (values.join() !== expected.join()) throw result.lacks("the values that kwire wrote");
+      if (values.length < expected.length) throw result.lacks("records", "the records that kwire wrote", "later");
+      if (values.join() !== expected.join()) throw result.lacks("records", "the values that kwire wrote");
     });
   }
 
@@ -80,7 +80,7 @@ export class ImitatedFetcher {
       this.position = consumed.nextOffset;
       return values;
     } catch (error) {
-      throw error instanceof KwireError ? lacks(`records that decode: ${error.reason}`) : error;
+      throw error instanceof KwireError ? lacks("records", `records that decode: ${error.reason}`) : error;
     }
   }
 }
@@ -95,6 +95,6 @@ export function findPartition(
   const partition = topics
     ?.find(client.isOwnTopic)
     ?.partitions.find(({ partitionIndex }: Body) => partitionIndex === index);
-  if (!partition) throw lacks("the partition");
+  if (!partition) throw lacks("partitions", "the partition");
   return partition;
 }

@@ -4,7 +4,7 @@ import { type ApiName, errorCodes } from "../../../core/messages/index.ts";
 import { encodeUtf8, fromHex, Writer } from "../../../core/wire/index.ts";
 import type { Body } from "../check.ts";
 import type { CallResult, ImitatedClient } from "./imitated-client.ts";
-import { isOver, PAUSE_MS, UseProblem } from "./problem.ts";
+import { blame, isOver, PAUSE_MS, UseProblem } from "./problem.ts";
 import type { MemberBytes } from "./profile.ts";
 
 /** What a member got in one generation. */
@@ -19,7 +19,7 @@ export class ImitatedMember {
   /** Undefined while it joins, and until a heartbeat has succeeded. */
   membership: Membership | undefined;
   /** Why it last had to join again. */
-  lastRebalance: string | undefined;
+  lastRebalance: UseProblem | undefined;
   isStopped = false;
   readonly #partitionCount: number;
   #lastCallAt = 0;
@@ -66,8 +66,10 @@ export class ImitatedMember {
         purpose: "group",
       });
       if (result.errorCode === errorCodes.UNKNOWN_MEMBER_ID) this.client.memberId = "";
-      if (result.errorCode !== 0)
-        this.lastRebalance = `${api} v${result.version} returned ${defaultCatalog().findError(result.errorCode)!.name}`;
+      if (result.errorCode !== 0) {
+        const error = defaultCatalog().findError(result.errorCode)!.name;
+        this.lastRebalance = blame(result.call, "unclear", `returned ${error}`, { symptom: { kind: "error", error } });
+      }
       return result;
     });
   }
@@ -101,12 +103,12 @@ export class ImitatedMember {
     if (joined.errorCode !== 0) return undefined;
     const { generationId, protocolName, leader, members } = joined.body;
     const protocol = protocols.find((candidate) => candidate.name === protocolName);
-    if (!protocol) throw joined.lacks("one of the member's assignors");
+    if (!protocol) throw joined.lacks("protocolName", "one of the member's assignors");
     if (members.some(({ metadata }: Body) => Buffer.compare(metadata, protocol.metadata) !== 0))
-      throw joined.lacks("the subscriptions that the members sent");
+      throw joined.lacks("metadata", "the subscriptions that the members sent");
     const memberIds: string[] = leader === this.client.memberId ? members.map(({ memberId }: Body) => memberId) : [];
     if (leader === this.client.memberId && !memberIds.includes(leader))
-      throw joined.lacks("the leader among the members");
+      throw joined.lacks("members", "the leader among the members");
     const assignments = memberIds.map((memberId, place) => ({
       memberId,
       assignment: this.#writeAssignment(place, memberIds.length),
@@ -116,7 +118,7 @@ export class ImitatedMember {
     const isOtherProtocol =
       [joined, synced].some(({ body }) => (body.protocolType ?? "consumer") !== "consumer") ||
       (synced.body.protocolName ?? protocolName) !== protocolName;
-    if (isOtherProtocol) throw synced.lacks("the group's protocol type and name");
+    if (isOtherProtocol) throw synced.lacks("protocolType", "the group's protocol type and name");
     return { generationId, partitions: this.#readAssignment(synced) };
   }
 
@@ -141,7 +143,7 @@ export class ImitatedMember {
     const place = places.find(
       ([index, count]) => Buffer.compare(this.#writeAssignment(index, count), body.assignment) === 0,
     );
-    if (!place) throw lacks("the assignment that the leader sent");
+    if (!place) throw lacks("assignment", "the assignment that the leader sent");
     return this.#listPartitions(place[0], place[1]);
   }
 }

@@ -10,7 +10,7 @@ import type { Body } from "../check.ts";
 import { needsTopicId } from "../request-frame.ts";
 import { ImitatedConnection } from "./connection.ts";
 import { findOddValue } from "./odd-values.ts";
-import { persist, UseProblem } from "./problem.ts";
+import { blame, persist, type UseCall, UseProblem } from "./problem.ts";
 import type { ClientHabit, WireProfile } from "./profile.ts";
 import type { UseStage } from "./stage.ts";
 import { chooseVersion, listSharedVersions } from "./versions.ts";
@@ -19,6 +19,7 @@ import { chooseVersion, listSharedVersions } from "./versions.ts";
 export interface BrokerNode {
   nodeId?: number;
   endpoint: Endpoint;
+  advertisedBy?: UseCall;
 }
 
 interface CallOptions {
@@ -34,10 +35,10 @@ export interface CallResult {
   body: Body;
   /** Its first error code, or 0. */
   errorCode: number;
-  version: number;
-  lacks(what: string, retry?: "later"): UseProblem;
+  call: UseCall;
+  lacks(field: string, what: string, retry?: "later"): UseProblem;
   /** Makes the problem for a response that is in the client's `stopsAt`. */
-  stops(text: string): UseProblem;
+  stops(field: string, text: string): UseProblem;
 }
 
 /** Some clients repeat these after any error, and others give up. */
@@ -116,14 +117,15 @@ export class ImitatedClient {
     const isUsable = (version: number): boolean =>
       version <= highestVersion && (this.topicId !== ZERO_UUID || !needsTopicId(api, version));
     const version = chooseVersion(this.profile, this.#advertised!, api, isUsable);
-    const response = await connection.send(api, version, request);
+    const { call, body: response } = await connection.send(api, version, request);
     // A request for all topics also returns topics that this client didn't create.
     const body = request.topics === null ? { ...response, topics: response.topics.filter(this.isOwnTopic) } : response;
-    const errorCode = this.#judge(api, version, body, { isMember, isListing: request.topics === null });
-    const lacks = (what: string, retry?: "later"): UseProblem =>
-      new UseProblem("unclear", `${api} v${version} lacks ${what}`, { api, version, ...(retry && { retry }) });
-    const stops = (text: string): UseProblem => new UseProblem("stops", `${api} v${version} ${text}`, { api, version });
-    return { body, errorCode, version, lacks, stops };
+    const errorCode = this.#judge(call, body, { isMember, isListing: request.topics === null });
+    const lacks: CallResult["lacks"] = (field, what, retry) =>
+      blame(call, "unclear", `lacks ${what}`, { symptom: { kind: "value", field }, retry });
+    const stops: CallResult["stops"] = (field, text) =>
+      blame(call, "stops", text, { symptom: { kind: "value", field } });
+    return { body, errorCode, call, lacks, stops };
   }
 
   readonly isOwnTopic = ({ name, topic = name, topicId }: Body): boolean =>
@@ -146,7 +148,7 @@ export class ImitatedClient {
     const { brokers, controllerId } = metadata.body;
     const isListed = brokers.some(({ nodeId }: Body) => nodeId === controllerId);
     if (!isListed && this.profile.stopsAt.includes("unknownController"))
-      throw metadata.stops("doesn't name one of its brokers as the controller");
+      throw metadata.stops("controllerId", "doesn't name one of its brokers as the controller");
     return findNode(metadata, controllerId ?? brokers[0]?.nodeId, "the controller");
   }
 
@@ -155,13 +157,14 @@ export class ImitatedClient {
     if (this.#known.partitions && this.#known.partitions.length >= leastCount) return this.#known.partitions;
     const metadata = await this.askMetadata([this.name]);
     const topic = metadata.body.topics.find(this.isOwnTopic);
-    if (!(topic?.partitions.length >= leastCount)) throw metadata.lacks("the topic's partitions", "later");
+    if (!(topic?.partitions.length >= leastCount))
+      throw metadata.lacks("partitions", "the topic's partitions", "later");
     if (topic.partitions.length > MAX_PARTITIONS)
       throw new UseProblem("unclear", `the topic has over ${MAX_PARTITIONS} partitions, which is too many for kwire`);
     this.topicId = topic.topicId ?? ZERO_UUID;
     this.#known.partitions = topic.partitions.map((_: Body, index: number) => {
       const partition = topic.partitions.find(({ partitionIndex }: Body) => partitionIndex === index);
-      if (!partition) throw metadata.lacks(`partition ${index}`);
+      if (!partition) throw metadata.lacks("partitionIndex", `partition ${index}`);
       const leaderEpoch = this.has("sendsLeaderEpochs") ? (partition.leaderEpoch ?? -1) : -1;
       return { leader: findNode(metadata, partition.leaderId, "the partition's leader"), leaderEpoch };
     });
@@ -172,7 +175,10 @@ export class ImitatedClient {
     if (this.#known.coordinator) return this.#known.coordinator;
     const request = { keyType: KEY_TYPES[type], key: this.name, coordinatorKeys: [this.name] };
     const result = await this.call(this.#bootstrap, "FindCoordinator", request);
-    if (type === "transaction" && result.version === 0) throw result.lacks("the key type that a transaction needs");
+    if (type === "transaction" && result.call.version === 0)
+      throw blame(result.call, "unclear", "lacks the key type that a transaction needs", {
+        symptom: { kind: "missing-api" },
+      });
     const { coordinators } = result.body;
     const entry = coordinators ? coordinators.find(({ key }: Body) => key === this.name) : result.body;
     this.#known.coordinator = toNode(result, entry, "the coordinator");
@@ -188,7 +194,8 @@ export class ImitatedClient {
     return { endpoint: this.stage.links.target.endpoint };
   }
 
-  #judge(api: ApiName, version: number, body: Body, { isMember = false, isListing = false } = {}): number {
+  #judge(call: UseCall, body: Body, { isMember = false, isListing = false } = {}): number {
+    const { api, version } = call;
     // A client can list a topic that has an error.
     const ofListing = isListing ? ["Metadata.topics.errorCode"] : [];
     const ignored = [...this.profile.ignoredErrors, HEARTBEAT_ERROR, ...ofListing];
@@ -197,28 +204,40 @@ export class ImitatedClient {
     if (errorCode === 0) {
       // Clients only log what LeaveGroup returns.
       const odd = api !== "LeaveGroup" && findOddValue(api, body);
-      if (odd) this.doubt ??= new UseProblem("unclear", `${api} v${version}: ${odd}, unlike Kafka's`, { api, version });
+      if (odd) {
+        const reason = `${api} v${version}: \`${odd.path}\` is ${odd.oddity}, unlike Kafka's`;
+        const field = odd.path.split(".").at(-1)!;
+        this.doubt ??= new UseProblem("unclear", reason, { ...call, symptom: { kind: "value", field } });
+      }
+      this.stage.answered.add(this.profile, call.request);
     }
     if (errorCode === 0 || (isMember && hasTrait(errorCode, "joinsAgain"))) return errorCode;
     const { name = `error ${errorCode}`, retriable } = defaultCatalog().findError(errorCode) ?? {};
     if (hasTrait(errorCode, "notAuthorized")) throw new UseProblem("skipped", `no permission: ${name}`);
-    const reason = `${api} v${version} returns ${name}`;
+    const symptom = { kind: "error", error: name } as const;
     const isForgiven = !retriable && FORGIVEN_APIS.includes(api);
-    if (isForgiven) this.doubt ??= new UseProblem("unclear", `${reason} for a while`, { api, version });
-    const details = { api, version, ...((retriable || isForgiven) && { retry: "later" as const }) };
-    throw new UseProblem(heededCode ? "stops" : "unclear", reason, details);
+    if (isForgiven) this.doubt ??= blame(call, "unclear", `returns ${name} for a while`, { symptom });
+    const retry = retriable || isForgiven ? "later" : undefined;
+    throw blame(call, heededCode ? "stops" : "unclear", `returns ${name}`, { symptom, retry });
   }
 
-  async #connect({ nodeId, endpoint }: BrokerNode, purpose: string | undefined): Promise<ImitatedConnection> {
+  async #connect(
+    { nodeId, endpoint, advertisedBy }: BrokerNode,
+    purpose: string | undefined,
+  ): Promise<ImitatedConnection> {
     const key = `${nodeId} ${endpoint.text} ${purpose}`;
     const known = this.#connections.get(key);
     if (known && !known.isBroken) return known;
     const { links, clock } = this.stage;
-    await this.stage.expectSameCluster(endpoint);
+    await this.stage.expectSameCluster(endpoint, advertisedBy);
     const channel = await links.open(endpoint).catch((error) => {
       if (!(error instanceof KwireError)) throw error;
       const place = nodeId === undefined ? endpoint.text : `${endpoint.text}, which the broker advertises`;
-      throw new UseProblem("stops", `the client can't connect to ${place}: ${error.reason}`, { retry: "reconnect" });
+      throw new UseProblem("stops", `the client can't connect to ${place}: ${error.reason}`, {
+        ...advertisedBy,
+        symptom: { kind: "unreachable" },
+        retry: "reconnect",
+      });
     });
     const connection = new ImitatedConnection(channel, this.profile, this.#clientId, clock);
     this.#connections.set(key, connection);
@@ -227,10 +246,13 @@ export class ImitatedClient {
     const habit = this.#role === "admin" ? "adminNamesNode" : "namesNode";
     const namesNode = this.has(habit) && (nodeId ?? -1) >= 0 && this.#clusterId;
     const [, highest] = this.profile.versions.ApiVersions!;
-    const advertised = await connection.askVersions(highest, namesNode ? { clusterId: this.#clusterId, nodeId } : {});
+    const { call, body: advertised } = await connection.askVersions(
+      highest,
+      namesNode ? { clusterId: this.#clusterId, nodeId } : {},
+    );
     if (advertised.errorCode !== 0) connection.close();
-    this.#judge("ApiVersions", highest, { errorCode: advertised.errorCode });
-    this.#advertised = advertised;
+    this.#judge(call, { errorCode: advertised.errorCode });
+    this.#advertised = advertised as ApiVersionsBody;
     return connection;
   }
 }
@@ -240,9 +262,12 @@ function findNode(metadata: CallResult, nodeId: number, role: string): BrokerNod
   return toNode(metadata, entry, role);
 }
 
-function toNode({ lacks }: CallResult, entry: Body | undefined, role: string): BrokerNode {
-  if (!entry?.host || !(entry.port > 0 && entry.port < 65536)) throw lacks(`the address of ${role}`, "later");
-  return { nodeId: entry.nodeId, endpoint: endpointOf(entry.host, entry.port) };
+function toNode({ lacks, call }: CallResult, entry: Body | undefined, role: string): BrokerNode {
+  const what = `the address of ${role}`;
+  if (!entry) throw lacks("nodeId", what, "later");
+  if (!entry.host) throw lacks("host", what, "later");
+  if (!(entry.port > 0 && entry.port < 65536)) throw lacks("port", what, "later");
+  return { nodeId: entry.nodeId, endpoint: endpointOf(entry.host, entry.port), advertisedBy: call };
 }
 
 /** Returns the first error code in a response, or 0. An error in a topic's settings doesn't fail CreateTopics. */

@@ -43,15 +43,15 @@ const USUAL: ReadonlySet<string> = new Set(
   ),
 );
 
-/** Describes the first value of a response that is null, empty or negative where Kafka's isn't. */
-export function findOddValue(api: string, value: unknown, path = ""): string | undefined {
+/** Finds the first value of a response that is null, empty or negative where Kafka's isn't. */
+export function findOddValue(api: string, value: unknown, path = ""): { path: string; oddity: Oddity } | undefined {
   const oddity = classify(value);
   if (oddity) {
     // If the list names a struct, any of its fields may be negative.
     const isUsual = [path, path.slice(0, path.lastIndexOf("."))].some(
       (field, isParent) => USUAL.has(`${api}${field} ${oddity}`) && (!isParent || oddity === "negative"),
     );
-    return isUsual ? undefined : `\`${path.slice(1)}\` is ${oddity}`;
+    return isUsual ? undefined : { path: path.slice(1), oddity };
   }
   if (typeof value !== "object" || value instanceof Uint8Array) return undefined;
   for (const [key, inner] of Object.entries(value as Body)) {

@@ -1,19 +1,28 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ApiName } from "../../../core/messages/index.ts";
+import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import type { MalformedBytes } from "../../../inspect/malformed/index.ts";
+import type { UseExchange, UseSymptom } from "./obstacle.ts";
 
 /** What a cell of the table says. It never says "works", because kwire only imitates the client. */
 export type UseCell = "passes" | "stops" | "unclear" | "skipped";
 
-interface ProblemDetails {
-  api?: ApiName;
-  version?: number;
+/** A request that an imitated client has sent. */
+export interface UseCall {
+  api: ApiName;
+  version: number;
+  request: DecodedFrame | undefined;
+  exchange: UseExchange;
+}
+
+/** The call is the one to blame. */
+interface ProblemDetails extends Partial<UseCall> {
+  /** Missing if the broker isn't to blame. */
+  symptom?: UseSymptom | undefined;
   /** The response that the client couldn't read, or has misread. */
   malformed?: MalformedBytes | undefined;
-  /** The advertised versions show it, so it holds even if the broker has crashed since. */
-  isCertain?: true;
   /** Why a client would try again: it waits for the broker to get ready, or opens another connection. */
-  retry?: "later" | "reconnect";
+  retry?: "later" | "reconnect" | undefined;
 }
 
 /** Why an imitated client can't go on. */
@@ -26,6 +35,11 @@ export class UseProblem extends Error {
     this.cell = cell;
     this.details = details;
   }
+}
+
+/** Makes the problem of a call. `text` follows its API and version. */
+export function blame(call: UseCall, cell: UseProblem["cell"], text: string, details: ProblemDetails): UseProblem {
+  return new UseProblem(cell, `${call.api} v${call.version} ${text}`, { ...call, ...details });
 }
 
 /** The time of all uses of a run. */
@@ -59,7 +73,10 @@ export async function persist<Result>(clock: UseClock, step: () => Promise<Resul
         throw new UseProblem(error.cell, error.message, details);
       if (Date.now() - startedAt >= clock.lastingMs) throw new UseProblem(error.cell, error.message, details);
       if (isOver({ ...clock, deadline: clock.deadline - 2 * PAUSE_MS }))
-        throw new UseProblem("unclear", `${error.message}, and then the time was up`, details);
+        throw new UseProblem("unclear", `${error.message}, and then the time was up`, {
+          ...details,
+          symptom: undefined,
+        });
     }
   }
 }

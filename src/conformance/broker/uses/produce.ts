@@ -44,7 +44,7 @@ export async function commitTransaction(client: ImitatedClient): Promise<void> {
     await client.persist(async () => {
       const { body, lacks } = await client.call(await findCoordinator(), "AddPartitionsToTxn", request);
       if (!body.resultsByTopicV3AndBelow.find(client.isOwnTopic)?.resultsByPartition.length)
-        throw lacks("the partition");
+        throw lacks("resultsByPartition", "the partition");
     });
   }
   await produce(client, identity, name, isV2 ? undefined : BEFORE_TRANSACTION_V2.Produce);
@@ -68,7 +68,7 @@ function initProducerId(
   const request = { transactionalId, transactionTimeoutMs: transactionalId ? transactional : idempotent };
   return client.persist(async () => {
     const { body, lacks } = await client.call(await findBroker(), "InitProducerId", request);
-    if (body.producerId < 0n || body.producerEpoch < 0) throw lacks("a producer ID");
+    if (body.producerId < 0n || body.producerEpoch < 0) throw lacks("producerId", "a producer ID");
     return { producerId: body.producerId, producerEpoch: body.producerEpoch };
   });
 }
@@ -83,19 +83,23 @@ async function produce(
     listSharedVersions(client.profile, client.stage.links.advertised, api)[0] ?? -1;
   for (const api of client.has("needsFetchForBatches") ? (["Produce", "Fetch"] as const) : (["Produce"] as const)) {
     const reason = `without ${api} v${FIRST_WITH_BATCHES[api]}, the client writes message sets, which kwire doesn't imitate`;
-    if (findHighest(api) < FIRST_WITH_BATCHES[api]) throw new UseProblem("unclear", reason, { api });
+    if (findHighest(api) < FIRST_WITH_BATCHES[api])
+      throw new UseProblem("unclear", reason, { api, symptom: { kind: "missing-api" } });
   }
   const usualVersion = Math.min(findHighest("Produce"), highestVersion ?? Infinity);
   const records = makeBatch(client, identity, transactionalId !== null);
   await client.persist(async () => {
     const [partition] = await client.findPartitions();
     if (client.has("assumesTopicIds") && client.topicId === ZERO_UUID && needsTopicId("Produce", usualVersion))
-      throw new UseProblem("unclear", `Metadata lacks the topic's ID, which Produce v${usualVersion} needs`);
+      throw new UseProblem("unclear", `Metadata lacks the topic's ID, which Produce v${usualVersion} needs`, {
+        ...partition!.leader.advertisedBy,
+        symptom: { kind: "value", field: "topicId" },
+      });
     const topicData = [{ name: client.name, topicId: client.topicId, partitionData: [{ index: 0, records }] }];
     const request = { transactionalId, acks: -1, topicData };
     const { body, lacks } = await client.call(partition!.leader, "Produce", request, { highestVersion });
     const results: Body[] = body.responses.find(client.isOwnTopic)?.partitionResponses ?? [];
-    if (!results.some(({ index }) => index === 0)) throw lacks("the partition");
+    if (!results.some(({ index }) => index === 0)) throw lacks("partitionResponses", "the partition");
   });
 }
 

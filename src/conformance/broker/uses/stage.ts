@@ -6,7 +6,8 @@ import type { Body } from "../check.ts";
 import { type Cluster, isCold, PreparationError } from "../cluster.ts";
 import type { Links } from "../links.ts";
 import { errorCodesIn } from "../observe.ts";
-import { isOver, type UseClock, UseProblem } from "./problem.ts";
+import { AnsweredRequests } from "./answered-requests.ts";
+import { isOver, type UseCall, type UseClock, UseProblem } from "./problem.ts";
 import { TurnQueue } from "./turn-queue.ts";
 
 /** Record batches came with Produce v3, and v13 needs topic IDs. */
@@ -18,6 +19,7 @@ export class UseStage {
   readonly clock: UseClock;
   /** kwire's own requests share their connections, so they take turns. */
   readonly turns: TurnQueue = new TurnQueue();
+  readonly answered: AnsweredRequests = new AnsweredRequests();
   readonly #cluster: Cluster;
   readonly #clusterIds = new Map<string, Promise<string | undefined>>();
 
@@ -59,12 +61,15 @@ export class UseStage {
    * Keeps the clients from writing to another cluster, such as the one at the usual port of a broker in a container.
    * @throws UseProblem if an advertised address has another cluster ID than the one that the user gave
    */
-  async expectSameCluster(endpoint: Endpoint): Promise<void> {
+  async expectSameCluster(endpoint: Endpoint, advertisedBy: UseCall | undefined): Promise<void> {
     const named = this.links.target.endpoint;
     if (endpoint.text === named.text) return;
     const [expected, got] = await Promise.all([named, endpoint].map((address) => this.#findClusterId(address)));
     if (expected && got && got !== expected)
-      throw new UseProblem("stops", `the broker advertises ${endpoint.text}, which has another cluster ID`);
+      throw new UseProblem("stops", `the broker advertises ${endpoint.text}, which has another cluster ID`, {
+        ...advertisedBy,
+        symptom: { kind: "unreachable" },
+      });
   }
 
   #findClusterId(endpoint: Endpoint): Promise<string | undefined> {

@@ -9,15 +9,15 @@ export async function createAndDescribe(client: ImitatedClient, onCreated: () =>
     const topics = [{ name, numPartitions: PARTITION_COUNT, replicationFactor: 1 }];
     const { body, lacks, stops } = await client.call(await client.findController(), "CreateTopics", { topics });
     const topic = body.topics.find(client.isOwnTopic);
-    if (!topic) throw lacks("the topic");
+    if (!topic) throw lacks("topics", "the topic");
     onCreated();
     const isDescribed = !topic.topicConfigErrorCode && topic.numPartitions !== -1;
     if (isDescribed && topic.configs === null && client.profile.stopsAt.includes("nullConfigs"))
-      throw stops("has null `configs`, which the client can't handle");
+      throw stops("configs", "has null `configs`, which the client can't handle");
   });
   await client.persist(async () => {
     const { body, lacks } = await client.askMetadata(null);
-    if (!body.topics.some(client.isOwnTopic)) throw lacks("the new topic", "later");
+    if (!body.topics.some(client.isOwnTopic)) throw lacks("topics", "the new topic", "later");
   });
   await client.persist(async () => {
     const broker = await client.findController();
@@ -26,6 +26,6 @@ export async function createAndDescribe(client: ImitatedClient, onCreated: () =>
       ? await client.call(broker, "DescribeTopicPartitions", { topics: [{ name }] })
       : await client.askMetadata([name]);
     if (body.topics.find(client.isOwnTopic)?.partitions.length !== PARTITION_COUNT)
-      throw lacks("the topic's two partitions");
+      throw lacks("partitions", "the topic's two partitions");
   });
 }

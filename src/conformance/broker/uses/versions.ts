@@ -29,7 +29,7 @@ export function chooseVersion(
   if (version !== undefined) return version;
   const { minVersion, maxVersion } = requireOffered(advertised, api);
   const reason = `the broker has ${api} v${minVersion} to v${maxVersion}, and the client can use none of them`;
-  throw new UseProblem("stops", reason, { api, isCertain: true });
+  throw new UseProblem("stops", reason, { api, symptom: { kind: "missing-api" } });
 }
 
 /**
@@ -38,7 +38,8 @@ export function chooseVersion(
  */
 export function requireOffered(advertised: ApiVersionsBody, api: ApiName): ApiVersionsBody["apiKeys"][number] {
   const offered = findOffered(advertised, api);
-  if (!offered) throw new UseProblem("stops", `the broker doesn't advertise ${api}`, { api, isCertain: true });
+  if (!offered)
+    throw new UseProblem("stops", `the broker doesn't advertise ${api}`, { api, symptom: { kind: "missing-api" } });
   return offered;
 }
 
