@@ -122,7 +122,7 @@ interface Action<Api, Request, Response> {
   facts?(response: Response, series: SeriesState): Rows;
   /** Returns what later steps need. */
   keep?(response: Response, series: SeriesState): Partial<SeriesState>;
-  /** Whether later steps make no sense if this one fails. From suite 3 on, only a wrong error, offset or ID counts. */
+  /** Whether later steps need what this one does. They are skipped if it fails without doing that. */
   stopsSeries?: boolean;
 
   /** How many partitions the topic has after this step, if later steps only need that many. */
@@ -182,6 +182,8 @@ export interface CheckSeries<Step = CheckStep> {
   suite?: number;
   /** Whether it takes the lowest version of each API, not the highest. */
   oldest?: boolean;
+  /** The highest version to send of each API whose newer ones have failed. A step that needs a newer one still gets it. */
+  maxVersions?: Partial<Record<ApiName, number>>;
   /** A feature that must have at least this level. */
   feature?: readonly [name: string, level: number];
   /** Whether Kafka can turn it off, and then returns UNSUPPORTED_VERSION. */

@@ -53,13 +53,16 @@ const MAX_TOPIC_ATTEMPTS = 16;
 /** Enough for the usual `min.insync.replicas`. */
 const USUAL_REPLICA_COUNT = 3;
 
-interface NewTopicOptions {
+/** What a new topic is like. */
+export interface NewTopicOptions {
   settings?: Readonly<Record<string, string>> | undefined;
   partitionCount?: number;
   /** Whether one broker should lead all partitions, so that one request can name them all. */
   hasOneLeader?: boolean;
   /** A topic whose leader it should get too. */
   nextTo?: string;
+  /** The versions of CreateTopics to try; by default, all. With none, a Metadata request creates the topic. */
+  versions?: readonly number[] | undefined;
   /** It is called once the topic exists, even if it never gets a leader. */
   onCreated?(name: string): void;
 }
@@ -113,7 +116,8 @@ export class Cluster {
     // Another node may not know that the named broker is behind a proxy.
     if (!at) this.#brokers = new Map(metadata.brokers.map((one: Body) => [one.nodeId, this.#endpointOf(one)]));
     this.#controllerId = metadata.controllerId;
-    const entry = metadata.topics[0];
+    const named = this.#links.isPersistent && metadata.topics.find(({ name }: Body) => name === topic);
+    const entry = named || metadata.topics[0];
     const { leaderId = -1, replicaNodes = [] } = entry?.partitions.find((one: Body) => one.partitionIndex === 0) ?? {};
     if (topic !== undefined && leaderId >= 0) this.#replicas.set(topic, [...new Set([leaderId, ...replicaNodes])]);
     return entry;
@@ -160,13 +164,13 @@ export class Cluster {
   async createTopicNextTo(
     topic: string,
     makeName: (end: string) => string,
-    onCreated: (name: string) => void,
+    options: NewTopicOptions,
   ): Promise<{ name: string; topicId: string } | undefined> {
     const leader = await this.find("leader", topic);
     for (let attempt = 0; attempt < MAX_TOPIC_ATTEMPTS && !this.#signal?.aborted; attempt++) {
       const name = makeName(attempt === 0 ? "" : `.${attempt}`);
       try {
-        const topicId = await this.createTopic(name, attempt === 0 ? { nextTo: topic, onCreated } : { onCreated });
+        const topicId = await this.createTopic(name, attempt === 0 ? { ...options, nextTo: topic } : options);
         if ((await this.find("leader", name)).text === leader.text) return { name, topicId };
       } catch (error) {
         if (attempt > 0 || !(error instanceof KwireError)) throw error;
@@ -186,8 +190,7 @@ export class Cluster {
    * @throws KwireError with the broker's reason
    */
   async createTopic(name: string, options: NewTopicOptions = {}): Promise<string> {
-    const { settings = {}, partitionCount = 1, onCreated } = options;
-    const versions = this.#links.versionsOf("CreateTopics");
+    const { settings = {}, partitionCount = 1, onCreated, versions = this.#links.versionsOf("CreateTopics") } = options;
     if (versions.length > 0) {
       const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
       const brokerIds = this.#chooseReplicas(options);
@@ -200,7 +203,7 @@ export class Cluster {
         : { numPartitions: partitionCount, replicationFactor: versions.at(-1)! >= 4 ? -1 : 1 };
       const topics = [{ name, ...placement, configs }];
       const at = await this.find("controller", name);
-      const response = await this.#links.ask("CreateTopics", { topics, timeoutMs: 10_000 }, at);
+      const response = await this.#links.ask("CreateTopics", { topics, timeoutMs: 10_000 }, at, versions.toReversed());
       // The name is new. So if the topic exists, a request whose response was unreadable has created it.
       if (errorCodesIn(response).some((code) => code !== errorCodes.TOPIC_ALREADY_EXISTS))
         throw new PreparationError("CreateTopics", response);

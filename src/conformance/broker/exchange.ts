@@ -17,6 +17,10 @@ export interface ReplyFault {
   reason: string;
   field: string | undefined;
   byteOffset: number | undefined;
+  /** The bytes after the last field, if nothing else is wrong with the layout. */
+  spareBytes?: Uint8Array;
+  /** Whether it is the response to a Produce request with acks=0. */
+  isUnwanted?: boolean;
 }
 
 /** What came back for some requests. */
@@ -27,6 +31,10 @@ export interface BrokerReply {
   /** Why a response didn't come. */
   missing: ChannelError | undefined;
   fault: ReplyFault | undefined;
+  /** The faults that leave the fields whole, if the reader tolerates them. Then they aren't `fault`. */
+  flaws?: ReplyFault[];
+  /** Whether kwire gave up before the timeout, because earlier requests got no response either. */
+  wasRushed?: boolean;
   /** What happened instead of the login. */
   loginFacts?: Rows;
   /** A response that doesn't decode, with the bytes that came after it. */
@@ -45,20 +53,20 @@ export function readableBodyOf({ fault, frame }: BrokerReply): Body | undefined 
 }
 
 /** Returns the response if it doesn't decode, or has a broken batch. */
-export function findMalformedResponse({
-  fault,
-  frame,
-  bytes,
-  received = bytes,
-}: BrokerReply): MalformedBytes | undefined {
+export function findMalformedResponse(reply: BrokerReply): MalformedBytes | undefined {
+  const { frame, bytes, received = bytes, fault = reply.flaws?.[0] } = reply;
   return frame && fault && fault.kind !== "order" ? toMalformedFrame(frame, received!) : undefined;
 }
 
-/** Reads the responses to requests that are already sent. */
+/**
+ * Reads the responses to requests that are already sent.
+ * @param toleratesFlaws whether it goes on after spare bytes or a broken batch
+ */
 export async function readReply(
   channel: Channel,
   requests: readonly Outgoing[],
   timeoutMs?: number,
+  toleratesFlaws = false,
 ): Promise<BrokerReply> {
   const none: BrokerReply = { bytes: undefined, frame: undefined, missing: undefined, fault: undefined };
   let reply = none;
@@ -67,7 +75,13 @@ export async function readReply(
       const bytes = await channel.read(timeoutMs);
       if (request.apiKey === API_KEYS.ApiVersions) checkVersionsSize(bytes, channel.address);
       const frame = decodeResponse(request, bytes) ?? fallbackOf(request, bytes);
-      reply = { ...none, bytes, frame, fault: orderFault(request, requests, bytes) ?? faultOf(frame) };
+      const faults = [
+        orderFault(request, requests, bytes),
+        findLayoutFault(frame, bytes),
+        findContentFault(frame),
+      ].filter((fault) => fault !== undefined);
+      const areFlaws = toleratesFlaws && faults.every(({ kind, spareBytes }) => kind === "content" || spareBytes);
+      reply = { ...none, bytes, frame, ...(areFlaws ? { flaws: faults } : { fault: faults[0] }) };
       if (frame?.error && channel.hasUnreadBytes && request === requests.at(-1))
         reply.received = channel.withUnreadBytes(bytes);
     } catch (error) {
@@ -106,14 +120,18 @@ function orderFault({ correlationId }: Outgoing, all: readonly Outgoing[], bytes
     reason: `expected ${correlationId}, got ${got}${owner}`,
     field: "correlationId",
     byteOffset: 4,
+    ...(other?.hasResponse === false && { isUnwanted: true }),
   };
 }
 
-function faultOf(frame: DecodedFrame | undefined): ReplyFault | undefined {
-  if (frame?.error) {
-    const { reason, path, byteOffset } = frame.error;
-    return { kind: "layout", reason, field: path || undefined, byteOffset };
-  }
+function findLayoutFault(frame: DecodedFrame | undefined, bytes: Uint8Array): ReplyFault | undefined {
+  if (!frame?.error) return undefined;
+  const { reason, path, byteOffset, code } = frame.error;
+  const spare = code === "leftover" && !path && { spareBytes: bytes.subarray(byteOffset) };
+  return { kind: "layout", reason, field: path || undefined, byteOffset, ...spare };
+}
+
+function findContentFault(frame: DecodedFrame | undefined): ReplyFault | undefined {
   // Kafka's clients accept the other findings, such as a varint that is too long.
   const found = frame?.findings.find(({ finding }) => finding.code === "error" || finding.code === "wrong-crc");
   if (!found) return undefined;

@@ -16,22 +16,26 @@ import {
 import { READABLE_RESPONSE } from "./checks/bytes.ts";
 import { VERSIONS_FALLBACK } from "./checks/manners.ts";
 import { type BrokerReply, findMalformedResponse, readableBodyOf } from "./exchange.ts";
+import { findAftermath } from "./going-on/aftermath.ts";
+import type { LogEnds } from "./going-on/log-end.ts";
 import { findHarmlessDifference, type HarmlessDifference } from "./harmless.ts";
 import {
   type CheckFailure,
   type CheckResult,
   CRASHED,
   type Difference,
-  differenceOf,
   type EarlierStep,
+  isErrorRow,
+  listDifferences,
   listDifferingRows,
+  nameField,
   OUTCOME,
   RESPONDED,
   SERVED,
   SILENT,
 } from "./judge.ts";
 import { errorCodesIn, type Observation, observe, showRows } from "./observe.ts";
-import { FIRST_FAIR_SUITE } from "./plan.ts";
+import { FIRST_FAIR_SUITE, FIRST_THOROUGH_SUITE } from "./plan.ts";
 import { requestFrame } from "./request-frame.ts";
 import type { RunContext } from "./run-context.ts";
 import { sentText } from "./sent-text.ts";
@@ -51,12 +55,18 @@ export interface CheckAttempt {
   endpoint: Endpoint;
   reply: BrokerReply;
   earlierSteps: readonly EarlierStep[];
+  logEnds: LogEnds;
   /** What the step's own request seemed to show, if this is the second request that decides it. */
   confirms?: HarmlessDifference;
 }
 
 /** The rows that show what a request has done: whether it was accepted, where its records went, and which IDs it got. */
 const EFFECT_ROWS = /errorCode$|baseOffset$|^(?:producerId|memberId|generationId|memberEpoch|\(outcome\))$/i;
+
+/** What a failed step has left for the later ones. */
+type StepProgress = Pick<CheckFailure, "hasDoneItsWork" | "canGoOn" | "isOverdue" | "surplusRecords">;
+
+const WORK_DONE: StepProgress = { hasDoneItsWork: true, canGoOn: true };
 
 const BROKER_GONE: Difference = {
   reason: "the broker stopped responding",
@@ -75,11 +85,15 @@ export async function judgeAttempt(context: RunContext, attempt: CheckAttempt): 
   const recorded = context.expectations(recordedAs.id, recordedAs.version, seen.rows);
   const [kafka] = recorded;
   if (await hasKilledBroker(context, attempt))
-    return describeFailure(attempt, BROKER_GONE, {
+    return describeFailures(attempt, [BROKER_GONE], {
       rows: { ...rows, [OUTCOME]: CRASHED },
       kafka,
       hasDoneItsWork: false,
+      canGoOn: false,
     });
+  if (reply.wasRushed) return { ...skipForSilence(step.api), blockedBy: context.silences.get(step.api)!.at(-1)! };
+  const { isPersistent } = context.links;
+  if (isPersistent && step.api === "Produce" && kafka) attempt.logEnds.noteWrite(attempt, kafka.rows);
   // At the level `bytes`, any response is right, even in a version that neither recorded release has.
   const expected =
     series.id === "bytes"
@@ -88,24 +102,49 @@ export async function judgeAttempt(context: RunContext, attempt: CheckAttempt): 
   const harmless = reply.fault ? undefined : findHarmlessDifference(step, rows, listDifferingRows(seen.rows, expected));
   if (harmless?.confirmWith && !attempt.confirms)
     return judgeAttempt(context, await sendConfirmation(context, attempt, harmless));
-  const difference = differenceOf(reply, seen, expected, {
+  const differences = listDifferences(reply, seen, expected, {
     isHarmful: (row) => hasKnownEffect(step.api, row),
     harmlessRows: harmless?.listRows(rows),
   });
-  const contradiction = await checkRelations(context, attempt, seen);
-  if (difference) {
-    const expectedEffects = expected.map((kafkaRows) => keepRows(kafkaRows, EFFECT_ROWS));
-    const response = readableBodyOf(reply);
-    const isOverdue = response !== undefined && step.until?.(response, attempt.state) === false;
-    const hasDoneItsWork = !isOverdue && !differenceOf(reply, seen, expectedEffects);
-    return describeFailure(attempt, difference, { rows, kafka, hasDoneItsWork, isOverdue });
+  const contradictions = await checkRelations(context, attempt, seen, isPersistent ? differences : []);
+  if (differences.length + contradictions.length > 0) {
+    const progress = differences.length > 0 ? await findProgress(context, attempt, seen, expected) : WORK_DONE;
+    const faults = [...differences, ...contradictions];
+    return describeFailures(attempt, isPersistent ? faults : faults.slice(0, 1), { rows, kafka, ...progress });
   }
-  if (contradiction) return describeFailure(attempt, contradiction, { rows, kafka: undefined, hasDoneItsWork: true });
   if (context.relations.isFull) return { result: "skipped", reason: "the broker sent too many values to compare" };
   if (expected.length === 0) return { result: "skipped", reason: "no response of Kafka is recorded" };
   const request = requests[0]!.frame;
   const note = context.suite >= FIRST_FAIR_SUITE && (harmless ?? attempt.confirms);
   return note ? { result: "note", reason: note.reason, request } : { result: "pass", request };
+}
+
+/** Returns the result of a check that kwire doesn't wait for. */
+export function skipForSilence(api: string): CheckOutcome {
+  return { result: "skipped", reason: `the broker didn't respond to earlier ${api} requests` };
+}
+
+async function findProgress(
+  { links, suite }: RunContext,
+  attempt: CheckAttempt,
+  seen: Observation,
+  expected: readonly Rows[],
+): Promise<StepProgress> {
+  const { step, state, reply, logEnds } = attempt;
+  const response = readableBodyOf(reply);
+  const isOverdue = response !== undefined && step.until?.(response, state) === false;
+  const expectedEffects = expected.map((kafkaRows) => keepRows(kafkaRows, EFFECT_ROWS));
+  const hasSameEffects = listDifferingRows(seen.rows, expectedEffects).length === 0;
+  if (!links.isPersistent) {
+    const isAccepted = hasSameEffects && !isOverdue && !reply.fault;
+    // A wrong field may be one that the step keeps.
+    const hasDoneItsWork = isAccepted && !step.keep;
+    return { isOverdue, hasDoneItsWork, canGoOn: isAccepted && suite >= FIRST_THOROUGH_SUITE };
+  }
+  const isDoubtfulWrite = step.api === "Produce" && response && !hasSameEffects;
+  const surplusRecords = isDoubtfulWrite ? await logEnds.countSurplus(links, attempt) : undefined;
+  const aftermath = findAftermath(attempt, { rows: seen.rows, expected, isOverdue, surplusRecords });
+  return { isOverdue, surplusRecords, hasDoneItsWork: aftermath === "same", canGoOn: aftermath !== "other" };
 }
 
 async function sendConfirmation(
@@ -158,14 +197,25 @@ function observeReply({ step, state, reply, body: request }: CheckAttempt): Obse
   return { rows: { [OUTCOME]: outcome, ...keepRows(rows, step.only), ...facts }, ...places };
 }
 
+/** @param differences what is already known to be wrong. The run learns nothing from it, and doesn't report it again. */
 async function checkRelations(
   { relations }: RunContext,
   { series, requests, endpoint, reply }: CheckAttempt,
   seen: Observation,
-): Promise<Difference | undefined> {
-  if (!reply.frame || reply.fault || reply.loginFacts) return undefined;
+  differences: readonly Difference[],
+): Promise<Difference[]> {
+  if (!reply.frame || reply.fault || reply.loginFacts) return [];
   const request = requests.findLast(({ hasResponse }) => hasResponse)!;
-  return relations.check(endpoint, request, reply.frame, series.id === "bytes" ? seen : undefined);
+  const wrongRows = differences.find(({ differingRows }) => differingRows)?.differingRows ?? [];
+  const wrongFields = new Set(wrongRows.flatMap((row) => seen.paths.get(row) ?? []));
+  const timestampType = series.settings?.["message.timestamp.type"] ?? "CreateTime";
+  const known = series.id === "bytes" ? { repeated: seen } : { wrongFields, timestampType };
+  const contradictions = await relations.check(endpoint, request, reply.frame, known);
+  const wrongNames = new Set(Array.from(wrongFields, nameField));
+  // An entry that should have an error has no right values, and a record at a wrong offset is held against another one.
+  const hasWrongEntries =
+    wrongRows.some(isErrorRow) || (wrongNames.has("baseOffset") && reply.frame.api.name === "Fetch");
+  return hasWrongEntries ? [] : contradictions.filter(({ field }) => !wrongNames.has(nameField(field!)));
 }
 
 /** After a missing response, it tries a new connection. If that fails too, the run ends. */
@@ -177,11 +227,33 @@ async function hasKilledBroker(context: RunContext, { id, endpoint, reply }: Che
   return true;
 }
 
+type FailureEvidence = Pick<CheckFailure, "rows" | "kafka"> & StepProgress;
+
+function describeFailures(
+  attempt: CheckAttempt,
+  differences: readonly Difference[],
+  evidence: FailureEvidence,
+): CheckOutcome {
+  const { requests, reply } = attempt;
+  const [failure, ...otherFailures] = differences.map((difference) => describeFailure(attempt, difference, evidence));
+  const message = reply.frame && { api: reply.frame.api.name, version: reply.frame.version };
+  const malformed = failure!.fault && findMalformedResponse(reply);
+  return {
+    result: "fail",
+    reason: failure!.reason,
+    failure: failure!,
+    ...(otherFailures.length > 0 && { otherFailures }),
+    ...(malformed && { malformed }),
+    request: requests[0]!.frame,
+    ...message,
+  };
+}
+
 function describeFailure(
   { series, step, requests, endpoint, reply, earlierSteps }: CheckAttempt,
   difference: Difference,
-  evidence: Pick<CheckFailure, "rows" | "kafka" | "hasDoneItsWork" | "isOverdue">,
-): CheckOutcome {
+  evidence: FailureEvidence,
+): CheckFailure {
   // Only the checks with their own frames are about the order of responses.
   const isUnreadable =
     difference.fault === "layout" || (difference.fault === "order" && step.connection?.kind !== "frames");
@@ -189,9 +261,10 @@ function describeFailure(
   const layoutRule = isFallback ? VERSIONS_FALLBACK : READABLE_RESPONSE;
   const behaviour = describeCheck(series, isUnreadable ? layoutRule : step);
   const { text, ruleId = behaviour.ruleId } = difference.relation ?? behaviour;
-  const failure = {
+  return {
     ...difference,
     ...evidence,
+    kafka: difference.relation ? undefined : evidence.kafka,
     step,
     earlierSteps,
     sent: sentText(requests, findSplit(step)),
@@ -200,15 +273,5 @@ function describeFailure(
     request: Buffer.concat(requests.map(({ bytes }) => bytes)),
     split: findSplit(step),
     response: reply.bytes,
-  };
-  const message = reply.frame && { api: reply.frame.api.name, version: reply.frame.version };
-  const malformed = difference.fault && findMalformedResponse(reply);
-  return {
-    result: "fail",
-    reason: difference.reason,
-    failure,
-    ...(malformed && { malformed }),
-    request: requests[0]!.frame,
-    ...message,
   };
 }

@@ -1,10 +1,12 @@
+import { groupsOf } from "../../core/collections/index.ts";
 import type { DecodedFrame } from "../../core/protocol/index.ts";
 import type { MistakeEvidence } from "../shared/index.ts";
-import { createByteFinder } from "./byte-finder.ts";
+import { type ByteFinder, createByteFinder } from "./byte-finder.ts";
 import type { CheckStep, KafkaBehaviour, Rows } from "./check.ts";
 import type { BrokerReply, ReplyFault } from "./exchange.ts";
 import type { KafkaResponse } from "./expectations.ts";
 import { type Observation, showRows } from "./observe.ts";
+import type { FailedPreparation } from "./preparation-obstacle.ts";
 import type { Relation } from "./relations/claims.ts";
 import type { UseObstacle } from "./uses/obstacle.ts";
 
@@ -35,6 +37,10 @@ export interface CheckResult extends MistakeEvidence {
   /** The failed check that it is skipped for. */
   blockedBy?: string;
   failure?: CheckFailure;
+  /** What else is wrong in the same response, once for each field. Older suites only have `failure`. */
+  otherFailures?: readonly CheckFailure[];
+  /** Why it has no topic. */
+  preparation?: FailedPreparation;
   /** Why a use stops, or is unclear. If kwire's time was up, it has none. */
   obstacle?: UseObstacle | undefined;
   /** The request whose response was judged, if kwire can decode it. */
@@ -55,6 +61,12 @@ export interface CheckFailure extends Difference {
   rows: Rows;
   /** Whether the request had the same effect as on Kafka, although a field is wrong. */
   hasDoneItsWork: boolean;
+  /** Whether the later steps of its series have what they need. */
+  canGoOn: boolean;
+  /** Whether the series has started again, and reached its state in another way. */
+  wasBypassed?: boolean;
+  /** How many more records than Kafka's the log has after a Produce request, if kwire asked. */
+  surplusRecords?: number | undefined;
   /** Whether the step waited in vain for what Kafka does later. */
   isOverdue?: boolean;
   step: CheckStep;
@@ -69,8 +81,15 @@ export interface EarlierStep {
   sent: string;
 }
 
-/** The most harmful thing that is wrong in a reply. */
-export interface Difference {
+/** An earlier request that has caused a failure. */
+export interface Culprit {
+  api: string;
+  /** Follows the name of the API. */
+  text: string;
+}
+
+/** Something that is wrong in a reply. */
+export interface Difference extends Pick<ReplyFault, "spareBytes" | "isUnwanted"> {
   reason: string;
   field: string | undefined;
   byteOffset: number | undefined;
@@ -82,6 +101,9 @@ export interface Difference {
   fault: ReplyFault["kind"] | undefined;
   /** What the value breaks, if it is held against the run and not against a recording. */
   relation?: Relation;
+  /** Whether the wrong value is null. */
+  isNull?: boolean;
+  culprit?: Culprit | undefined;
 }
 
 /** Which differences matter. */
@@ -92,19 +114,33 @@ export interface RowWeights {
   harmlessRows?: readonly string[] | undefined;
 }
 
-/** Compares a reply with Kafka's. A field may have its value from any release, because releases between them mix both. */
-export function differenceOf(
+/**
+ * Compares a reply with Kafka's, and returns what is wrong, the most harmful first.
+ * A field may have its value from any release, because releases between them mix both.
+ */
+export function listDifferences(
   reply: BrokerReply,
   seen: Observation,
   expected: readonly Rows[],
   weights: RowWeights = {},
-): Difference | undefined {
-  if (!reply.fault) return wrongValue(reply, seen, expected, weights);
-  const { kind, reason, field, byteOffset = createByteFinder(reply.frame)(field) } = reply.fault;
-  const value = kind === "content" ? wrongValue(reply, seen, expected, weights) : undefined;
+): Difference[] {
+  const findByte = createByteFinder(reply.frame);
+  const faults = (reply.fault ? [reply.fault] : (reply.flaws ?? [])).map(
+    ({ kind, field, byteOffset = findByte(field), ...rest }): Difference => ({
+      ...rest,
+      field,
+      byteOffset,
+      row: field,
+      fault: kind,
+    }),
+  );
+  if (reply.fault && reply.fault.kind !== "content") return faults;
+  const values = listWrongValues(findByte, seen, expected, weights);
   // If Kafka returns an error, it doesn't matter what is wrong with the records.
-  if (value && isErrorRow(value.row!)) return value;
-  return { reason, field, byteOffset, row: field, fault: kind };
+  if (values[0] && isErrorRow(values[0].row!)) return [...faults.filter(({ spareBytes }) => spareBytes), ...values];
+  // A batch that doesn't decode has no records to count.
+  const hasBrokenBatch = faults.some(({ fault }) => fault === "content");
+  return [...faults, ...values.filter(({ row }) => !hasBrokenBatch || !row!.endsWith(".records.length"))];
 }
 
 /** Whether a check has run, and found nothing that stops a client. */
@@ -115,6 +151,17 @@ export function hasPassed({ result }: Pick<CheckResult, "result">): boolean {
 /** Whether a row has an error code. */
 export function isErrorRow(row: string): boolean {
   return /errorCode$/i.test(row);
+}
+
+/** Returns the name of the error in a row's value. */
+export function nameError(value: string): string {
+  return value.replace(/^([A-Z_]+) \(.*/, "$1");
+}
+
+/** Returns the name of a row's field, or of the list whose length it has. */
+export function nameField(row: string): string {
+  const path = row.replace(/\.length$/, "").replaceAll(/\[\d+\]/g, "");
+  return path.slice(path.lastIndexOf(".") + 1);
 }
 
 /** Returns the rows whose values no release has, and then those that are missing. */
@@ -131,23 +178,29 @@ function listValues(expected: readonly Rows[], row: string): string[] {
   return [...new Set(expected.flatMap((one) => one[row] ?? []))];
 }
 
-function wrongValue(
-  reply: BrokerReply,
+function listWrongValues(
+  findByte: ByteFinder,
   seen: Observation,
   expected: readonly Rows[],
   { isHarmful = () => false, harmlessRows = [] }: RowWeights,
-): Difference | undefined {
+): Difference[] {
   const differingRows = listDifferingRows(seen.rows, expected);
   const wrongRows = differingRows.filter((row) => !harmlessRows.includes(row));
   // A wrong length or error code explains a missing row, and shifts the entries of its list.
   const shiftedLists = wrongRows.filter((row) => row.endsWith(".length")).map((row) => row.replace(/\.length$/, "["));
   const comparable = wrongRows.filter((row) => row in seen.rows && !shiftedLists.some((list) => row.startsWith(list)));
-  const row = comparable.find(isErrorRow) ?? comparable.find(isHarmful) ?? wrongRows[0];
-  if (row === undefined) return undefined;
-  const field = seen.paths.get(row);
-  const unit = row.endsWith(".length") ? "a length of " : "";
-  const place = field || row === OUTCOME ? "" : `${row}: `;
-  const got = showRows(seen)[row] ?? "no such field";
-  const reason = `${place}expected ${unit}${listValues(expected, row).join(" or ")}, got ${got}`;
-  return { reason, field, byteOffset: createByteFinder(reply.frame)(field), row, differingRows, fault: undefined };
+  const worst = comparable.find(isErrorRow) ?? comparable.find(isHarmful) ?? wrongRows[0];
+  if (worst === undefined) return [];
+  // A fact, which is in parentheses, is computed from the fields.
+  const others = comparable.filter((row) => !row.startsWith("(") || !isErrorRow(worst));
+  const shownRows = showRows(seen);
+  const nameFault = (row: string): string => nameField(row) + (isErrorRow(row) ? shownRows[row] : "");
+  return groupsOf([worst, ...others], nameFault).map(([row]) => {
+    const field = seen.paths.get(row);
+    const unit = row.endsWith(".length") ? "a length of " : "";
+    const place = field || row === OUTCOME ? "" : `${row}: `;
+    const got = shownRows[row] ?? "no such field";
+    const reason = `${place}expected ${unit}${listValues(expected, row).join(" or ")}, got ${got}`;
+    return { reason, field, byteOffset: findByte(field), row, differingRows, fault: undefined, isNull: got === "null" };
+  });
 }

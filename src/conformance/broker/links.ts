@@ -8,6 +8,7 @@ import {
   type Channel,
   checkReadOnly,
   commonVersions,
+  effectOf,
   type Outgoing,
   openChannel,
   outgoingOf,
@@ -17,13 +18,28 @@ import { ConnectError, describeSocketError } from "../../live/net/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
 import type { Body } from "./check.ts";
 import { CrashError } from "./crash-error.ts";
-import { type BrokerReply, exchange, findMalformedResponse } from "./exchange.ts";
+import { type BrokerReply, exchange, findMalformedResponse, readReply } from "./exchange.ts";
 import { requestFrame } from "./request-frame.ts";
+import { Silences } from "./silences.ts";
 import { UnreadableError } from "./unreadable-error.ts";
+
+/** A request that isn't a check, and what came back. */
+export interface AskedExchange {
+  endpoint: Endpoint;
+  request: Outgoing;
+  reply: BrokerReply;
+}
+
+/** Checks and kwire's own requests count their silences apart, so that an API's first check gets the whole timeout. */
+type RequestPurpose = "check" | "preparation";
 
 /** The connections of a run, one for each broker. */
 export class Links {
   readonly target: BrokerTarget;
+  /** Whether the run goes on wherever a client would. See `FIRST_PERSISTENT_SUITE`. */
+  readonly isPersistent: boolean;
+  readonly silences: Silences;
+  lastAsked: AskedExchange | undefined;
   advertised: ApiVersionsBody = { errorCode: 0, apiKeys: [] };
   /** Gets each response that `ask` returns. */
   onAsked: ((endpoint: Endpoint, request: Outgoing, response: DecodedFrame) => void) | undefined;
@@ -34,8 +50,10 @@ export class Links {
   readonly #unanswered = new Map<string, Outgoing>();
   #correlationId = 0;
 
-  constructor(target: BrokerTarget) {
+  constructor(target: BrokerTarget, isPersistent = false) {
     this.target = target;
+    this.isPersistent = isPersistent;
+    this.silences = new Silences(target.timeoutMs);
   }
 
   /** Asks for the versions. It takes any ApiVersions version that works, because the checks find the others. */
@@ -81,16 +99,39 @@ export class Links {
   }
 
   /** Sends requests on the broker's shared connection. After a problem, it is out of step and gets replaced. */
-  async send(endpoint: Endpoint, requests: readonly Outgoing[]): Promise<BrokerReply> {
+  async send(
+    endpoint: Endpoint,
+    requests: readonly Outgoing[],
+    purpose: RequestPurpose = "check",
+  ): Promise<BrokerReply> {
     const channel = this.#channels.get(endpoint.text) ?? (await this.open(endpoint));
     this.#channels.set(endpoint.text, channel);
-    const reply = await exchange(channel, requests);
+    await channel.write(Buffer.concat(requests.map(({ bytes }) => bytes)));
+    const reply = await this.read(channel, requests, purpose);
     if (reply.missing?.kind !== "closed") this.#unanswered.delete(endpoint.text);
     else if (!this.#unanswered.has(endpoint.text)) this.#unanswered.set(endpoint.text, requests[0]!);
     if (reply.fault || reply.missing || channel.hasUnreadBytes) {
       channel.close();
       this.#channels.delete(endpoint.text);
     }
+    return reply;
+  }
+
+  /** Reads the responses to requests that are already sent. Without a purpose, it waits for the whole timeout. */
+  async read(channel: Channel, requests: readonly Outgoing[], purpose?: RequestPurpose): Promise<BrokerReply> {
+    if (!this.isPersistent) return readReply(channel, requests);
+    const { apiKey, apiVersion } = requests[0]!;
+    const subjects = purpose ? [`${purpose} ${apiKey}`, `${purpose} ${apiKey} v${apiVersion}`] : [];
+    const waitMs = this.silences.findWaitMs(subjects);
+    const startTime = performance.now();
+    const reply = await readReply(channel, requests, waitMs, true);
+    const waitedMs = performance.now() - startTime;
+    // The rest of a truncated response doesn't come either. A timer can end a little early.
+    if (reply.missing?.kind === "silent" || (!reply.frame && waitedMs > 0.9 * waitMs)) {
+      this.silences.noteSilence(subjects, waitMs);
+      return { ...reply, wasRushed: waitMs < this.target.timeoutMs };
+    }
+    this.silences.noteResponse(subjects, waitedMs);
     return reply;
   }
 
@@ -109,15 +150,20 @@ export class Links {
     for (const version of versions.filter((one) => !this.#broken.has(`${api} ${one}`))) {
       const request = outgoingOf(requestFrame(api, version, this.nextHeader(), body));
       if (!this.target.write) checkReadOnly([request], "add --write");
-      const reply = await this.send(endpoint, [request]);
+      const reply = await this.send(endpoint, [request], "preparation");
+      this.lastAsked = { endpoint, request, reply };
       const { frame, fault, missing } = reply;
       // Bytes after the end leave the values whole.
       if (frame?.version === version && (!fault || frame.error?.code === "leftover")) {
         this.onAsked?.(endpoint, request, frame);
         return frame.body;
       }
-      if (missing?.kind === "silent" || fault?.field === "size")
-        throw missing ?? new KwireError(fault!.reason, { code: "malformed", location });
+      if (missing?.kind === "silent" || fault?.field === "size") {
+        error = missing ?? new KwireError(fault!.reason, { code: "malformed", location });
+        // A request that is only slow may still take effect, so it isn't sent twice.
+        if (this.isPersistent && !effectOf(request)) continue;
+        throw error;
+      }
       if (fault) this.#broken.add(`${api} ${version}`);
       error =
         missing ??

@@ -12,6 +12,11 @@ export function requestFrame(name: ApiName, version: number, header: Body, value
   return encodeFrame(catalog, { api, direction: "request", version, header, body });
 }
 
+/** Whether a version has compact lengths, tagged fields and the request header v2. */
+export function isFlexible(name: ApiName, version: number): boolean {
+  return defaultCatalog().layout(`${name}Request`, version).flexible;
+}
+
 /** Whether a version of a request has topic IDs instead of names. */
 export function needsTopicId(name: ApiName, version: number): boolean {
   const lacksName = ({ fields, absentFields }: StructLayout): boolean =>

@@ -2,6 +2,7 @@ import type { KwireError } from "../../core/error/index.ts";
 import type { ApiName } from "../../core/messages/index.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Expectations } from "./expectations.ts";
+import type { CheckOutcome } from "./judge-attempt.ts";
 import type { Links } from "./links.ts";
 import type { RunRelations } from "./relations/run-relations.ts";
 
@@ -14,9 +15,14 @@ export interface RunContext {
   suite: number;
   /** How many versions to go below the highest. */
   versionsBack: number;
-  silences: Map<ApiName, number>;
-  /** Why topics can't be created. */
-  noTopics?: string;
+  /** For each API, the checks that got no response. */
+  silences: Map<ApiName, string[]>;
+  /** The result of the checks that need a topic, if none can be created. */
+  noTopics?: CheckOutcome;
+  /** The versions of CreateTopics that last gave a topic. */
+  creatingVersions?: readonly number[];
+  /** A check in which a member got into its group without asking for an ID first. */
+  directJoin?: string;
   /** Why the run can't go on. */
   death?: KwireError;
 }

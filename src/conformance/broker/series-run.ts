@@ -1,18 +1,20 @@
-import { KwireError } from "../../core/error/index.ts";
 import { type ApiName, errorCodes, newTopicId } from "../../core/messages/index.ts";
-import { ZERO_UUID } from "../../core/wire/index.ts";
 import { type Channel, effectOf, type Outgoing, outgoingOf } from "../../live/client/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
 import { type Body, type CheckSeries, type CheckStep, findSplit, type MakeFrame, type SeriesState } from "./check.ts";
 import { createTraces, noteChanges, noteRequest, type Traces } from "./clean-up.ts";
 import { denialIn, isCold, roleOf } from "./cluster.ts";
-import { type BrokerReply, exchange, readableBodyOf, readReply } from "./exchange.ts";
+import { type BrokerReply, readableBodyOf } from "./exchange.ts";
+import { findSecondMember, isAskingForId, isAskingForSecondId } from "./going-on/direct-joins.ts";
+import { LogEnds } from "./going-on/log-end.ts";
+import { findSubject, isReading, listNeeds, type StatePart } from "./going-on/state-parts.ts";
 import { type CheckResult, type EarlierStep, hasPassed } from "./judge.ts";
-import { type CheckAttempt, type CheckOutcome, judgeAttempt } from "./judge-attempt.ts";
-import { FIRST_FAIR_SUITE, FIRST_THOROUGH_SUITE } from "./plan.ts";
+import { type CheckAttempt, type CheckOutcome, judgeAttempt, skipForSilence } from "./judge-attempt.ts";
+import { FIRST_FAIR_SUITE } from "./plan.ts";
 import { needsTopicId, requestFrame } from "./request-frame.ts";
 import type { RunContext } from "./run-context.ts";
 import { sentText } from "./sent-text.ts";
+import { createSeriesTopics } from "./series-topics.ts";
 
 /** Kafka 4 has removed the versions below these. Only the level `bytes` sends them. */
 const FIRST_VERSIONS: Partial<Record<ApiName, number>> = {
@@ -24,7 +26,7 @@ const FIRST_VERSIONS: Partial<Record<ApiName, number>> = {
 };
 /** At the level `bytes`, any error code is fine. A run only waits for these APIs, which should succeed. */
 const SUCCEED_AS_BYTES: readonly ApiName[] = ["Produce", "InitProducerId", "OffsetCommit", "OffsetFetch"];
-/** After this many timeouts, the other checks of an API are skipped. */
+/** After this many timeouts, older suites skip the other checks of an API. */
 const MAX_SILENCES = 2;
 /** Real clients let a Fetch request wait, most of them for 500 ms. That would make a run much longer. */
 const FETCH_WAIT_MS = 50;
@@ -33,7 +35,7 @@ const FETCH_WAIT_MS = 50;
 export class SeriesRun {
   readonly traces: Traces & { state: SeriesState };
   readonly #shared: RunContext;
-  readonly #series: CheckSeries;
+  readonly series: CheckSeries;
   readonly #state: SeriesState;
   readonly #waiting: { channel: Channel; requests: readonly Outgoing[] }[] = [];
   readonly #changingSteps: EarlierStep[] = [];
@@ -41,11 +43,16 @@ export class SeriesRun {
   #rest: CheckOutcome | undefined;
   /** The result of the steps that need the topic, if it can't be created. */
   #withoutTopic: CheckOutcome | undefined;
+  /** The result of the steps that need a part of the state, if that part differs from Kafka's. */
+  readonly #lacks = new Map<StatePart, CheckOutcome>();
+  readonly #logEnds = new LogEnds();
   #hasIds = true;
+  /** Whether its second member joins without an ID. */
+  #joinsDirectly = false;
 
   constructor(shared: RunContext, series: CheckSeries, name: string) {
     this.#shared = shared;
-    this.#series = series;
+    this.series = series;
     const traces = createTraces(name);
     const named = (suffix: string): string => {
       traces.topics.add(`${name}-${suffix}`);
@@ -69,21 +76,36 @@ export class SeriesRun {
     this.traces = { ...traces, state: this.#state };
   }
 
-  /** Whether the remaining steps send nothing. */
+  /** Whether some of the remaining steps lack what they need. */
   get hasStopped(): boolean {
-    return this.#rest !== undefined;
+    return this.#rest !== undefined || this.#withoutTopic !== undefined || this.#lacks.size > 0;
+  }
+
+  /** Returns the result of a step that lacks something that it needs. */
+  findLack(step: CheckStep): CheckOutcome | undefined {
+    const lackingPart = listNeeds(step).find((part) => this.#lacks.has(part));
+    const withoutTopic = step.needsNoTopic ? undefined : this.#withoutTopic;
+    return this.#rest ?? withoutTopic ?? (lackingPart && this.#lacks.get(lackingPart));
+  }
+
+  /** Whether a check has failed without doing what later steps need. */
+  isBlockedBy(id: string): boolean {
+    return [this.#rest, ...this.#lacks.values()].some((outcome) => outcome?.blockedBy === id);
   }
 
   /** Finds out whether the series can run, and creates its topics. */
   async prepare(): Promise<void> {
     const { cluster, links } = this.#shared;
-    const { steps, topic, neighbours } = this.#series;
+    const { steps, topic, neighbours } = this.series;
     this.#rest = await this.#findObstacle();
     const sendsAnything = steps.some((step) => !step.outcome && this.#versionOf(step) !== undefined);
     if (this.#rest || !links.target.write || links.isController || !sendsAnything) return;
-    if (topic && !this.#shared.noTopics) await this.#createTopics();
-    if (topic === "needed" && this.#shared.noTopics)
-      this.#withoutTopic = { result: "skipped", reason: this.#shared.noTopics };
+    if (topic) {
+      const { rest, withoutTopic, lacksId } = await createSeriesTopics(this.#shared, this.series, this.traces);
+      this.#rest = rest;
+      this.#withoutTopic = topic === "needed" ? withoutTopic : undefined;
+      this.#hasIds = !lacksId || topic === "wanted";
+    }
     if (!neighbours) return;
     this.#state.neighbours = await cluster.findNeighbours(neighbours, this.#state.name);
     if (this.#state.neighbours.length === 0)
@@ -92,7 +114,7 @@ export class SeriesRun {
 
   async #findObstacle(): Promise<CheckOutcome | undefined> {
     const { cluster, links, suite } = this.#shared;
-    const { id, steps, topic, feature, settings, partitionCount, needsLogin, needsSecondBroker } = this.#series;
+    const { id, steps, topic, feature, settings, partitionCount, needsLogin, needsSecondBroker } = this.series;
     const changesCluster = topic === "needed" || id.startsWith("behaviour");
     if (changesCluster && links.isController) return { result: "absent", reason: "needs a broker, not a controller" };
     const lacking = steps.filter((step) => step.stopsSeries && this.#versionOf(step) === undefined);
@@ -108,55 +130,42 @@ export class SeriesRun {
     return changesCluster && !links.target.write ? NEEDS_WRITE : undefined;
   }
 
-  async #createTopics(): Promise<void> {
-    const { cluster } = this.#shared;
-    const { settings, partitionCount = 1, needsSecondTopic } = this.#series;
-    const { name } = this.#state;
-    const onCreated = (topic: string): void => void this.traces.created.add(topic);
-    try {
-      const topicId = await cluster.createTopic(name, { settings, partitionCount, hasOneLeader: true, onCreated });
-      if (topicId !== ZERO_UUID) this.#state.topicId = topicId;
-      else this.#hasIds = this.#series.topic === "wanted";
-      this.#state.hasExtraPartitions = cluster.hasExtraPartitions(name);
-      if (partitionCount > 1 && !(await cluster.awaitOneLeader(name, partitionCount)))
-        this.#rest = { result: "absent", reason: `needs ${partitionCount} partitions with the same leader` };
-      if (!needsSecondTopic) return;
-      const secondTopic = await cluster.createTopicNextTo(name, (end) => this.#state.named(`second${end}`), onCreated);
-      if (secondTopic) this.#state.secondTopic = secondTopic;
-      else this.#rest = { result: "absent", reason: "needs two topics with the same leader" };
-    } catch (error) {
-      if (!(error instanceof KwireError)) throw error;
-      this.traces.apis.add("CreateTopics");
-      const reason = `cannot create a topic: ${error.reason}`;
-      // A broker that refuses a setting or several partitions may still create other topics.
-      if (settings || partitionCount > 1) this.#withoutTopic = { result: "skipped", reason };
-      else this.#shared.noTopics = reason;
-    }
-  }
-
   async run(usual: CheckStep): Promise<CheckResult> {
     const alternatives = (usual.alternatives ?? []).map((changes) => ({ ...usual, ...changes }));
     const step = [usual, ...alternatives].find((choice) => this.#versionOf(choice) !== undefined) ?? usual;
-    const id = `${this.#series.id}/${step.name}`;
+    const id = `${this.series.id}/${step.name}`;
     const version = this.#versionOf(step);
     if (version === undefined) {
-      if (step.stopsSeries) this.#rest ??= this.#describeAbsence(step);
+      if (this.#shared.links.isPersistent && isAskingForId(step)) this.#joinsDirectly = true;
+      else if (step.stopsSeries) this.#block(step, this.#describeAbsence(step));
       return { id, ...(step.outcome ?? this.#describeAbsence(step)), api: step.api };
     }
-    const withoutTopic = step.needsNoTopic ? undefined : this.#withoutTopic;
+    const { directJoin } = this.#shared;
+    const lack = step.outcome ? undefined : this.findLack(step);
+    if (directJoin && isAskingForSecondId(step) && !step.outcome && !lack) {
+      this.#joinsDirectly = true;
+      return { id, api: step.api, version, ...skipFor(directJoin) };
+    }
     const startTime = performance.now();
-    const verdict: CheckOutcome = step.outcome ?? this.#rest ?? withoutTopic ?? (await this.#check(id, step, version));
+    const verdict: CheckOutcome = step.outcome ?? lack ?? (await this.#check(id, step, version));
     this.#state.previousRequestTime = startTime;
-    const { relation, hasDoneItsWork } = verdict.failure ?? {};
-    const canGoOn = relation || (hasDoneItsWork && this.#shared.suite >= FIRST_THOROUGH_SUITE);
-    if (step.stopsSeries && !hasPassed(verdict) && !canGoOn)
-      this.#rest ??= verdict.result === "fail" ? { result: "skipped", reason: `${id} failed`, blockedBy: id } : verdict;
+    // A change that wasn't sent is missing too.
+    const isNeeded = step.stopsSeries || (lack && this.#lacks.size > 0 && !isReading(step.api));
+    if (isNeeded && !hasPassed(verdict) && !verdict.failure?.canGoOn)
+      this.#block(step, verdict.result === "fail" ? skipFor(id) : verdict);
     return { id, ...(step.connection?.kind !== "frames" && !step.outcome && { api: step.api, version }), ...verdict };
   }
 
   /** Closes the connections of background steps. */
   close(): void {
     for (const { channel } of this.#waiting) channel.close();
+  }
+
+  #block(step: CheckStep, outcome: CheckOutcome): void {
+    const part = findSubject(step);
+    // Without a feature or a permission, the rest of the series has no point.
+    if (!this.#shared.links.isPersistent || !outcome.blockedBy) this.#rest ??= outcome;
+    else if (!this.#lacks.has(part)) this.#lacks.set(part, outcome);
   }
 
   /** Only names the versions if the broker has other ones, so that a missing API is one reason. */
@@ -169,11 +178,18 @@ export class SeriesRun {
     };
   }
 
-  #versionOf({ api, versions: [first, last = Infinity] = [FIRST_VERSIONS[api] ?? 0] }: CheckStep): number | undefined {
-    const versions = this.#shared.links
+  /** Returns the versions in which a step can be sent, from the lowest to the highest. */
+  listVersions({ api, versions: [first, last = Infinity] = [FIRST_VERSIONS[api] ?? 0] }: CheckStep): number[] {
+    return this.#shared.links
       .versionsOf(api)
       .filter((version) => version >= first && version <= last && (this.#hasIds || !needsTopicId(api, version)));
-    return versions[this.#series.oldest ? 0 : Math.max(0, versions.length - 1 - this.#shared.versionsBack)];
+  }
+
+  #versionOf(step: CheckStep): number | undefined {
+    const { oldest, maxVersions } = this.series;
+    const highest = maxVersions?.[step.api] ?? Infinity;
+    const versions = this.listVersions(step).filter((version, index) => version <= highest || index === 0);
+    return versions[oldest ? 0 : Math.max(0, versions.length - 1 - this.#shared.versionsBack)];
   }
 
   async #check(id: string, step: CheckStep, version: number): Promise<CheckOutcome> {
@@ -190,8 +206,20 @@ export class SeriesRun {
     const earlierSteps = [...this.#changingSteps];
     this.#noteChangingStep(step, requests, reply);
     if (!reply) return { result: "pass" };
-    const [series, state] = [this.#series, this.#state];
-    const attempt: CheckAttempt = { id, series, state, step, version, body, requests, endpoint, reply, earlierSteps };
+    const [series, state, logEnds] = [this.series, this.#state, this.#logEnds];
+    const attempt: CheckAttempt = {
+      id,
+      series,
+      state,
+      step,
+      version,
+      body,
+      requests,
+      endpoint,
+      reply,
+      earlierSteps,
+      logEnds,
+    };
     const response = readableBodyOf(reply);
     if (response) noteChanges(this.traces, step.api, body, response);
     const declined = this.#declineIn(attempt);
@@ -205,7 +233,7 @@ export class SeriesRun {
   #noteChangingStep(step: CheckStep, requests: readonly Outgoing[], reply: BrokerReply | undefined): void {
     const isRefused = Boolean(reply && readableBodyOf(reply)?.errorCode);
     const isNew = step.connection?.kind !== "awaited";
-    if (this.#series.id.startsWith("behaviour") && isNew && !isRefused && requests.some(effectOf))
+    if (this.series.id.startsWith("behaviour") && isNew && !isRefused && requests.some(effectOf))
       this.#changingSteps.push({ name: step.name, sent: sentText(requests, undefined) });
   }
 
@@ -226,8 +254,8 @@ export class SeriesRun {
     const hasFrames = connection?.kind === "frames";
     const maySendAnything = links.target.write || (hasFrames && connection.isProbe);
     if (!maySendAnything && requests.some(effectOf)) return NEEDS_WRITE;
-    if ((silences.get(api) ?? 0) >= MAX_SILENCES && !hasFrames)
-      return { result: "skipped", reason: `the broker didn't respond to earlier ${api} requests` };
+    if (!links.isPersistent && (silences.get(api) ?? []).length >= MAX_SILENCES && !hasFrames)
+      return skipForSilence(api);
     return undefined;
   }
 
@@ -238,7 +266,7 @@ export class SeriesRun {
     requests: readonly Outgoing[],
   ): Promise<{ endpoint: Endpoint; reply: BrokerReply | undefined }> {
     const { links, cluster } = this.#shared;
-    const shouldSucceed = this.#series.id !== "bytes" || SUCCEED_AS_BYTES.includes(step.api);
+    const shouldSucceed = this.series.id !== "bytes" || SUCCEED_AS_BYTES.includes(step.api);
     const canRepeat = step.connection?.kind !== "awaited" && step.connection?.kind !== "login";
     const waits = links.target.write && shouldSucceed && canRepeat;
     return cluster.patiently(
@@ -265,16 +293,21 @@ export class SeriesRun {
     const response = readableBodyOf(reply);
     const denial = response && denialIn(response);
     if (denial) return { result: "skipped", reason: `no permission: ${denial}` };
-    const isTurnedOff = this.#series.optional && response?.errorCode === errorCodes.UNSUPPORTED_VERSION;
+    const isTurnedOff = this.series.optional && response?.errorCode === errorCodes.UNSUPPORTED_VERSION;
     return isTurnedOff ? { result: "absent", reason: `${step.api} is turned off` } : undefined;
   }
 
   /** Notes what later steps need. */
-  #learnFrom({ step, reply }: CheckAttempt): void {
-    const { silences } = this.#shared;
-    if (reply.missing?.kind === "silent" && !step.connection) silences.set(step.api, (silences.get(step.api) ?? 0) + 1);
+  #learnFrom({ id, step, reply }: CheckAttempt): void {
+    const { silences, links } = this.#shared;
+    const isSilent = links.isPersistent ? reply.wasRushed === false : reply.missing?.kind === "silent";
+    if (isSilent && !step.connection) silences.set(step.api, [...(silences.get(step.api) ?? []), id]);
     const response = readableBodyOf(reply);
-    if (response) Object.assign(this.#state, step.keep?.(response, this.#state));
+    if (!response) return;
+    Object.assign(this.#state, step.keep?.(response, this.#state));
+    if (!links.isPersistent || step.api !== "JoinGroup" || response.errorCode) return;
+    if (isAskingForId(step)) this.#shared.directJoin = id;
+    if (this.#joinsDirectly) this.#state.secondMemberId = findSecondMember(response, this.#state);
   }
 
   async #send(step: CheckStep, endpoint: Endpoint, requests: readonly Outgoing[]): Promise<BrokerReply | undefined> {
@@ -283,7 +316,7 @@ export class SeriesRun {
     if (!connection) return links.send(endpoint, requests);
     if (connection.kind === "awaited") {
       const { channel } = this.#waiting.pop()!;
-      return readReply(channel, requests).finally(() => channel.close());
+      return links.read(channel, requests).finally(() => channel.close());
     }
     // After a login, SaslHandshake would start another one.
     const skipsLogin = connection.kind === "login" || api === "SaslHandshake";
@@ -295,7 +328,8 @@ export class SeriesRun {
     }
     try {
       const loginFacts = connection.kind === "login" && (await connection.insteadOfLogin(channel, links.target.login!));
-      return { ...(await exchange(channel, requests, findSplit(step))), ...(loginFacts && { loginFacts }) };
+      await channel.write(Buffer.concat(requests.map(({ bytes }) => bytes)), findSplit(step));
+      return { ...(await links.read(channel, requests)), ...(loginFacts && { loginFacts }) };
     } finally {
       channel.close();
     }
@@ -304,6 +338,10 @@ export class SeriesRun {
 
 const NEEDS_WRITE: CheckOutcome = { result: "skipped", reason: "needs --write" };
 const NEEDS_SECOND_BROKER: CheckOutcome = { result: "absent", reason: "needs a second broker" };
+
+function skipFor(failedId: string): CheckOutcome {
+  return { result: "skipped", reason: `${failedId} failed`, blockedBy: failedId };
+}
 
 /** Whether sending the requests again wouldn't help. */
 function isSettled(step: CheckStep, reply: BrokerReply | undefined, state: SeriesState): boolean {

@@ -2,12 +2,14 @@ import { describe, expect, test } from "vitest";
 import { createByteFinder } from "../../../src/conformance/broker/byte-finder.ts";
 import type { Body, Rows, SeriesState } from "../../../src/conformance/broker/check.ts";
 import type { BrokerReply } from "../../../src/conformance/broker/exchange.ts";
-import { differenceOf } from "../../../src/conformance/broker/judge.ts";
+import { listDifferences } from "../../../src/conformance/broker/judge.ts";
 import { errorCodesIn, observe, showRows } from "../../../src/conformance/broker/observe.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { decodeFrame } from "../../../src/core/protocol/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { ZERO_UUID } from "../../../src/core/wire/index.ts";
+
+const differenceOf = (...parameters: Parameters<typeof listDifferences>) => listDifferences(...parameters)[0];
 
 const REPLY: BrokerReply = { bytes: undefined, frame: undefined, missing: undefined, fault: undefined };
 const STATE = {

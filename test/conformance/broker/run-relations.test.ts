@@ -38,7 +38,7 @@ async function findDifference(
   const [api, body] = history.at(-1)!;
   const request = outgoingOf(requestFrame(api, links.versionsOf(api).at(-1)!, links.nextHeader(), body));
   const { frame } = await links.send(links.target.endpoint, [request]);
-  return relations.check(links.target.endpoint, request, frame!);
+  return (await relations.check(links.target.endpoint, request, frame!))[0];
 }
 
 async function findContradiction(...args: Parameters<typeof findDifference>): Promise<string | undefined> {

@@ -28,7 +28,7 @@ export function formatVerdict({ checks, scope, error }: SuiteReport): string {
     checks.some(({ result, isProblem }) => result === "note" && isProblem) && "so --fail-on-notes fails",
   ];
   const colour = checks.some(({ isProblem }) => isProblem) ? "red" : error ? "yellow" : "green";
-  return `${error ? "The run has no verdict. " : ""}${style(colour, counts.filter(Boolean).join(", "))} (${scope})`;
+  return `${style(colour, counts.filter(Boolean).join(", "))} (${scope})`;
 }
 
 /** Commands and links stay on one line, so that you can copy them. */

@@ -4,8 +4,9 @@ import { decodeLeniently, readSmallFile } from "../../../live/client/index.ts";
 import { ForcedStop, interruptible } from "../../io/interruptible.ts";
 import { type JunitCase, junitXml } from "../../io/junit-xml.ts";
 import { CHECK_FAILED, report as printError } from "../../io/report.ts";
-import { oneLine } from "../../io/style.ts";
+import { oneLine, style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
+import { prose, wrap } from "../../io/wrap.ts";
 import { BaselineFile, type BaselineOutcome } from "./baseline-file.ts";
 import { formatBaselineOutcome, formatBaselineVerdict, toBaselineCase } from "./baseline-text.ts";
 import type { ConformanceFlags } from "./flags.ts";
@@ -40,6 +41,7 @@ export async function runAndReport(
   } catch (error) {
     report.error = error as Error;
   }
+  const runError = report.error;
   const junitError = writeJunit(flags.junit, formatJunit);
   report.error ??= junitError;
   const { checks, error } = report;
@@ -47,7 +49,10 @@ export async function runAndReport(
   else if (baseline) {
     const changes = formatBaselineOutcome(baseline, report, terminal.columns);
     await terminal.write(`${changes}${printer.formatText()}\n${formatBaselineVerdict(baseline, terminal.columns)}\n`);
-  } else if (checks.length > 0) await terminal.write(printer.formatText());
+  } else if (checks.length > 0)
+    await terminal.write(formatEarlyEnd(runError, flags, terminal.columns) + printer.formatText());
+  if (runError && flags.updateBaseline && (flags.json || checks.length === 0))
+    terminal.note(describeUnusedBaseline(flags)[0]!);
   if (error instanceof ForcedStop) process.kill(process.pid, error.signal);
   if (error instanceof AdapterError) return printAdapterError(terminal, error);
   if (error) throw error;
@@ -55,6 +60,21 @@ export async function runAndReport(
   for (const pattern of baseline ? [] : report.findFixed()) terminal.warn(describeFixed(pattern, flags));
   const hasLoss = baseline !== undefined && !baseline.updated && baseline.lost.length > 0;
   if (hasLoss || checks.some(({ isProblem }) => isProblem)) terminal.exitCode = CHECK_FAILED;
+}
+
+/** Returns the first lines of a report whose run didn't reach its end. */
+function formatEarlyEnd(error: Error | undefined, flags: ConformanceFlags, columns: number | undefined): string {
+  if (!error) return "";
+  const reason = error instanceof KwireError ? error.reason : error.message;
+  const lines = [`The run ended early, so its results are incomplete: ${reason}`, ...describeUnusedBaseline(flags)];
+  return `${lines.map((line) => style("yellow", wrap(prose(oneLine(line)), columns))).join("\n")}\n\n`;
+}
+
+function describeUnusedBaseline({ baseline, updateBaseline }: ConformanceFlags): string[] {
+  if (baseline === undefined) return [];
+  return [
+    updateBaseline ? `kwire wrote no baseline to ${baseline}.` : `kwire didn't compare the run with ${baseline}.`,
+  ];
 }
 
 /** A client's result depends on its timing, so one pass doesn't show a fix. */

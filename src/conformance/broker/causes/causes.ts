@@ -1,70 +1,123 @@
-import { groupsByKey, type Some } from "../../../core/collections/index.ts";
+import { groupsByKey, groupsOf } from "../../../core/collections/index.ts";
+import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import { listSenders } from "../census/senders.ts";
 import type { CheckResult } from "../judge.ts";
-import { isInvalidRequest } from "../plan.ts";
+import { findOrigins, isCompanion } from "./consequences.ts";
 import { describeEffect, findFieldEffect } from "./effects.ts";
+import { type CheckFinding, type Finding, listCheckFindings, listObstacleFindings } from "./findings.ts";
 import { findSuspectShapes, listCommonSenders } from "./suspects.ts";
-import { BROKER_HARMS, type BrokerHarm, type FailureSymptom, findSymptom } from "./symptom.ts";
+import { BROKER_HARMS, type BrokerHarm } from "./symptom.ts";
+import { formatTitle, formatTraitTitle } from "./titles.ts";
+import { type FailedTrait, findFailedTrait, joinCommonSlips, listFaultyVersions } from "./traits.ts";
 
-/** Failed checks that show the same fault. */
+/** One thing to fix, with the checks and uses that show it. */
 export interface BrokerCause<Check extends CheckResult = CheckResult> {
   harm: BrokerHarm;
   /** What the broker does. */
+  title: string;
+  /** The title, and the check that shows it best. */
   summary: string;
   /** What that breaks. */
   effect: string;
+  losesData: boolean;
+  /** The fields that are only ever wrong together with the one in the title. */
+  otherFields: string[];
+  /** The versions that have the fault, if others get the same request right. */
+  versions: number[];
   /** What all its requests have, and no request that passed. It is a hint, and proves nothing. */
   shapes: string[];
   /** The clients of the census that send each of these shapes, and a version that failed. Without shapes, it is empty. */
   clients: string[];
-  /** The first one shows the fault best. */
-  checks: Some<Check>;
+  /** It has a `failure`, or else an `obstacle`. */
+  example: Check;
+  /** The failed checks, apart from the uses. One with several wrong fields can have several causes. */
+  checks: Check[];
+  /** The uses that it stops or makes unclear. */
+  uses: Check[];
+  /** The checks that were skipped because of it. */
+  blocked: CheckResult[];
 }
 
-/** A failed check with its symptom. */
-interface Finding<Check extends CheckResult = CheckResult> {
-  check: Check;
-  api: string;
-  symptom: FailureSymptom;
+/** The findings of one cause. */
+interface FindingGroup<Check extends CheckResult> {
+  /** Those with its symptom. */
+  direct: CheckFinding<Check>[];
+  companions: CheckFinding<Check>[];
+  sequels: CheckFinding<Check>[];
+  obstacles: Finding<Check>[];
+  trait?: FailedTrait;
 }
 
-/** No earlier failure excuses these. */
-const GRAVE_HARMS: readonly BrokerHarm[] = ["crash", "open-access", "unreadable"];
-/** These APIs change nothing that a later step reads. */
-const READING_APIS = /Describe|^List|^(?:Offset)?Fetch$|^(?:Metadata|FindCoordinator|OffsetForLeaderEpoch|Heartbeat)$/;
-
-/** Groups failures by their symptom, and puts the most harmful first. A failure that follows from another joins it. */
+/**
+ * Returns the list of things to fix: crashes and lost data, then what stops the most uses, then what blocks the most checks.
+ * @param reported the results to explain, in the order of their steps
+ * @param answered more requests that the broker has handled
+ */
 export function listCauses<Check extends CheckResult>(
-  failed: readonly Check[],
+  reported: readonly Check[],
   allChecks: readonly CheckResult[],
+  answered: readonly DecodedFrame[] = [],
 ): BrokerCause<Check>[] {
-  const findings = failed.map((check) => ({
-    check,
-    api: check.api ?? check.failure!.step.api,
-    symptom: findSymptom(check),
-  }));
-  const independent: Finding<Check>[] = [];
-  const sequels: { sequel: Finding<Check>; origin: Finding<Check> }[] = [];
-  for (const finding of findings) {
-    const origin = independent.findLast((earlier) => leadsTo(earlier, finding));
-    if (origin) sequels.push({ sequel: finding, origin });
-    else independent.push(finding);
+  const findings = reported.flatMap(listCheckFindings);
+  joinCommonSlips(findings);
+  const failedTrait = findFailedTrait(findings, allChecks);
+  const groups = groupFindings(findings, failedTrait);
+  for (const obstacle of reported.flatMap(listObstacleFindings)) {
+    const group =
+      groups.find(({ trait }) => trait?.explains(obstacle)) ??
+      groups.find((candidate) => isSameFault(candidate, obstacle));
+    if (group) group.obstacles.push(obstacle);
+    else groups.push({ direct: [], companions: [], sequels: [], obstacles: [obstacle] });
   }
-  const groups = groupsByKey(independent.toSorted(compareUrgency), ({ symptom }) => symptom.key);
-  const causes = new Map([...groups].map(([key, group]) => [key, describeCause(group, allChecks)]));
-  for (const { sequel, origin } of sequels) {
-    // A symptom that also shows by itself is the better explanation, unless the step reads back what the origin did.
-    const readsBack = haveSameRule(origin, sequel) && !READING_APIS.test(origin.api);
-    const cause = (!readsBack && causes.get(sequel.symptom.key)) || causes.get(origin.symptom.key)!;
-    cause.checks = [...cause.checks, sequel.check];
+  const blockedByFinding = listBlocked(findings, allChecks);
+  const causes = groups.map((group) => describeCause(group, blockedByFinding, allChecks, answered));
+  for (const cause of causes)
+    if (cause.harm === "crash" && cause.example.request && failedTrait?.trait.isIn(cause.example.request))
+      cause.effect = `Other requests ${failedTrait.trait.text} fail too. ${failedTrait.trait.advice}`;
+  return causes.sort((a, b) => RANKS.reduce((order, rank) => order || rank(b) - rank(a), 0));
+}
+
+const RANKS: readonly ((cause: BrokerCause) => number)[] = [
+  ({ harm }) => Number(harm === "crash"),
+  ({ harm, losesData }) => Number(harm === "open-access" || losesData),
+  ({ uses }) => uses.filter(({ result }) => result === "fail").length,
+  ({ blocked }) => blocked.length,
+];
+
+function groupFindings<Check extends CheckResult>(
+  findings: readonly CheckFinding<Check>[],
+  trait: FailedTrait | undefined,
+): FindingGroup<Check>[] {
+  const origins = findOrigins(findings);
+  const independent = findings.filter((finding) => !origins.has(finding)).sort(compareUrgency);
+  const groups = [
+    ...groupsByKey(independent, (finding) => (trait?.explains(finding) ? trait : finding.symptom.key)),
+  ].map(
+    ([key, direct]): FindingGroup<Check> => ({
+      direct: [...direct],
+      companions: [],
+      sequels: [],
+      obstacles: [],
+      ...(key === trait && { trait }),
+    }),
+  );
+  const homes = new Map<Finding, FindingGroup<Check>>();
+  const leading: FindingGroup<Check>[] = [];
+  for (const group of groups.toSorted((a, b) => b.direct.length - a.direct.length)) {
+    const home = leading.find(({ direct }) => isCompanion(group.direct, direct)) ?? group;
+    if (home === group) leading.push(group);
+    else home.companions = home.companions.concat(group.direct);
+    for (const finding of group.direct) homes.set(finding, home);
   }
-  return [...causes.values()];
+  for (const [sequel, origin] of origins) homes.get(origin)!.sequels.push(sequel);
+  return groups.filter((group) => leading.includes(group));
 }
 
 /** Within a harm, wrong values with a known effect and missing refusals come first, then the APIs of most clients. */
 function compareUrgency(a: Finding, b: Finding): number {
   const weigh = ({ api, symptom }: Finding): number =>
-    Number(findFieldEffect(api, symptom) !== undefined || symptom.errors?.got === "NONE");
+    Number(findFieldEffect(api, symptom) !== undefined || symptom.errors?.got === "NONE") +
+    Number(symptom.losesData === true);
   return (
     BROKER_HARMS.indexOf(a.symptom.harm) - BROKER_HARMS.indexOf(b.symptom.harm) ||
     weigh(b) - weigh(a) ||
@@ -72,44 +125,60 @@ function compareUrgency(a: Finding, b: Finding): number {
   );
 }
 
-/** Whether an earlier step of the same series has left another state than on Kafka, which a later one can see. */
-function leadsTo(earlier: Finding, later: Finding): boolean {
-  const [firstSeries, secondSeries] = [earlier, later].map(({ check }) => check.id.split("/", 2).join());
-  const { step, hasDoneItsWork, relation } = earlier.check.failure!;
-  if (firstSeries !== secondSeries || GRAVE_HARMS.includes(later.symptom.harm)) return false;
-  // Invalid requests run last, whatever their place in the series.
-  if (isInvalidRequest(step) && !isInvalidRequest(later.check.failure!.step)) return false;
-  // A refusal changes nothing, whichever error it has.
-  const { errors } = earlier.symptom;
-  if (errors && errors.expected !== "NONE" && errors.got !== "NONE") return false;
-  // A relation holds in any state.
-  if (relation || later.check.failure!.relation) return false;
-  if (!hasDoneItsWork && haveSameRule(earlier, later)) return true;
-  const hasLeftOtherState = (!hasDoneItsWork || step.keep !== undefined) && !READING_APIS.test(earlier.api);
-  return hasLeftOtherState && (later.symptom.field !== undefined || later.symptom.harm === "refused");
+/** A use only sends valid requests, so a check that Kafka refuses shows something else. */
+function isSameFault({ direct, companions, obstacles }: FindingGroup<CheckResult>, obstacle: Finding): boolean {
+  const { key, field } = obstacle.symptom;
+  return [...direct, ...companions, ...obstacles].some(
+    ({ api, symptom }) =>
+      !["wrong-error", "invalid-request"].includes(symptom.harm) &&
+      (symptom.key === key || (field !== undefined && symptom.field === field && api === obstacle.api)),
+  );
 }
 
-/** Checks of all kinds share the rule `each-entry`. */
-function haveSameRule(a: Finding, b: Finding): boolean {
-  const { rule } = a.check.failure!.step;
-  return rule === b.check.failure!.step.rule && rule !== "each-entry";
+/** Spare bytes block nothing, so the check's most harmful wrong value does. */
+function listBlocked(
+  findings: readonly CheckFinding[],
+  allChecks: readonly CheckResult[],
+): Map<Finding, readonly CheckResult[]> {
+  const skipped = groupsByKey(allChecks, ({ blockedBy }) => blockedBy);
+  const blockers = groupsOf(findings, ({ check }) => check.id).map(
+    (ofCheck) => ofCheck.find(({ failure }) => !failure.spareBytes) ?? ofCheck[0],
+  );
+  return new Map(blockers.map((finding) => [finding, skipped.get(finding.check.id) ?? []]));
 }
 
 function describeCause<Check extends CheckResult>(
-  group: readonly Finding<Check>[],
+  { direct, companions, sequels, obstacles, trait }: FindingGroup<Check>,
+  blockedByFinding: ReadonlyMap<Finding, readonly CheckResult[]>,
   allChecks: readonly CheckResult[],
+  answered: readonly DecodedFrame[],
 ): BrokerCause<Check> {
-  const { check, api, symptom } = group[0]!;
-  const { step, sent } = check.failure!;
-  const checks: Some<Check> = [check, ...group.slice(1).map((finding) => finding.check)];
-  const shapes = findSuspectShapes(checks, symptom.harm, allChecks);
+  const stop = obstacles.find(({ check }) => check.result !== "note");
+  const isLikeStop = ({ api, check, symptom }: Finding): boolean =>
+    api === stop?.api && check.version === stop.check.version && symptom.harm === direct[0]!.symptom.harm;
+  const shown = direct.find(isLikeStop) ?? direct[0] ?? stop ?? obstacles[0]!;
+  const { check: example, api, symptom } = shown;
+  const withSymptom = [...direct, ...obstacles];
+  const results = withSymptom.map(({ check }) => check);
+  const shapes = trait ? [] : findSuspectShapes(results, symptom.harm, allChecks, answered);
+  const title = trait ? formatTraitTitle(trait, direct) : formatTitle(shown, direct);
+  const isUnclear = example.result === "note";
+  const failed = [...(example.failure ? [shown] : []), ...direct, ...companions, ...sequels];
+  const unprepared = obstacles.flatMap(({ check }) => (check.preparation ? [check] : []));
   return {
-    harm: symptom.harm,
+    harm: isUnclear ? "unclear" : symptom.harm,
+    title: `${title}.`,
     // Without the check, it would read as if the API always did that.
-    summary: `${step.connection?.kind === "frames" ? sent : api} ${symptom.text}, in ${check.id}.`,
-    effect: describeEffect(api, symptom),
+    summary: `${title}, in ${example.id}.`,
+    effect: trait?.trait.advice ?? describeEffect(api, isUnclear ? { ...symptom, harm: "unclear" } : symptom),
+    losesData: [...direct, ...companions].some((finding) => finding.symptom.losesData),
+    otherFields: [...new Set(companions.flatMap(({ failure, symptom: { field } }) => (failure.field && field) || []))],
+    versions: listFaultyVersions(withSymptom, allChecks),
     shapes,
-    clients: listCommonSenders(shapes, checks),
-    checks,
+    clients: listCommonSenders(shapes, results),
+    example,
+    checks: groupsOf(failed, ({ check }) => check.id).map(([{ check }]) => check),
+    uses: obstacles.flatMap(({ check }) => (check.preparation ? [] : [check])),
+    blocked: [...new Set(failed)].flatMap((finding) => blockedByFinding.get(finding) ?? []).concat(unprepared),
   };
 }

@@ -1,6 +1,7 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { hasTrait } from "../../../core/error-traits/index.ts";
-import { type FailureSymptom, nameField } from "./symptom.ts";
+import { nameField } from "../judge.ts";
+import type { FailureSymptom } from "./symptom.ts";
 
 type Meanings = readonly (readonly [RegExp, string])[];
 
@@ -30,6 +31,7 @@ const ACTIVITIES: Meanings = [
 const FIELD_EFFECTS: Meanings = [
   [/ (?:host|port|nodeId|leaderId)$/, "Clients may go to the wrong broker."],
   [/^Produce baseOffset$/, "Producers report a wrong offset, or the log has other records than it should."],
+  [/^Produce store-once$/, "A producer's retry duplicates its records."],
   [/^Fetch records$/, "Consumers get fewer or more records than from Kafka."],
   [/^Fetch (?:key|value|headers|offset)$/, "Consumers get changed records."],
   [/^Fetch timestamp(?:Delta)?$/, "Consumers see wrong timestamps."],
@@ -57,6 +59,8 @@ export function describeEffect(api: string, symptom: FailureSymptom): string {
   const { harm, errors } = symptom;
   const activity = findMeaning(ACTIVITIES, api) ?? `use ${api}`;
   if (harm === "crash") return "If that repeats, one such request takes the broker away from all clients.";
+  if (harm === "missing-api") return `Clients need it to ${activity}.`;
+  if (harm === "unclear") return "kwire doesn't know whether the real library accepts that, so try it.";
   if (harm === "open-access") return "Anyone who reaches the port can use it.";
   if (harm === "invalid-request")
     return api === "Produce" && errors?.got === "NONE"

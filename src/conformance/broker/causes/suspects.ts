@@ -1,6 +1,7 @@
+import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import { listSenders, listVersionSenders } from "../census/senders.ts";
 import { listShapes } from "../census/shapes.ts";
-import { type CheckResult, hasPassed } from "../judge.ts";
+import { type CheckResult, hasPassed, isErrorRow, OUTCOME, RESPONDED } from "../judge.ts";
 import { isInvalidRequest } from "../plan.ts";
 import type { BrokerHarm } from "./symptom.ts";
 
@@ -17,6 +18,7 @@ export function findSuspectShapes(
   failed: readonly CheckResult[],
   harm: BrokerHarm,
   allChecks: readonly CheckResult[],
+  answered: readonly DecodedFrame[],
 ): string[] {
   // If Kafka refuses a valid request, the reason is the cluster's state.
   if (harm === "wrong-error" || !failed.every(isOrdinary)) return [];
@@ -24,9 +26,14 @@ export function findSuspectShapes(
   if (harm === "wrong-data") return [];
   const requests = failed.map(({ request }) => request!);
   // At the level `bytes`, a request also passes if it is refused.
-  const passed = allChecks.flatMap(({ id, result, request }) =>
-    hasPassed({ result }) && request?.api.name === requests[0]!.api.name && !id.startsWith("bytes/") ? [request] : [],
-  );
+  const failedIds = new Set(failed.map(({ id }) => id));
+  const passed = allChecks
+    .flatMap(
+      (check) =>
+        (wasHandled(check) && !failedIds.has(check.id) && !check.id.startsWith("bytes/") && check.request) || [],
+    )
+    .concat(answered)
+    .filter(({ api }) => api.name === requests[0]!.api.name);
   const passedVersions = new Set(passed.map(({ version }) => version));
   if (!requests.some(({ version }) => passedVersions.has(version))) return [];
   const passedShapes = new Set(passed.flatMap(listShapes));
@@ -46,9 +53,19 @@ export function listCommonSenders(shapes: readonly string[], failed: readonly Ch
   return senders.filter((client) => [versionSenders, ...otherSenders].every((others) => others.includes(client)));
 }
 
+/** A wrong field elsewhere doesn't change that the broker has understood a request. */
+function wasHandled({ result, failure, obstacle }: CheckResult): boolean {
+  if (!failure) return hasPassed({ result }) && !obstacle;
+  return (
+    failure.rows[OUTCOME] === RESPONDED &&
+    (failure.spareBytes !== undefined || (!failure.fault && !isErrorRow(failure.row!)))
+  );
+}
+
 /** Whether a check sends one valid request to the right broker, and its timing doesn't matter. */
 function isOrdinary({ request, failure }: CheckResult): boolean {
-  const { step } = failure!;
+  if (!failure) return Boolean(request);
+  const { step } = failure;
   return (
     Boolean(request) && !(isInvalidRequest(step) || step.connection || step.sendTo === "wrong-broker" || step.wait)
   );

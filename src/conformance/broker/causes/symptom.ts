@@ -1,18 +1,23 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
+import { counted } from "../../../core/text/index.ts";
 import type { Rows } from "../check.ts";
+import type { ReplyFault } from "../exchange.ts";
 import {
   type CheckFailure,
   type CheckResult,
   CRASHED,
   HAS_WAITED,
   isErrorRow,
+  nameError,
+  nameField,
   OUTCOME,
   RESPONDED,
   SERVED,
   SILENT,
 } from "../judge.ts";
 import { isInvalidRequest } from "../plan.ts";
+import type { UseSymptom } from "../uses/obstacle.ts";
 
 /** What a broker's fault does, from the worst down. */
 export const BROKER_HARMS = [
@@ -23,6 +28,9 @@ export const BROKER_HARMS = [
   "wrong-data",
   "wrong-error",
   "invalid-request",
+  // Only the uses have these.
+  "missing-api",
+  "unclear",
 ] as const;
 
 /** One of {@link BROKER_HARMS}. */
@@ -39,6 +47,8 @@ export interface FailureSymptom {
   field?: string;
   /** The names of both errors, if those differ. */
   errors?: { expected: string; got: string };
+  /** Whether something that the broker has confirmed is gone or changed. */
+  losesData?: boolean;
 }
 
 /** For these rules, a field is only how a check sees that something hasn't happened. */
@@ -48,6 +58,8 @@ const OMISSIONS: Readonly<Record<string, string>> = {
   "expire-rebalance": "a member stays after the rebalance timeout",
   "move-leader": "a reassignment hasn't finished",
 };
+
+const MISSING_RESPONSES = { closed: "closes the connection", silent: "gets no response" };
 
 /** Any other error leaves it open whether something has happened. */
 const ERRORS_OF_OMISSIONS: readonly (number | undefined)[] = [errorCodes.NONE, errorCodes.REBALANCE_IN_PROGRESS];
@@ -62,21 +74,69 @@ export function findSymptom({ api, failure }: CheckResult): FailureSymptom {
     : symptom;
 }
 
+/** Describes what has stopped a use, with the key that a check with the same fault has. */
+export function findObstacleSymptom(api: string, symptom: UseSymptom): FailureSymptom {
+  switch (symptom.kind) {
+    case "missing-api":
+      return createSymptom(api, "missing-api", "is missing");
+    case "unreachable":
+      return { ...createSymptom(api, "wrong-data", "returns an address that doesn't work"), field: "port" };
+    case "closed":
+    case "silent":
+      return createSymptom(api, "refused", MISSING_RESPONSES[symptom.kind]);
+    case "unreadable":
+      return describeFault(api, symptom.fault);
+    case "error":
+      return describeError(api, "", "NONE", symptom.error);
+    case "value":
+      return { ...createSymptom(api, "wrong-data", `returns the wrong \`${symptom.field}\``), field: symptom.field };
+  }
+}
+
+function createSymptom(api: string, harm: BrokerHarm, text: string): FailureSymptom {
+  return { harm, key: `${api} ${text}`, text };
+}
+
+function describeFault(api: string, fault: ReplyFault["kind"], spareBytes?: Uint8Array): FailureSymptom {
+  if (fault === "order") return { harm: "unreadable", key: "order", text: "gets the wrong correlation ID" };
+  if (spareBytes)
+    return {
+      harm: "unreadable",
+      key: `${api} spare`,
+      text: `returns ${counted(spareBytes.length, "byte")} after its last field`,
+    };
+  return createSymptom(api, "unreadable", `returns ${fault === "layout" ? "bytes" : "records"} that don't decode`);
+}
+
+/** Fewer records alone aren't lost, because the next request may return them. */
+function showsLoss(api: string, { row = "", rows, kafka, differingRows = [] }: CheckFailure): boolean {
+  const field = nameField(row);
+  if (api === "OffsetFetch") return field === "committedOffset" && rows[row] === "-1";
+  if (api !== "Fetch") return false;
+  if (field === "records") {
+    const watermark = row.replace(/records\.length$/, "highWatermark");
+    const findShortfall = (key: string): number => Number(kafka?.rows[key]) - Number(rows[key]);
+    return findShortfall(row) > 0 && findShortfall(row) === findShortfall(watermark);
+  }
+  return ["key", "value", "headers"].includes(field) && !differingRows.some((key) => key.endsWith(".offset"));
+}
+
 function describeDifference(api: string, failure: CheckFailure): FailureSymptom {
-  const { rows, row = "", fault, relation, kafka, step } = failure;
+  const { rows, row = "", fault, relation, kafka, step, culprit } = failure;
   const outcome = rows[OUTCOME];
   const isAwaited = step.connection?.kind === "awaited";
-  const ofApi = (harm: BrokerHarm, text: string): FailureSymptom => ({ harm, key: `${api} ${text}`, text });
+  const ofApi = (harm: BrokerHarm, text: string): FailureSymptom => createSymptom(api, harm, text);
   if (outcome === CRASHED) return ofApi("crash", "was the last request before the broker stopped");
   if (row === SERVED) return ofApi("open-access", "is served without a valid login");
-  if (fault === "order") return { ...ofApi("unreadable", "gets the wrong correlation ID"), key: "order" };
-  if (fault) return ofApi("unreadable", `returns ${fault === "layout" ? "bytes" : "records"} that don't decode`);
+  if (failure.isUnwanted) return createSymptom("Produce", "unreadable", "responds to a request with acks=0");
+  if (fault) return describeFault(api, fault, failure.spareBytes);
+  if (culprit) return createSymptom(culprit.api, "wrong-data", culprit.text);
   if (row === OUTCOME && outcome === RESPONDED) return ofApi("wrong-error", "gets a response, where Kafka disconnects");
   if (row === OUTCOME && outcome === SILENT && isAwaited)
     return { ...ofApi("wrong-data", "waits on after Kafka would respond"), field: "lateResponse" };
   if (row === OUTCOME) {
     const harm = (kafka?.rows[OUTCOME] ?? RESPONDED) === RESPONDED ? "refused" : "wrong-error";
-    return ofApi(harm, outcome === SILENT ? "gets no response" : "closes the connection");
+    return ofApi(harm, MISSING_RESPONSES[outcome === SILENT ? "silent" : "closed"]);
   }
   const errorCode = defaultCatalog().findError(nameError(rows[row] ?? ""))?.code;
   const isInconclusive = isErrorRow(row) && !ERRORS_OF_OMISSIONS.includes(errorCode);
@@ -90,25 +150,27 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
     const text = `returns ${got} for all entries at once, where Kafka gives each ${innerError}`;
     return { ...symptom, harm: "wrong-error", text, errors: { expected: innerError, got } };
   }
+  const field = nameField(row);
+  const isPosition = ["records", "highWatermark", "lastStableOffset", "abortedTransactions"].includes(field);
   const hasFewerRecords = Object.keys(rows).some(
     (key) => key.endsWith(".records.length") && Number(rows[key]) < Number(kafka?.rows[key]),
   );
-  if ((isAwaited && hasFewerRecords) || (row === HAS_WAITED && rows[row] === "false"))
+  if ((isAwaited && hasFewerRecords && isPosition) || (row === HAS_WAITED && rows[row] === "false"))
     return { ...ofApi("wrong-data", "responds without waiting for enough records"), field: "earlyResponse" };
   if (row.startsWith("(")) {
-    const field = row === HAS_WAITED && rows[row] === "true" ? "lateResponse" : "fact";
-    return { ...ofApi("wrong-data", `differs from Kafka on "${row.slice(1, -1)}"`), field };
+    if (row === HAS_WAITED)
+      return { ...ofApi("wrong-data", "waits where Kafka responds at once"), field: "lateResponse" };
+    return { ...ofApi("wrong-data", `differs from Kafka on "${row.slice(1, -1)}"`), field: "fact" };
   }
-  const field = nameField(row);
-  const wrongValue = failure.reason.endsWith("got null") ? "null for" : "a wrong";
+  if (field === "baseOffset" && step.rule === "store-once" && failure.surplusRecords! > 0)
+    return { ...ofApi("wrong-data", "stores a repeated batch again"), field: step.rule };
+  const wrongValue = failure.isNull ? "null for" : "the wrong";
   const text = `returns ${row.endsWith(".length") ? "the wrong number of" : wrongValue} \`${field}\``;
-  return { ...ofApi(relation?.isUnreadable ? "unreadable" : "wrong-data", text), field };
-}
-
-/** Returns the name of a row's field, or of the list whose length it has. */
-export function nameField(row: string): string {
-  const path = row.replace(/\.length$/, "").replaceAll(/\[\d+\]/g, "");
-  return path.slice(path.lastIndexOf(".") + 1);
+  return {
+    ...ofApi(relation?.isUnreadable ? "unreadable" : "wrong-data", text),
+    field,
+    losesData: showsLoss(api, failure),
+  };
 }
 
 /** Returns the error that all entries below an error code have, if they share one. */
@@ -117,10 +179,6 @@ function findInnerError(rows: Rows, outerRow: string): string | undefined {
   const innerRows = Object.keys(rows).filter((row) => row !== outerRow && row.startsWith(path) && isErrorRow(row));
   const names = new Set(innerRows.map((row) => nameError(rows[row]!)));
   return names.size === 1 && !names.has("NONE") ? [...names][0] : undefined;
-}
-
-function nameError(value: string): string {
-  return value.replace(/^([A-Z_]+) \(.*/, "$1");
 }
 
 function describeError(api: string, rule: string, expected: string, got: string): FailureSymptom {

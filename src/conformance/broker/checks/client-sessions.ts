@@ -5,8 +5,8 @@ import { exemptEvictedSession, keepPartition, keepSession, requireSession } from
 import { ADD_PARTITIONS, listValidTopics, produceToAll, secondOf } from "./several.ts";
 import * as shared from "./shared-steps.ts";
 
-function keepCluster(response: ResponseTo<"Metadata">): Partial<SeriesState> {
-  return { ...keepPartition(response), clusterId: response.clusterId };
+function keepCluster(response: ResponseTo<"Metadata">, series: SeriesState): Partial<SeriesState> {
+  return { ...keepPartition(response, series), clusterId: response.clusterId };
 }
 
 const limitSize = () => ({ partitionMaxBytes: 1 << 20 });

@@ -51,8 +51,10 @@ export const keepChange = (): Partial<SeriesState> => ({ hasChanged: true });
 export const keepTime = (): Partial<SeriesState> => ({ lastResponseTime: performance.now() });
 /** Keeps the ID of the fetch session. */
 export const keepSession = ({ sessionId }: ResponseTo<"Fetch">): Partial<SeriesState> => ({ sessionId });
-/** Keeps the first topic's first partition. */
-export const keepPartition = ({ topics }: Body): Partial<SeriesState> => ({ partition: topics[0]?.partitions[0] });
+/** Keeps the first partition of the series' topic. */
+export const keepPartition = ({ topics }: Body, { name }: SeriesState): Partial<SeriesState> => ({
+  partition: (topics.find((topic: Body) => topic.name === name) ?? topics[0])?.partitions[0],
+});
 /** Keeps the producer's ID and epoch. */
 export const keepProducer = ({ producerId, producerEpoch }: Body): Partial<SeriesState> => ({
   producerId,

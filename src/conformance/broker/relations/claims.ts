@@ -1,5 +1,7 @@
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import { type ByteFinder, createByteFinder } from "../byte-finder.ts";
+import type { Culprit } from "../judge.ts";
+import type { Observation } from "../observe.ts";
 import { MessageField } from "./field.ts";
 import type { ValueSightings, ValueSubject } from "./sightings.ts";
 
@@ -19,6 +21,8 @@ export interface Relation {
   mayChange?: boolean;
   /** Whether each response may have another value. Once Metadata has given two, any value is right. */
   mayRotate?: boolean;
+  /** The earlier request that is to blame, if it isn't the one whose response shows the fault. */
+  culprit?: Culprit;
 }
 
 /** How a value must compare with an earlier one. */
@@ -40,12 +44,23 @@ export const UNUSED: ValueComparison = { words: "another value than ", holds: (t
 export interface Mismatch {
   relation: Relation;
   field: string;
+  isNull: boolean;
   /** Returns undefined if newer sightings bear the claim out. */
   findReason(): string | undefined;
 }
 
+/** What a check knows about a response. */
+export interface CheckFacts {
+  /** Its rows, if the run sends the same request in each version. */
+  repeated?: Observation;
+  /** The paths of the fields that differ from Kafka's. Later responses aren't held against them. */
+  wrongFields?: ReadonlySet<string>;
+  /** The `message.timestamp.type` of its topic, unless the check accepts both. */
+  timestampType?: string;
+}
+
 /** A request and its response. */
-export interface DecodedExchange {
+export interface DecodedExchange extends CheckFacts {
   request: DecodedFrame;
   response: DecodedFrame;
   address: string;
@@ -82,10 +97,15 @@ export class Claims {
     return this.suite === 0 && this.api === "Metadata";
   }
 
+  /** Whether a field of the response is known to differ from Kafka's. */
+  isWrong({ path, isSent }: MessageField): boolean {
+    return !isSent && this.exchange.wrongFields?.has(path) === true;
+  }
+
   /** Adds a value that a subject may have. */
   note(subject: ValueSubject, field: MessageField): void {
     const { text, value } = field;
-    if (value !== undefined && !subject.has(text))
+    if (value !== undefined && !subject.has(text) && !this.isWrong(field))
       subject.add({ value: typeof value === "object" ? undefined : value, text, place: this.#describePlace(field) });
   }
 
@@ -154,7 +174,12 @@ export class Claims {
     const { text, path } = field;
     const reason = test(text);
     if (reason)
-      this.mismatches.push({ relation, field: path, findReason: () => (relation.mayChange ? test(text) : reason) });
+      this.mismatches.push({
+        relation,
+        field: path,
+        isNull: field.value === null,
+        findReason: () => (relation.mayChange ? test(text) : reason),
+      });
   }
 
   #describePlace({ path, isSent }: MessageField): string {

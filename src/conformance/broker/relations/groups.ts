@@ -1,4 +1,5 @@
 import { errorCodes } from "../../../core/messages/index.ts";
+import { FIRST_PERSISTENT_SUITE } from "../plan.ts";
 import { AT_LEAST, AT_MOST, type Claims, type Relation } from "./claims.ts";
 import { MessageField } from "./field.ts";
 
@@ -57,9 +58,12 @@ function relateJoin(claims: Claims): void {
   if (memberId) claims.match(MEMBER, response.get("memberId"), request.get("memberId"));
   claims.note(seen.memberId(groupId), response.get("memberId"));
   noteMember(claims, response.value.memberId);
+  const requiresId = exchange.response.version >= FIRST_WITH_REQUIRED_ID;
+  const isDirect = requiresId && !memberId && !request.value.groupInstanceId && !response.value.errorCode;
+  if (isDirect && claims.suite >= FIRST_PERSISTENT_SUITE) seen.hasDirectJoins = true;
   for (const member of response.list("members")) {
     relateMember(claims, groupId, member);
-    if (exchange.response.version >= FIRST_WITH_REQUIRED_ID && !member.value.groupInstanceId)
+    if (requiresId && !seen.hasDirectJoins && !member.value.groupInstanceId)
       claims.compare(MEMBER, seen.memberId(groupId), member.get("memberId"));
   }
 }

@@ -2,6 +2,7 @@ import { type RecordValue, readBatches } from "../../../core/records/index.ts";
 import { formatHeaders } from "../observe.ts";
 import { AT_LEAST, type Claims, type Relation } from "./claims.ts";
 import type { MessageField } from "./field.ts";
+import type { ValueSubject } from "./sightings.ts";
 import { listPartitions, relateLeaderEpoch } from "./topics.ts";
 
 const NOT_NULL: Relation = {
@@ -29,6 +30,15 @@ const MARKER: Relation = {
 const STORED: Relation = {
   suite: 2,
   text: "Kafka returns a record as it was produced. If Produce returned an append time, that is its timestamp.",
+};
+const NO_APPEND_TIME: Relation = {
+  suite: 5,
+  ruleId: "set-append-time",
+  text: "Kafka returns an append time of -1, unless the topic has LogAppendTime.",
+};
+const UNUSED_APPEND_TIME: Relation = {
+  ...STORED,
+  culprit: { api: "Produce", text: "returns the wrong `logAppendTimeMs`" },
 };
 const BATCH: Relation = {
   suite: 2,
@@ -82,15 +92,27 @@ function noteProduced(claims: Claims, name: string, partition: MessageField, sen
   const baseOffset = partition.get("baseOffset");
   if (producerId < 0n) claims.compare(NEXT_OFFSET, claims.seen.nextOffset(name), baseOffset, AT_LEAST);
   else claims.note(claims.seen.writer(name), batch.get("producerId"));
+  const time = partition.get("logAppendTimeMs");
   // For a repeated batch, Kafka returns the batch's own timestamp as the append time.
-  if (claims.seen.record(name, baseOffset.value, "key").list().length > 0) return;
+  const isOwnTime = producerId >= 0n && Number(time.value) === Number(batch.value.maxTimestamp);
+  const mayHaveTime = isOwnTime || (time.value > 0n && claims.exchange.timestampType !== "CreateTime");
+  const hasWrongTime = time.value !== -1n && !mayHaveTime && claims.suite >= NO_APPEND_TIME.suite;
+  if (claims.exchange.timestampType !== "LogAppendTime")
+    claims.require(NO_APPEND_TIME, time, "-1", () => !hasWrongTime);
+  if (claims.isWrong(baseOffset) || claims.seen.record(name, baseOffset.value, "key").list().length > 0) return;
   claims.note(claims.seen.producerEpoch(producerId), batch.get("producerEpoch"));
   claims.replace(claims.seen.nextOffset(name), baseOffset.as(baseOffset.value + BigInt(records.length)));
-  const time = partition.get("logAppendTimeMs");
-  const appended = time.value === -1n ? {} : { timestamp: time, timestampType: time.as("LogAppendTime") };
-  for (const [i, record] of batch.list("records").entries())
-    for (const [part, field] of Object.entries({ ...describeRecord(batch, record), ...appended }))
+  for (const [i, record] of batch.list("records").entries()) {
+    const parts = describeRecord(batch, record);
+    if (time.value !== -1n && !hasWrongTime)
+      Object.assign(parts, {
+        replacedTimestamp: parts.timestamp,
+        timestamp: time,
+        timestampType: time.as("LogAppendTime"),
+      });
+    for (const [part, field] of Object.entries(parts))
       claims.note(claims.seen.record(name, baseOffset.value + BigInt(i), part), field);
+  }
 }
 
 function relateFetched(claims: Claims, name: string, partition: MessageField, sent: MessageField | undefined): void {
@@ -102,12 +124,24 @@ function relateFetched(claims: Claims, name: string, partition: MessageField, se
     const { transactional, control } = batch.value;
     if (transactional || control) claims.compare(ABORTED, claims.seen.writer(name), batch.get("producerId"));
     if (control) relateMarker(claims, batch);
-    for (const record of batch.list("records"))
-      for (const [part, field] of Object.entries(describeRecord(batch, record)))
-        claims.compare(STORED, claims.seen.record(name, record.value.offset, part), field);
+    for (const record of batch.list("records")) relateStored(claims, name, batch, record);
     relateHeader(claims, batch, sent);
     relateLeaderEpoch(claims, name, batch.get("partitionLeaderEpoch"));
   }
+}
+
+function relateStored(claims: Claims, name: string, batch: MessageField, record: MessageField): void {
+  const parts = describeRecord(batch, record);
+  const findSubject = (part: string): ValueSubject => claims.seen.record(name, record.value.offset, part);
+  // If the record still has the producer's timestamp, as it should, then the append time was wrong.
+  const keepsOwnTime =
+    claims.exchange.timestampType !== "LogAppendTime" && findSubject("replacedTimestamp").has(parts.timestamp!.text);
+  for (const [part, field] of Object.entries(parts))
+    claims.compare(
+      keepsOwnTime && part.startsWith("timestamp") ? UNUSED_APPEND_TIME : STORED,
+      findSubject(part),
+      field,
+    );
 }
 
 function relateHeader(claims: Claims, batch: MessageField, sent: MessageField | undefined): void {

@@ -1,12 +1,12 @@
+import { groupsOf } from "../../../core/collections/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import type { Outgoing } from "../../../live/client/index.ts";
 import type { Endpoint } from "../../../traffic/capture/index.ts";
-import type { Difference } from "../judge.ts";
+import { type Difference, nameField } from "../judge.ts";
 import type { Links } from "../links.ts";
-import type { Observation } from "../observe.ts";
 import { relateCommonFields } from "./any-api.ts";
-import { Claims, type Mismatch } from "./claims.ts";
+import { type CheckFacts, Claims, type Mismatch } from "./claims.ts";
 import { relateGroups } from "./groups.ts";
 import { relateNodes } from "./nodes.ts";
 import { relateProducers } from "./producers.ts";
@@ -71,29 +71,37 @@ export class RunRelations {
     }
   }
 
-  /**
-   * Learns from a check's response, and returns the first field that breaks a relation.
-   * @param repeated the response's rows, if the run sends the same request in each version
-   */
+  /** Learns from a check's response, and returns the fields that break a relation, each name once. */
   async check(
     endpoint: Endpoint,
     request: Outgoing,
     response: DecodedFrame,
-    repeated?: Observation,
-  ): Promise<Difference | undefined> {
-    const claims = this.#read(endpoint, request, response, this.#suite);
-    if (!claims) return undefined;
-    if (repeated) relateVersions(claims, repeated);
-    for (const { relation, field, findReason } of await this.#reviewMismatches(endpoint, claims)) {
+    known: CheckFacts = {},
+  ): Promise<Difference[]> {
+    const claims = this.#read(endpoint, request, response, this.#suite, known);
+    if (!claims) return [];
+    if (known.repeated) relateVersions(claims, known.repeated);
+    const mismatches = await this.#reviewMismatches(endpoint, claims);
+    const differences = mismatches.flatMap(({ relation, field, isNull, findReason }): Difference[] => {
       const reason = findReason();
-      if (reason) return { reason, field, byteOffset: claims.findByte(field), row: field, fault: undefined, relation };
-    }
-    return undefined;
+      if (!reason) return [];
+      const { culprit } = relation;
+      return [
+        { reason, field, byteOffset: claims.findByte(field), row: field, fault: undefined, relation, culprit, isNull },
+      ];
+    });
+    return groupsOf(differences, ({ field }) => nameField(field!)).map(([first]) => first);
   }
 
-  #read(endpoint: Endpoint, { frame: request }: Outgoing, response: DecodedFrame, suite: number): Claims | undefined {
+  #read(
+    endpoint: Endpoint,
+    { frame: request }: Outgoing,
+    response: DecodedFrame,
+    suite: number,
+    known: CheckFacts = {},
+  ): Claims | undefined {
     if (request?.version !== response.version || request.error) return undefined;
-    const claims = new Claims(this.#sightings, { request, response, address: endpoint.text }, suite);
+    const claims = new Claims(this.#sightings, { ...known, request, response, address: endpoint.text }, suite);
     for (const relate of READERS) relate(claims);
     return claims;
   }

@@ -71,6 +71,8 @@ export class ValueSightings {
   readonly reconfiguredTopics: Set<string> = new Set();
   /** What the run gave up comparing, each with the reason. */
   readonly uncompared: Map<string, string> = new Map();
+  /** Whether members get their IDs as they join. Then a leader may list one whose response the run hasn't read. */
+  hasDirectJoins = false;
   #count = 0;
 
   /** Whether a value had to be dropped. */

@@ -10,7 +10,7 @@ import { type ConformanceFlags, chooseSuite } from "../flags.ts";
 import { printList } from "../report-parts.ts";
 import { runAndReport } from "../run-and-report.ts";
 import { formatBrokerReport, listLeftovers, toJunitCase } from "./broker-text.ts";
-import { formatUses } from "./uses-text.ts";
+import { countCells } from "./uses-text.ts";
 
 /** Runs `kwire conformance` on a broker. */
 export async function testBroker(
@@ -27,10 +27,10 @@ export async function testBroker(
   };
   const report = new BrokerReport({ ...flags, suite, to, connectionFlags, readTarget });
   if (flags.list) return listChecks(terminal, report, flags);
-  // The table is the first answer, so it doesn't wait for the other checks.
-  report.onUsesDone = async () => {
+  report.onUsesDone = () => {
+    const uses = report.listUses();
     terminal.showStatus("");
-    if (!flags.json) await terminal.write(formatUses(report, terminal.columns));
+    if (!flags.json && uses.length > 0) terminal.note(`${countCells(uses)}.`);
   };
   try {
     await runAndReport(terminal, flags, report, {

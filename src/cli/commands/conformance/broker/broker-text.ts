@@ -13,7 +13,10 @@ import { oneLine, style } from "../../../io/style.ts";
 import { table } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
 import { listSome } from "../report-parts.ts";
-import { failureDetails, failureLine, failureText, ruleLine } from "./failure-text.ts";
+import { countEffects, listHints } from "./cause-text.ts";
+import { failureDetails, failureLine, failureText, listOtherFailures, ruleLine } from "./failure-text.ts";
+import { listExchangeLines } from "./obstacle-text.ts";
+import { formatUses } from "./uses-text.ts";
 
 const SHOWN_APIS = 12;
 const SHOWN_UNCOMPARED = 5;
@@ -26,8 +29,11 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
   const wrapped = (text: string): string => wrap(text, columns);
   const { pass, note, fail, absent, skipped } = countResults(checks);
   const isSinceUses = report.options.suite >= USES_SUITE;
+  const uses = report.listUses();
+  const unclear = uses.filter(({ cell }) => cell === "unclear").length;
   const otherCounts = [
-    note > 0 && counted(note, "note"),
+    unclear > 0 && `${unclear} unclear`,
+    note > unclear && counted(note - unclear, "note"),
     skipped > 0 && `${skipped} skipped`,
     absent > 0 && `${absent} absent`,
   ];
@@ -41,18 +47,19 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
       ? style("red", `${counted(failed.length, "check")} failed, ${pass} passed${known}`)
       : style(error || missed > 0 ? "yellow" : "green", `${counted(pass, "check")} passed, none failed${known}`);
   const causes = report.listCauses();
-  const ending = pass + fail === 0 ? "no verdict. " : "the run ended early. ";
   const levels = [...groupsByKey(checks, ({ id }) => id.split("/")[0]!)].map(([level, results]) => {
     const { note: notes, timeout: _timeout, ...counts } = countResults(results);
     return { level, ...counts, ...(isSinceUses && { note: notes }) };
   });
+  const blockers = new Map(causes.flatMap(({ blocked }, index) => blocked.map(({ id }) => [id, index + 1])));
   const skips = groupsByKey(
     checks.filter(({ result }) => result === "skipped"),
-    ({ reason }) => reason!,
+    ({ id, reason }) => (blockers.has(id) ? `blocked by cause ${blockers.get(id)}` : reason!),
   );
   const reasons = [...skips].map(([reason, { length }]) => wrapped(prose(`${length} skipped: ${oneLine(reason)}`)));
   const parts = [
-    wrapped(prose(`${address}: ${error ? ending : ""}${verdict}${others}${strict}`)),
+    wrapped(prose(`${address}: ${verdict}${others}${strict}`)),
+    formatUses(uses, causes, columns),
     isSinceUses && !isController && wrapped(prose(describeMissingApis(report.listMissingApis()))),
     isController && wrapped(prose(CONTROLLER)),
     describeUncompared(report).map(wrapped).join("\n"),
@@ -88,16 +95,12 @@ function formatNotes(checks: readonly BrokerEntry[]): string[] {
   );
 }
 
-function formatCause(
-  { harm, summary, effect, clients, checks }: BrokerCause,
-  index: number,
-  columns: number | undefined,
-): string {
-  const senders = clients.length > 0 ? ` Senders include ${clients.join(", ")}.` : "";
+function formatCause(cause: BrokerCause, index: number, columns: number | undefined): string {
+  const { harm, summary, effect, clients } = cause;
+  const senders = clients.length > 0 ? [`Senders include ${clients.join(", ")}.`] : [];
   const number = `${index + 1}. `.padStart(4);
-  const text = prose(
-    `${style("red", harm)}: ${oneLine(summary)} ${effect}${senders} (${counted(checks.length, "check")})`,
-  );
+  const sentences = [summary, ...listHints(cause), effect, ...senders].join(" ");
+  const text = prose(`${style("red", harm)}: ${oneLine(sentences)} (${countEffects(cause)})`);
   return number + wrap(" ".repeat(number.length) + text, columns).trimStart();
 }
 
@@ -119,9 +122,24 @@ function toJunitResult(check: Reported<BrokerEntry>): JunitCase["result"] {
   if (result === "pass") return undefined;
   if (!isProblem) return { kind: "skipped", message: `${result === "fail" ? "known failure" : result}: ${reason}` };
   if (!failure && result === "fail")
-    return { kind: "failure", message: reason!, details: [...listMistakeLines(check), check.checkCommand].join("\n") };
+    return {
+      kind: "failure",
+      message: reason!,
+      details: [
+        ...listExchangeLines(check),
+        ...listMistakeLines(check),
+        ...(command ? [command] : []),
+        check.checkCommand,
+      ].join("\n"),
+    };
   if (!failure) return { kind: "failure", message: `skipped with --strict: ${reason}` };
   const lines = [ruleLine(failure), failureLine(check)];
-  const details = [...lines, ...failureDetails(failure, 160), ...listMistakeLines(check), command].join("\n");
+  const details = [
+    ...lines,
+    ...listOtherFailures(check),
+    ...failureDetails(failure, 160),
+    ...listMistakeLines(check),
+    command,
+  ].join("\n");
   return { kind: "failure", message: lines.join(" "), details };
 }

@@ -12,16 +12,22 @@ import { widest } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
 import { formatBytesAround } from "../bytes-around.ts";
 import { formatToCopy, listSome } from "../report-parts.ts";
+import { formatObstacle, LONGEST_COMMAND } from "./obstacle-text.ts";
 
 const ROWS_AROUND = 4;
 const MAX_EARLIER_STEPS = 6;
 const PIPE_WIDTH = 120;
-/** A longer `kwire send` command is only in the JSON and in the JUnit file. */
-const LONGEST_COMMAND = 160;
 
 /** Returns the evidence for a cause. Checks with the same mistake are printed once. */
-export function failureText(
-  { checks: [first, ...others], shapes }: BrokerCause<BrokerEntry>,
+export function failureText(cause: BrokerCause<BrokerEntry>, label: string, columns: number | undefined): string {
+  const { example, uses } = cause;
+  if (!example.failure) return formatObstacle(example, label, columns);
+  const use = uses.find(({ result }) => result === "fail") ?? uses[0];
+  return [formatFailure(cause, label, columns), ...(use ? [formatObstacle(use, label, columns)] : [])].join("\n\n");
+}
+
+function formatFailure(
+  { example: first, checks: [, ...others] }: BrokerCause<BrokerEntry>,
   label: string,
   columns: number | undefined,
 ): string {
@@ -44,7 +50,6 @@ export function failureText(
   const users = version === undefined ? [] : listVersionSenders(step.api, version);
   if (users.length > 0 && step.connection?.kind !== "frames")
     lines.push(paragraph(`Clients that send ${step.api} v${version} include ${users.join(", ")}.`));
-  if (shapes.length > 0) lines.push(paragraph(`No check passed in which ${shapes.join(", or ")}.`));
   if (others.length > 0) lines.push(paragraph(`Similar failures: ${listSome(others.map((other) => other.id))}`));
   return lines.join("\n");
 }
@@ -68,6 +73,11 @@ export function failureLine({ api, version, reason, failure }: CheckResult): str
   const { byteOffset, field } = failure!;
   const place = [api && `${api} v${version}`, byteOffset !== undefined && `byte 0x${byteOffset.toString(16)}`, field];
   return oneLine([place.filter(Boolean).join(", "), reason].filter(Boolean).join(": "));
+}
+
+/** Says what else is wrong in a check's response, with a line for each field. */
+export function listOtherFailures(check: CheckResult): string[] {
+  return (check.otherFailures ?? []).map((failure) => failureLine({ ...check, failure, reason: failure.reason }));
 }
 
 /** Returns the lines that show a failure: its bytes, and Kafka's response next to the broker's. */

@@ -1,0 +1,28 @@
+import type { BrokerCause } from "../../../../conformance/broker/index.ts";
+import { counted } from "../../../../core/text/index.ts";
+
+/** Returns the sentences that narrow down where a fault is. */
+export function listHints({ otherFields, versions, shapes }: BrokerCause): string[] {
+  return [
+    otherFields.length > 0 && `Also wrong: ${otherFields.map((field) => `\`${field}\``).join(", ")}.`,
+    versions.length > 0 && `It only shows in ${formatVersions(versions)}.`,
+    shapes.length > 0 && `It only shows when ${shapes.join(" and ")}.`,
+  ].filter((hint) => hint !== false);
+}
+
+/** Says what a fix would gain: `stops 2 uses, fails 5 checks, blocks 40`. */
+export function countEffects({ uses, checks, blocked }: BrokerCause): string {
+  const stopCount = uses.filter(({ result }) => result === "fail").length;
+  const counts = [
+    stopCount > 0 && `stops ${counted(stopCount, "use")}`,
+    uses.length > stopCount && `may stop ${counted(uses.length - stopCount, "use")}`,
+    checks.length > 0 && `fails ${counted(checks.length, "check")}`,
+    blocked.length > 0 && `blocks ${checks.length > 0 ? blocked.length : counted(blocked.length, "check")}`,
+  ];
+  return counts.filter(Boolean).join(", ");
+}
+
+function formatVersions(versions: readonly number[]): string {
+  const isRange = versions.length > 2 && versions.at(-1)! - versions[0]! === versions.length - 1;
+  return isRange ? `v${versions[0]} to v${versions.at(-1)}` : versions.map((version) => `v${version}`).join(", ");
+}

@@ -1,0 +1,58 @@
+import type { BrokerEntry } from "../../../../conformance/broker/index.ts";
+import { counted } from "../../../../core/text/index.ts";
+import { decodeResponse, outgoingOf, requestName } from "../../../../live/client/index.ts";
+import { formatMistakes } from "../../../io/mistakes-text.ts";
+import { oneLine, style } from "../../../io/style.ts";
+import { prose, wrap } from "../../../io/wrap.ts";
+import { formatBytesAround } from "../bytes-around.ts";
+import { formatToCopy } from "../report-parts.ts";
+
+const SHOWN_ENTRIES = 3;
+const LONGEST_MESSAGE = 600;
+/** A longer `kwire send` command is only in the JSON and in the JUnit file. */
+export const LONGEST_COMMAND = 160;
+const HEADINGS: Partial<Record<BrokerEntry["result"], string>> = { fail: "STOPS", note: "UNCLEAR", skipped: "SKIPPED" };
+
+/** Returns the evidence for a use that didn't pass, or for a check that got no topic. */
+export function formatObstacle(check: BrokerEntry, label: string, columns: number | undefined): string {
+  const { id, result, reason, mistakes, command, checkCommand } = check;
+  return [
+    `${style(result === "fail" ? "red" : "yellow", HEADINGS[result]!)} ${style("bold", id)}${label}`,
+    ...[oneLine(`${reason}.`), ...listExchangeLines(check)].map((line) => wrap(`  ${prose(line)}`, columns)),
+    ...(mistakes ? [wrap(formatMistakes(mistakes, "  "), columns)] : []),
+    ...(command && command.length <= LONGEST_COMMAND ? [formatToCopy(command)] : []),
+    formatToCopy(checkCommand),
+  ].join("\n");
+}
+
+/** Returns a line for the request that is to blame, and one for its response. */
+export function listExchangeLines({ obstacle }: BrokerEntry): string[] {
+  if (!obstacle?.exchange) return [];
+  const request = outgoingOf(obstacle.exchange.request);
+  const sent = `Request: ${requestName(request)} ${formatBody(request.frame?.body)}`;
+  const { response: bytes } = obstacle.exchange;
+  if (!bytes) return [sent, "Response: none"];
+  const response = decodeResponse(request, bytes);
+  const isReadable = response && (!response.error || response.error.code === "leftover");
+  return [
+    sent,
+    `Response: ${isReadable ? formatBody(response.body) : formatBytesAround(bytes, response?.error?.byteOffset)}`,
+  ];
+}
+
+function formatBody(body: unknown): string {
+  const text = formatValue(body);
+  return oneLine(text.length > LONGEST_MESSAGE ? `${text.slice(0, LONGEST_MESSAGE)}…` : text);
+}
+
+function formatValue(value: unknown): string {
+  if (value instanceof Uint8Array) return `<${counted(value.length, "byte")}>`;
+  if (typeof value === "string") return JSON.stringify(value);
+  if (typeof value !== "object" || value === null) return String(value);
+  if (!Array.isArray(value))
+    return `{${Object.entries(value)
+      .map(([key, field]) => `${key}: ${formatValue(field)}`)
+      .join(", ")}}`;
+  const more = value.length > SHOWN_ENTRIES ? [`${value.length - SHOWN_ENTRIES} more`] : [];
+  return `[${[...value.slice(0, SHOWN_ENTRIES).map(formatValue), ...more].join(", ")}]`;
+}

@@ -1,0 +1,97 @@
+/** Tells the findings that need a fix of their own from those that follow from another. @module */
+
+import { groupsByKey } from "../../../core/collections/index.ts";
+import { toHex } from "../../../core/wire/index.ts";
+import { findSubject, isReading, listNeeds } from "../going-on/state-parts.ts";
+import { isErrorRow } from "../judge.ts";
+import { isInvalidRequest } from "../plan.ts";
+import type { CheckFinding } from "./findings.ts";
+import type { BrokerHarm } from "./symptom.ts";
+
+/** No earlier failure excuses these. */
+const GRAVE_HARMS: readonly BrokerHarm[] = ["crash", "open-access", "unreadable"];
+const COMPARED_SPARE_BYTES = 32;
+
+/** Returns the origin of each finding that is only a consequence. The findings are in the order of their steps. */
+export function findOrigins<Found extends CheckFinding>(findings: readonly Found[]): Map<Found, Found> {
+  const origins = findMisreadValues(findings);
+  const sequels = new Map<Found, Found>();
+  for (const ofSeries of groupsByKey(findings, ({ check }) => check.id.split("/", 2).join()).values()) {
+    const earlier: Found[] = [];
+    for (const finding of ofSeries.filter((candidate) => !origins.has(candidate))) {
+      const origin = earlier.findLast((candidate) => leadsTo(candidate, finding));
+      if (origin) sequels.set(finding, origin);
+      // The first wrong value of a response is the most harmful one.
+      if (earlier.at(-1)?.check.id !== finding.check.id || earlier.at(-1)!.failure.spareBytes) earlier.push(finding);
+    }
+  }
+  const independent = findings.filter((finding) => !origins.has(finding) && !sequels.has(finding));
+  const byKey = groupsByKey(independent, ({ symptom }) => symptom.key);
+  for (const [sequel, origin] of sequels) {
+    // A symptom that also shows by itself is the better explanation, unless the step reads back what the origin did.
+    const readsBack = haveSameRule(origin, sequel) && !isReading(origin.api);
+    origins.set(sequel, (!readsBack && byKey.get(sequel.symptom.key)?.[0]) || (origins.get(origin) ?? origin));
+  }
+  return origins;
+}
+
+/**
+ * Spare bytes can also mean that a field before them is too much, so that the values after it are misread.
+ * They are only spare if the same ones follow a response whose errors and lists are right.
+ */
+function findMisreadValues<Found extends CheckFinding>(findings: readonly Found[]): Map<Found, Found> {
+  const responses = [...groupsByKey(findings, ({ check }) => check.id).values()].filter(
+    ([first]) => first.failure.spareBytes,
+  );
+  const describeEnd = ({ api, check, failure }: Found): string =>
+    `${api} v${check.version} ${toHex(failure.spareBytes!.subarray(0, COMPARED_SPARE_BYTES))}`;
+  const isStructural = ({ failure: { row = "" } }: Found): boolean => isErrorRow(row) || row.endsWith(".length");
+  const witnesses = responses.filter(
+    (ofResponse) => ofResponse[0].check.id.startsWith("behaviour") && !ofResponse.some(isStructural),
+  );
+  const harmlessEnds = new Set(witnesses.map(([spare]) => describeEnd(spare)));
+  const misread = responses.filter(([spare]) => !harmlessEnds.has(describeEnd(spare)));
+  return new Map(misread.flatMap(([spare, ...values]) => values.map((value) => [value, spare] as const)));
+}
+
+/** Whether an earlier step of the same series has left another state than on Kafka, which a later one can see. */
+function leadsTo(earlier: CheckFinding, later: CheckFinding): boolean {
+  const { step, hasDoneItsWork, relation } = earlier.failure;
+  if (hasDoneItsWork || earlier.check.id === later.check.id || GRAVE_HARMS.includes(later.symptom.harm)) return false;
+  // Invalid requests run last, whatever their place in the series.
+  if (isInvalidRequest(step) && !isInvalidRequest(later.failure.step)) return false;
+  // A refusal changes nothing, whichever error it has.
+  const { errors } = earlier.symptom;
+  if (errors && errors.expected !== "NONE" && errors.got !== "NONE") return false;
+  // A relation holds in any state, and a detour has built the state again.
+  if (relation || later.failure.relation || earlier.failure.wasBypassed) return false;
+  // A reading request only shows that something hasn't happened. Another such request may show it again.
+  if (haveSameRule(earlier, later) && (!isReading(earlier.api) || isReading(later.api))) return true;
+  const hasLeftOtherState = !isReading(earlier.api) && listNeeds(later.failure.step).includes(findSubject(step));
+  return hasLeftOtherState && (later.symptom.field !== undefined || later.symptom.harm === "refused");
+}
+
+/** Checks of all kinds share the rule `each-entry`. */
+function haveSameRule({ failure: a }: CheckFinding, { failure: b }: CheckFinding): boolean {
+  return a.step.rule === b.step.rule && a.step.rule !== "each-entry";
+}
+
+/**
+ * Whether a symptom is only another side of the same fault. Then it never shows without the leading one.
+ * And either that never shows without it, or both values are always wrong in the same way.
+ */
+export function isCompanion(companion: readonly CheckFinding[], leading: readonly CheckFinding[]): boolean {
+  if (leading[0]!.failure.fault || companion[0]!.failure.fault || leading[0]!.api !== companion[0]!.api) return false;
+  const leadingByCheck = new Map(leading.map((finding) => [finding.check.id, finding]));
+  if (!companion.every(({ check }) => leadingByCheck.has(check.id))) return false;
+  const isAlike = (finding: CheckFinding): boolean => areWrongAlike(finding, leadingByCheck.get(finding.check.id)!);
+  return new Set(companion.map(({ check }) => check.id)).size === leadingByCheck.size || companion.every(isAlike);
+}
+
+function areWrongAlike(a: CheckFinding, b: CheckFinding): boolean {
+  const [first, second] = [a, b].map(({ failure: { row = "", rows, kafka } }) => ({
+    got: Number(rows[row]),
+    distance: Number(rows[row]) - Number(kafka?.rows[row]),
+  }));
+  return first!.got === second!.got || first!.distance === second!.distance;
+}

@@ -1,0 +1,38 @@
+import type { CheckFailure, CheckResult } from "../judge.ts";
+import { type FailureSymptom, findObstacleSymptom, findSymptom } from "./symptom.ts";
+
+/** One thing that is wrong in a check or a use. */
+export interface Finding<Check extends CheckResult = CheckResult> {
+  /** Its `failure` or `obstacle` is that of this finding. */
+  check: Check;
+  api: string;
+  symptom: FailureSymptom;
+}
+
+/** A finding in a response that was compared with Kafka's. */
+export type CheckFinding<Check extends CheckResult = CheckResult> = Finding<Check> & { failure: CheckFailure };
+
+/** Returns a finding for each wrong field of a check. */
+export function listCheckFindings<Check extends CheckResult>(result: Check): CheckFinding<Check>[] {
+  if (!result.failure) return [];
+  const others = (result.otherFailures ?? []).map(
+    (failure): Check => ({
+      ...result,
+      failure,
+      reason: failure.reason,
+      ...(!failure.fault && { mistakes: undefined, malformed: undefined }),
+    }),
+  );
+  return [result, ...others].map((check) => {
+    const failure = check.failure!;
+    const api = failure.culprit?.api ?? ((!failure.isUnwanted && check.api) || failure.step.api);
+    return { check, failure, api, symptom: findSymptom(check) };
+  });
+}
+
+/** Returns what has stopped a use, or has left a check without its topic. */
+export function listObstacleFindings<Check extends CheckResult>(result: Check): Finding<Check>[] {
+  const check = result.preparation ? { ...result, ...result.preparation } : result;
+  const { obstacle, api = "The broker" } = check;
+  return obstacle ? [{ check, api, symptom: findObstacleSymptom(api, obstacle.symptom) }] : [];
+}

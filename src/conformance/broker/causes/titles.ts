@@ -1,0 +1,29 @@
+import { counted } from "../../../core/text/index.ts";
+import type { Finding } from "./findings.ts";
+import type { FailedTrait } from "./traits.ts";
+
+const NAMED_APIS = 3;
+
+/** Says what the broker does, without a full stop. */
+export function formatTitle(
+  { check: { failure, reason, preparation }, api, symptom }: Finding,
+  sharing: readonly Finding[],
+): string {
+  if (preparation) return `${api} ${symptom.text} when kwire creates a topic`;
+  if (!failure) return reason!.charAt(0).toUpperCase() + reason!.slice(1);
+  const subject = failure.step.connection?.kind === "frames" && !failure.isUnwanted ? failure.sent : api;
+  const otherApis = listApis(sharing.filter((other) => other.api !== api && other.symptom.text === symptom.text));
+  return `${subject} ${symptom.text}${otherApis ? ` (also ${otherApis})` : ""}`;
+}
+
+/** Says which requests the broker fails, without a full stop. */
+export function formatTraitTitle({ trait, failedCount, sentCount }: FailedTrait, findings: readonly Finding[]): string {
+  const share = failedCount === sentCount ? "All" : `${failedCount} of`;
+  return `${share} ${sentCount} requests ${trait.text} fail (${listApis(findings)})`;
+}
+
+function listApis(findings: readonly Finding[]): string {
+  const apis = [...new Set(findings.map(({ api }) => api))];
+  const more = apis.length > NAMED_APIS ? ` and ${counted(apis.length - NAMED_APIS, "more API")}` : "";
+  return apis.slice(0, NAMED_APIS).join(", ") + more;
+}

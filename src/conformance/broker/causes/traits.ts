@@ -1,0 +1,132 @@
+/** Finds the faults that aren't in one API's code, because they show in every request of some kind. @module */
+
+import { groupsByKey, groupsOf } from "../../../core/collections/index.ts";
+import type { ApiName } from "../../../core/messages/index.ts";
+import type { DecodedFrame } from "../../../core/protocol/index.ts";
+import type { Body } from "../check.ts";
+import { type CheckResult, hasPassed, isErrorRow, nameError } from "../judge.ts";
+import { isFlexible, needsTopicId } from "../request-frame.ts";
+import type { CheckFinding, Finding } from "./findings.ts";
+
+/** Something that requests of many APIs can have. */
+export interface RequestTrait {
+  /** Follows "requests". */
+  text: string;
+  /** Where to look. */
+  advice: string;
+  isIn(request: DecodedFrame): boolean;
+}
+
+const listTopics = ({ body }: { body: Body }): Body[] => body.topics ?? body.topicData ?? [];
+
+const TRAITS: readonly RequestTrait[] = [
+  {
+    text: "in a flexible version",
+    advice:
+      "Check the code that they share: both headers end with tagged fields, the client ID keeps its int16 length, and all other lengths are varints.",
+    // Many brokers ignore the body of ApiVersions, and its response keeps the old header.
+    isIn: ({ api, version }) => api.name !== "ApiVersions" && isFlexible(api.name as ApiName, version),
+  },
+  {
+    text: "that name a topic by its ID",
+    advice: "Check that the broker finds a topic by the ID that Metadata returns.",
+    isIn: ({ api, version }) => needsTopicId(api.name as ApiName, version),
+  },
+  {
+    text: "with several topics",
+    advice: "Check the loops that read and write the topics.",
+    isIn: (request) => listTopics(request).length > 1,
+  },
+  {
+    text: "with several partitions of a topic",
+    advice: "Check the loops that read and write the partitions.",
+    isIn: (request) =>
+      listTopics(request).some(
+        (topic) => (topic.partitions ?? topic.partitionData ?? topic.partitionIndexes)?.length > 1,
+      ),
+  },
+];
+
+/** A request that the broker misreads can pass by chance, if it is empty or should get an error. */
+const MIN_FAILED_SHARE = 0.75;
+const MIN_APIS_OF_TRAIT = 2;
+/** Two APIs can have the same slip by chance. */
+const MIN_APIS_OF_SHARED_CODE = 3;
+
+/** A trait whose requests the broker fails. */
+export interface FailedTrait {
+  trait: RequestTrait;
+  failedCount: number;
+  sentCount: number;
+  explains(finding: Finding): boolean;
+}
+
+/** Returns the first trait whose requests fail in several APIs, although other requests of these APIs work. */
+export function findFailedTrait(
+  findings: readonly CheckFinding[],
+  allChecks: readonly CheckResult[],
+): FailedTrait | undefined {
+  const brokenIds = new Set(findings.filter(isBroken).map(({ check }) => check.id));
+  const judged = allChecks.filter(({ request, failure, result }) => request && (failure || hasPassed({ result })));
+  for (const trait of TRAITS) {
+    const hasTrait = ({ request }: CheckResult): boolean => request !== undefined && trait.isIn(request);
+    // At the other levels, a misread request passes as long as it gets any response.
+    const sent = judged.filter(
+      (check) => hasTrait(check) && (check.id.startsWith("behaviour") || brokenIds.has(check.id)),
+    );
+    const failed = sent.filter(({ id }) => brokenIds.has(id));
+    const plainKeys = new Set(findings.flatMap(({ check, symptom }) => (hasTrait(check) ? [] : symptom.key)));
+    const workingApis = new Set(
+      judged.flatMap((check) => (hasTrait(check) || brokenIds.has(check.id) ? [] : check.api)),
+    );
+    const ofApis = groupsOf(sent, ({ api }) => api);
+    const failing = ofApis.filter((ofApi) => ofApi.filter(({ id }) => brokenIds.has(id)).length > ofApi.length / 2);
+    const isWidespread =
+      failed.length >= MIN_FAILED_SHARE * sent.length && failing.length >= MIN_FAILED_SHARE * ofApis.length;
+    const telling = findings.filter(
+      (finding) =>
+        isBroken(finding) &&
+        isAcceptedByKafka(finding) &&
+        !plainKeys.has(finding.symptom.key) &&
+        workingApis.has(finding.api),
+    );
+    if (!isWidespread || new Set(telling.map(({ api }) => api)).size < MIN_APIS_OF_TRAIT) continue;
+    const failingApis = new Set(failing.map(([{ api }]) => api));
+    const explains = ({ api, check, symptom }: Finding): boolean =>
+      hasTrait(check) && failingApis.has(api) && symptom.harm !== "crash";
+    return { trait, failedCount: failed.length, sentCount: sent.length, explains };
+  }
+  return undefined;
+}
+
+/** Whether a response is missing, unreadable, a refusal, or about something else than the request. */
+function isBroken({ symptom: { harm, field }, failure: { row = "", spareBytes } }: CheckFinding): boolean {
+  const isAboutOthers =
+    field === "name" || (row.endsWith(".length") && /^(?:topics|responses|results|groups|partition)/.test(field ?? ""));
+  return !spareBytes && (harm === "unreadable" || harm === "refused" || isAboutOthers);
+}
+
+/** If a request has a bad entry, that may be what the broker fails on. */
+function isAcceptedByKafka({ failure: { kafka } }: CheckFinding): boolean {
+  return Object.entries(kafka?.rows ?? {}).every(([row, value]) => !isErrorRow(row) || nameError(value) === "NONE");
+}
+
+/** Gives the same key to a slip that many APIs have in their common parts: spare bytes, or a wrong throttle time. */
+export function joinCommonSlips(findings: readonly CheckFinding[]): void {
+  const slips = findings.filter(({ failure, symptom }) => failure.spareBytes || symptom.field === "throttleTimeMs");
+  for (const [text, sharing] of groupsByKey(slips, ({ symptom }) => symptom.text))
+    if (new Set(sharing.map(({ api }) => api)).size >= MIN_APIS_OF_SHARED_CODE)
+      for (const { symptom } of sharing) symptom.key = text;
+}
+
+/** Returns the versions that show a symptom, if the same request was judged in other versions and doesn't. */
+export function listFaultyVersions(group: readonly Finding[], allChecks: readonly CheckResult[]): number[] {
+  if (group.some(({ api, check }) => api !== group[0]!.api || check.request?.api.name !== api)) return [];
+  const versions = new Set(group.map(({ check }) => check.request!.version));
+  const nameRequest = ({ id }: CheckResult): string => id.replace(/\/v\d+$/, "");
+  const requests = new Set(group.map(({ check }) => nameRequest(check)));
+  const hasGoodVersion = allChecks.some(
+    (check) => hasPassed(check) && requests.has(nameRequest(check)) && !versions.has(check.version!),
+  );
+  return hasGoodVersion ? [...versions].sort((a, b) => a - b) : [];
+}
