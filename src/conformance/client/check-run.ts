@@ -14,6 +14,7 @@ import {
 } from "./contract.ts";
 import { FailureTrail } from "./failure-trail.ts";
 import { ManualAdapter, type ServeListener } from "./manual-adapter.ts";
+import { joinOutcomes } from "./outcomes.ts";
 import { findRequestFlaws } from "./request-flaws.ts";
 import { SavedText } from "./saved-text.ts";
 import { listLines, type Repetition, type Transcript } from "./transcript.ts";
@@ -101,7 +102,8 @@ export class CheckRun {
       adapter.sendJob(job);
       do await this.#waitForClient();
       while (!this.#isOver(adapter));
-      return this.#conclude(adapter);
+      const flaws = [...this.state.flaws.values()].map((flaw) => this.#addEvidence(flaw, []));
+      return joinOutcomes([this.#conclude(adapter), ...flaws]);
     } finally {
       await adapter?.kill();
       server.close();
@@ -142,9 +144,9 @@ export class CheckRun {
     const { command, keepsOutput, serveListener } = this.#settings;
     const onLine: LineReader = (line, text) => {
       if (keepsOutput) this.#events.add(`${text}\n`);
-      const hadFailed = this.#hasFailed;
+      const earlier = this.#listFailures();
       const breach = this.#addEvent(line);
-      if (!breach) this.trail.addEvent(line as AdapterEvent, this.#hasFailed && !hadFailed);
+      if (!breach) this.trail.addEvent(line as AdapterEvent, this.#listFailures(earlier));
       return breach;
     };
     if (serveListener) return new ManualAdapter(serveListener, onLine);
@@ -153,15 +155,19 @@ export class CheckRun {
     return adapter;
   }
 
-  get #hasFailed(): boolean {
-    return this.state.judgement?.result === "fail";
+  #listFailures(except: readonly CheckJudgement[] = []): CheckJudgement[] {
+    const { judgement, flaws } = this.state;
+    const failures = [...flaws.values(), ...(judgement?.result === "fail" ? [judgement] : [])];
+    return failures.filter((failure) => !except.includes(failure));
   }
 
   #addCall(call: NodeCall): void {
-    const hadFailed = this.#hasFailed;
+    const earlier = this.#listFailures();
+    const api = call.decoded || call.refusal === "version" ? call.api : undefined;
     if (this.transcript.calls.length === 0 || call.faults.length > 0) this.state.markProgress();
     for (const { ruleId, reason, isTolerated, malformed } of findRequestFlaws(call)) {
-      if (!isTolerated || ruleId === this.#check.rule) this.state.judge({ result: "fail", reason, ruleId, malformed });
+      if (!isTolerated || ruleId === this.#check.rule)
+        this.state.judge({ result: "fail", reason, ruleId, malformed, api });
       else if (this.#remarks.size < MAX_REMARKS) this.#remarks.add(reason);
     }
     const acks = call.refusal ? undefined : call.decoded?.body.acks;
@@ -169,7 +175,7 @@ export class CheckRun {
       this.#wrongSetting = `expected a producer with acks=all (-1), got acks=${acks}`;
     this.#clientJudge.addCall?.(call);
     this.transcript.add(call);
-    if (this.#hasFailed && !hadFailed) this.trail.blame(call);
+    this.trail.blame(call, this.#listFailures(earlier));
     const { serveListener } = this.#settings;
     if (serveListener) for (const { text } of listLines([call])) serveListener.onExchange(text);
   }
@@ -226,8 +232,11 @@ export class CheckRun {
     if (!isTimeout && !loop && adapter.exitCode === undefined) return false;
     // An adapter that has printed no result may only have forgotten to flush.
     if (this.#resultCount > 0) this.#clientJudge.judgeUnfinished();
+    // A flaw that has just been found may be all that held the story up.
+    if (!state.judgement && state.advance()) return false;
     const harm = adapter.exitCode === undefined ? "stalled" : "stopped";
-    state.judge({ ...this.#judgeStop(adapter.exitCode, loop), harm, isStop: true });
+    const facts = { subject: state.awaited, hasLibraryError: this.#lastError !== undefined };
+    state.judge({ ...this.#judgeStop(adapter.exitCode, loop), ...facts, harm, isStop: true });
     return true;
   }
 
@@ -239,12 +248,12 @@ export class CheckRun {
           count >= (isTimeout ? LOOP.countAtTimeout : LOOP.count) && (hasRecords || durationMs >= PATIENCE_MS),
       );
     const { apis } = getRule(this.#check.rule);
-    return loops.find(({ text }) => apis.some(({ name }) => text.startsWith(`${name} `))) ?? loops[0];
+    return loops.find(({ api }) => apis.some(({ name }) => name === api)) ?? loops[0];
   }
 
   #judgeStop(exitCode: number | undefined, loop: Repetition | undefined): CheckJudgement {
     const { awaited, isOptional, cluster, judgement } = this.state;
-    const waiting = `while kwire waited for ${awaited}.${this.#quoteError()}`;
+    const waiting = `while kwire waited for ${awaited.text}.${this.#quoteError()}`;
     const hasReportedTrouble = cluster.script.hasBegun && this.#lastError !== undefined;
     if (exitCode !== undefined) {
       const mayStop = this.#clientJudge.mayStop?.() ?? (this.#check.mayGiveUp && !cluster.isClientAstray);
@@ -262,7 +271,7 @@ export class CheckRun {
         reason: `The client kept trying node ${hungNode.nodeId}, which hangs, ${waiting}`,
       };
     if (loop) {
-      const reason = `The client sent the same ${loop.text.split(" ")[0]} request ${loop.count} times ${waiting}`;
+      const reason = `The client sent the same ${loop.api} request ${loop.count} times ${waiting}`;
       return { result: isOptional ? "note" : "fail", reason, partition: loop.partition };
     }
     const span = this.transcript.isFull
@@ -306,7 +315,7 @@ export class CheckRun {
     }
     const facts = { check, ruleId: judgement?.ruleId ?? check.rule, remarks: [...this.#remarks] };
     if (!judgement) return { ...facts, result: "pass" };
-    const { result, reason, partition, malformed } = judgement;
+    const { result, reason } = judgement;
     if (result === "absent") return { ...facts, result, reason };
     const unoffered = calls.find(({ refusal }) => refusal === "api");
     if (unoffered && judgement.isStop)
@@ -315,11 +324,18 @@ export class CheckRun {
         result: "skipped",
         reason: `The client sent ${unoffered.api} v${unoffered.version}, which the scripted cluster doesn't offer.`,
       };
-    const ruleApis = getRule(facts.ruleId).apis.map(({ name }) => name);
-    const stderr = adapter.exitCode || result === "timeout" ? adapter.readStderr() : [];
+    return this.#addEvidence(judgement, adapter.exitCode || result === "timeout" ? adapter.readStderr() : []);
+  }
+
+  #addEvidence(judgement: CheckJudgement, stderr: readonly string[]): ClientResult {
+    const { result, reason, partition, malformed, ruleId = this.#check.rule } = judgement;
+    const ruleApis = getRule(ruleId).apis.map(({ name }) => name);
     const harm = hasFailed(judgement) ? (judgement.harm ?? "other") : undefined;
     return {
-      ...facts,
+      check: this.#check,
+      ruleId,
+      remarks: [...this.#remarks],
+      judgement,
       result,
       reason,
       harm,

@@ -2,6 +2,7 @@ import { getRule } from "../../core/rules/index.ts";
 import type { MalformedBytes } from "../../inspect/malformed/index.ts";
 import { FaultSchedule, parseFault, ScriptedCluster } from "../cluster/index.ts";
 import type { CaseFacts } from "./case-facts.ts";
+import { JUDGED_PROPERTIES, type PropertyFlaw, type PropertyName } from "./properties.ts";
 import { Transcript } from "./transcript.ts";
 
 /** What a failure does to an application, the worst first. */
@@ -9,6 +10,22 @@ export const CLIENT_HARMS = ["lost", "duplicated", "reordered", "stalled", "stop
 
 /** One of the {@link CLIENT_HARMS}. */
 export type ClientHarm = (typeof CLIENT_HARMS)[number];
+
+/** What a reason names, so that a bug report can show the steps that concern it. */
+export interface JudgedSubject {
+  /** The IDs of a producer's records. */
+  records?: readonly number[];
+  offsets?: readonly bigint[];
+  /** The partition of the offsets, if the judgement has none. */
+  partition?: string;
+  /** Whether the confirmation of the records is wrong. */
+  isConfirmation?: boolean;
+  /** Whether it is the application's call in progress. */
+  isCall?: boolean;
+}
+
+/** What a story waits for, such as `offset 3 of partition a-0`. It is false if nothing is missing. */
+export type MissingStep = string | (JudgedSubject & { text: string }) | false;
 
 /** Something that decides a check. */
 export interface CheckJudgement {
@@ -20,6 +37,13 @@ export interface CheckJudgement {
   ruleId?: string | undefined;
   /** The partition whose exchanges show it. */
   partition?: string | undefined;
+  subject?: JudgedSubject | undefined;
+  /** Set if only a property is wrong. */
+  flaw?: PropertyFlaw;
+  /** The API, if a request breaks the rule by itself. */
+  api?: string | undefined;
+  /** Whether the library had reported an error before it stalled or stopped. */
+  hasLibraryError?: boolean;
   /** The bytes that don't decode. */
   malformed?: MalformedBytes | undefined;
   /** The client only stopped or reported an error. It gave no wrong result. */
@@ -39,17 +63,21 @@ export class CheckState {
   readonly lacks: Set<string> = new Set();
   /** The first failure, or else the first other judgement. It ends the check. */
   judgement: CheckJudgement | undefined;
+  /** The first failure of each property. These don't end the check. */
+  readonly flaws: Map<PropertyName, CheckJudgement> = new Map();
   /** When the client last came closer to the end, in ms since 1970. */
   progressAt: number = Date.now();
   /** Whether the application has shut its consumer down, so that the adapter may exit. */
   isClosed = false;
   /** The rule for wrong data, if the check's own is only about progress. */
   readonly dataRule: string | undefined;
-  #awaited: { describeMissing: () => string | false; resolve: () => void } | undefined;
+  readonly #rule: string;
+  #awaited: { describeMissing: () => MissingStep; resolve: () => void } | undefined;
 
   constructor({ cluster = {}, partitionCount = 3, startOffset = 0n, rule, dataRule, faults }: CaseFacts) {
     this.isOptional = !/\bmust\b/.test(getRule(rule).text);
     this.cluster = new ScriptedCluster({ ...cluster, hasRaisedLimits: true });
+    this.#rule = rule;
     this.dataRule = dataRule;
     this.schedule = new FaultSchedule(this.cluster, faults?.map((line) => parseFault(line)) ?? []);
     if (faults) this.cluster.script.schedule = this.schedule;
@@ -61,13 +89,14 @@ export class CheckState {
       );
   }
 
-  /** What the story waits for: `offset 3 of partition a-0`. */
-  get awaited(): string {
-    return this.#awaited?.describeMissing() || "the client";
+  /** What the story waits for. */
+  get awaited(): JudgedSubject & { text: string } {
+    const missing = this.#awaited?.describeMissing() || "the client";
+    return typeof missing === "string" ? { text: missing } : missing;
   }
 
   /** Waits until nothing is missing. If the check ends before that, the story never goes on. */
-  until(describeMissing: () => string | false): Promise<void> {
+  until(describeMissing: () => MissingStep): Promise<void> {
     return new Promise((resolve) => {
       this.#awaited = { describeMissing, resolve };
     });
@@ -93,9 +122,37 @@ export class CheckState {
     if (!this.judgement || (isWorse && this.judgement.result !== "fail")) this.judgement = judgement;
   }
 
+  /** Reports a wrong property, and lets the story go on. */
+  addFlaw(
+    property: PropertyName,
+    facts: Pick<CheckJudgement, "reason" | "partition" | "subject">,
+    deviation = "",
+  ): void {
+    const { rule, ownRules = [], dependentRules = [] } = JUDGED_PROPERTIES[property];
+    const ruleId = this.chooseRule(rule, [...ownRules, ...dependentRules]);
+    if (!this.flaws.has(property))
+      this.flaws.set(property, { ...facts, result: "fail", ruleId, flaw: { property, deviations: new Map() } });
+    const judgement = this.flaws.get(property)!;
+    if (judgement.flaw!.deviations.has(deviation)) return;
+    judgement.flaw!.deviations.set(deviation, facts.reason);
+    // The report may show any of the reasons.
+    if (judgement.partition !== facts.partition) judgement.partition = undefined;
+  }
+
+  /** Returns the check's rule if it is among those that can explain a failure, and otherwise the general one. */
+  chooseRule(generalRule: string, specialRules: readonly string[]): string {
+    return !this.isOptional && specialRules.includes(this.#rule) ? this.#rule : generalRule;
+  }
+
   /** Reports that the client doesn't follow the check's rule. */
-  reportBreach(reason: string, partition?: string, harm?: ClientHarm): void {
-    this.judge({ result: this.isOptional && !(harm && this.dataRule) ? "note" : "fail", reason, partition, harm });
+  reportBreach(reason: string, partition?: string, harm?: ClientHarm, subject?: JudgedSubject): void {
+    this.judge({
+      result: this.isOptional && !(harm && this.dataRule) ? "note" : "fail",
+      reason,
+      partition,
+      harm,
+      subject,
+    });
   }
 
   /** Reports that the client doesn't use what the check is about. */

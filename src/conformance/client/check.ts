@@ -1,7 +1,7 @@
 import type { NodeCall } from "../cluster/index.ts";
 import type { MistakeEvidence } from "../shared/index.ts";
 import type { CaseFacts } from "./case-facts.ts";
-import type { CheckState, ClientHarm } from "./check-state.ts";
+import type { CheckJudgement, CheckState, ClientHarm } from "./check-state.ts";
 import type { AdapterEvent } from "./contract.ts";
 
 /** A case that is ready to run. */
@@ -50,4 +50,17 @@ export interface ClientResult extends MistakeEvidence {
   exchanges?: readonly string[];
   /** The end of the adapter's standard error, if it stopped or hung. */
   stderr?: readonly string[];
+  /** The facts behind a failure or a note. */
+  judgement?: CheckJudgement;
+  /** Whether its flaw needs the check's situation, because the controls don't show it. */
+  isSituational?: boolean;
+  /** With flaws, a check has several outcomes. These are the ones that didn't decide its result. */
+  others?: readonly ClientResult[];
+  /** The flaws that don't fail this check, because they fail a check of their own property. */
+  excusedFlaws?: { ruleId: string; reason: string; failsCheck: string }[];
+}
+
+/** Names the kind of client that a check tests. */
+export function nameRole({ action }: ClientCheck): string {
+  return action === "produce" ? "producer" : "consumer";
 }

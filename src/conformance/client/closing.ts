@@ -19,8 +19,9 @@ export async function waitForClose({ state, group, deliveries }: ConsumerTest): 
     const due = log.findNextOffset(deliveries.getPosition(log)!.reached);
     const committed = group.offsets.get(log)?.committedOffset ?? due;
     const reason = `The closed consumer has committed offset ${committed} of partition \`${log.name}\`, but it never delivered offset ${due}.`;
+    const subject = { offsets: [committed, due] };
     if (committed > due)
-      state.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition: log.name, harm: "lost" });
+      state.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition: log.name, subject, harm: "lost" });
     deliveries.optional.add(log.name);
   }
 }

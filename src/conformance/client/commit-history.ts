@@ -30,7 +30,8 @@ export class CommitHistory {
       if (assignmentCount > 1 || position?.hasSought || former?.connection !== connection) continue;
       if (offset >= former.offset) continue;
       const reason = `The commit of partition \`${partition}\` went back from offset ${former.offset} to ${offset}, without a seek or a rebalance.`;
-      this.#state.judge({ result: "fail", reason, ruleId: "commit-in-order", partition });
+      const subject = { offsets: [former.offset, offset] };
+      this.#state.judge({ result: "fail", reason, ruleId: "commit-in-order", partition, subject });
     }
   }
 
@@ -40,6 +41,7 @@ export class CommitHistory {
     const stored = this.#group.offsets.get(this.#state.cluster.getPartition(partition))?.committedOffset ?? -1n;
     if (this.#stored.has(`${partition} ${BigInt(offset)}`) || stored >= BigInt(offset)) return;
     const reason = `The library reported a commit of offset ${offset} for partition \`${partition}\`, but the coordinator hasn't stored it.`;
-    this.#state.judge({ result: "fail", reason, ruleId: "confirm-only-committed", partition });
+    const subject = { offsets: [BigInt(offset)] };
+    this.#state.judge({ result: "fail", reason, ruleId: "confirm-only-committed", partition, subject });
   }
 }

@@ -1,6 +1,6 @@
 import type { ScriptedCluster, ScriptedGroup, ScriptedLog } from "../cluster/index.ts";
 import { type BatchSpec, batch, writeBatches } from "./batch-spec.ts";
-import type { CheckState } from "./check-state.ts";
+import type { CheckState, MissingStep } from "./check-state.ts";
 import { CommitHistory } from "./commit-history.ts";
 import { DeliveredRecords } from "./deliveries.ts";
 
@@ -52,7 +52,7 @@ export class ConsumerTest {
     return this.state.until(() => {
       this.#judgeReadError();
       const missing = this.deliveries.findMissing();
-      return missing !== undefined && `offset ${missing.offset} of partition \`${missing.log.name}\``;
+      return missing !== undefined && describeRecord(missing.log, missing.offset);
     });
   }
 
@@ -60,7 +60,7 @@ export class ConsumerTest {
   async writeAfterStart(): Promise<void> {
     await this.state.until(() => {
       const log = this.deliveries.findUnstarted();
-      return log !== undefined && `a request for the end of partition \`${log.name}\``;
+      return log !== undefined && { text: `a request for the end of partition \`${log.name}\``, partition: log.name };
     });
     this.write([batch([0])]);
   }
@@ -71,10 +71,15 @@ export class ConsumerTest {
     this.#awaitsCommit = true;
     await this.state.until(() => {
       this.judgeExcessiveCommit();
-      const open = this.deliveries.logs.find((log) => this.group.offsets.get(log)?.committedOffset !== log.endOffset);
-      return open !== undefined && `a commit of offset ${open.endOffset} for partition \`${open.name}\``;
+      const open = this.deliveries.logs.find((log) => !this.#hasCommittedEnd(log));
+      return open !== undefined && describeCommit(open, open.endOffset);
     });
     this.#awaitsCommit = false;
+  }
+
+  #hasCommittedEnd(log: ScriptedLog): boolean {
+    const commit = this.group.offsets.get(log)?.committedOffset;
+    return commit === log.endOffset || (this.state.flaws.has("commit") && commit === log.endOffset - 1n);
   }
 
   /** Fails a commit after the end of a log. */
@@ -82,7 +87,13 @@ export class ConsumerTest {
     if (!this.group.excessiveCommit) return;
     const { partition, offset } = this.group.excessiveCommit;
     const reason = `The consumer committed offset ${offset} of partition \`${partition}\`, which is after the end of the log.`;
-    this.state.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition });
+    this.state.judge({
+      result: "fail",
+      reason,
+      ruleId: "commit-next-offset",
+      partition,
+      subject: { offsets: [offset] },
+    });
   }
 
   /** Waits for the consumer's next assignment. */
@@ -121,13 +132,25 @@ export class ConsumerTest {
         `Offset ${missing.offset} of partition \`${name}\` wasn't delivered, although the consumer fetched after it ${idleFetchCount} times.`,
         name,
         "lost",
+        { offsets: [missing.offset] },
       );
     }
     if (!this.#awaitsCommit) return;
     for (const [{ name, endOffset, idleFetchCount }, { committedOffset }] of this.group.offsets)
       if (committedOffset !== endOffset && idleFetchCount >= IDLE_FETCHES) {
         const reason = `The consumer delivered partition \`${name}\` up to offset ${endOffset - 1n}, but its commit stays at ${committedOffset}.`;
-        this.state.judge({ result: "fail", reason, ruleId: "commit-next-offset", partition: name });
+        const facts = { reason, partition: name, subject: { offsets: [endOffset - 1n, committedOffset] } };
+        if (committedOffset === endOffset - 1n) this.state.addFlaw("commit", facts);
+        else this.state.judge({ ...facts, result: "fail", ruleId: "commit-next-offset" });
       }
   }
+}
+
+/** Names a commit that a story waits for. */
+export function describeCommit({ name: partition }: ScriptedLog, offset: bigint): MissingStep {
+  return { text: `a commit of offset ${offset} for partition \`${partition}\``, partition, offsets: [offset] };
+}
+
+function describeRecord({ name: partition }: ScriptedLog, offset: bigint): MissingStep {
+  return { text: `offset ${offset} of partition \`${partition}\``, partition, offsets: [offset] };
 }

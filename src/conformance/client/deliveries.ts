@@ -1,8 +1,8 @@
 import type { NodeCall, ScriptedGroup, ScriptedLog } from "../cluster/index.ts";
 import type { CheckState, ClientHarm } from "./check-state.ts";
 import { type AdapterEvent, namePartition, SEEK } from "./contract.ts";
+import { DeliveredContent } from "./delivered-content.ts";
 import { Ownership } from "./ownership.ts";
-import { findDifference, toContent } from "./record-content.ts";
 import { StartingPoints } from "./starting-points.ts";
 
 /** How far a consumer has come in a partition. */
@@ -32,6 +32,7 @@ export class DeliveredRecords {
   readonly #positions = new Map<string, Position>();
   readonly #startingPoints = new Map<ScriptedLog, StartingPoints>();
   readonly #ownership: Ownership;
+  readonly #content: DeliveredContent;
   readonly #startsAtEnd: boolean;
   #knownAssignmentCount = 0;
 
@@ -40,6 +41,7 @@ export class DeliveredRecords {
     this.#state = state;
     this.#group = group;
     this.#ownership = new Ownership(state.cluster, group);
+    this.#content = new DeliveredContent(state);
     this.#startsAtEnd = startsAtEnd;
   }
 
@@ -120,22 +122,27 @@ export class DeliveredRecords {
 
   add(event: Extract<AdapterEvent, { event: "record" }>): void {
     const partition = namePartition(event);
-    const offset = BigInt(event.offset);
+    const position = this.#positions.get(partition);
+    const log = position && this.#state.cluster.getPartition(partition);
+    const offset = log ? this.#content.findOffset(log, event) : BigInt(event.offset);
+    const subject = { offsets: [offset] };
     const describe = (fact: string): string => `Offset ${offset} of partition \`${partition}\` was delivered${fact}.`;
     const reportPosition = (fact: string, harm: ClientHarm): void =>
-      this.#state.reportBreach(describe(fact), partition, harm);
+      this.#state.reportBreach(describe(fact), partition, harm, subject);
     // Wrong data is a fault even if the check's own rule leaves a choice.
     const report = (fact: string, ruleId = this.#state.isOptional ? "deliver-in-order" : undefined): void =>
-      this.#state.judge({ result: "fail", reason: describe(fact), ruleId, partition });
-    const position = this.#positions.get(partition);
-    if (!position) return report(", but the consumer doesn't have that partition");
-    const log = this.#state.cluster.getPartition(partition);
+      this.#state.judge({ result: "fail", reason: describe(fact), ruleId, partition, subject });
+    if (!position || !log) return report(", but the consumer doesn't have that partition");
     const batch = log.batches.find(({ records }) => records.some((record) => record.offset === offset));
     if (!batch) return report(", but the log has no record there");
+    if (batch.control) return report(", but it is a transaction's marker", "control-batch");
     if (!log.isVisible(batch))
-      return report(batch.control ? ", but it is a transaction's marker" : ", but its transaction isn't committed");
+      return report(
+        ", but its transaction isn't committed",
+        this.#state.chooseRule("skip-aborted", ["aborted-in-any-order"]),
+      );
     const reportRepeat = (fact: string, ruleId: string): void =>
-      this.#state.judge({ result: "fail", reason: describe(fact), ruleId, partition, harm: "duplicated" });
+      this.#state.judge({ result: "fail", reason: describe(fact), ruleId, partition, subject, harm: "duplicated" });
     if (this.#ownership.isForeign(log, offset))
       return reportRepeat(
         ", but it was written after the consumer had given up that partition",
@@ -145,6 +152,7 @@ export class DeliveredRecords {
     if (this.#startsAtEnd) followReset(position, log, offset, startingPoints.ends);
     if (position.awaitsEnd) return report(", but the consumer must begin at an end that ListOffsets has returned");
     if (offset < position.first) {
+      subject.offsets.push(position.first);
       const origin = this.#group.offsets.get(log)?.committedOffset === position.first ? ", the group's commit" : "";
       return report(`, but the consumer must begin at offset ${position.first}${origin}`, position.firstRule);
     }
@@ -152,20 +160,20 @@ export class DeliveredRecords {
       if (++position.rewindCount >= Math.max(1, this.#group.assignmentCount))
         return reportPosition(" again, without a rebalance", "duplicated");
       const commit = position.hasSought || position.isTruncated ? undefined : startingPoints.findIgnoredCommit(offset);
-      if (commit !== undefined)
+      if (commit !== undefined) {
+        subject.offsets.push(commit);
         return reportRepeat(` again, although the group had committed offset ${commit}`, "resume-at-commit");
+      }
       position.next = offset;
     }
     // After a rewind, another rebalance can take it forward to a later commit.
     const due = this.#findDue(position);
     const expected = log.findVisible(offset <= due ? offset : due)!;
+    subject.offsets.push(expected.offset);
     if (expected.offset !== offset && due < position.reached)
       return report(`, but after the seek, offset ${expected.offset} was next`, "seek-position");
     if (expected.offset !== offset) return reportPosition(`, but offset ${expected.offset} was skipped`, "lost");
-    const content = toContent(expected);
-    if (this.#state.lacks.has("timestamps")) content.timestamp = event.timestamp;
-    const difference = findDifference(content, event);
-    if (difference) return report(` with ${difference}`);
+    this.#content.judge(log, expected, event, describe);
     startingPoints.addDelivery(offset);
     position.next = offset + 1n;
     if (position.next <= position.reached) return;

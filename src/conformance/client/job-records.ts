@@ -1,7 +1,6 @@
-import type { RecordValue } from "../../core/records/index.ts";
-import type { ScriptedCluster } from "../cluster/index.ts";
+import type { ScriptedCluster, ScriptedLog } from "../cluster/index.ts";
 import type { AdapterEvent, AdapterRecord } from "./contract.ts";
-import { findDifference, toContent } from "./record-content.ts";
+import { toContent } from "./record-content.ts";
 
 const DAY_MS = 86_400_000;
 
@@ -30,10 +29,23 @@ export interface ProducerTraits {
   hasFaults: boolean;
 }
 
-/** Whether a record on the wire is this one of the job. */
-export function isSame(sent: JobRecord, record: RecordValue): boolean {
-  const timestamp = Number(record.timestamp);
-  return (sent.timestamp === timestamp || isLibraryTime(timestamp)) && !findChange(sent, toContent(record));
+/** Finds a record of a partition in the job by its value. If the library has changed that, the key and the timestamp do. */
+export function findSent(
+  records: readonly JobRecord[],
+  log: ScriptedLog,
+  content: AdapterRecord,
+): JobRecord | undefined {
+  const candidates = records.filter((record) => isAddressedTo(record, log));
+  return (
+    candidates.find(({ value }) => value === content.value) ??
+    candidates.find(({ value }) => !value && !content.value) ??
+    candidates.find(({ key, timestamp }) => key === content.key && timestamp === content.timestamp)
+  );
+}
+
+/** Whether a record may go to this partition. */
+export function isAddressedTo({ topic, partition }: JobRecord, log: ScriptedLog): boolean {
+  return log.topic === topic && log.index === (partition ?? log.index);
 }
 
 /** Whether a library has used its clock, or no timestamp. A job's timestamps are years ago. */
@@ -41,14 +53,18 @@ export function isLibraryTime(timestamp: number): boolean {
   return timestamp === -1 || Math.abs(Date.now() - timestamp) < DAY_MS;
 }
 
-/** Names what has changed in a record. Only the checks of timestamps object to the library's own time. */
-export function findChange(sent: JobRecord, stored: AdapterRecord): string | undefined {
-  return findDifference(sent, isLibraryTime(stored.timestamp) ? { ...stored, timestamp: sent.timestamp } : stored);
-}
-
-/** Returns each try to write a record. */
-export function listWrites({ writes }: ScriptedCluster, sent: JobRecord): ScriptedCluster["writes"] {
-  return writes.filter(({ batch }) => batch.records.some((record) => isSame(sent, record)));
+/** Returns each try to write one of a job's records. */
+export function listWrites(
+  { writes }: ScriptedCluster,
+  rounds: readonly JobRound[],
+  sent: JobRecord,
+): ScriptedCluster["writes"] {
+  const records = rounds.flatMap((round) => round.records);
+  return writes.filter(
+    ({ partition, batch }) =>
+      isAddressedTo(sent, partition) &&
+      batch.records.some((record) => findSent(records, partition, toContent(record)) === sent),
+  );
 }
 
 /** `a-0`, or undefined if the library chooses. */

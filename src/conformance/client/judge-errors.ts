@@ -23,11 +23,12 @@ export function judgeErrors(
   const hasStopped =
     followsRejection &&
     cluster.script.hasBegun &&
-    laterRecords.every((later) => listWrites(cluster, later).length === 0);
+    laterRecords.every((later) => listWrites(cluster, rounds, later).length === 0);
   const judgements = records.flatMap((record): CheckJudgement | [] => {
     if (record.outcome?.event !== "failed") return [];
     const partition = namePartition(record);
-    const writes = listWrites(cluster, record);
+    const subject = { records: [record.id] };
+    const writes = listWrites(cluster, rounds, record);
     const error = JSON.stringify(record.outcome.message);
     const describe = (how: string): string => `Record ${record.id} failed${how}. The library says: ${error}`;
     const misdirected = writes.filter(
@@ -37,19 +38,26 @@ export function judgeErrors(
       const reason = describe(
         ` after ${misdirected.length} tries at a wrong node, although Metadata had named the leader`,
       );
-      return { result: "fail", reason, partition };
+      return { result: "fail", reason, partition, subject };
     }
     if (writes.at(-1)?.errorCode === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER && !(mayGiveUp && recovers)) {
       const reason = describe(", because its sequence number isn't the next one");
-      return { result: "fail", reason, ruleId: sequenceRule ?? "sequence-numbers", partition };
+      return { result: "fail", reason, ruleId: sequenceRule ?? "sequence-numbers", partition, subject };
     }
     if (hasStopped) {
       const reason = describe(", because the producer sends nothing after a rejected batch");
-      return { result: "note", reason, ruleId: sequenceRule, partition, isStop: true, allowsExit: true };
+      return { result: "note", reason, ruleId: sequenceRule, partition, subject, isStop: true, allowsExit: true };
     }
     const how =
       writes.length === 0 ? ", and wasn't sent to its partition" : ", although the client could have recovered";
-    return { result, reason: describe(staysAstray ? astray : how), ruleId: sequenceRule, partition, isStop: true };
+    return {
+      result,
+      reason: describe(staysAstray ? astray : how),
+      ruleId: sequenceRule,
+      partition,
+      subject,
+      isStop: true,
+    };
   });
   if (judgements.length > 0 || end !== "commit" || committed !== false) return judgements;
   const reason = `The commit of round ${number} failed${staysAstray ? astray : ", although all its records were confirmed"}.`;

@@ -1,6 +1,6 @@
 import type { NodeCall } from "../cluster/index.ts";
 import type { CaseFacts } from "./case-facts.ts";
-import type { CheckState } from "./check-state.ts";
+import type { CheckState, MissingStep } from "./check-state.ts";
 import { type AdapterEvent, COMPRESSIONS } from "./contract.ts";
 import type { JobRecord, JobRound, ProducerTraits } from "./job-records.ts";
 import { judgeProducer } from "./judge-producer.ts";
@@ -52,10 +52,10 @@ export class ProducerTest {
   }
 
   /** Names the first result that the first rounds still lack. */
-  describeMissing(roundCount: number = this.rounds.length): string | false {
+  describeMissing(roundCount: number = this.rounds.length): MissingStep {
     for (const [index, { records, committed }] of this.rounds.slice(0, roundCount).entries()) {
       const record = records.find(({ outcome }) => !outcome);
-      if (record) return `the result of record ${record.id}`;
+      if (record) return { text: `the result of record ${record.id}`, records: [record.id] };
       if (this.#isTransactional && committed === undefined) return `the end of the transaction in round ${index}`;
     }
     return this.#awaitsClose && "the producer to close";

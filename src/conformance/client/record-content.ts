@@ -1,6 +1,7 @@
 import type { NewRecord } from "../../core/records/index.ts";
 import { toHex } from "../../core/wire/index.ts";
 import type { AdapterRecord } from "./contract.ts";
+import type { PropertyName } from "./properties.ts";
 
 /** The timestamp of a check's first record. */
 export const FIRST_TIME = 1_700_000_000_000;
@@ -38,13 +39,49 @@ export function toContent({ timestamp, key, value, headers = [] }: NewRecord): A
   };
 }
 
-/** Names the first difference: `the key null instead of ""`. */
-export function findDifference(expected: AdapterRecord, actual: AdapterRecord): string | undefined {
-  for (const part of ["timestamp", "key", "value", "headers"] as const) {
+/** A property of a record that a client has changed. */
+export interface RecordChange {
+  property: PropertyName;
+  /** How it has changed, in a form that is equal for other records with the same fault. */
+  deviation: string;
+  /** `the key null instead of ""`. */
+  text: string;
+}
+
+/** Compares each property of a record. */
+export function listChanges(expected: AdapterRecord, actual: AdapterRecord): RecordChange[] {
+  return (["value", "key", "headers", "timestamp"] as const).flatMap((part) => {
     const [wanted, got] = [formatPart(expected[part]), formatPart(actual[part])];
-    if (wanted !== got) return `the ${part} ${shorten(got)} instead of ${shorten(wanted)}`;
-  }
-  return undefined;
+    if (wanted === got) return [];
+    return {
+      ...classifyChange(part, expected, actual),
+      text: `the ${part} ${shorten(got)} instead of ${shorten(wanted)}`,
+    };
+  });
+}
+
+function classifyChange(
+  property: keyof AdapterRecord,
+  expected: AdapterRecord,
+  actual: AdapterRecord,
+): Omit<RecordChange, "text"> {
+  if (property === "timestamp") return { property, deviation: `${actual.timestamp - expected.timestamp}` };
+  if (property === "headers") return { property, deviation: compareHeaders(expected.headers, actual.headers) };
+  if (!expected[property] && !actual[property]) return { property: "nulls", deviation: `${actual[property]}` };
+  if (property === "key") return { property, deviation: actual.key ? "changed" : "dropped" };
+  // Nothing can be concluded from a wrong value, so each is a deviation of its own.
+  return { property, deviation: shorten(`${expected.value}`) };
+}
+
+function compareHeaders(expected: AdapterRecord["headers"], actual: AdapterRecord["headers"]): string {
+  if (actual.length !== expected.length) return actual.length > expected.length ? "added" : "dropped";
+  const [wanted, got] = [expected, actual].map((headers) =>
+    headers
+      .map((header) => formatPart([header]))
+      .sort()
+      .join(),
+  );
+  return wanted === got ? "reordered" : "changed";
 }
 
 function formatPart(part: AdapterRecord[keyof AdapterRecord]): string {

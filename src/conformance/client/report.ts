@@ -7,10 +7,12 @@ import {
   findMatches,
   hasFailed,
   LEFT_OUT,
+  type Reported,
   rejectUsage,
   selectChecks,
 } from "../shared/index.ts";
 import { CLIENT_CHECKS } from "./cases/all.ts";
+import { type ClientCause, listClientCauses } from "./causes.ts";
 import type { ClientCheck, ClientResult } from "./check.ts";
 import type { CheckRun } from "./check-run.ts";
 import { formatBugReport } from "./explore/bug-report.ts";
@@ -57,6 +59,11 @@ export class ClientReport extends AdapterReport<ClientEntry> {
     }
   }
 
+  /** Returns the things to fix, with lost and duplicated records first. It leaves out known failures. */
+  listCauses(): ClientCause<Reported<ClientEntry>>[] {
+    return listClientCauses(this.checks.filter(({ isKnown }) => !isKnown));
+  }
+
   protected async runAdapter(signal: AbortSignal): Promise<void> {
     const { command, timeoutMs, jobs = Math.min(16, 4 * availableParallelism()), save } = this.options;
     const { wanted, skipped } = selectChecks(this.allChecks, this.options);
@@ -96,12 +103,17 @@ export class ClientReport extends AdapterReport<ClientEntry> {
     const ruleApis = getRule(entry.ruleId).apis.map(({ name }) => name);
     return save?.(
       `${entry.id}.md`,
-      formatBugReport(entry, { library: run.library, adapterCommand, timeoutMs, steps: run.trail.listSteps(ruleApis) }),
+      formatBugReport(entry, {
+        library: run.library,
+        adapterCommand,
+        timeoutMs,
+        steps: run.trail.listSteps(ruleApis, entry.judgement),
+      }),
     );
   }
 
   protected listDetails(): object {
-    const checks = this.checks.map(({ id, result, reason, check, ruleId, remarks, ...entry }) => {
+    const checks = this.checks.map(({ id, result, reason, check, ruleId, remarks, excusedFlaws, ...entry }) => {
       const { exchanges, stderr, isKnown: known, command, capture, report, harm, mistakes } = entry;
       const { text: rule, page } = getRule(ruleId);
       const facts = { id, result, reason, ruleId, rule, page, latent: check.isLatent === true };
@@ -117,9 +129,14 @@ export class ClientReport extends AdapterReport<ClientEntry> {
         harm,
         mistakes,
       };
-      return { ...facts, remarks: remarks?.length ? remarks : undefined, ...evidence, ...entry.explored };
+      return { ...facts, remarks: remarks?.length ? remarks : undefined, excusedFlaws, ...evidence, ...entry.explored };
     });
-    return { checks, ...(this.allChecks !== CLIENT_CHECKS && { suite: null }) };
+    const causes = this.listCauses().map(({ failures, ...cause }) => ({
+      ...cause,
+      reason: failures[0].reason,
+      checks: failures.map(({ id }) => id),
+    }));
+    return { checks, causes, ...(this.allChecks !== CLIENT_CHECKS && { suite: null }) };
   }
 
   #toEntry(result: ClientResult, capture?: string): ClientEntry {

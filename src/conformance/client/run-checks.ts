@@ -3,6 +3,7 @@ import { KwireError } from "../../core/error/index.ts";
 import { AdapterError } from "../shared/index.ts";
 import type { ClientCheck, ClientResult } from "./check.ts";
 import { type AdapterSettings, CheckRun } from "./check-run.ts";
+import { type ControlResults, compareWithControls } from "./controls.ts";
 
 interface ClientRunOptions extends AdapterSettings {
   /** How many checks run at once. */
@@ -15,21 +16,39 @@ interface ClientRunOptions extends AdapterSettings {
 const MAX_FIRST_TIMEOUTS = 3;
 
 /**
- * Runs checks in parallel. When it returns or throws, all adapters have ended.
+ * Runs checks in parallel, and the controls that their failures need. When it returns or throws, all adapters have ended.
  * @throws AdapterError if the adapter breaks its contract; KwireError if it can't be started, or after the signal
  */
 export async function runClientChecks(checks: readonly ClientCheck[], options: ClientRunOptions): Promise<void> {
   await loadCodecs();
   const stop = followInterrupt(options.signal);
   const results: ClientResult[] = [];
+  const started = new Map<ClientCheck, Promise<ClientResult>>();
+  // A run has all its traffic, so it is only kept until its result is reported.
+  const unreported = new Map<ClientCheck, CheckRun>();
+  const runOnce = (check: ClientCheck): Promise<ClientResult> => {
+    if (!started.has(check)) {
+      const hasWorked = results.some(({ result }) => result === "pass");
+      const run = new CheckRun(check, { ...options, hasWorked, signal: stop.signal });
+      unreported.set(check, run);
+      started.set(check, run.run());
+    }
+    return started.get(check)!;
+  };
+  const controls: ControlResults = {
+    isChosen: (check) => checks.includes(check),
+    getResult: (check) =>
+      runOnce(check).catch((error) => (error instanceof AdapterError ? undefined : Promise.reject(error))),
+  };
   const runAll = async (queue: Iterable<ClientCheck>): Promise<void> => {
     for (const check of queue) {
       stop.signal.throwIfAborted();
-      const hasWorked = results.some(({ result }) => result === "pass");
-      const run = new CheckRun(check, { ...options, hasWorked, signal: stop.signal });
-      const result = await run.run();
+      const alone = await runOnce(check);
+      // With --serve, the user would have to start the adapter for each control.
+      const result = options.serveListener ? alone : await compareWithControls(alone, controls);
       results.push(result);
-      options.onResult(result, run);
+      options.onResult(result, unreported.get(check)!);
+      unreported.delete(check);
       // A folder of cases may have nothing but stalls.
       if (result.result === "timeout" && !check.caseFile) throwIfAlwaysHanging(results, result);
     }

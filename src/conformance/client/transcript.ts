@@ -1,6 +1,7 @@
-import { groupsByKey } from "../../core/collections/index.ts";
+import { groupsOf } from "../../core/collections/index.ts";
+import { errorCodes } from "../../core/messages/index.ts";
 import { writeFrameCapture } from "../../live/record/index.ts";
-import type { NodeCall } from "../cluster/index.ts";
+import type { CallLine, NodeCall } from "../cluster/index.ts";
 
 const MAX_CALLS = 3000;
 const MAX_BYTES = 4 << 20;
@@ -10,15 +11,13 @@ const SHOWN_FAULT_LINES = 8;
 /** A diagram also shows so many pinned lines from the start, and as many from the end. */
 const SHOWN_PINNED_LINES = 12;
 /** A client repeats these on a timer, whether or not it is stuck. */
-const PERIODIC = /^(?:Metadata|ApiVersions|SaslAuthenticate) |^OffsetCommit .* OK$/;
-/** Every join begins with MEMBER_ID_REQUIRED. */
-const ERROR = /→ (?!MEMBER_ID_REQUIRED)(?:[A-Z_]{3,}|error \d+|the connection closes|no response)$/;
+const PERIODIC_APIS = ["Metadata", "ApiVersions", "SaslAuthenticate"];
 /** The APIs that write or read a partition's log. */
 const LOG_APIS = ["Produce", "EndTxn", "Fetch"];
 
 /** The same request with the same result, several times. */
 export interface Repetition {
-  text: string;
+  api: string;
   partition: string | undefined;
   count: number;
   /** From the first time to the last. */
@@ -33,6 +32,8 @@ export interface TranscriptLine extends TranscriptStep {
   partition: string | undefined;
   time: number;
   hasFault: boolean;
+  /** Undefined for a fault. */
+  source?: CallLine;
   /** Whether it is about something that the failure's reason names. */
   isPinned?: boolean;
 }
@@ -42,6 +43,21 @@ export interface TranscriptStep {
   text: string;
   /** What goes wrong in it. */
   mark?: string | undefined;
+  /** The parts of the text, if it is about a request. */
+  exchange?: ShownExchange | undefined;
+  /** How often it happened in a row. */
+  count?: number;
+}
+
+/** A request with either a fault or a result, or with neither if it is refused. */
+export interface ShownExchange {
+  /** `Fetch v12`. */
+  message: string;
+  nodeId: number;
+  fault?: string;
+  request?: string;
+  response?: string;
+  closesConnection?: boolean;
 }
 
 /** The exchanges of one check. */
@@ -73,15 +89,15 @@ export class Transcript {
   /** Returns the exchanges since a time, the most repeated first. */
   listRepetitions(since: number): Repetition[] {
     const lines = listLines(this.calls.filter(({ requestedAt }) => requestedAt > since)).filter(
-      ({ text }) => !PERIODIC.test(text),
+      (line) => !isPeriodic(line),
     );
-    return [...groupsByKey(lines, ({ text }) => text)]
-      .map(([text, same]) => ({
-        text,
+    return groupsOf(lines, ({ text }) => text)
+      .map((same) => ({
+        api: same[0].api,
         partition: same[0].partition,
         count: same.length,
         durationMs: same.at(-1)!.time - same[0].time,
-        hasRecords: /^Fetch .* → batch/.test(text),
+        hasRecords: same[0].source?.batches !== undefined,
       }))
       .sort((a, b) => b.count - a.count);
   }
@@ -98,7 +114,7 @@ export class Transcript {
       return this.calls
         .slice(-SHOWN_EXCHANGES)
         .map(({ api, version, nodeId }) => `${api} v${version} to node ${nodeId}`);
-    return shortenLines(all, ruleApis, partition).map(({ text }) => text);
+    return shortenLines(all, ruleApis, partition).map(({ text, count }) => text + describeCount(count));
   }
 
   /** Writes all exchanges as pcapng. */
@@ -128,7 +144,7 @@ export function shortenLines(
       line.hasFault ||
       line.isPinned ||
       line.mark ||
-      ERROR.test(line.text) ||
+      isError(line) ||
       (apis.includes(line.api) && (!partition || (line.partition ?? partition) === partition)),
   );
   const runs: (TranscriptLine & { count: number })[] = [];
@@ -146,21 +162,57 @@ export function shortenLines(
     ...runs.filter(({ mark }) => mark),
     ...runs.slice(-SHOWN_EXCHANGES),
   ]);
-  return runs.flatMap((run, i) => {
-    if (shown.has(run)) return { text: run.count > 1 ? `${run.text} (${run.count} times)` : run.text, mark: run.mark };
+  return runs.flatMap((run, i): TranscriptStep | [] => {
+    if (shown.has(run)) return run;
     return shown.has(runs[i - 1]!) ? { text: "…" } : [];
   });
 }
 
 /** Returns the exchanges of some calls, one for each partition. */
 export function listLines(calls: readonly NodeCall[]): TranscriptLine[] {
-  return calls.flatMap(({ api, version, nodeId, lines, faults, requestedAt }) =>
-    [...faults.map((fault) => ({ partition: undefined, text: `[${fault}]` })), ...lines].map(({ partition, text }) => ({
-      api,
-      text: `${api} v${version} to node ${nodeId}${text.startsWith("→") ? "" : ":"} ${text}`,
-      partition,
-      time: requestedAt,
-      hasFault: faults.length > 0,
-    })),
-  );
+  return calls.flatMap((call) => [...listFaultLines(call), ...call.lines.map((line) => describeLine(call, line))]);
+}
+
+/** Returns a line for each fault that has hit a call. */
+export function listFaultLines(call: NodeCall): TranscriptLine[] {
+  return call.faults.map((fault) => makeLine(call, `: [${fault}]`, { fault }));
+}
+
+/** Puts one result of a call into words. */
+export function describeLine(call: NodeCall, source: CallLine): TranscriptLine {
+  const { partition, result, isLost, ending } = source;
+  const request = [partition, source.request].filter(Boolean).join(" ");
+  const response = isLost ? `${result} (never arrives)` : result;
+  const parts = { request, response, closesConnection: ending === "close" };
+  return { ...makeLine(call, `${request && `: ${request}`} → ${response}`, parts), partition, source };
+}
+
+/** Makes a line that names a call's message and node, followed by the details. */
+export function makeLine(call: NodeCall, details = "", parts: Partial<ShownExchange> = {}): TranscriptLine {
+  const { api, version, nodeId, faults, requestedAt } = call;
+  const message = `${api} v${version}`;
+  return {
+    api,
+    text: `${message} to node ${nodeId}${details}`,
+    exchange: { message, nodeId, ...parts },
+    partition: undefined,
+    time: requestedAt,
+    hasFault: faults.length > 0,
+  };
+}
+
+/** Returns the words after a step that has happened several times. */
+export function describeCount(count = 1): string {
+  return count > 1 ? ` (${count} times)` : "";
+}
+
+function isPeriodic({ api, source }: TranscriptLine): boolean {
+  const hasSucceeded = source?.errorCode === 0 && !source.ending && !source.isLost;
+  return PERIODIC_APIS.includes(api) || (api === "OffsetCommit" && hasSucceeded);
+}
+
+/** Every join begins with MEMBER_ID_REQUIRED. */
+function isError({ source }: TranscriptLine): boolean {
+  if (!source || source.isLost) return false;
+  return source.ending !== undefined || (source.errorCode !== 0 && source.errorCode !== errorCodes.MEMBER_ID_REQUIRED);
 }

@@ -32,6 +32,24 @@ export type GivenOffset =
   | { kind: "commit" | "end"; partition: string; offset: bigint }
   | { kind: "records"; partition: string; offset: bigint; lastOffset: bigint };
 
+/** What a request asked about one partition or as a whole, and its result. */
+export interface CallLine {
+  partition: string | undefined;
+  /** For a reader, like `result`. */
+  request: string;
+  result: string;
+  /** 0 without an error. */
+  errorCode: number;
+  /** The offsets that the request or the result names. */
+  offsets?: readonly (bigint | undefined)[];
+  /** The batches that a Fetch returns. */
+  batches?: readonly { baseOffset: bigint; lastOffset: bigint }[];
+  /** Set if the line says what the client gets instead of a response. */
+  ending?: "close" | "silence";
+  /** Whether a fault keeps the result from the client. */
+  isLost?: boolean;
+}
+
 /** One request, and what the cluster did with it. */
 export class NodeCall {
   readonly connection: NodeConnection;
@@ -50,8 +68,7 @@ export class NodeCall {
   validationError = 0;
   /** Set if the request has another version. */
   offeredVersions: string | undefined;
-  /** What happened, for a reader. A line about a partition names it in `partition`. */
-  readonly lines: { partition: string | undefined; text: string }[] = [];
+  readonly lines: CallLine[] = [];
   /** How the response is sent. With `half` and `close`, the connection ends. */
   delivery: "whole" | "byte-by-byte" | "half" | "close" | "none" = "whole";
   /** What the faults of a schedule did at this request. */
@@ -86,8 +103,14 @@ export class NodeCall {
   }
 
   /** Adds a line of the form `request → result`. An error replaces the result. */
-  addLine(partition: string | undefined, request: string, errorCode: number | undefined, result = "OK"): void {
+  addLine(
+    partition: string | undefined,
+    request: string,
+    errorCode: number | undefined,
+    result = "OK",
+    facts: Pick<CallLine, "offsets" | "batches" | "ending"> = {},
+  ): void {
     const error = errorCode ? (defaultCatalog().findError(errorCode)?.name ?? `error ${errorCode}`) : undefined;
-    this.lines.push({ partition, text: [partition, request, "→", error ?? result].filter(Boolean).join(" ") });
+    this.lines.push({ partition, request, result: error ?? result, errorCode: errorCode ?? 0, ...facts });
   }
 }

@@ -112,6 +112,8 @@ export class ScriptedCluster {
     batch: ScriptedBatch;
     errorCode: number;
     original: ScriptedBatch | undefined;
+    /** Whether it has added the batch to the log, even if it then got an error. */
+    isAppended: boolean;
     call: NodeCall;
     /** Whether it went to a wrong node after Metadata had named the leader. */
     wasLeaderKnown: boolean;

@@ -2,7 +2,7 @@
 
 export { startNewEpoch } from "./apis/transactions.ts";
 export { holdUntil } from "./apis/wait.ts";
-export type { GivenOffset, NodeCall } from "./call.ts";
+export type { CallLine, GivenOffset, NodeCall } from "./call.ts";
 export { type ClusterTraits, LOGIN, MAX_MISDIRECTED, ScriptedCluster } from "./cluster.ts";
 export { CLUSTER_FAULT_KINDS } from "./faults/kinds.ts";
 export { type ClusterFault, parseFault } from "./faults/parse-fault.ts";

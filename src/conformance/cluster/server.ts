@@ -103,9 +103,8 @@ function serveConnection(cluster: ScriptedCluster, socket: Socket, nodeId: numbe
     const frame = await respond(cluster, call);
     if (isSilent()) call.delivery = "none";
     else if (socket.destroyed && cluster.script.schedule) call.delivery = "close";
-    if (cluster.script.schedule && call.delivery !== "whole")
-      for (const line of call.lines) line.text += " (never arrives)";
-    if (isSilent()) call.addLine(undefined, "", 0, "no response");
+    if (cluster.script.schedule && call.delivery !== "whole") for (const line of call.lines) line.isLost = true;
+    if (isSilent()) call.addLine(undefined, "", 0, "no response", { ending: "silence" });
     const closes = call.delivery === "close" || call.delivery === "half";
     if (call.delivery === "half") call.responseBytes = frame!.subarray(0, frame!.length >> 1);
     else if (!closes && call.delivery !== "none") call.responseBytes = frame;
@@ -115,6 +114,7 @@ function serveConnection(cluster: ScriptedCluster, socket: Socket, nodeId: numbe
         call.refusal === "expired" ? "after the login has expired" : "",
         0,
         "the connection closes",
+        { ending: "close" },
       );
     call.respondedAt = Date.now();
     listener.onCall(call);

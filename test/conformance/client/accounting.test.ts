@@ -46,7 +46,7 @@ testHistories(PRODUCER!, [
   [
     "a copy in another partition",
     [write([0]), write([0], { index: 1 }), confirm(0)],
-    "fail write-once: Offset 100 of partition `a-1` has record 0, which the job sends to `a-0`.",
+    "fail chosen-partition: Offset 100 of partition `a-1` has record 0, which the job sends to `a-0`.",
   ],
 ]);
 

@@ -44,8 +44,8 @@ function format(entry: Partial<ClientEntry>, facts: Partial<RunFacts> = {}): str
 async function trace(check: ClientCheck, history: Step[]): Promise<string[]> {
   const spy = vi.spyOn(CheckRun.prototype, "run");
   try {
-    const { reason } = await runHistory(check, history);
-    const steps = (spy.mock.contexts[0] as CheckRun).trail.listSteps(["Produce"]);
+    const { reason, judgement } = await runHistory(check, history);
+    const steps = (spy.mock.contexts[0] as CheckRun).trail.listSteps(["Produce"], judgement);
     return [reason!, ...steps.map(({ text, mark }) => (mark ? `${text} <- ${mark}` : text))];
   } finally {
     spy.mockRestore();
@@ -84,9 +84,9 @@ test("a title only names a fault if the case has one", () => {
 });
 
 test("only a stall says that the library's error wasn't fatal", () => {
-  const reason = 'No progress. The library says: "oops"';
-  expect(format({ harm: "stalled", reason })).toContain("wasn't fatal");
-  expect(format({ harm: "stopped", reason }) + format({ harm: "stalled", reason: "No progress." })).not.toContain(
+  const judgement = { result: "fail", reason: "", hasLibraryError: true } as const;
+  expect(format({ harm: "stalled", judgement })).toContain("wasn't fatal");
+  expect(format({ harm: "stopped", judgement }) + format({ harm: "stalled", reason: "No progress." })).not.toContain(
     "fatal",
   );
 });
@@ -105,12 +105,16 @@ test.each([
 });
 
 test("a library's text stays text", () => {
-  const exchanges = ["Fetch v12 to node 1: [the request is lost]", "…", "Metadata v12 to node 2: topic <b>;# → OK"];
+  const exchanges = [
+    { text: "", exchange: { message: "Fetch v12", nodeId: 1, fault: "the request is lost" } },
+    { text: "…" },
+    { text: "", exchange: { message: "Metadata v12", nodeId: 2, request: "topic <b>;#", response: "OK" } },
+  ];
   const report = format(
     { reason: "```", stderr: ["\u001b[31merror\u001b[0m\tin\0\u202e\r"] },
     {
       library: { name: "`@a\n# b", version: "\u202e", settings: { a: "\n````" } },
-      steps: [...exchanges.map((text) => ({ text })), { text: "Application: x to node 1;\nend", mark: "Here" }],
+      steps: [...exchanges, { text: "x to node 1;\nend", mark: "Here" }],
     },
   );
   expect(report).toContain("# `\\u0060@a\\u000a# b \\u202e`: the producer");
@@ -164,9 +168,9 @@ test("the diagram has both writes of a duplicate, and marks the second", async (
   ]);
   expect(steps.slice(0, 5).map((step) => step.replace(/^Produce .*? a-0 /, ""))).toEqual([
     "Record 0 is stored 2 times in partition `a-0`.",
-    "1 record (with record 0), producer 7/0, sequence 0 → offset 0",
-    "1 record (with record 0), producer 7/0, sequence 0 → offset 0, as a retry",
-    "1 record (with record 0), producer 7/1, sequence 0 → offset 1 <- Record 0 is stored again, with a new epoch",
+    "1 record, producer 7/0, sequence 0 (with record 0) → offset 0",
+    "1 record, producer 7/0, sequence 0 (with record 0) → offset 0, as a retry",
+    "1 record, producer 7/1, sequence 0 (with record 0) → offset 1 <- Record 0 is stored again, with a new epoch",
     "…",
   ]);
 });
@@ -181,7 +185,7 @@ test("the diagram has the Fetch of a skipped offset, and marks the delivery afte
     "Offset 2 of partition `a-0` was delivered, but offset 1 was skipped.",
     "Fetch v12 to node 1: a-0 from 0 → batches 0-1, 2-3, 4",
     "…",
-    "Application: The application gets offset 2 of a-0 <- The failure shows here",
+    "The application gets offset 2 of a-0 <- The failure shows here",
   ]);
 });
 
@@ -208,10 +212,10 @@ test("a stall has no mark", async () => {
 test("the diagram has a case's polls, and marks a call that doesn't return", async () => {
   const check = makeCheck({ workload: "classic", calls: ["assign a-0", "poll", "seek a-0 +2", "poll"] });
   const returned = print({ event: "returned" });
-  expect((await trace(check, [connect, returned, returned])).filter((step) => step.startsWith("Application"))).toEqual([
-    "Application: The call assign returns",
-    "Application: The call poll returns",
-    "Application: The call seek a-0 to 2 doesn't return <- The failure shows here",
+  expect((await trace(check, [connect, returned, returned])).filter((step) => step.startsWith("The call"))).toEqual([
+    "The call assign returns",
+    "The call poll returns",
+    "The call seek a-0 to 2 doesn't return <- The failure shows here",
   ]);
 });
 
@@ -219,7 +223,7 @@ test("the diagram of a wrong result has no call that hangs", async () => {
   const check = makeCheck({ workload: "classic", calls: ["assign a-0", "poll", "close"] });
   const steps = await trace(check, [connect, print({ event: "returned" }), deliver([1])]);
   expect(steps.filter((step) => step.includes("<-"))).toEqual([
-    "Application: The application gets offset 1 of a-0 <- The failure shows here",
+    "The application gets offset 1 of a-0 <- The failure shows here",
   ]);
 });
 

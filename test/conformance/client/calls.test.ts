@@ -2,7 +2,17 @@
 import { expect, test } from "vitest";
 import { toCheck } from "../../../src/conformance/client/fault-cases/case-check.ts";
 import { type CaseSpec, completeCase } from "../../../src/conformance/client/fault-cases/fault-case.ts";
-import { connect, deliver, exit, print, runHistory, type Step, testHistories, wait } from "./made-up-client.ts";
+import {
+  connect,
+  deliver,
+  exit,
+  fetchFrom,
+  print,
+  runHistory,
+  type Step,
+  testHistories,
+  wait,
+} from "./made-up-client.ts";
 
 const makeCheck = (calls: string, spec: Partial<CaseSpec> = {}) =>
   toCheck(completeCase({ id: calls, workload: "classic", calls: calls.split(", "), ...spec }));
@@ -41,7 +51,7 @@ testHistories(makeCheck("assign a-0, poll limit=2, close"), [
   [
     "a changed record",
     [...START, deliver([0], { value: null })],
-    'fail deliver-in-order: In call 2 (`poll limit=2`), offset 0 of partition `a-0` was delivered with the value null instead of "v0".',
+    'fail opaque-bytes: In call 2 (`poll limit=2`), offset 0 of partition `a-0` was delivered with the value null instead of "v0".',
   ],
   [
     "another partition",
@@ -56,7 +66,7 @@ testHistories(makeCheck("assign a-0, poll limit=2, close"), [
   [
     "a close that commits nothing",
     [...START, ...poll(0, 1), done],
-    "fail commit-next-offset: After the close, the coordinator has no commit for partition `a-0`, but the consumer commits automatically, and delivered offset 1.",
+    "note clean-close: After the close, the coordinator has no commit for partition `a-0`, but the consumer commits automatically, and delivered offset 1.",
   ],
   ["a close that fails", [...START, ...poll(0, 1), refused], `note: In call 3 (\`close\`), ${HEALTHY}`],
   [
@@ -153,10 +163,27 @@ testHistories(makeCheck("assign a-0, poll, seek-to-start a-0, poll, seek-to-end 
 ]);
 
 const JOINED = [...START, move("assigned"), ...poll(0), ...poll(1)];
+const BUFFERED =
+  "In call 5 (`poll`), offset 2 of partition `a-0` was delivered during a pause. The library had already fetched it.";
 const PAUSED = "In call 5 (`poll`), offset 2 of partition `a-0` was delivered, but the partition is paused.";
 
 testHistories(makeCheck("subscribe a, poll, poll, pause a-0, poll, resume a-0, poll, close", MANUAL), [
   ["a pause", [...JOINED, done, ...poll(), done, ...poll(2), done], "pass"],
+  [
+    "a record that was fetched before the pause",
+    [fetchFrom(4n), fetchFrom(4n), fetchFrom(0n), ...JOINED, done, ...poll(2), done, ...poll(3), done],
+    `note pause-partition: ${BUFFERED}`,
+  ],
+  [
+    "a Fetch that was on its way",
+    [...JOINED, done, fetchFrom(2n), ...poll(2), done, ...poll(3), done],
+    `note pause-partition: ${BUFFERED}`,
+  ],
+  [
+    "a second Fetch in the pause",
+    [...JOINED, done, fetchFrom(4n), fetchFrom(2n), ...poll(2)],
+    `fail pause-partition: ${PAUSED}`,
+  ],
   ["a record in the pause", [...JOINED, done, ...poll(2)], `fail pause-partition: ${PAUSED}`],
   [
     "a pause that a rebalance makes fail",

@@ -83,7 +83,7 @@ testHistories(PRODUCER, [
   [
     "a lost record after an unknown API",
     [sendUnoffered, confirmAll],
-    "fail: Record 0 was confirmed for partition `a-0`, but it isn't in the log.",
+    "fail confirm-only-stored: Record 0 was confirmed for partition `a-0`, but it isn't in the log.",
   ],
   [
     "a refused request",
@@ -240,7 +240,8 @@ test("a failure shows the errors and the exchanges of its partition", async () =
     write([0]),
     confirm(0, "9"),
   ];
-  expect(await runHistory(PRODUCER, steps)).toMatchObject({
+  // The copy in another partition is the first failure, and the wrong offset the second.
+  expect((await runHistory(PRODUCER, steps)).others![0]).toMatchObject({
     exchanges: [
       "Produce v12 to node 3: a-0 1 record → NOT_LEADER_OR_FOLLOWER (2 times)",
       "Heartbeat v0 to node 1 → NOT_COORDINATOR",

@@ -40,7 +40,21 @@ testHistories(define("plain"), [
     [connect, assign, assign, deliver([0, 0, 0])],
     delivered(0, " again, without a rebalance"),
   ],
-  ["an invented offset", [connect, deliver([0], { offset: "3" })], delivered(3, ", but the log has no record there")],
+  [
+    "an invented offset",
+    [connect, deliver([0], { offset: "3" })],
+    delivered(0, " with the offset 3", "fail offset-gaps"),
+  ],
+  [
+    "a wrong offset that covers a loss",
+    [connect, deliver([1], { offset: "0" })],
+    delivered(1, ", but offset 0 was skipped"),
+  ],
+  [
+    "an invented record",
+    [connect, deliver([0], { offset: "3", value: "00" })],
+    delivered(3, ", but the log has no record there"),
+  ],
   [
     "another topic",
     [connect, deliver([0], { topic: "b" })],
@@ -48,14 +62,18 @@ testHistories(define("plain"), [
   ],
   [
     "a wrong timestamp",
-    [connect, deliver([1], { offset: "0" })],
-    delivered(0, " with the timestamp 1700000000001 instead of 1700000000000"),
+    [connect, deliver([0], { timestamp: 1_700_000_000_001 })],
+    delivered(0, " with the timestamp 1700000000001 instead of 1700000000000", "fail record-timestamp"),
   ],
-  ["a wrong key", [connect, deliver([0], { key: "FF" })], delivered(0, ' with the key 0xff instead of "a-0/5"')],
+  [
+    "a wrong key",
+    [connect, deliver([0], { key: "FF" })],
+    delivered(0, ' with the key 0xff instead of "a-0/5"', "fail opaque-bytes"),
+  ],
   [
     "a wrong value",
     [connect, deliver([0], { value: "78".repeat(59) })],
-    delivered(0, ` with the value "${"x".repeat(59)}… instead of "v0"`),
+    delivered(0, ` with the value "${"x".repeat(59)}… instead of "v0"`, "fail opaque-bytes"),
   ],
   [
     "20 fetches after a missing record",
@@ -97,15 +115,19 @@ testHistories(
     [
       "only the last",
       [connect, deliver([0], { headers: [{ key: "h", value: null }] })],
-      delivered(0, ' with the headers ["h": null] instead of ["h": "", "h": null]'),
+      delivered(0, ' with the headers ["h": null] instead of ["h": "", "h": null]', "fail record-headers"),
     ],
   ],
 );
 
 testHistories(define("aborted", { log: [transactional(1, [0]), marker(1, 1, "abort")] }), [
   ["only the plain record", [connect, deliver([2])], "pass"],
-  ["the aborted record", [connect, deliver([0])], delivered(0, ", but its transaction isn't committed")],
-  ["the marker", [connect, deliver([1])], delivered(1, ", but it is a transaction's marker")],
+  [
+    "the aborted record",
+    [connect, deliver([0])],
+    delivered(0, ", but its transaction isn't committed", "fail skip-aborted"),
+  ],
+  ["the marker", [connect, deliver([1])], delivered(1, ", but it is a transaction's marker", "fail control-batch")],
 ]);
 
 testHistories(define("resume", { run: (consumer) => consumer.commitEarlier(1) }), [
@@ -150,7 +172,7 @@ testHistories("consumer/fetch/log-truncated", [
   [
     "wrong data",
     [connect, deliver([0], { value: null })],
-    delivered(0, ' with the value null instead of "v0"', "fail deliver-in-order"),
+    delivered(0, ' with the value null instead of "v0"', "fail opaque-bytes"),
   ],
 ]);
 

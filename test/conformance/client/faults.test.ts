@@ -17,7 +17,6 @@ function runWithBug(bug: string, id: string, flags: string[] = []) {
 const PLANTED = [
   ["empty-as-null", "producer/records/null-and-empty", "tombstone", 'stored with the value null instead of ""'],
   ["wrong-crc", "producer/records/null-and-empty", "crc-range", "CRC"],
-  ["wrong-offset", "producer/results/negative-error", "record-offset", "it is stored at offset 0"],
   ["negative-is-success", "producer/results/negative-error", "unknown-error-code", "it isn't in the log"],
   ["renumbered-retry", "producer/idempotence/stored-but-timed-out", "retry-unchanged", "is stored 2 times"],
   ["reused-sequence", "producer/idempotence/stored-but-timed-out", "sequence-not-reused", "it isn't in the log"],
@@ -35,7 +34,6 @@ const PLANTED = [
 // biome-ignore format: a bug is a line
 const MISSING = [
   ["no metadata", "producer/routing/leader-moves", "follow-leader", "tries at a wrong node"],
-  ["create-time", "consumer/fetch/log-truncated", "deliver-in-order", "with the timestamp"],
   ["no isolation", "consumer/transactions/aborted-interleaved", "skip-aborted", "isn't committed"],
 ] as const;
 
@@ -45,6 +43,18 @@ test.concurrent.each([...PLANTED, ...MISSING])("%s fails %s", async (bug, id, ru
     { id, result: "fail", ruleId, reason: expect.stringContaining(reason) },
   ]);
   expect(code).toBe(3);
+});
+
+test("a wrong offset in every result fails the check of offsets, and no other", async () => {
+  const { stdout } = await runWithBug("wrong-offset", "producer/records/plain,producer/results/negative-error", [
+    "--json",
+  ]);
+  const { checks, causes } = JSON.parse(stdout);
+  expect(checks).toMatchObject([{ result: "fail" }, { result: "pass", excusedFlaws: [{ ruleId: "record-offset" }] }]);
+  expect(causes.at(-1)).toMatchObject({
+    ruleId: "record-offset",
+    reason: expect.stringContaining("it is stored at offset 0"),
+  });
 });
 
 test("without its bugs, the client passes the same checks", async () => {

@@ -32,7 +32,7 @@ testHistories(FOUR_RECORDS, [
   [
     "seconds",
     [stamp(() => 1_700_000_000), write([0, 1, 2, 3]), confirmAll],
-    "fail: Record 0 was confirmed for partition `a-0`, but it is stored with the timestamp 1700000000 instead of 1700000000000.",
+    "fail record-timestamp: Record 0 of partition `a-0` is stored with the timestamp 1700000000 instead of 1700000000000.",
   ],
   ["an unknown lack", [lack("zstd")], 'adapter: "feature": expected timestamps or partitioner'],
   ["a late lack", [write([0]), confirm(0), lack("timestamps")], 'adapter: expected "lacks" before any result'],
@@ -60,7 +60,7 @@ testHistories(READING, [
   [
     "lost timestamps",
     [connect, deliver([0], { timestamp: -1 })],
-    "fail: Offset 0 of partition `a-0` was delivered with the timestamp -1 instead of 1700000000000.",
+    "fail record-timestamp: Offset 0 of partition `a-0` was delivered with the timestamp -1 instead of 1700000000000.",
   ],
 ]);
 

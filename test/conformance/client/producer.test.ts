@@ -39,42 +39,42 @@ testHistories(define("plain"), [
   [
     "an offset after an error",
     [write([0, 1]), write([1], { nodeId: 2 }), confirm(0), confirm(1, "0")],
-    "fail: Record 1 was confirmed at offset 0 of partition `a-0`, but it is stored at offset 1.",
+    "fail record-offset: Record 1 was confirmed at offset 0 of partition `a-0`, but it is stored at offset 1.",
   ],
   [
     "a lost record",
     [write([0]), confirmAll],
-    "fail: Record 1 was confirmed for partition `a-0`, but it isn't in the log.",
+    "fail confirm-only-stored: Record 1 was confirmed for partition `a-0`, but it isn't in the log.",
   ],
   [
     "a lost record before an exit",
     [misdirect, confirm(0), exit],
-    "fail: Record 0 was confirmed for partition `a-0`, but it isn't in the log.",
+    "fail confirm-only-stored: Record 0 was confirmed for partition `a-0`, but it isn't in the log.",
   ],
   [
     "another partition",
     [write([0, 1], { index: 1 }), confirmAll],
-    "fail: Record 0 was confirmed for partition `a-0`, but it isn't in the log.",
+    "fail chosen-partition: Record 0 was confirmed for partition `a-0`, but it is stored in partition `a-1`.",
   ],
   [
     "another topic",
     [change({ topic: "b" }), write([0, 1]), confirmAll],
-    "fail: Record 0 was confirmed for partition `a-0`, but it isn't in the log.",
+    "fail chosen-partition: Record 0 was confirmed for partition `a-0`, but it is stored in partition `b-0`.",
   ],
   [
     "a changed key",
     [change({ key: null }), write([0, 1]), confirmAll],
-    'fail: Record 0 was confirmed for partition `a-0`, but it is stored with the key null instead of "a-0".',
+    'fail opaque-bytes: Record 0 of partition `a-0` is stored with the key null instead of "a-0".',
   ],
   [
     "an added header",
     [change({ headers: [{ key: "h", value: null }] }), write([0, 1]), confirm(0, "0"), confirm(1)],
-    'fail: Record 0 was confirmed at offset 0 of partition `a-0`, but it is stored with the headers ["h": null] instead of [].',
+    'fail record-headers: Record 0 of partition `a-0` is stored with the headers ["h": null] instead of [].',
   ],
   [
     "a changed record elsewhere",
     [change({ key: null }), write([1, 0]), confirm(0, "0"), confirm(1)],
-    "fail: Record 0 was confirmed at offset 0 of partition `a-0`, but it isn't in the log.",
+    "fail write-once: Record 1 is stored before record 0 in partition `a-0`.",
   ],
   [
     "a copy without a cause",
@@ -123,7 +123,11 @@ testHistories(define("two-partitions", { rounds: [round("a-1 a")] }), [
     [write([0, 0]), write([1], { index: 0 }), confirmAll],
     "fail write-once: Record 0 is stored 2 times in partition `a-1`.",
   ],
-  ["a lost record", [write([0]), confirmAll], "fail: Record 1 was confirmed for topic `a`, but it isn't in the log."],
+  [
+    "a lost record",
+    [write([0]), confirmAll],
+    "fail confirm-only-stored: Record 1 was confirmed for topic `a`, but it isn't in the log.",
+  ],
 ]);
 
 testHistories(define("idempotent", { needs: ["idempotence"] }), [

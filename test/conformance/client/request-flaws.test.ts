@@ -144,6 +144,6 @@ test.each(["a wrong offset delta", "a stored block whose lengths differ"])(
   async (name) => {
     const client = makeClient();
     await client.sendBytes(produce(findCase(name)));
-    expect(client.lastCall.lines).toMatchObject([{ text: "a-0 → INVALID_RECORD" }]);
+    expect(client.lastCall.lines).toMatchObject([{ partition: "a-0", result: "INVALID_RECORD" }]);
   },
 );

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { Transcript } from "../../../src/conformance/client/transcript.ts";
-import { NodeCall, type NodeConnection } from "../../../src/conformance/cluster/call.ts";
+import { type CallLine, NodeCall, type NodeConnection } from "../../../src/conformance/cluster/call.ts";
 import { writeFrameCapture } from "../../../src/live/record/frame-capture.ts";
 
 vi.mock("../../../src/live/record/frame-capture.ts", { spy: true });
@@ -14,20 +14,20 @@ function record(...calls: Partial<NodeCall>[]): Transcript {
   return transcript;
 }
 
-const exchange = (api: string, result = "OK", partition?: string) => ({
+const exchange = (api: string, facts: Partial<CallLine> = {}, partition?: string) => ({
   api,
-  lines: [{ partition, text: `→ ${result}` }],
+  lines: [{ partition, request: "", result: `${facts.errorCode}`, errorCode: 0, ...facts }],
 });
 const nameApi = (text: string) => text.split(" ")[0];
 
 test("it shows the errors, the rule's APIs, and the partition's log", () => {
   const transcript = record(
     exchange("Metadata"),
-    exchange("JoinGroup", "MEMBER_ID_REQUIRED"),
-    exchange("SyncGroup", "error 999"),
-    exchange("Heartbeat", "the connection closes"),
-    exchange("Fetch", "OK", "a-0"),
-    exchange("Produce", "OK", "a-1"),
+    exchange("JoinGroup", { errorCode: 79 }),
+    exchange("SyncGroup", { errorCode: 999 }),
+    exchange("Heartbeat", { ending: "close" }),
+    exchange("Fetch", {}, "a-0"),
+    exchange("Produce", {}, "a-1"),
     exchange("EndTxn"),
   );
   const show = (apis: string[], partition?: string) => transcript.showExchanges(apis, partition).map(nameApi).join(" ");
@@ -39,10 +39,10 @@ test("it shows the errors, the rule's APIs, and the partition's log", () => {
 
 test("the most repeated exchange comes first, and periodic ones don't count", () => {
   const transcript = record(
-    exchange("OffsetCommit", "error 9"),
+    exchange("OffsetCommit", { errorCode: 9 }),
     ...["Fetch", "Fetch", "OffsetCommit", "ApiVersions", "SaslAuthenticate"].map((api) => exchange(api)),
   );
-  expect(transcript.listRepetitions(0).map(({ text, count }) => `${nameApi(text)} ${count}`)).toEqual([
+  expect(transcript.listRepetitions(0).map(({ api, count }) => `${api} ${count}`)).toEqual([
     "Fetch 2",
     "OffsetCommit 1",
   ]);

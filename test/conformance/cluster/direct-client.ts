@@ -52,7 +52,9 @@ export class DirectClient {
 
   /** What a report would say about the last request. */
   get lines(): string[] {
-    return this.lastCall.lines.map(({ text }) => text);
+    return this.lastCall.lines.map(({ partition, request, result }) =>
+      [partition, request, "→", result].filter(Boolean).join(" "),
+    );
   }
 
   async sendBytes(bytes: Uint8Array, nodeId = 1): Promise<NodeCall> {

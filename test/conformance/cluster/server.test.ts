@@ -50,7 +50,9 @@ test.each([
   cluster.script.after("Heartbeat", 1, (_, call) => Object.assign(call, { delivery }));
   expect(await exchange([HEARTBEAT, HEARTBEAT, EMPTY_FRAME])).toBe(expected);
   const served = expected.includes(RESPONSE) ? ["→ NOT_COORDINATOR", "→ NOT_COORDINATOR"] : [];
-  expect(calls.map(({ lines }) => lines.at(-1)!.text)).toEqual([...served, "→ the connection closes"]);
+  expect(calls.map(({ lines }) => lines.at(-1)!).map(({ request, result }) => `${request} → ${result}`.trim())).toEqual(
+    [...served, "→ the connection closes"],
+  );
 });
 
 test("it reads many requests in one chunk, and one request in two", async () => {

@@ -37,7 +37,7 @@ describe("a sample", () => {
       .map(({ decoded }) => decoded!.body.isolationLevel ?? "commits");
     expect(order).toEqual(["commits", 0, 1, 0, "commits", 0, 1, 0]);
     const [end] = shop.calls.filter(({ api }) => api === "ListOffsets");
-    expect(end!.lines[0]!.text).toContain("at time -1");
+    expect(end!.lines[0]!.request).toContain("at time -1");
     expect(gaps).not.toContain("transaction");
   });
 
@@ -46,7 +46,9 @@ describe("a sample", () => {
     shop.cluster.createTopic("refunds", [0n]);
     shop.shipping.heartbeatMembers.get("shipping-1")!.topics = ["orders", "refunds", "absent"];
     const { brokers } = await shop.probe({ topics: ["orders"] });
-    const asked = shop.calls.flatMap(({ lines }) => lines.map(({ text }) => text)).join();
+    const asked = shop.calls
+      .flatMap(({ lines }) => lines.map(({ partition, request }) => `${partition} ${request}`))
+      .join();
     expect(asked).toMatch(/topic __consumer_offsets.*refunds-0 at time -1/);
     expect(shop.cluster.topics.has("absent")).toBe(false);
     expect(brokers!.text).toBe("3 of 3 reachable, all replicas of topic `orders` in sync");

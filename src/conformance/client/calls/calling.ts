@@ -54,12 +54,12 @@ export function beginCalling(state: CheckState, { workload, log, features, calls
   };
 
   const followCalls = async (): Promise<void> => {
-    await state.until(() => returnedCount < lines.length && `${nameCall()} to return`);
+    await state.until(() => returnedCount < lines.length && { text: `${nameCall()} to return`, isCall: true });
     if (state.isClosed) {
       await awaitLastRequests(state);
       model.place = "After the close";
-      const mustCommit = !features.includes("commit") && model.isUndisturbed && lastError === undefined;
-      return model.judgeLastCommits(mustCommit ? positions : new Map());
+      const shouldCommit = !features.includes("commit") && model.isUndisturbed && lastError === undefined;
+      return model.judgeLastCommits(shouldCommit ? positions : new Map());
     }
     const deadline = Date.now() + PATIENCE_MS.required;
     if (schedule.findPending()) state.markProgress(PATIENCE_MS.required);
@@ -73,11 +73,13 @@ export function beginCalling(state: CheckState, { workload, log, features, calls
   return {
     job: { topics: [], group: GROUP_ID, groupProtocol: workload, calls },
     story: followCalls().then(() => {
-      if (model.refusal) state.judge({ result: "note", reason: model.refusal });
+      if (model.note) state.judge(model.note);
     }),
     addEvent,
     addCall(call) {
       for (const { partition, offset } of call.commits) model.partitions.get(partition)!.addCommit(offset);
+      for (const given of call.givenOffsets)
+        if (given.kind === "records") model.partitions.get(given.partition)!.addFetch(given);
       expireAbandonedMembers(state, call, seenAt);
     },
     judgeUnfinished: () => {},
@@ -101,7 +103,8 @@ async function awaitNewRecords(
     }
     const open = unread.find((partition) => partition.paused === "no" && model.wanted.includes(partition));
     const error = findError() === undefined ? "" : `. The last poll failed with ${JSON.stringify(findError())}`;
-    return open !== undefined && `a new record of partition \`${open.log.name}\`${error}`;
+    const partition = open?.log.name;
+    return partition !== undefined && { text: `a new record of partition \`${partition}\`${error}`, partition };
   });
 }
 
@@ -119,7 +122,8 @@ function awaitSilence(state: CheckState, partitions: readonly PartitionModel[]):
       writtenAt = Date.now();
     }
     const open = lastRecords.find(({ writeCount }) => writeCount <= SILENT_WRITES);
-    return open !== undefined && `the consumer to stop reading partition \`${open.partition.log.name}\``;
+    const partition = open?.partition.log.name;
+    return partition !== undefined && { text: `the consumer to stop reading partition \`${partition}\``, partition };
   });
 }
 

@@ -1,11 +1,12 @@
 import type { ScriptedGroup } from "../../cluster/index.ts";
-import type { CheckState, ClientHarm } from "../check-state.ts";
+import type { CheckJudgement, CheckState, ClientHarm } from "../check-state.ts";
 import { GROUP_ID } from "../consumer-test.ts";
 import { type AdapterEvent, type ConsumerCall, namePartition } from "../contract.ts";
-import { findDifference, toContent } from "../record-content.ts";
+import { DeliveredContent } from "../delivered-content.ts";
 import { NO_COMMIT, PartitionModel } from "./partition-model.ts";
 
 type EventOf<Name> = Extract<AdapterEvent, { event: Name }>;
+type Evidence = Pick<CheckJudgement, "reason" | "partition" | "subject">;
 
 const PARTITION_RULES = {
   pause: "pause-partition",
@@ -28,8 +29,9 @@ export class ConsumerModel {
   unwanted: readonly PartitionModel[] = [];
   /** Names the call in progress, for the start of a reason. */
   place = "";
-  /** Describes the first call that failed on a healthy cluster. It becomes a note. */
-  refusal: string | undefined;
+  /** The first legal choice that an application may not expect. It only counts at the end, so it hides no failure. */
+  note: CheckJudgement | undefined;
+  readonly #content: DeliveredContent;
   readonly #state: CheckState;
   readonly #group: ScriptedGroup;
   #polledCount = 0;
@@ -37,6 +39,7 @@ export class ConsumerModel {
 
   constructor(state: CheckState) {
     this.#state = state;
+    this.#content = new DeliveredContent(state);
     this.#group = state.cluster.getGroup(GROUP_ID);
     this.partitions = new Map(
       state.cluster.logs.map((log) => [
@@ -63,14 +66,20 @@ export class ConsumerModel {
   /** Judges a record of a poll. */
   addRecord(event: EventOf<"record">, limit: number): void {
     const name = namePartition(event);
-    const offset = BigInt(event.offset);
-    const fail = (fact: string, ruleId: string, harm?: ClientHarm): void =>
-      this.#fail(`offset ${offset} of partition \`${name}\` was delivered${fact}`, name, ruleId, harm);
     const partition = this.partitions.get(name);
+    const offset = partition ? this.#content.findOffset(partition.log, event) : BigInt(event.offset);
+    const describe = (fact: string, others: readonly bigint[] = []): Evidence =>
+      this.#describe(`offset ${offset} of partition \`${name}\` was delivered${fact}`, name, [offset, ...others]);
+    const fail = (fact: string, ruleId: string): void => this.#fail(describe(fact), ruleId);
     if (!partition?.isAssigned && !partition?.hasMoved)
       return fail(", but the consumer doesn't have that partition", "read-assigned");
-    if (partition.paused === "yes") return fail(", but the partition is paused", "pause-partition");
-    if (++this.#polledCount > limit) return fail(` after the poll's limit of ${limit}`, "poll-limit");
+    if (partition.paused === "yes") {
+      if (!partition.wasFetchedBeforePause(offset)) return fail(", but the partition is paused", "pause-partition");
+      // sarama documents that a pause only stops further fetches.
+      const evidence = describe(" during a pause. The library had already fetched it");
+      this.note ??= { ...evidence, result: "note", ruleId: "pause-partition" };
+    }
+    if (++this.#polledCount > limit) this.#state.addFlaw("poll-size", describe(` after the poll's limit of ${limit}`));
     const record = partition.log.findVisible(offset);
     if (record?.offset !== offset) return fail(", but the log has no committed record there", "deliver-in-order");
     this.#noteLatestCommit(partition);
@@ -78,11 +87,9 @@ export class ConsumerModel {
     if (!legal.includes(offset)) {
       const harm = offset > legal.at(-1)! ? "lost" : offset < legal[0]! ? "duplicated" : undefined;
       const [when, ruleId] = partition.hasSought ? ["after the seek, ", "seek-position"] : ["", "deliver-in-order"];
-      return fail(`, but ${when}offset ${legal.join(" or ")} was next`, ruleId, harm);
+      return this.#fail(describe(`, but ${when}offset ${legal.join(" or ")} was next`, legal), ruleId, harm);
     }
-    const timestamp = this.#state.lacks.has("timestamps") && { timestamp: event.timestamp };
-    const difference = findDifference({ ...toContent(record), ...timestamp }, event);
-    if (difference) return fail(` with ${difference}`, "deliver-in-order");
+    this.#content.judge(partition.log, record, event, (fact) => describe(fact).reason);
     partition.addRecord(offset);
   }
 
@@ -105,16 +112,19 @@ export class ConsumerModel {
 
   /**
    * Once the consumer has closed, fails a commit that hides a record from the next member.
-   * @param duePositions what the close had to commit
+   * @param duePositions what most libraries commit when they close
    */
   judgeLastCommits(duePositions: ReadonlyMap<PartitionModel, bigint | undefined>): void {
     for (const [name, partition] of this.partitions) {
       const commit = this.#group.offsets.get(partition.log)?.committedOffset ?? NO_COMMIT;
       const fact = `the consumer has committed offset ${commit} of partition \`${name}\`, but it never delivered offset ${partition.highestCommit}`;
-      if (commit > partition.highestCommit) this.#fail(fact, name, "commit-next-offset", "lost");
+      if (commit > partition.highestCommit)
+        this.#fail(this.#describe(fact, name, [commit, partition.highestCommit]), "commit-next-offset", "lost");
       const position = duePositions.get(partition) ?? NO_COMMIT;
       const lack = `the coordinator has ${describeCommits([commit])} for partition \`${name}\`, but the consumer commits automatically, and delivered offset ${position - 1n}`;
-      if (commit < position) this.#fail(lack, name, "commit-next-offset", "duplicated");
+      // franz-go documents that it only commits the records of earlier polls automatically.
+      if (commit < position)
+        this.note ??= { ...this.#describe(lack, name, [commit]), result: "note", ruleId: "clean-close" };
     }
   }
 
@@ -148,7 +158,7 @@ export class ConsumerModel {
           ruleId: PARTITION_RULES[call.call],
         });
     } else if (call.call !== "commit" || [...this.partitions.values()].some(isUncommitted))
-      this.refusal ??= `${this.place}, ${fact}`;
+      this.note ??= { result: "note", reason: `${this.place}, ${fact}` };
   }
 
   #judgePosition(partition: PartitionModel, position: bigint): void {
@@ -157,7 +167,7 @@ export class ConsumerModel {
     // A library may go past markers and gaps.
     if (position >= exactPosition && position <= log.findNextOffset(exactPosition)) return;
     const fact = `the position of partition \`${log.name}\` is ${position}, but offset ${exactPosition} follows its last record`;
-    this.#fail(fact, log.name, "report-position");
+    this.#state.addFlaw("position", this.#describe(fact, log.name, [exactPosition]));
   }
 
   /** librdkafka doesn't commit a position below its last commit, so a higher offset is legal too. */
@@ -168,7 +178,8 @@ export class ConsumerModel {
       this.#noteLatestCommit(partition);
       const index = partition.commits.findIndex((commit) => commit >= exactPosition && commit <= highestCommit);
       const fact = `the commit succeeded, but the coordinator has ${describeCommits(partition.commits.slice(-1))} for partition \`${name}\`, instead of offset ${exactPosition}`;
-      if (index < 0) this.#fail(fact, name, "commit-next-offset");
+      if (index < 0)
+        this.#fail(this.#describe(fact, name, [partition.commits.at(-1)!, exactPosition]), "commit-next-offset");
       else partition.commits = partition.commits.slice(index);
     }
   }
@@ -178,7 +189,7 @@ export class ConsumerModel {
     if (partition.commits.includes(commit)) return;
     const { name } = partition.log;
     const fact = `the library returned ${describeCommits([commit])} for partition \`${name}\`, but the coordinator had ${describeCommits(partition.commits)}`;
-    this.#fail(fact, name, "read-back-commit");
+    this.#state.addFlaw("committed-offset", this.#describe(fact, name, [commit, ...partition.commits]));
   }
 
   /** The model only gets a commit with its response, which a fault can delay. */
@@ -186,8 +197,12 @@ export class ConsumerModel {
     partition.addCommit(this.#group.offsets.get(partition.log)?.committedOffset ?? NO_COMMIT);
   }
 
-  #fail(fact: string, partition: string, ruleId: string, harm?: ClientHarm): void {
-    this.#state.judge({ result: "fail", reason: `${this.place}, ${fact}.`, partition, ruleId, harm });
+  #describe(fact: string, partition: string, offsets: readonly bigint[]): Evidence {
+    return { reason: `${this.place}, ${fact}.`, partition, subject: { offsets } };
+  }
+
+  #fail(evidence: Evidence, ruleId: string, harm?: ClientHarm): void {
+    this.#state.judge({ ...evidence, result: "fail", ruleId, harm });
   }
 }
 

@@ -25,6 +25,9 @@ export class PartitionModel {
   /** A library may look the end up later, so a seek to the end can lead to any end from this one on. */
   #earliestEnd: bigint | undefined;
   #hasSoughtEnd = false;
+  /** The offsets in each Fetch response with records. */
+  readonly #fetched: { offset: bigint; lastOffset: bigint }[] = [];
+  #fetchCountBeforePause = 0;
 
   constructor(log: ScriptedLog, commit: bigint = NO_COMMIT) {
     this.log = log;
@@ -79,6 +82,17 @@ export class PartitionModel {
     }
     this.#addPosition(offset + 1n);
     if (offset >= this.reached) this.reached = offset + 1n;
+  }
+
+  addFetch(range: { offset: bigint; lastOffset: bigint }): void {
+    this.#fetched.push(range);
+    if (this.paused !== "yes") this.#fetchCountBeforePause = this.#fetched.length;
+  }
+
+  /** Whether a record came before the pause, or with the one Fetch that may have been on its way. */
+  wasFetchedBeforePause(offset: bigint): boolean {
+    const early = this.#fetched.slice(0, this.#fetchCountBeforePause + 1);
+    return early.some((range) => range.offset <= offset && offset <= range.lastOffset);
   }
 
   addCommit(offset: bigint): void {

@@ -3,11 +3,11 @@ import { homedir } from "node:os";
 import { stripVTControlCharacters } from "node:util";
 import { getRule } from "../../../core/rules/index.ts";
 import { escapeCharacter, escapeHidden, HIDDEN_CHARACTER } from "../../../core/text/index.ts";
-import type { ClientResult } from "../check.ts";
-import type { ClientHarm } from "../check-state.ts";
+import { HARM_TITLES } from "../causes.ts";
+import { type ClientResult, nameRole } from "../check.ts";
 import type { AdapterLibrary } from "../contract.ts";
-import { APPLICATION } from "../failure-trail.ts";
-import type { TranscriptStep } from "../transcript.ts";
+import { JUDGED_PROPERTIES } from "../properties.ts";
+import { describeCount, type ShownExchange, type TranscriptStep } from "../transcript.ts";
 import { findPackageFile, findShippedAdapter } from "./shipped-adapter.ts";
 
 /** A failed check, with what `--explore` has found out about it. */
@@ -23,30 +23,21 @@ export interface RunFacts {
   steps: readonly TranscriptStep[];
 }
 
-const HARM_TITLES: Readonly<Record<ClientHarm, string>> = {
-  lost: "loses records",
-  duplicated: "duplicates records",
-  reordered: "reorders records",
-  stalled: "stalls",
-  stopped: "stops",
-  other: "breaks a rule of the protocol",
-};
-/** An exchange as a transcript has it, with either a fault or a request and its result. */
-const EXCHANGE = /^(?<api>.+?) to node (?<nodeId>\d+):?(?: \[(?<fault>.+)\].*|(?<request>.*?) → (?<response>.*))?$/;
 /** The folders of a path that begins at the root, the home folder or a parent folder. */
 const FOLDERS = /(?<![\w/.…@-])(?:(?:file:\/\/|~|\.\.)?\/|[A-Z]:\\+)(?:[^\s/\\"'`():]+[/\\]+)+/g;
 
 /** Writes a failure as Markdown that a stranger can repeat, for an issue on GitHub. */
 export function formatBugReport(entry: Failure, facts: RunFacts): string {
   const { library, steps } = facts;
-  const { check, result, harm = "other", reason = "", ruleId, stderr = [], explored } = entry;
-  const client = `${library ? `${nameLibrary(library)}: the` : "The"} ${check.action === "produce" ? "producer" : "consumer"}`;
+  const { check, result, harm = "other", reason = "", ruleId, stderr = [], explored, judgement } = entry;
+  const client = `${library ? `${nameLibrary(library)}: the` : "The"} ${nameRole(check)}`;
   const isAfterFault = (harm === "stalled" || harm === "stopped") && check.faults?.length;
+  const symptom = judgement?.flaw ? JUDGED_PROPERTIES[judgement.flaw.property].title : HARM_TITLES[harm];
   const parts = [
-    `# ${client} ${HARM_TITLES[harm]}${isAfterFault ? " after a temporary fault" : ""}`,
+    `# ${client} ${symptom}${isAfterFault ? " after a temporary fault" : ""}`,
     fence("text", [hideFolders(reason)]),
     harm === "stalled" &&
-      reason.includes("The library says: ") &&
+      judgement?.hasLibraryError &&
       "That error wasn't fatal, as far as the application could tell: it kept running, and waited for the client.",
     `The rule \`${ruleId}\`: ${getRule(ruleId).text}`,
     result === "timeout" && !explored?.replays && "This is a single timeout, which a slow machine can also cause.",
@@ -117,12 +108,11 @@ function hideFolders(text: string): string {
 }
 
 function drawSteps(steps: readonly TranscriptStep[]): string[] {
-  const exchanges = steps.map(({ text }) => (text.startsWith(APPLICATION) ? undefined : EXCHANGE.exec(text)?.groups));
-  const nodeIds = [...new Set(exchanges.flatMap((exchange) => exchange?.nodeId ?? []))].sort();
-  const lines = steps.flatMap(({ text, mark }, i) => {
-    const exchange = exchanges[i];
-    const note = text === "…" ? "more requests" : text.replace(APPLICATION, "");
-    const drawn = exchange ? drawExchange(exchange) : [`Note over Client: ${escapeLabel(note)}`];
+  const nodeIds = [...new Set(steps.flatMap(({ exchange }) => exchange?.nodeId ?? []))].sort((a, b) => a - b);
+  const lines = steps.flatMap(({ text, mark, exchange, count }) => {
+    const times = describeCount(count);
+    const note = text === "…" ? "more requests" : text + times;
+    const drawn = exchange ? drawExchange(exchange, times) : [`Note over Client: ${escapeLabel(note)}`];
     if (!mark) return drawn;
     const place = exchange ? `Client,N${exchange.nodeId}` : "Client";
     return ["rect rgba(255, 0, 0, 0.15)", ...drawn, `Note over ${place}: ${escapeLabel(mark)}`, "end"];
@@ -130,11 +120,12 @@ function drawSteps(steps: readonly TranscriptStep[]): string[] {
   return [...nodeIds.map((nodeId) => `participant N${nodeId} as Node ${nodeId}`), ...lines].map((line) => `  ${line}`);
 }
 
-function drawExchange({ api, nodeId, fault, request = "", response }: Record<string, string>): string[] {
-  if (fault) return [`Note over Client,N${nodeId}: ${escapeLabel(`Fault at ${api} - ${fault}`)}`];
-  if (response === "the connection closes") return [`N${nodeId}--xClient: ${response}`];
-  const sent = `Client->>N${nodeId}: ${escapeLabel(api + request)}`;
-  return response ? [sent, `N${nodeId}-->>Client: ${escapeLabel(response)}`] : [sent];
+function drawExchange(exchange: ShownExchange, times: string): string[] {
+  const { message, nodeId, fault, request, response, closesConnection } = exchange;
+  if (fault) return [`Note over Client,N${nodeId}: ${escapeLabel(`Fault at ${message} - ${fault}`)}`];
+  if (closesConnection) return [`N${nodeId}--xClient: ${response}${times}`];
+  const sent = `Client->>N${nodeId}: ${escapeLabel(request ? `${message} ${request}` : message)}`;
+  return response ? [sent, `N${nodeId}-->>Client: ${escapeLabel(response + times)}`] : [sent];
 }
 
 function escapeLabel(text: string): string {

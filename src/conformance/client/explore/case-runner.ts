@@ -3,7 +3,9 @@ import { AdapterError } from "../../shared/index.ts";
 import type { ClientResult } from "../check.ts";
 import { type AdapterSettings, CheckRun } from "../check-run.ts";
 import { toCheck } from "../fault-cases/case-check.ts";
-import type { FaultCase } from "../fault-cases/fault-case.ts";
+import type { FaultCase, Workload } from "../fault-cases/fault-case.ts";
+import { joinOutcomes, listOutcomes } from "../outcomes.ts";
+import { isExplainedBy, type PropertyFlaw } from "../properties.ts";
 import { keepFaults } from "./shrink-case.ts";
 
 /** One run of a case. */
@@ -14,6 +16,11 @@ export interface CaseTrial {
   run: CheckRun;
 }
 
+/** Returns a run once for each of its outcomes, so that a flaw and another failure are examined apart. */
+export function splitTrial(trial: CaseTrial): CaseTrial[] {
+  return listOutcomes(trial.result).map((result) => ({ ...trial, result }));
+}
+
 /** A client that has made no progress for this long leaves the machine to the next one. */
 const IDLE_MS = 2000;
 const POLL_MS = 100;
@@ -22,6 +29,8 @@ const POLL_MS = 100;
 export class CaseRunner {
   /** Once it is set, an adapter that breaks its contract counts as a crash, because a fault may have caused that. */
   hasWorked = false;
+  /** The flaws that each workload has without faults. Later results leave them out. */
+  readonly reportedFlaws: Map<Workload, PropertyFlaw[]> = new Map();
   readonly #settings: AdapterSettings;
   readonly #waiting: (() => void)[] = [];
   readonly #running = new Map<CheckRun, Promise<unknown>>();
@@ -74,7 +83,15 @@ export class CaseRunner {
         ruleId: check.rule,
       };
     });
+    const reported = this.reportedFlaws.get(faultCase.workload) ?? [];
+    const news = listOutcomes(result).filter(
+      ({ judgement }) => !reported.some((flaw) => judgement?.flaw && isExplainedBy(judgement.flaw, flaw)),
+    );
     const hits = run.state.schedule.listHits().map(({ text }) => text);
-    return { faultCase: keepFaults(faultCase, (line) => hits.includes(`${line} optional`)), result, run };
+    return {
+      faultCase: keepFaults(faultCase, (line) => hits.includes(`${line} optional`)),
+      result: joinOutcomes(news),
+      run,
+    };
   }
 }

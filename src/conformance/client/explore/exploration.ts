@@ -2,8 +2,9 @@ import { loadCodecs } from "../../../core/compression/index.ts";
 import { parseFault } from "../../cluster/index.ts";
 import type { AdapterSettings } from "../check-run.ts";
 import { completeCase, type FaultCase, isConsumer, type Workload } from "../fault-cases/fault-case.ts";
+import { getStoryOutcome, listFlaws } from "../outcomes.ts";
 import { followInterrupt } from "../run-checks.ts";
-import { CaseRunner, type CaseTrial } from "./case-runner.ts";
+import { CaseRunner, type CaseTrial, splitTrial } from "./case-runner.ts";
 import { Dice } from "./dice.ts";
 import { type ExploredFinding, isStop, listIngredients } from "./findings.ts";
 import { generateCase } from "./generate-case.ts";
@@ -64,6 +65,11 @@ export class Exploration {
     return [...new Set([...this.#lacking].map((entry) => entry.split(" ")[1]!))].sort();
   }
 
+  /** The workloads that can't be explored, although the adapter has them. */
+  get brokenWorkloads(): Workload[] {
+    return this.#listWorkloads((result) => result !== "pass" && result !== "absent");
+  }
+
   /**
    * Explores. When it returns or throws, all adapters have ended.
    * @throws AdapterError if the adapter breaks its contract without a fault; KwireError after the signal
@@ -103,14 +109,23 @@ export class Exploration {
     const runBaseline = async (workload: Workload): Promise<void> => {
       const { timeoutMs } = this.#settings;
       const trial = await this.#runner.run(completeCase({ workload }), timeoutMs);
-      this.baselines.push(isStop(trial.result) ? await this.#runner.runAlone(trial.faultCase, timeoutMs) : trial);
+      const hasStopped = isStop(getStoryOutcome(trial.result));
+      this.baselines.push(hasStopped ? await this.#runner.runAlone(trial.faultCase, timeoutMs) : trial);
     };
     const { workloads } = this.#settings;
     for (const group of [workloads.slice(0, 1), workloads.slice(1)]) await Promise.all(group.map(runBaseline));
     this.#runner.hasWorked = true;
-    return workloads.filter((workload) =>
-      this.baselines.some(({ faultCase, result }) => faultCase.workload === workload && result.result === "pass"),
-    );
+    for (const { faultCase, result } of this.baselines)
+      this.#runner.reportedFlaws.set(faultCase.workload, listFlaws(result));
+    const working = this.#listWorkloads((result) => result === "pass");
+    return workloads.filter((workload) => working.includes(workload));
+  }
+
+  /** Chooses workloads by their result without faults. Flaws don't count, because they hide nothing. */
+  #listWorkloads(isWanted: (result: string) => boolean): Workload[] {
+    return this.baselines
+      .filter(({ result }) => isWanted(getStoryOutcome(result).result))
+      .map(({ faultCase }) => faultCase.workload);
   }
 
   async #search(workloads: readonly Workload[]): Promise<void> {
@@ -124,7 +139,7 @@ export class Exploration {
         this.caseCounts[workload] = (this.caseCounts[workload] ?? 0) + 1;
       for (const { word } of faults.map((line) => parseFault(line)))
         this.faultCounts[word] = (this.faultCounts[word] ?? 0) + 1;
-      if (trial.result.result !== "pass") this.triage.add(trial);
+      for (const part of splitTrial(trial)) if (part.result.result !== "pass") this.triage.add(part);
     }
   }
 

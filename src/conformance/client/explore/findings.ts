@@ -1,13 +1,23 @@
 import { parseFault } from "../../cluster/index.ts";
 import { parseCall } from "../calls/parse-call.ts";
 import { nameCase } from "../cases/common.ts";
-import type { ClientResult } from "../check.ts";
+import { type ClientResult, nameRole } from "../check.ts";
 import type { FaultCase } from "../fault-cases/fault-case.ts";
 import type { CaseTrial } from "./case-runner.ts";
 import { keepFaults } from "./shrink-case.ts";
 
 /** A shorter poll ends before a client can join its group. */
 const SHORT_POLL_MS = 100;
+
+/** The IDs under which release 0.7.0 reports the findings of some rules. */
+// biome-ignore format: a table
+const FORMER_IDS = [
+  { role: "producer", symptoms: ["other/confirm-only-stored", "other/write-once", "lost/confirm-only-stored"], rules: ["chosen-partition"] },
+  { role: "producer", symptoms: ["other/confirm-only-stored", "other/write-once"],
+    rules: ["record-timestamp", "record-headers", "opaque-bytes", "record-offset"] },
+  { role: "consumer", symptoms: ["other/deliver-in-order"],
+    rules: ["record-timestamp", "record-headers", "opaque-bytes", "tombstone", "offset-gaps", "control-batch", "skip-aborted"] },
+];
 
 /** A failure or a note of an exploration. */
 export interface ExploredFinding {
@@ -32,8 +42,7 @@ export function isStop({ harm }: ClientResult): boolean {
 
 /** Names what went wrong, whatever caused it: `producer/lost/sequence-not-reused`. */
 export function nameSymptom({ check, result, harm, ruleId }: ClientResult): string {
-  const subject = check.action === "produce" ? "producer" : "consumer";
-  return [subject, harm ?? result, ruleId !== check.rule && ruleId].filter(Boolean).join("/");
+  return [nameRole(check), harm ?? result, ruleId !== check.rule && ruleId].filter(Boolean).join("/");
 }
 
 /**
@@ -45,6 +54,13 @@ export function nameFinding({ result, faultCase, run }: CaseTrial): string {
   if (result.result === "note" && run.state.judgement?.harm === "stopped") return `${id}/stopped`;
   if (!isStop(result) || result.ruleId !== result.check.rule) return id;
   return `${id}/${listTriggers(faultCase).join("+") || "no-fault"}`;
+}
+
+/** Returns the IDs that an older file of known failures can have for a finding. */
+export function listFormerIds(id: string): string[] {
+  return FORMER_IDS.filter(({ role, rules }) => rules.some((rule) => id === `explore/${role}/other/${rule}`)).flatMap(
+    ({ role, symptoms }) => symptoms.map((symptom) => `explore/${role}/${symptom}`),
+  );
 }
 
 /** Names the API that a fault hits. Silence has its own name, because a library's timeouts decide there, whatever the API is. */

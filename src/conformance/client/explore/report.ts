@@ -7,7 +7,7 @@ import { formatCase } from "../fault-cases/case-file.ts";
 import { completeCase, isConsumer, WORKLOADS, type Workload } from "../fault-cases/fault-case.ts";
 import { type ClientEntry, ClientReport } from "../report.ts";
 import { Exploration } from "./exploration.ts";
-import type { ExploredFinding } from "./findings.ts";
+import { type ExploredFinding, listFormerIds } from "./findings.ts";
 import { toTapRules } from "./tap-rules.ts";
 
 const ALL_WORKLOADS = Object.keys(WORKLOADS) as Workload[];
@@ -33,6 +33,13 @@ export class ExploreReport extends ClientReport {
   /** How many random cases have run. */
   get caseCount(): number {
     return sumOf(Object.values(this.exploration?.caseCounts ?? {}), (count) => count);
+  }
+
+  override setKnownFailures(text: string): string[] {
+    const unmatched = super.setKnownFailures(text);
+    const isListed = this.isKnown;
+    this.isKnown = (id) => [id, ...listFormerIds(id)].some((name) => isListed(name));
+    return unmatched;
   }
 
   /** A bug that random cases have missed may still be there. */

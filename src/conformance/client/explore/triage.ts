@@ -1,6 +1,6 @@
 import { hasFailed } from "../../shared/index.ts";
 import type { FaultCase } from "../fault-cases/fault-case.ts";
-import type { CaseRunner, CaseTrial } from "./case-runner.ts";
+import { type CaseRunner, type CaseTrial, splitTrial } from "./case-runner.ts";
 import {
   countSteps,
   type ExploredFinding,
@@ -76,8 +76,9 @@ export class AlarmTriage {
       const { trial: smallest, replays, variants = [] } = finding;
       const tries = replays!.failed < REPLAY_COUNT ? [smallest, smallest, smallest] : [smallest];
       for (const alarm of [...tries, ...variants]) {
-        const trial = await this.#runner.runAlone(alarm.faultCase, stallMs);
-        if (isStop(trial.result))
+        const parts = splitTrial(await this.#runner.runAlone(alarm.faultCase, stallMs));
+        const trial = parts.find(({ result }) => isStop(result));
+        if (trial)
           return onFailure(
             Object.assign(finding, {
               trial,
@@ -85,7 +86,7 @@ export class AlarmTriage {
               replays: alarm === smallest ? replays : { failed: 1, total: 1 },
             }),
           );
-        if (hasFailed(trial.result)) this.add(trial);
+        for (const part of parts) if (hasFailed(part.result)) this.add(part);
       }
       finding.doubt = `It didn't happen again when it ran alone, with a timeout of ${stallMs / 1000} s.`;
     };
@@ -117,7 +118,7 @@ export class AlarmTriage {
   /** The cluster's log proves it, so it counts even if it never repeats. */
   #addWrongResult(trial: CaseTrial): void {
     const finding = this.#count(nameFinding(trial), trial);
-    if (this.#settings.isKnown(finding.id)) return this.#avoid(trial.faultCase);
+    if (this.#settings.isKnown(finding.id)) return this.#avoid(trial);
     if (finding.caseCount === 1) this.#settings.onFailure(finding);
     this.#enqueue(trial, async (alarm) => {
       // A later case of the same bug may repeat more reliably, or shrink further.
@@ -183,7 +184,7 @@ export class AlarmTriage {
       finding.caseCount++;
       if (!this.isExplained(alarm.faultCase))
         finding.variants = [alarm, ...(finding.variants ?? [])].slice(0, MAX_VARIANTS);
-      return this.#avoid(alarm.faultCase);
+      return this.#avoid(alarm);
     }
     if (!repeated) return this.#countUnconfirmed(alarm, "It didn't happen again in two more runs.");
     const shrunk = await this.#shrink(repeated);
@@ -203,21 +204,25 @@ export class AlarmTriage {
     };
     const trial = trials.get(await shrinkCase(alarm.faultCase, fails)) ?? alarm;
     const failed = (await this.#replay(trial, REPLAY_COUNT)).length;
-    if (failed > REPLAY_COUNT / 2) this.#avoid(trial.faultCase);
+    if (failed > REPLAY_COUNT / 2) this.#avoid(trial);
     return { trial, replays: { failed, total: REPLAY_COUNT } };
   }
 
   /** Returns the runs that show an alarm's symptom again. Any other wrong result is an alarm of its own. */
   async #replay(alarm: CaseTrial, count: number, faultCase: FaultCase = alarm.faultCase): Promise<CaseTrial[]> {
-    const trials = await Promise.all(
+    const runs = await Promise.all(
       Array.from({ length: count }, () => this.#runner.run(faultCase, this.#settings.alarmMs)),
     );
-    for (const trial of trials)
+    for (const trial of runs.flatMap(splitTrial))
       if (hasFailed(trial.result) && !isStop(trial.result) && !this.findings.has(nameFinding(trial))) this.add(trial);
-    return trials.filter(({ result }) => nameSymptom(result) === nameSymptom(alarm.result));
+    return runs.flatMap(
+      (run) => splitTrial(run).find(({ result }) => nameSymptom(result) === nameSymptom(alarm.result)) ?? [],
+    );
   }
 
-  #avoid(faultCase: FaultCase): void {
+  #avoid({ faultCase, result }: CaseTrial): void {
+    // A case goes on after a flaw, so it can still show another bug.
+    if (result.judgement?.flaw) return;
     const ingredients = listIngredients(faultCase);
     const isSmall = faultCase.faults.length <= 2 && listTriggers(faultCase).length > 0;
     if (isSmall) this.#causes.set(ingredients.join(), ingredients);

@@ -2,10 +2,10 @@ import type { NodeCall } from "../../cluster/index.ts";
 import { type BatchSpec, batch, writeBatches } from "../batch-spec.ts";
 import type { CaseFacts } from "../case-facts.ts";
 import type { ClientJudge } from "../check.ts";
-import type { CheckState } from "../check-state.ts";
+import type { CheckState, MissingStep } from "../check-state.ts";
 import { waitForClose } from "../closing.ts";
 import { beginConsumer } from "../consumer-check.ts";
-import { type ConsumerTest, GROUP_ID } from "../consumer-test.ts";
+import { type ConsumerTest, describeCommit, GROUP_ID } from "../consumer-test.ts";
 import type { RoundSpec } from "../producer-test.ts";
 import { CASE_LOGS, type FaultCase } from "./fault-case.ts";
 
@@ -95,9 +95,9 @@ function hasJoined({ group }: ConsumerTest): boolean {
 
 async function waitForCommits(test: ConsumerTest): Promise<void> {
   const goals = test.deliveries.logs.map((log) => ({ log, offset: log.endOffset }));
-  const describeMissing = (): string | false => {
+  const describeMissing = (): MissingStep => {
     const open = goals.find(({ log, offset }) => (test.group.offsets.get(log)?.committedOffset ?? -1n) < offset);
-    return open !== undefined && `a commit of offset ${open.offset} for partition \`${open.log.name}\``;
+    return open !== undefined && describeCommit(open.log, open.offset);
   };
   for (let count = 0; count < COMMIT_RETRY.count; count++)
     if (!(await waitAtMost(test, COMMIT_RETRY.afterMs, () => !describeMissing()))) test.write([batch([0])]);

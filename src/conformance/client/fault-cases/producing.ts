@@ -39,7 +39,7 @@ export function beginProducing(state: CheckState, facts: CaseFacts, specs: reado
       if (findOvertakenWrite(state.cluster)) return state.judge(describeOvertaking(state.cluster));
       if (number >= specs.length && !describeError(round)) return noteFirstError(state, test.rounds);
     }
-    state.judge(judgeNoRecovery(state.cluster, test.rounds.at(-1)!, mayStop()));
+    state.judge(judgeNoRecovery(state.cluster, test.rounds, mayStop()));
   };
   return {
     job: test.job,
@@ -70,15 +70,18 @@ function noteFirstError(state: CheckState, rounds: readonly JobRound[]): void {
 }
 
 /** A producer that still sends batches hasn't stopped, so a healthy cluster must be able to accept them. */
-function judgeNoRecovery(cluster: ScriptedCluster, lastRound: JobRound, mayStop: boolean): CheckJudgement {
+function judgeNoRecovery(cluster: ScriptedCluster, rounds: readonly JobRound[], mayStop: boolean): CheckJudgement {
+  const lastRound = rounds.at(-1)!;
   const refused = lastRound.records
-    .map((record) => listWrites(cluster, record).at(-1))
+    .map((record) => listWrites(cluster, rounds, record).at(-1))
     .find((write) => write?.errorCode);
   const reason = `The producer didn't recover in ${RECOVERY_PAUSES_MS.length} rounds after the last fault. ${describeError(lastRound)}`;
   const ruleId =
     refused?.errorCode === errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER ? "sequence-after-rejection" : undefined;
   const result = mayStop && !refused ? "note" : "fail";
-  return { result, reason, ruleId, harm: "stopped", partition: refused?.partition.name, isStop: true };
+  const failed = lastRound.records.find(({ outcome }) => outcome?.event === "failed");
+  const subject = { records: failed ? [failed.id] : [] };
+  return { result, reason, ruleId, subject, harm: "stopped", partition: refused?.partition.name, isStop: true };
 }
 
 /**

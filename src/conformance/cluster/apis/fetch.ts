@@ -107,7 +107,7 @@ function readPartition(
   const errorCode = refusal || cluster.script.takeError(call, partition!.name);
   const empty = { partitionIndex: fetched.partition, abortedTransactions: null, records: new Uint8Array() };
   if (errorCode || !partition) {
-    call.addLine(partition?.name, `from ${fetchOffset}`, errorCode);
+    call.addLine(partition?.name, `from ${fetchOffset}`, errorCode, "", { offsets: [fetchOffset] });
     return {
       ...empty,
       errorCode,
@@ -123,7 +123,7 @@ function readPartition(
     logStartOffset: partition.startOffset,
   };
   if (readReplica !== undefined) {
-    call.addLine(partition.name, `from ${fetchOffset}`, 0, `read from node ${readReplica}`);
+    call.addLine(partition.name, `from ${fetchOffset}`, 0, `read from node ${readReplica}`, { offsets: [fetchOffset] });
     return { ...empty, ...offsets, preferredReadReplica: readReplica };
   }
   const endOffset = lowerOf(partition.findEpochEnd(lastFetchedEpoch).endOffset, replica.endOffset);
@@ -154,6 +154,7 @@ function readPartition(
       `from ${fetchOffset}`,
       0,
       `${batches.length > 1 ? "batches" : "batch"} ${batches.map(describeBatch).join(", ")}${abortedText}`,
+      { offsets: [fetchOffset], batches },
     );
   } else if (unread.length === 0) partition.idleFetchCount++;
   return { ...empty, ...offsets, abortedTransactions: isCommitted ? aborted : null, records };

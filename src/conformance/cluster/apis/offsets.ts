@@ -33,7 +33,9 @@ export const OFFSET_HANDLERS: Handlers<"ListOffsets" | "OffsetForLeaderEpoch" | 
         }
         const { partition, errorCode } = findAtLeader(cluster, { name }, partitionIndex, currentLeaderEpoch, call);
         const found = errorCode ? undefined : lookUpOffset(partition!, timestamp, isolationLevel === 1);
-        call.addLine(partition?.name, `at time ${timestamp}`, errorCode, `offset ${found?.offset ?? -1}`);
+        call.addLine(partition?.name, `at time ${timestamp}`, errorCode, `offset ${found?.offset ?? -1}`, {
+          offsets: [found?.offset],
+        });
         if (found && timestamp === -1n)
           call.givenOffsets.push({ kind: "end", partition: partition!.name, offset: found.offset });
         const batch = found && partition!.batches.find(({ lastOffset }) => lastOffset >= found.offset);
@@ -80,7 +82,9 @@ export const OFFSET_HANDLERS: Handlers<"ListOffsets" | "OffsetForLeaderEpoch" | 
           if (partition && !refusal) call.commits.push({ partition: partition.name, offset: committedOffset });
           if (partition && committedOffset > partition.endOffset)
             group.excessiveCommit ??= { partition: partition.name, offset: committedOffset };
-          call.addLine(partition?.name, `offset ${committedOffset}`, errorCode || refusal);
+          call.addLine(partition?.name, `offset ${committedOffset}`, errorCode || refusal, "OK", {
+            offsets: [committedOffset],
+          });
           return { partitionIndex, errorCode: errorCode || refusal };
         },
       ),
@@ -161,7 +165,9 @@ function fetchOffsets(
       const commit = partition && !errorCode ? offsets.get(partition) : undefined;
       if (partition && !errorCode)
         call.givenOffsets.push({ kind: "commit", partition: partition.name, offset: commit?.committedOffset ?? -1n });
-      call.addLine(partition?.name, "", errorCode, commit ? `offset ${commit.committedOffset}` : "no commit");
+      call.addLine(partition?.name, "", errorCode, commit ? `offset ${commit.committedOffset}` : "no commit", {
+        offsets: [commit?.committedOffset],
+      });
       return { partitionIndex, errorCode, committedOffset: -1n, ...commit };
     }),
   }));

@@ -70,11 +70,21 @@ function write(
   const baseOffset = refusal ? -1n : (original?.baseOffset ?? partition.append(bytes));
   const errorCode = refusal || cluster.script.takeError(call, partition.name, "stored");
   const wasLeaderKnown = leaderError !== 0 && partition.announcedEpoch === partition.leaderEpoch;
-  cluster.writes.push({ partition, batch, errorCode, original, call, wasLeaderKnown });
+  cluster.writes.push({
+    partition,
+    batch,
+    errorCode,
+    original,
+    isAppended: !refusal && !original,
+    call,
+    wasLeaderKnown,
+  });
   if (leaderError) cluster.misdirectedCount++;
   call.inflatedBytes += sumOf(batch.records, ({ sizeInBytes }) => sizeInBytes);
   const request = `${describeBatch(batch)}${errorCode && !refusal ? ` (stored at ${baseOffset})` : ""}`;
-  call.addLine(partition.name, request, errorCode, `offset ${baseOffset}${original ? ", as a retry" : ""}`);
+  call.addLine(partition.name, request, errorCode, `offset ${baseOffset}${original ? ", as a retry" : ""}`, {
+    offsets: errorCode ? [] : [baseOffset],
+  });
   return { errorCode, baseOffset };
 }
 

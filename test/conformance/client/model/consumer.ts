@@ -3,6 +3,7 @@ import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { readPartition } from "../../../../src/core/records/index.ts";
 import { findError, groupByTopic, type Library } from "./library.ts";
 import { ClassicMembership, HeartbeatMembership, type Membership } from "./membership.ts";
+import { changeRecord } from "./record-quirks.ts";
 
 type FetchedPartition = NonNullable<NonNullable<AnyResponse<"Fetch">["responses"]>[number]["partitions"]>[number];
 
@@ -109,9 +110,8 @@ export class Consumer {
         event: "record",
         topic,
         partition: partition!,
-        offset: `${offset}`,
-        ...content,
-        headers: hexHeaders,
+        offset: `${offset + BigInt(library.has("high-offsets"))}`,
+        ...changeRecord(library, { ...content, headers: hexHeaders }),
       });
       this.#deliveredCount++;
       position.offset = offset + 1n;
@@ -135,7 +135,7 @@ export class Consumer {
       name,
       partitions: indexes.map((index) => ({
         partitionIndex: index,
-        committedOffset: moved.get(`${name}-${index}`)!.offset!,
+        committedOffset: moved.get(`${name}-${index}`)!.offset! - BigInt(library.has("commits-last-offset")),
       })),
     }));
     if (findError(await library.callCoordinator("OffsetCommit", { ...this.#membership.identity, topics }))) return;

@@ -28,7 +28,15 @@ export interface Job {
 }
 
 /** Something that the library does wrong, or differently. */
-export type Quirk = "confirms-errors" | "gives-up" | "keeps-metadata" | "crashes" | "skips-records" | "no-flush";
+export type Quirk =
+  | "high-offsets"
+  | "commits-last-offset"
+  | "confirms-errors"
+  | "gives-up"
+  | "keeps-metadata"
+  | "crashes"
+  | "skips-records"
+  | "no-flush";
 
 /** The newest versions that name topics, and have one group in a request. */
 const VERSIONS: Partial<Record<OfferedApi, number>> = {

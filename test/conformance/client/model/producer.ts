@@ -3,6 +3,7 @@ import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../../src/core/records/index.ts";
 import type { Library } from "./library.ts";
+import { changeRecord } from "./record-quirks.ts";
 
 const MAX_TRIES = 20;
 
@@ -59,18 +60,21 @@ export class Producer {
       baseSequence: idempotent ? sequence : -1,
       transactional: transactionalId !== null,
       compression,
-      records: records.map(({ timestamp, key, value, headers }) => ({
-        timestamp,
-        key: toBytes(key),
-        value: toBytes(value),
-        headers: headers.map((header) => ({ ...header, value: toBytes(header.value) })),
-      })),
+      records: records
+        .map((record) => changeRecord(library, record))
+        .map(({ timestamp, key, value, headers }) => ({
+          timestamp,
+          key: toBytes(key),
+          value: toBytes(value),
+          headers: headers.map((header) => ({ ...header, value: toBytes(header.value) })),
+        })),
     });
     const { errorCode = 0, baseOffset = -1n } = await this.#sendBatch(topic, index, batch);
     const isConfirmed = !errorCode || library.has("confirms-errors");
+    const first = baseOffset + BigInt(library.has("high-offsets"));
     for (const [position, { id }] of records.entries()) {
       if (!isConfirmed) library.print({ event: "failed", id, message: `error ${errorCode}` });
-      else library.print({ event: "confirmed", id, offset: errorCode ? null : `${baseOffset + BigInt(position)}` });
+      else library.print({ event: "confirmed", id, offset: errorCode ? null : `${first + BigInt(position)}` });
     }
     return isConfirmed;
   }

@@ -1,9 +1,4 @@
-import {
-  CLIENT_HARMS,
-  type ClientEntry,
-  type ClientReport,
-  listCaseLines,
-} from "../../../../conformance/client/index.ts";
+import { type ClientEntry, type ClientReport, listCaseLines } from "../../../../conformance/client/index.ts";
 import {
   commandLine,
   countResults,
@@ -33,13 +28,9 @@ const SHOWN_REMARKS = 5;
 export function formatClientReport(report: ClientReport, columns: number | undefined): string {
   const { checks } = report;
   const paragraph: Paragraph = (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
-  const failed = CLIENT_HARMS.flatMap((harm) => checks.filter((check) => check.harm === harm && !check.isKnown));
-  const overview = groupsOf(failed, ({ harm, ruleId }) => `${harm} ${ruleId}`).map((same) => ({
-    harm: same[0].harm!,
-    rule: same[0].ruleId,
-    checks: same.length,
-  }));
-  const failures = groupsOf(failed, ({ reason, ruleId }) => `${ruleId} ${reason}`);
+  const causes = report.listCauses();
+  const overview = causes.map(({ harm, ruleId, failures }) => ({ harm, rule: ruleId, checks: failures.length }));
+  const failures = causes.map((cause) => cause.failures);
   const notes = checks
     .filter(({ result }) => result === "note")
     .map(
@@ -58,6 +49,9 @@ export function formatClientReport(report: ClientReport, columns: number | undef
     ...failures.map((same) => formatFailure(same, paragraph)),
     notes.length > 0 && paragraph("The protocol allows the following, but applications may not expect it."),
     notes.join("\n"),
+    describeUnreportedFlaws(checks)
+      .map((text) => paragraph(text))
+      .join("\n"),
     remarks.map((remark) => paragraph(`A broker can tolerate this: ${remark}`)).join("\n"),
     table([...folders].map(([folder, results]) => ({ checks: folder, ...countResults(results) }))).trimEnd(),
     unchecked.map((same) => paragraph(`${same.length} ${same[0].result}: ${same[0].reason}`)).join("\n"),
@@ -69,7 +63,18 @@ export function formatClientReport(report: ClientReport, columns: number | undef
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
-/** Checks with the same fault are printed once. */
+/** Names each flaw that fails no check of this run, because the user has left its own check out. */
+function describeUnreportedFlaws(checks: readonly ClientEntry[]): string[] {
+  const failedIds = new Set(checks.filter(hasFailed).map(({ id }) => id));
+  const flaws = checks
+    .flatMap(({ excusedFlaws = [] }) => excusedFlaws)
+    .filter(({ failsCheck }) => !failedIds.has(failsCheck));
+  return groupsOf(flaws, ({ failsCheck, ruleId }) => `${failsCheck} ${ruleId}`).map(
+    ([{ reason, failsCheck }]) => `${reason} That fails ${failsCheck}, which you left out.`,
+  );
+}
+
+/** Checks with the same cause are printed once. */
 export function formatFailure([first, ...others]: Some<Reported<ClientEntry>>, paragraph: Paragraph): string {
   const { id, result, reason, ruleId, check, exchanges = [], stderr = [], command, capture, report, explored } = first;
   const { replays, tapRules = [] } = explored ?? {};
@@ -118,6 +123,7 @@ export function toJunitCase(reported: Reported<ClientEntry>): JunitCase {
       },
     };
   const details = [
+    ...(reported.others ?? []).filter(hasFailed).map((other) => `Also: ${other.reason}`),
     ...listMistakeLines(reported),
     getRule(ruleId).text,
     check.caseFile ?? check.story,

@@ -1,5 +1,6 @@
-import { CLIENT_HARMS, type ExploreReport, listCaseLines } from "../../../../conformance/client/index.ts";
+import { type ExploreReport, listCaseLines } from "../../../../conformance/client/index.ts";
 import { hasFailed } from "../../../../conformance/shared/index.ts";
+import { groupsOf } from "../../../../core/collections/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
@@ -12,7 +13,11 @@ type Entry = ExploreReport["checks"][number];
 export function formatExploreReport(report: ExploreReport, columns: number | undefined): string {
   const paragraph: Paragraph = (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
   const { checks } = report;
-  const failures = CLIENT_HARMS.flatMap((harm) => checks.filter((entry) => entry.harm === harm && !entry.isKnown));
+  // Each finding has its own case. Only the runs without faults can repeat each other.
+  const isBaseline = ({ id }: Entry): boolean => report.allChecks.some((check) => check.id === id);
+  const failures = report
+    .listCauses()
+    .flatMap((cause) => groupsOf(cause.failures, (entry) => isBaseline(entry) || entry.id));
   const known = checks.filter((entry) => hasFailed(entry) && entry.isKnown);
   const unconfirmed = checks.filter(({ result }) => result === "skipped");
   const notes = checks.filter(({ result }) => result === "note");
@@ -36,7 +41,7 @@ export function formatExploreReport(report: ExploreReport, columns: number | und
     ].join("\n");
   const parts = [
     summary,
-    ...failures.map((entry) => formatFailure([entry], paragraph)),
+    ...failures.map((same) => formatFailure(same, paragraph)),
     known.map(({ id, explored }) => `KNOWN ${id}, in ${counted(explored!.cases, "case")}`).join("\n"),
     ...unconfirmed.map((entry) => formatMinor(style("yellow", "UNCONFIRMED"), entry)),
     ...notes.map((entry) => formatMinor(entry.isProblem ? style("red", "NEW NOTE") : style("yellow", "NOTE"), entry)),
@@ -65,17 +70,16 @@ export function formatExploreProgress({ exploration, caseCount }: ExploreReport)
 }
 
 function describeCoverage({ exploration, checks, caseCount }: ExploreReport): string[] {
-  const { caseCounts, faultCounts, lackingFeatures } = exploration!;
+  const { caseCounts, faultCounts, lackingFeatures, brokenWorkloads } = exploration!;
   const listCounts = (counts: Record<string, number>): string =>
     Object.entries(counts)
       .sort(([, a], [, b]) => b - a)
       .map(([name, count]) => `${name}=${count}`)
       .join(", ");
   const lacking = [...checks.filter(({ result }) => result === "absent").map(({ id }) => id), ...lackingFeatures];
-  const dropped = exploration!.baselines.filter(({ result }) => result.result !== "pass" && result.result !== "absent");
   return [
-    ...dropped.map(
-      ({ faultCase }) => `The workload ${faultCase.workload} wasn't explored, because it doesn't pass without faults.`,
+    ...brokenWorkloads.map(
+      (workload) => `The workload ${workload} wasn't explored, because it doesn't pass without faults.`,
     ),
     ...(caseCount > 0
       ? [`Cases by workload: ${listCounts(caseCounts)}.`, `Faults that hit: ${listCounts(faultCounts) || "none"}.`]

@@ -1,0 +1,104 @@
+import { hasFailed } from "../shared/index.ts";
+import { CLIENT_CHECKS } from "./cases/all.ts";
+import { type ClientCheck, type ClientResult, nameRole } from "./check.ts";
+import { getStoryOutcome, joinOutcomes, listFlaws, listOutcomes } from "./outcomes.ts";
+import { findOwnReason, isExplainedBy, JUDGED_PROPERTIES, type PropertyFlaw } from "./properties.ts";
+
+/** Gives the results of *controls*: simple checks that show what a client also does wrong on a healthy cluster. */
+export interface ControlResults {
+  /** Whether the run includes this check anyway. */
+  isChosen(check: ClientCheck): boolean;
+  /** Runs each check at most once. Returns undefined if the adapter can't run it. */
+  getResult(check: ClientCheck): Promise<ClientResult | undefined>;
+}
+
+type ControlFlaw = PropertyFlaw & { check: ClientCheck };
+
+/** The rules for a failure that needs no special situation. */
+const GENERAL_RULES = {
+  produce: { data: "confirm-only-stored", progress: "keep-producing" },
+  consume: { data: "deliver-in-order", progress: "keep-delivering" },
+};
+
+/**
+ * Keeps a check from taking the blame for a fault that a control shows too.
+ * Such a flaw only fails the checks of its property, and any other such failure gets a general rule.
+ */
+export async function compareWithControls(result: ClientResult, source: ControlResults): Promise<ClientResult> {
+  const outcomes: ClientResult[] = [];
+  const excusedFlaws: NonNullable<ClientResult["excusedFlaws"]> = [];
+  for (const outcome of listOutcomes(result)) {
+    const flaw = outcome.judgement?.flaw;
+    if (!flaw) {
+      outcomes.push({ ...outcome, ruleId: (await findGeneralRule(outcome, source)) ?? outcome.ruleId });
+      continue;
+    }
+    const { rule: ruleId, controls } = JUDGED_PROPERTIES[flaw.property];
+    const shown = await listControlFlaws(result.check, flaw, source);
+    const control = shown.find((entry) => isExplainedBy(flaw, entry));
+    if (!control) {
+      const reason = findOwnReason(flaw, shown) ?? outcome.reason!;
+      outcomes.push({ ...outcome, reason, isSituational: controls !== undefined && !isAbout(result.check, flaw) });
+      continue;
+    }
+    const owner = await findOwner(control.check, flaw, source);
+    if (owner.id === result.check.id || needsProperty(result.check, flaw, control))
+      outcomes.push({ ...outcome, ruleId });
+    else excusedFlaws.push({ ruleId, reason: outcome.reason!, failsCheck: owner.id });
+  }
+  return { ...joinOutcomes(outcomes), ...(excusedFlaws.length > 0 && { excusedFlaws }) };
+}
+
+async function findGeneralRule(outcome: ClientResult, source: ControlResults): Promise<string | undefined> {
+  const { check, judgement, harm, ruleId } = outcome;
+  if (!hasFailed(outcome) || ruleId !== check.rule || judgement!.api) return undefined;
+  const isStop = judgement!.isStop;
+  const generalRule = GENERAL_RULES[check.action][isStop ? "progress" : "data"];
+  const plain = getControl(check, "records/plain");
+  // A second stall would double the wait, and the harm `other` is too vague to compare.
+  if (ruleId === generalRule || (isStop ? !source.isChosen(plain) : harm === "other")) return undefined;
+  const result = await source.getResult(plain);
+  const control = result && getStoryOutcome(result);
+  const isSame = control && control.harm === harm && control.judgement!.isStop === isStop;
+  return isSame ? generalRule : undefined;
+}
+
+async function listControlFlaws(
+  flawed: ClientCheck,
+  { property }: PropertyFlaw,
+  source: ControlResults,
+): Promise<ControlFlaw[]> {
+  const shown: ControlFlaw[] = [];
+  for (const name of JUDGED_PROPERTIES[property].controls ?? []) {
+    const check = getControl(flawed, name);
+    const result = await source.getResult(check);
+    if (result) shown.push(...listFlaws(result).map((flaw) => ({ ...flaw, check })));
+  }
+  return shown;
+}
+
+/** Finds a check that fails for a control's flaw. If no check of the property shows it, that is the control. */
+async function findOwner(control: ClientCheck, flaw: PropertyFlaw, source: ControlResults): Promise<ClientCheck> {
+  for (const check of [control, ...CLIENT_CHECKS]) {
+    if (check.action !== control.action || check.suite !== control.suite || !isAbout(check, flaw)) continue;
+    const result = await source.getResult(check);
+    if (result && listFlaws(result).some(({ property }) => property === flaw.property)) return check;
+  }
+  return control;
+}
+
+/** Whether a flaw keeps kwire from seeing that the client follows a check's rule. */
+function needsProperty(check: ClientCheck, flaw: PropertyFlaw, controlFlaw: PropertyFlaw): boolean {
+  const { dependentRules = [] } = JUDGED_PROPERTIES[flaw.property];
+  const isPredictable = controlFlaw.deviations.size === 1;
+  return isAbout(check, flaw) || (dependentRules.includes(check.rule) && !isPredictable);
+}
+
+function isAbout(check: ClientCheck, { property }: PropertyFlaw): boolean {
+  const { rule, ownRules = [] } = JUDGED_PROPERTIES[property];
+  return [rule, ...ownRules].includes(check.rule);
+}
+
+function getControl(check: ClientCheck, name: string): ClientCheck {
+  return CLIENT_CHECKS.find(({ id }) => id === `${nameRole(check)}/${name}`)!;
+}

@@ -1,0 +1,151 @@
+import { expect, test } from "vitest";
+import { CLIENT_CHECKS } from "../../../src/conformance/client/cases/all.ts";
+import { listClientCauses } from "../../../src/conformance/client/causes.ts";
+import { JUDGED_PROPERTIES } from "../../../src/conformance/client/properties.ts";
+import { listChanges } from "../../../src/conformance/client/record-content.ts";
+import { getRule } from "../../../src/core/rules/index.ts";
+import { checkModel } from "../../cli/conformance/with-model.ts";
+import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { confirmAll, connect, deliver, runHistory, type Step, write } from "./made-up-client.ts";
+
+const { file } = temporaryFiles();
+const SOME_CHECKS =
+  "records/plain records/null-and-empty records/headers records/binary records/timestamps-far-apart records/gzip " +
+  "*/gaps */node-zero */offset-above-double routing/leader-moves fetch/leader-moves";
+
+/** Returns a line for each cause, with its key and the last words of its checks. */
+async function listCauses(flags: string, quirks: string): Promise<string[]> {
+  const { stdout, stderr } = await checkModel(`${flags} --json -- model ${quirks}`);
+  const { causes, error }: { causes: { key: string; checks: string[] }[]; error: unknown } = JSON.parse(stdout);
+  expect(error, stderr).toBeNull();
+  return causes.map(({ key, checks }) => `${key}: ${checks.map((id) => id.split("/").at(-1)).join(" ")}`);
+}
+
+// biome-ignore format: a table
+test.each([
+  ["early-timestamps", "record-timestamp/timestamp: timestamps-far-apart", undefined],
+  ["some-early-timestamps", "record-timestamp/timestamp: plain", undefined],
+  ["drops-headers", "record-headers/headers: binary headers", undefined],
+  ["adds-header", "record-headers/headers: binary headers", undefined],
+  ["null-as-empty", "tombstone/nulls: null-and-empty", undefined],
+  ["longer-keys", "opaque-bytes/key: null-and-empty binary", undefined],
+  ["longer-values", "opaque-bytes/value: null-and-empty binary gzip", undefined],
+  ["high-offsets", "record-offset/confirmed-offset: plain", "offset-gaps/delivered-offset: gaps"],
+])("%s only fails the checks of its property, and is named once", async (quirk, ofProducer, ofConsumer) => {
+  const patterns = SOME_CHECKS.split(" ").map((name) => `*/${name}`);
+  expect(await listCauses(`--only ${patterns}`, quirk)).toEqual([
+    `producer/other/${ofProducer}`,
+    `consumer/other/${ofConsumer ?? ofProducer}`,
+  ]);
+});
+
+test("flaws hide no lost record, which comes first", async () => {
+  const flags = "--only producer/records/plain,producer/records/null-and-empty,producer/routing/leader-moves";
+  expect(await listCauses(flags, "early-timestamps high-offsets null-as-empty confirms-errors")).toEqual([
+    "producer/lost/confirm-only-stored: leader-moves",
+    "producer/other/record-offset/confirmed-offset: plain",
+    "producer/other/tombstone/nulls: null-and-empty",
+  ]);
+});
+
+test("a flaw whose own check is left out fails nothing, but the report names it once", async () => {
+  const { stdout, code } = await checkModel(
+    "--only producer/routing/node-zero,producer/records/plain -- model early-timestamps",
+  );
+  expect(stdout.match(/That\s+fails\s+producer\/records\/earlier-timestamp/g)).toHaveLength(1);
+  expect(code).toBe(0);
+  expect((await checkModel("--only producer/records -- model early-timestamps")).stdout).not.toMatch(/That\s+fails/);
+});
+
+test.each(["", " early-timestamps"])("a timestamp that is wrong after an error fails that check%s", async (more) => {
+  const { stdout } = await checkModel(`--only producer/routing/leader-moves --json -- model late-after-error${more}`);
+  expect(JSON.parse(stdout).causes).toMatchObject([
+    {
+      key: "producer/other/record-timestamp/timestamp/sometimes",
+      title: "The producer changes the timestamps of records in some situations.",
+      reason: expect.stringMatching(/^Record 2 .* 170000000050\d instead/),
+    },
+  ]);
+});
+
+test("a commit that is always one too low only fails the check of commits", async () => {
+  expect(await listCauses("--only consumer/offsets", "commits-last-offset")).toEqual([
+    "consumer/other/commit-next-offset/commit: commit",
+  ]);
+});
+
+test("a loss or a stall that needs no special situation doesn't get the rule of one", async () => {
+  expect(await listCauses("--only consumer/group/node-zero", "skips-records")).toEqual([
+    "consumer/lost/deliver-in-order: node-zero",
+  ]);
+  expect(await listCauses("--only producer/records/plain,producer/routing/node-zero", "no-flush")).toEqual([
+    "producer/stalled/keep-producing: plain node-zero",
+  ]);
+  expect(await listCauses("--only producer/records/plain,producer/routing/leader-moves", "keeps-metadata")).toEqual([
+    "producer/other/follow-leader: leader-moves",
+  ]);
+});
+
+const EXPLORE = "--explore 20s --seed 1 --jobs 2 --only producer/plain";
+
+test("--explore reports a flaw once, and goes on to a lost record", async () => {
+  expect(await listCauses(EXPLORE, "early-timestamps confirms-errors")).toEqual([
+    "producer/lost/confirm-only-stored: confirm-only-stored",
+    "producer/other/record-timestamp/timestamp: plain",
+  ]);
+});
+
+test("--explore finds a flaw that needs a fault, and knows it by its former ID too", async () => {
+  expect(await listCauses(EXPLORE, "late-after-error")).toEqual([
+    "producer/other/record-timestamp/timestamp: record-timestamp",
+  ]);
+  const known = file("explore/producer/other/confirm-only-stored");
+  expect(await listCauses(`${EXPLORE} --known-failures ${known}`, "late-after-error")).toEqual([]);
+});
+
+const change =
+  (id: number, fields: object): Step =>
+  (client) =>
+    Object.assign(client.records[id]!, fields);
+
+// biome-ignore format: a table
+test.each<[string, Step[], string[]]>([
+  ["consumer/records/plain", [connect, deliver([0, 2], { timestamp: 5 })],
+    ["The consumer loses records, and breaks the rule `deliver-in-order`.", "The consumer changes the timestamps of records."]],
+  ["consumer/records/append-time", [connect, deliver([0], { timestamp: 5 })],
+    ["The consumer stalls when the rule `append-time` applies.", "The consumer changes the timestamps of records in a check of the rule `append-time`."]],
+  ["producer/records/headers", [change(0, { value: "00", timestamp: 5 }), write([0]), confirmAll],
+    ["The producer changes the values of records.", "The producer changes the timestamps of records."]],
+  ["producer/records/headers", [change(0, { value: "00" }), write([0]), write([0]), confirmAll],
+    ["The producer duplicates records, and breaks the rule `write-once`.", "The producer changes the values of records."]],
+  ["producer/records/headers", [write([0], { index: 1 }), confirmAll], ["The producer breaks the rule `chosen-partition`."]],
+  ["producer/records/plain", [(client) => client.send("Produce", 2, { acks: -1 })],
+    ["The client's Produce requests break the rule `common-version`."]],
+])("one result of %s names all its causes", async (id, steps, titles) => {
+  const result = await runHistory(id, steps);
+  expect(listClientCauses([result]).map(({ title }) => title)).toEqual(titles);
+  expect(result.result).toBe("fail");
+});
+
+test.each([
+  ["a", "dropped"],
+  ["abc", "added"],
+  ["ba", "reordered"],
+  ["ac", "changed"],
+])("the headers %s instead of ab are %s", (keys, deviation) => {
+  const withHeaders = (names: string) => ({
+    timestamp: 1,
+    key: null,
+    value: null,
+    headers: [...names].map((key) => ({ key, value: null })),
+  });
+  expect(listChanges(withHeaders("ab"), withHeaders(keys))).toMatchObject([{ property: "headers", deviation }]);
+});
+
+test("the rules and the controls of each property exist", () => {
+  const ids = CLIENT_CHECKS.map(({ id }) => id);
+  for (const { rule, ownRules = [], dependentRules = [], controls = [] } of Object.values(JUDGED_PROPERTIES)) {
+    for (const id of [rule, ...ownRules, ...dependentRules]) expect(getRule(id).id).toBe(id);
+    for (const name of controls) expect(ids).toContain(`consumer/${name}`);
+  }
+});
