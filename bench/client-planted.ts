@@ -1,10 +1,8 @@
 // Plants each bug of client-planted/plant.cjs in kafkajs, and prints the checks that only fail with it.
 // Run: node bench/client-planted.ts [BUG...]
-import { copyFileSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { CLIENT_CHECKS } from "../src/conformance/client/index.ts";
 import { runClientChecks } from "../src/conformance/client/run-checks.ts";
-import { LIBRARIES } from "../test/e2e/clients/libraries.ts";
+import { preparePlanting } from "./client-planted/prepare.ts";
 
 /** The IDs of the checks that concern each bug. */
 const RELATED_CHECKS: Readonly<Record<string, RegExp>> = {
@@ -15,18 +13,14 @@ const RELATED_CHECKS: Readonly<Record<string, RegExp>> = {
   "keeps-partitions": /^consumer\/handover\/classic\/other-member$/,
 };
 
-const adapter = await LIBRARIES.find(({ name }) => name === "kafkajs")!.prepare();
-const adapterPath = adapter.at(-1)!;
-// Only there does it find kafkajs.
-const plantPath = join(dirname(adapterPath), "plant.cjs");
-copyFileSync(join(import.meta.dirname, "client-planted/plant.cjs"), plantPath);
+const makeCommand = await preparePlanting();
 
 /** Returns the reason of each failure, by the ID of its check. */
 async function listFailures(bug: string, pattern: RegExp): Promise<Map<string, string | undefined>> {
   const failures = new Map<string, string | undefined>();
   const checks = CLIENT_CHECKS.filter(({ id }) => pattern.test(id));
   await runClientChecks(checks, {
-    command: ["env", `BUG=${bug}`, ...adapter.slice(0, -1), "-r", plantPath, adapterPath],
+    command: makeCommand([bug]),
     timeoutMs: 20_000,
     jobs: 4,
     signal: new AbortController().signal,
