@@ -1,19 +1,29 @@
 // `npm run bench -- uses-on-brokers [BROKERS=kfake-2026,librdkafka,noida-db]`: compares the table of uses with the real
 // libraries, on other implementations of a broker. You need Java 17, Maven, Python and Go.
+// For other brokers, add `--start COMMAND`. The shell runs it with NAME, PORT and an empty folder DIR in its environment.
+import { parseArgs } from "node:util";
 import { USE_CHECKS } from "../src/conformance/broker/uses/uses.ts";
 import type { RealOutcome } from "../test/e2e/clients/uses/real-clients.ts";
 import { FAKES, startFake } from "./fakes/start.ts";
 import { CellTally, imitate, playReal } from "./uses/compare.ts";
 import { startNoidaDb } from "./uses/noida-db.ts";
+import { startWithCommand } from "./uses/start-with-command.ts";
 
-const [names = "kfake-2026,librdkafka,noida-db"] = process.argv.slice(2);
+const { values, positionals } = parseArgs({ options: { start: { type: "string" } }, allowPositionals: true });
+const [names = "kfake-2026,librdkafka,noida-db"] = positionals;
+
+async function startBroker(name: string): Promise<{ port: number } & Disposable> {
+  if (values.start) return startWithCommand(values.start, { NAME: name });
+  if (name === "noida-db") return startNoidaDb();
+  const install = FAKES[name];
+  if (!install)
+    throw new Error(`expected --start, or one of ${Object.keys(FAKES).join(", ")}, noida-db, got "${name}"`);
+  return startFake(await install());
+}
 
 /** Each run gets a new broker, so that a crash only affects the client that caused it. */
 async function runOnNewBroker<Result>(name: string, run: (to: string) => Promise<Result>): Promise<Result> {
-  const install = FAKES[name];
-  if (!install && name !== "noida-db")
-    throw new Error(`expected one of ${Object.keys(FAKES).join(", ")}, noida-db, got "${name}"`);
-  using broker = await (install ? startFake(await install()) : startNoidaDb());
+  using broker = await startBroker(name);
   return await run(`127.0.0.1:${broker.port}`);
 }
 

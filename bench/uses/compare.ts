@@ -2,9 +2,9 @@
 import { Cluster } from "../../src/conformance/broker/cluster.ts";
 import type { CheckResult } from "../../src/conformance/broker/judge.ts";
 import { Links } from "../../src/conformance/broker/links.ts";
+import { FIRST_PERSISTENT_SUITE } from "../../src/conformance/broker/plan.ts";
 import { playUses } from "../../src/conformance/broker/uses/play-uses.ts";
 import { CLIENT_PROFILES } from "../../src/conformance/broker/uses/profiles.ts";
-import { UseStage } from "../../src/conformance/broker/uses/stage.ts";
 import type { UseCheck } from "../../src/conformance/broker/uses/uses.ts";
 import { targetOf } from "../../src/live/client/index.ts";
 import {
@@ -25,24 +25,31 @@ async function connect(to: string): Promise<{ links: Links; cluster: Cluster } &
   const links = new Links(targetOf({ to, write: true }));
   await links.start();
   const cluster = new Cluster(links, undefined);
-  await cluster.describe();
   return { links, cluster, [Symbol.dispose]: () => links.close() };
 }
 
 /** Returns the cells of kwire's table. */
 export async function imitate(checks: readonly UseCheck[], to: string): Promise<CheckResult[]> {
   using connection = await connect(to);
-  return (await playUses(connection, checks, { prefix: `imitated-${++runCount}`, allTraces: [] })).results;
+  return (
+    await playUses({ ...connection, suite: FIRST_PERSISTENT_SUITE }, checks, {
+      prefix: `imitated-${process.pid}-${++runCount}`,
+      allTraces: [],
+    })
+  ).results;
 }
 
 /** Runs the real libraries side by side. kwire prepares their topics at `to`, and they connect to `bootstrap`. */
 export async function playReal(checks: readonly UseCheck[], to: string, bootstrap = to): Promise<RealOutcome[]> {
   using connection = await connect(to);
-  const clock = { deadline: Date.now() + REAL_LIMIT_MS, lastingMs: 0, signal: undefined };
-  const stage = new UseStage(connection.links, connection.cluster, clock);
   return await Promise.all(
-    checks.map(({ profile, use }) =>
-      playRealUse(clients.get(profile.id)!, use, { stage, bootstrap, name: `real-${++runCount}` }),
+    checks.map((check) =>
+      playRealUse(clients.get(check.profile.id)!, check, {
+        links: connection.links,
+        limitMs: REAL_LIMIT_MS,
+        bootstrap,
+        name: `real-${process.pid}-${++runCount}`,
+      }),
     ),
   );
 }

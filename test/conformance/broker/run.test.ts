@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from "vitest";
 import type { Body, Rows } from "../../../src/conformance/broker/check.ts";
 import { BrokerReport } from "../../../src/conformance/broker/report.ts";
 import { type RunOptions, runConformance } from "../../../src/conformance/broker/run.ts";
-import { UseStage } from "../../../src/conformance/broker/uses/stage.ts";
+import { SharedPreparation } from "../../../src/conformance/broker/uses/shared-preparation.ts";
 import { compilePatterns } from "../../../src/conformance/shared/index.ts";
 import { KwireError } from "../../../src/core/error/index.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
@@ -256,7 +256,7 @@ test("a group that must reach the wrong broker gets a name that the first broker
 test("a bug in kwire ends the run, and doesn't count as a use that passes", async () => {
   new MadeUpBroker(TOPICS);
   const bug = new TypeError("a bug");
-  using _stage = vi.spyOn(UseStage.prototype, "createTopic").mockRejectedValue(bug);
+  using _stage = vi.spyOn(SharedPreparation.prototype, "createTopic").mockRejectedValue(bug);
   await expect(run("uses/java/write", { suite: 4 })).rejects.toBe(bug);
 });
 

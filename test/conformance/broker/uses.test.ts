@@ -127,7 +127,12 @@ describe("a write", () => {
       "stops",
       "Produce v9 closes the connection",
     ],
-    ["gets no response for a short time", () => "silent", "unclear", "Produce v9 gets no response within 0 s"],
+    [
+      "gets no response for a short time",
+      () => "silent",
+      "unclear",
+      "Produce v9 had no response yet when kwire's time was up",
+    ],
     [
       "gets another partition's result",
       (request) => accept(request, { index: 1 }),

@@ -7,29 +7,40 @@ import { socketFailureOf } from "../../../live/net/index.ts";
 import type { Body } from "../check.ts";
 import { type BrokerReply, findMalformedResponse, readReply } from "../exchange.ts";
 import { requestFrame } from "../request-frame.ts";
-import type { UseSymptom } from "./obstacle.ts";
-import { blame, type UseCall, type UseClock, UseProblem } from "./problem.ts";
+import { isOver, startWait, type UseClock } from "./clock.ts";
+import type { UseExchange, UseSymptom } from "./obstacle.ts";
+import { blame, type UseCall, UseProblem } from "./problem.ts";
 import type { WireProfile } from "./profile.ts";
 import { TurnQueue } from "./turn-queue.ts";
 
-/** A broker responds to these when the other members are ready, so a client waits for minutes. */
+/** A broker responds to these when the other members are ready, or their sessions have expired. */
 const WAITING_APIS: readonly ApiName[] = ["JoinGroup", "SyncGroup"];
 /** A longer throttle holds a client up for longer than its own timeout. */
 const MAX_THROTTLE_MS = 30_000;
 /** Java closes a connection that is idle for 9 minutes, so it never uses one that starts with a longer throttle. */
 const ENDLESS_THROTTLE_MS = 540_000;
+/** A client waits this much longer than a silence must last, to leave room for a busy machine. */
+const PATIENCE = 1.5;
+/** A timer can end a little before `Date.now()` says so. */
+const TIMER_ERROR_MS = 20;
 const API_KEYS_AT = 10;
 
 /** A response that a client can read. */
 export interface AnsweredCall {
   call: UseCall;
   body: Body;
+  /** Whether it lacks its last field. */
+  isShort?: true;
 }
 
 interface EndedCall {
   call: UseCall;
   reply: BrokerReply;
   waitedMs: number;
+  /** Whether the client waited long enough to blame the broker for a missing response. */
+  hasLasted: boolean;
+  /** Whether it was the client that ended the wait. */
+  hasGivenUp: boolean;
 }
 
 /** One connection of an imitated client. Its requests take turns. */
@@ -64,6 +75,13 @@ export class ImitatedConnection {
         const inV0 = decodeFrame(defaultCatalog(), frame.api, "response", 0, bytes!);
         if (!isReadable(frame) && !isFallback(bytes!) && isReadable(inV0)) return { call: ended.call, body: inV0.body };
       }
+      if (
+        fault?.field === "throttleTimeMs" &&
+        !isFallback(bytes!) &&
+        this.#profile.habits.includes("acceptsShortVersions") &&
+        frame!.error!.byteOffset === bytes!.length
+      )
+        return { call: ended.call, body: frame!.body, isShort: true };
       if (!frame || !isFallback(bytes!) || fault?.kind === "order" || version === 0) return this.#read(ended);
       const named = this.#readRefusal(ended);
       if (this.#profile.habits.includes("stepsDownVersions")) version--;
@@ -82,18 +100,36 @@ export class ImitatedConnection {
   }
 
   #exchange(api: ApiName, version: number, body: Body): Promise<EndedCall> {
-    const turn = this.#turns.run(async () => {
-      const header = { correlationId: ++this.#correlationId, clientId: this.#clientId };
-      const request = outgoingOf(requestFrame(api, version, header, { ...this.#profile.values[api], ...body }));
-      const sentAt = Date.now();
-      await this.#channel.write(request.bytes);
-      const reply = await readReply(this.#channel, [request], Math.max(1, this.#clock.deadline - sentAt));
-      const exchange = { address: this.#channel.address, request: request.bytes, response: reply.bytes };
-      return { call: { api, version, request: request.frame, exchange }, reply, waitedMs: Date.now() - sentAt };
-    });
-    return turn.catch((error) => {
-      throw error instanceof KwireError ? new UseProblem("unclear", error.reason, { api, version }) : error;
-    });
+    return this.#turns
+      .run(async () => {
+        if (isOver(this.#clock)) throw new UseProblem("unclear", `the time was up before the client could send ${api}`);
+        const header = { correlationId: ++this.#correlationId, clientId: this.#clientId };
+        const request = outgoingOf(requestFrame(api, version, header, { ...this.#profile.values[api], ...body }));
+        const exchange: UseExchange = { address: this.#channel.address, request: request.bytes, response: undefined };
+        const call = { api, version, request: request.frame, exchange };
+        const lastingMs = Math.max(this.#clock.lastingMs, this.#findLegalWaitMs(api));
+        const hasLasted = startWait({ ...this.#clock, lastingMs });
+        const sentAt = Date.now();
+        const timeoutMs = Math.ceil(Math.min(PATIENCE * lastingMs, this.#clock.deadline - sentAt));
+        await this.#channel.write(request.bytes);
+        const reply = await readReply(this.#channel, [request], Math.max(1, timeoutMs)).catch((error) => {
+          if (!(error instanceof KwireError)) throw error;
+          throw new UseProblem("unclear", error.reason, { ...call, symptom: { kind: "value", field: "size" } });
+        });
+        exchange.response = reply.bytes;
+        const waitedMs = Date.now() - sentAt;
+        return { call, reply, waitedMs, hasLasted: hasLasted(), hasGivenUp: waitedMs >= timeoutMs - TIMER_ERROR_MS };
+      })
+      .catch((error) => {
+        // A value from an earlier response can be one that no request may have.
+        throw error instanceof KwireError ? new UseProblem("unclear", error.reason, { api, version }) : error;
+      });
+  }
+
+  /** Returns how long a correct broker may hold a request. */
+  #findLegalWaitMs(api: ApiName): number {
+    const { values } = this.#profile;
+    return WAITING_APIS.includes(api) ? values.JoinGroup!.sessionTimeoutMs : (values[api]?.maxWaitMs ?? 0);
   }
 
   /** Returns the highest version of ApiVersions that a refusal offers, or 0. */
@@ -115,7 +151,7 @@ export class ImitatedConnection {
   }
 
   #read(ended: EndedCall): AnsweredCall {
-    const { call, reply, waitedMs } = ended;
+    const { call, reply, waitedMs, hasLasted, hasGivenUp } = ended;
     const { api, version } = call;
     const { frame, fault, missing } = reply;
     if (missing?.kind === "closed") {
@@ -125,27 +161,30 @@ export class ImitatedConnection {
         kind: "closed",
       });
     }
+    if (!hasLasted && (missing || (!frame && hasGivenUp)))
+      throw this.#fail(ended, "unclear", "had no response yet when kwire's time was up", undefined);
     if (missing) {
-      const hasLasted = waitedMs >= this.#clock.lastingMs && !WAITING_APIS.includes(api);
-      throw this.#fail(
-        ended,
-        hasLasted ? "stops" : "unclear",
-        `gets no response within ${Math.round(waitedMs / 1000)} s`,
-        hasLasted ? { kind: "silent" } : undefined,
-      );
+      const text = `gets no response within ${Math.max(1, Math.round(waitedMs / 1000))} s`;
+      throw this.#fail(ended, "stops", text, { kind: "silent" }, WAITING_APIS.includes(api));
     }
     if (fault && frame?.error?.code !== "leftover") {
       const isRefused = fault.kind !== "content" && this.#profile.stopsAt.includes("undecodable");
-      const place = fault.field ? ` at \`${fault.field}\`` : "";
-      throw this.#fail(
-        ended,
-        isRefused ? "stops" : "unclear",
-        `gets a response that doesn't decode${place}: ${fault.reason}`,
-        { kind: "unreadable", fault: fault.kind },
-      );
+      // A consumer can read and commit before it acts on its first heartbeat.
+      const cell = api !== "Heartbeat" && (isRefused || this.#cannotRead(reply)) ? "stops" : "unclear";
+      const text = `gets a response that doesn't decode${fault.field ? ` at \`${fault.field}\`` : ""}: ${fault.reason}`;
+      throw this.#fail(ended, cell, text, { kind: "unreadable", fault: fault.kind }, !isRefused);
     }
     this.#checkThrottle(ended, frame!.body, "has");
     return { call, body: frame!.body };
+  }
+
+  /** A lenient decoder accepts a null in any field, and may not read the end of a response. */
+  #cannotRead({ fault, frame, bytes }: BrokerReply): boolean {
+    if (fault!.kind === "content") return this.#profile.stopsAt.includes("brokenBatch");
+    if (fault!.kind === "order" || !frame) return true;
+    const lacksLastTags = !fault!.field && fault!.byteOffset === bytes!.length;
+    if (lacksLastTags && this.#profile.habits.includes("skipsLastTags")) return false;
+    return frame.error!.code === "truncated";
   }
 
   #checkThrottle(ended: EndedCall, { throttleTimeMs = 0 }: Body, start: string): void {
@@ -166,10 +205,11 @@ export class ImitatedConnection {
     cell: UseProblem["cell"],
     text: string,
     symptom: UseSymptom | undefined,
+    isNewStop = false,
   ): UseProblem {
     this.close();
     const retry = symptom?.kind === "closed" ? "reconnect" : undefined;
-    return blame(call, cell, text, { symptom, retry, malformed: findMalformedResponse(reply) });
+    return blame(call, cell, text, { symptom, retry, isNewStop, malformed: findMalformedResponse(reply) });
   }
 }
 

@@ -1,17 +1,21 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Body } from "../check.ts";
+import { isOver, PAUSE_MS, startWait } from "./clock.ts";
 import { findPartition, ImitatedFetcher } from "./fetcher.ts";
 import { ImitatedMember, type Membership } from "./group-member.ts";
 import type { ImitatedClient } from "./imitated-client.ts";
-import { isOver, PAUSE_MS, UseProblem } from "./problem.ts";
+import { UseProblem } from "./problem.ts";
+import type { UseTopic } from "./stage.ts";
 
 /** A partition gets these before a member fetches it for the first and for the second time. */
 const ROUNDS: readonly (readonly string[])[] = [["0", "1", "2"], ["3"]];
+/** A member needs four responses to join. With fewer than these, its group may just be slow. */
+const ENOUGH_RESPONSES = 12;
 
 /** Lets the clients join one after the other. Then each reads its partitions, and commits its offsets. */
-export async function readInGroup(clients: readonly ImitatedClient[]): Promise<void> {
+export async function readInGroup(clients: readonly ImitatedClient[], topic: UseTopic): Promise<void> {
   const [first] = clients as [ImitatedClient];
-  const { length: partitionCount } = await first.persist(() => first.findPartitions());
+  const { length: partitionCount } = await first.persist(() => first.findPartitions(topic.partitionCount));
   const members = clients.map((client) => new ImitatedMember(client, partitionCount));
   const read = async (onFailure: (error: unknown) => void): Promise<void> => {
     for (const [index, member] of members.entries()) {
@@ -20,7 +24,7 @@ export async function readInGroup(clients: readonly ImitatedClient[]): Promise<v
       await awaitStableGroup(members.slice(0, index + 1), partitionCount);
     }
     const readAssigned = async (member: ImitatedMember, membership: Membership): Promise<void> => {
-      for (const index of membership.partitions) await readAndCommit(member, membership, index);
+      for (const index of membership.partitions) await readAndCommit(member, membership, index, topic);
     };
     await Promise.all(members.map((member) => readAssigned(member, member.membership!)));
   };
@@ -31,52 +35,75 @@ export async function readInGroup(clients: readonly ImitatedClient[]): Promise<v
   }
   await Promise.all(members.map((member) => member.leave()));
   if (partitionCount < members.length)
-    throw new UseProblem("unclear", "the topic has one partition, so the second member had nothing to read");
+    throw new UseProblem(
+      "unclear",
+      "the topic has one partition, so the second member had nothing to read",
+      first.shares("CreateTopics") ? {} : { api: "CreateTopics", symptom: { kind: "missing-api" } },
+    );
 }
 
 /** Waits until the members are in one generation, and have each partition once. */
 async function awaitStableGroup(members: readonly ImitatedMember[], partitionCount: number): Promise<void> {
-  for (; !isOver(members[0]!.client.stage.clock); await sleep(PAUSE_MS / 4)) {
+  const { clock } = members[0]!.client.stage;
+  const hasLasted = startWait(clock);
+  const enoughCounts = members.map(({ responseCount }) => responseCount + ENOUGH_RESPONSES);
+  for (; !isOver(clock); await sleep(PAUSE_MS / 4)) {
     if (members.some(({ isStopped }) => isStopped)) break;
     const generations = new Set(members.map(({ membership }) => membership?.generationId));
     const partitions = members.flatMap(({ membership }) => membership?.partitions ?? []);
     const isShared = partitions.length === partitionCount && new Set(partitions).size === partitionCount;
     if (generations.size === 1 && isShared) return;
+    if (hasLasted() && members.every(({ responseCount }, place) => responseCount >= enoughCounts[place]!))
+      throw explainUnstableGroup(members);
   }
   // A member that is still waiting for the broker can explain the failure better, so let it report first.
   await sleep(PAUSE_MS);
-  const lastRebalance = members.findLast((member) => member.lastRebalance)?.lastRebalance;
-  throw new UseProblem(
-    "unclear",
-    `the group doesn't become stable${lastRebalance ? `. Last, ${lastRebalance.message}` : ""}`,
-    lastRebalance?.details,
-  );
+  throw new UseProblem("unclear", "the time was up before the group was stable");
 }
 
-async function readAndCommit(member: ImitatedMember, { generationId }: Membership, index: number): Promise<void> {
+function explainUnstableGroup(members: readonly ImitatedMember[]): UseProblem {
+  const rebalance = members.find(({ membership, lastRebalance }) => !membership && lastRebalance)?.lastRebalance;
+  if (rebalance)
+    return new UseProblem("stops", `the group doesn't become stable. Last, ${rebalance.message}`, rebalance.details);
+  const memberships = members.map(({ membership }) => membership!).sort((a, b) => a.generationId - b.generationId);
+  const [oldest, newest] = [memberships[0]!, memberships.at(-1)!];
+  return oldest.generationId === newest.generationId
+    ? newest.synced.lacks("assignment", "assignments that give each partition to one member")
+    : oldest.heartbeat.lacks("errorCode", "the error that tells a member of a new generation");
+}
+
+async function readAndCommit(
+  member: ImitatedMember,
+  { generationId }: Membership,
+  index: number,
+  topic: UseTopic,
+): Promise<void> {
   const { client } = member;
   const { name, topicId, profile } = client;
-  await client.stage.append(name, index, ROUNDS[0]!);
+  await topic.append(index, ROUNDS[0]!);
   const reader = new ImitatedFetcher(client, index);
-  await fetchCommitted(member, generationId, index);
-  await reader.seekToStart();
+  if (await hasCommittedZero(member, generationId, index)) client.goOn();
+  else await reader.seekToStart();
   await reader.read(ROUNDS[0]!);
-  await client.stage.append(name, index, ROUNDS[1]!);
+  await topic.append(index, ROUNDS[1]!);
   await reader.read(ROUNDS[1]!);
   const committedMetadata = { empty: "", null: null, "member ID": client.memberId }[profile.committedMetadata];
   const offset = { committedOffset: reader.position, committedLeaderEpoch: reader.leaderEpoch, committedMetadata };
   const topics = [{ name, topicId, partitions: [{ partitionIndex: index, ...offset }] }];
-  const result = await member.call("OffsetCommit", { generationIdOrMemberEpoch: generationId, topics });
-  if (result.errorCode !== 0)
-    throw new UseProblem(
-      "unclear",
-      `${member.lastRebalance!.message} in a stable group`,
-      member.lastRebalance!.details,
-    );
-  findPartition(client, result, result.body.topics, index);
+  await client.persist(async () => {
+    const generationIdOrMemberEpoch = member.membership?.generationId ?? generationId;
+    const result = await member.call("OffsetCommit", { generationIdOrMemberEpoch, topics });
+    // The libraries only look for errors in this response.
+    if (result.errorCode === 0) return findPartition(client, { lacks: result.oddlyLacks }, result.body.topics, index);
+    const { message, details } = member.lastRebalance!;
+    const reason = `${message} in a stable group`;
+    client.goOn(new UseProblem("unclear", reason, details));
+    throw new UseProblem("stops", reason, { ...details, retry: "later" });
+  });
 }
 
-async function fetchCommitted(member: ImitatedMember, memberEpoch: number, index: number): Promise<void> {
+/** Kafka returns -1 for a new group. With 0, a client reads the same records. */
+async function hasCommittedZero(member: ImitatedMember, memberEpoch: number, index: number): Promise<boolean> {
   const { client } = member;
   const { memberId } = client;
   const topics = [{ name: client.name, topicId: client.topicId, partitionIndexes: [index] }];
@@ -88,6 +115,8 @@ async function fetchCommitted(member: ImitatedMember, memberEpoch: number, index
   const result = await member.call("OffsetFetch", { topics, groups: [group], requireStable: true });
   const { groups } = result.body;
   const entry = groups ? groups.find(({ groupId }: Body) => groupId === client.name) : result.body;
-  if (findPartition(client, result, entry?.topics, index).committedOffset >= 0n)
+  const { committedOffset } = findPartition(client, result, entry?.topics, index);
+  if (committedOffset > 0n)
     throw result.lacks("committedOffset", "the offset -1 for a group that has committed nothing");
+  return committedOffset === 0n;
 }

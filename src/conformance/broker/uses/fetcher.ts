@@ -12,6 +12,7 @@ export class ImitatedFetcher {
   leaderEpoch = -1;
   readonly #client: ImitatedClient;
   readonly #index: number;
+  readonly #written = new Set<string>();
   #session: { sessionId: number; sessionEpoch: number } | undefined;
 
   constructor(client: ImitatedClient, index: number) {
@@ -39,12 +40,21 @@ export class ImitatedFetcher {
 
   /** Fetches until it has these values. */
   async read(expected: readonly string[]): Promise<void> {
-    let values: string[] = [];
+    const missing = new Set(expected);
+    for (const value of expected) this.#written.add(value);
     await this.#client.persist(async () => {
       const result = await this.#fetch();
-      values = values.concat(this.#readValues(result));
-      if (values.length < expected.length) throw result.lacks("records", "the records that kwire wrote", "later");
-      if (values.join() !== expected.join()) throw result.lacks("records", "the values that kwire wrote");
+      for (const value of this.#readValues(result)) {
+        const [next] = missing;
+        if (value === next) missing.delete(value);
+        // A producer without idempotence can write a record twice.
+        else if (this.#written.has(value) && !missing.has(value)) this.#client.goOn();
+        else {
+          missing.delete(value);
+          this.#client.goOn(result.oddlyLacks("records", "the values that kwire wrote, in their order"));
+        }
+      }
+      if (missing.size > 0) throw result.lacks("records", "the records that kwire wrote", "later");
     });
   }
 
@@ -70,17 +80,29 @@ export class ImitatedFetcher {
     return result;
   }
 
-  #readValues({ body, lacks }: CallResult): string[] {
+  #checkReadReplica({ lacks, oddlyLacks }: CallResult, { preferredReadReplica, records }: Body): void {
+    const { stopsAt } = this.#client.profile;
+    const isListed = this.#client.findListed(preferredReadReplica) !== undefined;
+    const what = `the \`preferredReadReplica\` -1: it sends the client to node ${preferredReadReplica}`;
+    // This is a proper redirection, which the imitation doesn't follow.
+    if (isListed && !records?.length) throw oddlyLacks("preferredReadReplica", what, "later");
+    if (stopsAt.includes("readReplica") || (!isListed && stopsAt.includes("unknownReadReplica")))
+      throw lacks("preferredReadReplica", what, "later");
+  }
+
+  #readValues(result: CallResult): string[] {
+    const { body, oddlyLacks } = result;
     const partitions: Body[] = body.responses.find(this.#client.isOwnTopic)?.partitions ?? [];
     const partition = partitions.find(({ partitionIndex }) => partitionIndex === this.#index);
     if (!partition) return [];
+    if (partition.preferredReadReplica >= 0) this.#checkReadReplica(result, partition);
     try {
       const consumed = readPartition(partition as Parameters<typeof readPartition>[0], this.position);
       const values = Array.from(consumed.records, ({ value }) => Buffer.from(value ?? []).toString());
       this.position = consumed.nextOffset;
       return values;
     } catch (error) {
-      throw error instanceof KwireError ? lacks("records", `records that decode: ${error.reason}`) : error;
+      throw error instanceof KwireError ? oddlyLacks("records", `records that decode: ${error.reason}`) : error;
     }
   }
 }
@@ -88,7 +110,7 @@ export class ImitatedFetcher {
 /** Returns a partition's entry in a response. */
 export function findPartition(
   client: ImitatedClient,
-  { lacks }: CallResult,
+  { lacks }: Pick<CallResult, "lacks">,
   topics: Body[] | undefined,
   index: number,
 ): Body {

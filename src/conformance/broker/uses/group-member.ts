@@ -1,16 +1,20 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { type ApiName, errorCodes } from "../../../core/messages/index.ts";
-import { encodeUtf8, fromHex, Writer } from "../../../core/wire/index.ts";
 import type { Body } from "../check.ts";
+import { isOver, PAUSE_MS } from "./clock.ts";
 import type { CallResult, ImitatedClient } from "./imitated-client.ts";
-import { blame, isOver, PAUSE_MS, UseProblem } from "./problem.ts";
-import type { MemberBytes } from "./profile.ts";
+import { readAssignedPartitions, readSubscribedTopics, writeMemberBytes } from "./member-bytes.ts";
+import { blame, UseProblem } from "./problem.ts";
 
 /** What a member got in one generation. */
 export interface Membership {
   generationId: number;
   partitions: readonly number[];
+  /** The SyncGroup that assigned them. */
+  synced: CallResult;
+  /** Its last Heartbeat. */
+  heartbeat: CallResult;
 }
 
 /** Keeps an imitated consumer in its group, with the classic protocol. */
@@ -20,9 +24,10 @@ export class ImitatedMember {
   membership: Membership | undefined;
   /** Why it last had to join again. */
   lastRebalance: UseProblem | undefined;
+  /** How many responses it got from its coordinator. */
+  responseCount = 0;
   isStopped = false;
   readonly #partitionCount: number;
-  #lastCallAt = 0;
 
   constructor(client: ImitatedClient, partitionCount: number) {
     this.client = client;
@@ -31,22 +36,13 @@ export class ImitatedMember {
 
   /** Joins, sends heartbeats and joins again, until the member stops or the time is up. */
   async stayInGroup(): Promise<void> {
-    const { clock } = this.client.stage;
-    await this.#joinAndBeat().catch((error) => {
-      // The deadline can interrupt a request that was only just sent. That isn't the broker's fault.
-      const isCutOff = error instanceof UseProblem && isOver(clock) && Date.now() - this.#lastCallAt < clock.lastingMs;
-      if (!isCutOff) throw error;
-    });
-  }
-
-  async #joinAndBeat(): Promise<void> {
     const staysOn = (): boolean => !this.isStopped && !isOver(this.client.stage.clock);
     while (staysOn()) {
       const membership = await this.#join();
       while (membership && staysOn()) {
-        const { errorCode } = await this.call("Heartbeat", { generationId: membership.generationId });
-        if (errorCode !== 0) break;
-        this.membership = membership;
+        const heartbeat = await this.call("Heartbeat", { generationId: membership.generationId });
+        if (heartbeat.errorCode !== 0) break;
+        this.membership = { ...membership, heartbeat };
         await sleep(PAUSE_MS);
       }
       if (this.isStopped) return;
@@ -58,17 +54,20 @@ export class ImitatedMember {
   /** Sends a request to the coordinator. The result can have an error that makes the member join again. */
   call(api: ApiName, request: Body): Promise<CallResult> {
     const { client } = this;
-    this.#lastCallAt = Date.now();
     return client.persist(async () => {
       const body = { groupId: client.name, memberId: client.memberId, ...request };
       const result = await client.call(await client.findCoordinator("group"), api, body, {
         isMember: true,
         purpose: "group",
       });
+      this.responseCount++;
       if (result.errorCode === errorCodes.UNKNOWN_MEMBER_ID) this.client.memberId = "";
       if (result.errorCode !== 0) {
         const error = defaultCatalog().findError(result.errorCode)!.name;
-        this.lastRebalance = blame(result.call, "unclear", `returned ${error}`, { symptom: { kind: "error", error } });
+        this.lastRebalance = blame(result.call, "stops", `returned ${error}`, {
+          symptom: { kind: "error", error },
+          isNewStop: true,
+        });
       }
       return result;
     });
@@ -92,7 +91,7 @@ export class ImitatedMember {
     }
   }
 
-  async #join(): Promise<Membership | undefined> {
+  async #join(): Promise<Omit<Membership, "heartbeat"> | undefined> {
     const { name, profile } = this.client;
     const protocols = Object.entries(profile.assignors).map(([assignor, bytes]) => ({
       name: assignor,
@@ -104,8 +103,12 @@ export class ImitatedMember {
     const { generationId, protocolName, leader, members } = joined.body;
     const protocol = protocols.find((candidate) => candidate.name === protocolName);
     if (!protocol) throw joined.lacks("protocolName", "one of the member's assignors");
-    if (members.some(({ metadata }: Body) => Buffer.compare(metadata, protocol.metadata) !== 0))
-      throw joined.lacks("metadata", "the subscriptions that the members sent");
+    for (const { metadata } of members) {
+      if (Buffer.compare(metadata, protocol.metadata) === 0) continue;
+      if (!readSubscribedTopics(metadata).includes(name))
+        this.client.stopOrGoOn(joined.lacks("metadata", "the subscriptions that the members sent"));
+      this.client.goOn();
+    }
     const memberIds: string[] = leader === this.client.memberId ? members.map(({ memberId }: Body) => memberId) : [];
     if (leader === this.client.memberId && !memberIds.includes(leader))
       throw joined.lacks("members", "the leader among the members");
@@ -118,8 +121,8 @@ export class ImitatedMember {
     const isOtherProtocol =
       [joined, synced].some(({ body }) => (body.protocolType ?? "consumer") !== "consumer") ||
       (synced.body.protocolName ?? protocolName) !== protocolName;
-    if (isOtherProtocol) throw synced.lacks("protocolType", "the group's protocol type and name");
-    return { generationId, partitions: this.#readAssignment(synced) };
+    if (isOtherProtocol) this.client.goOn(synced.oddlyLacks("protocolType", "the group's protocol type and name"));
+    return { generationId, partitions: this.#readAssignment(synced), synced };
   }
 
   #listPartitions(place: number, memberCount: number): number[] {
@@ -133,29 +136,14 @@ export class ImitatedMember {
     return writeMemberBytes(profile.assignment, name, this.#listPartitions(place, memberCount));
   }
 
-  /** A use has one or two members, so a leader can only have written three assignments. */
+  /** A broker may assign the partitions itself. A member that gets no bytes waits for the next rebalance. */
   #readAssignment({ body, lacks }: CallResult): number[] {
-    const places = [
-      [0, 1],
-      [0, 2],
-      [1, 2],
-    ] as const;
-    const place = places.find(
-      ([index, count]) => Buffer.compare(this.#writeAssignment(index, count), body.assignment) === 0,
-    );
-    if (!place) throw lacks("assignment", "the assignment that the leader sent");
-    return this.#listPartitions(place[0], place[1]);
+    const partitions = body.assignment.length === 0 ? [] : readAssignedPartitions(body.assignment, this.client.name);
+    if (!partitions || partitions.some((index) => index < 0 || index >= this.#partitionCount))
+      throw lacks("assignment", "the assignment that the leader sent");
+    // A use has one or two members, so a leader can only have written three assignments.
+    const sent = [this.#writeAssignment(0, 1), this.#writeAssignment(0, 2), this.#writeAssignment(1, 2)];
+    if (!sent.some((bytes) => Buffer.compare(bytes, body.assignment) === 0)) this.client.goOn();
+    return partitions;
   }
-}
-
-/** Writes a subscription to one topic, or an assignment of its partitions. */
-function writeMemberBytes({ version, end }: MemberBytes, topic: string, partitions?: readonly number[]): Uint8Array {
-  const writer = new Writer();
-  writer.int16(version);
-  writer.int32(1);
-  writer.int16(topic.length);
-  writer.raw(encodeUtf8(topic));
-  for (const number of partitions ? [partitions.length, ...partitions] : []) writer.int32(number);
-  writer.raw(fromHex(end.replaceAll(" ", ""))!);
-  return writer.finish();
 }

@@ -8,6 +8,7 @@ import { type Endpoint, endpointOf } from "../../../traffic/capture/index.ts";
 import { KEY_TYPES } from "../../shared/index.ts";
 import type { Body } from "../check.ts";
 import { needsTopicId } from "../request-frame.ts";
+import { isOver } from "./clock.ts";
 import { ImitatedConnection } from "./connection.ts";
 import { findOddValue } from "./odd-values.ts";
 import { blame, persist, type UseCall, UseProblem } from "./problem.ts";
@@ -30,12 +31,15 @@ interface CallOptions {
   purpose?: "group" | "fetch";
 }
 
-/** A response, and a function that makes the problem for something that it lacks. */
+/** A response, and functions that make a problem of one of its fields. */
 export interface CallResult {
   body: Body;
   /** Its first error code, or 0. */
   errorCode: number;
   call: UseCall;
+  /** Makes the problem for something that Kafka sends, and that a library may or may not need. */
+  oddlyLacks(field: string, what: string, retry?: "later"): UseProblem;
+  /** Makes the problem for something that a client needs to finish, unless its profile says otherwise. */
   lacks(field: string, what: string, retry?: "later"): UseProblem;
   /** Makes the problem for a response that is in the client's `stopsAt`. */
   stops(field: string, text: string): UseProblem;
@@ -58,13 +62,15 @@ export class ImitatedClient {
   memberId = "";
   /** The first problem that the imitation recovered from, but that might stop the real client. */
   doubt: UseProblem | undefined;
+  /** Whether it went on where suite 4 gives up. In that suite, nothing after that may stop the use. */
+  hasGoneFurther = false;
   readonly #role: "producer" | "consumer" | "admin";
   readonly #clientId: string;
   readonly #connections = new Map<string, ImitatedConnection>();
   /** Like a real client, it keeps its leaders and its coordinator until a step fails. */
   #known: { partitions?: { leader: BrokerNode; leaderEpoch: number }[]; coordinator?: BrokerNode } = {};
   #advertised: ApiVersionsBody | undefined;
-  #clusterId: string | null = null;
+  #lastMetadata: CallResult | undefined;
   #isClosed = false;
 
   constructor(
@@ -80,6 +86,7 @@ export class ImitatedClient {
     this.#role = role;
     const { usual, consumer = usual } = profile.clientIds;
     this.#clientId = role === "consumer" ? consumer.replace("{group}", `${name}-${number}`) : usual;
+    stage.clock.signal?.addEventListener("abort", this.close);
   }
 
   has(habit: ClientHabit): boolean {
@@ -96,6 +103,18 @@ export class ImitatedClient {
     return (
       (this.#advertised as Body)?.finalizedFeatures?.find(({ name }: Body) => name === feature)?.maxVersionLevel ?? 0
     );
+  }
+
+  /** Goes on after a response that differs from Kafka's. With a doubt, the use can no longer pass. */
+  goOn(doubt?: UseProblem): void {
+    this.hasGoneFurther = true;
+    this.doubt ??= doubt;
+  }
+
+  /** Throws a problem that stops the client, and goes on after any other. */
+  stopOrGoOn(problem: UseProblem): void {
+    if (problem.cell === "stops") throw problem;
+    this.goOn(problem);
   }
 
   /** Repeats a step until it succeeds, or its problem lasts. */
@@ -118,14 +137,21 @@ export class ImitatedClient {
       version <= highestVersion && (this.topicId !== ZERO_UUID || !needsTopicId(api, version));
     const version = chooseVersion(this.profile, this.#advertised!, api, isUsable);
     const { call, body: response } = await connection.send(api, version, request);
-    // A request for all topics also returns topics that this client didn't create.
-    const body = request.topics === null ? { ...response, topics: response.topics.filter(this.isOwnTopic) } : response;
+    // A client only looks at its own topic, even if the broker lists others.
+    const body = api === "Metadata" ? { ...response, topics: response.topics.filter(this.isOwnTopic) } : response;
+    if (request.topics !== null && findErrorCode(response, api, []) !== findErrorCode(body, api, [])) this.goOn();
     const errorCode = this.#judge(call, body, { isMember, isListing: request.topics === null });
     const lacks: CallResult["lacks"] = (field, what, retry) =>
+      blame(call, this.profile.copesWithout.includes(`${api}.${field}`) ? "unclear" : "stops", `lacks ${what}`, {
+        symptom: { kind: "value", field },
+        retry,
+        isNewStop: true,
+      });
+    const oddlyLacks: CallResult["lacks"] = (field, what, retry) =>
       blame(call, "unclear", `lacks ${what}`, { symptom: { kind: "value", field }, retry });
     const stops: CallResult["stops"] = (field, text) =>
       blame(call, "stops", text, { symptom: { kind: "value", field } });
-    return { body, errorCode, call, lacks, stops };
+    return { body, errorCode, call, lacks, oddlyLacks, stops };
   }
 
   readonly isOwnTopic = ({ name, topic = name, topicId }: Body): boolean =>
@@ -138,8 +164,8 @@ export class ImitatedClient {
     const request = { topics: topics?.map((name) => ({ name })) ?? null, allowAutoTopicCreation };
     // In v0, an empty list asks for all topics.
     const isV0 = listSharedVersions(this.profile, this.stage.links.advertised, "Metadata")[0] === 0;
-    const result = await this.call(this.#bootstrap, "Metadata", isV0 && !topics ? { topics: [] } : request);
-    this.#clusterId = result.body.clusterId ?? null;
+    const result = await this.call(this.bootstrap, "Metadata", isV0 && !topics ? { topics: [] } : request);
+    this.#lastMetadata = result;
     return result;
   }
 
@@ -152,45 +178,76 @@ export class ImitatedClient {
     return findNode(metadata, controllerId ?? brokers[0]?.nodeId, "the controller");
   }
 
+  /** Returns its topic's entry in a new Metadata response. */
+  async findTopic(): Promise<{ metadata: CallResult; topic: Body }> {
+    const metadata = await this.askMetadata([this.name]);
+    const [topic] = metadata.body.topics;
+    if (!topic) throw metadata.lacks("topics", "the topic", "later");
+    return { metadata, topic };
+  }
+
   /** Returns the partitions of its topic in order, each with its leader. */
   async findPartitions(leastCount = 1): Promise<{ leader: BrokerNode; leaderEpoch: number }[]> {
     if (this.#known.partitions && this.#known.partitions.length >= leastCount) return this.#known.partitions;
-    const metadata = await this.askMetadata([this.name]);
-    const topic = metadata.body.topics.find(this.isOwnTopic);
-    if (!(topic?.partitions.length >= leastCount))
-      throw metadata.lacks("partitions", "the topic's partitions", "later");
+    const { metadata, topic } = await this.findTopic();
+    if (topic.partitions.length < leastCount)
+      throw metadata.lacks("partitions", `partition ${topic.partitions.length}`, "later");
     if (topic.partitions.length > MAX_PARTITIONS)
-      throw new UseProblem("unclear", `the topic has over ${MAX_PARTITIONS} partitions, which is too many for kwire`);
+      throw new UseProblem("unclear", `the topic has over ${MAX_PARTITIONS} partitions, which is too many for kwire`, {
+        ...metadata.call,
+        symptom: { kind: "value", field: "partitions" },
+      });
     this.topicId = topic.topicId ?? ZERO_UUID;
     this.#known.partitions = topic.partitions.map((_: Body, index: number) => {
       const partition = topic.partitions.find(({ partitionIndex }: Body) => partitionIndex === index);
-      if (!partition) throw metadata.lacks("partitionIndex", `partition ${index}`);
+      if (!partition) throw metadata.oddlyLacks("partitionIndex", `partition ${index}`);
       const leaderEpoch = this.has("sendsLeaderEpochs") ? (partition.leaderEpoch ?? -1) : -1;
       return { leader: findNode(metadata, partition.leaderId, "the partition's leader"), leaderEpoch };
     });
     return this.#known.partitions!;
   }
 
-  async findCoordinator(type: keyof typeof KEY_TYPES): Promise<BrokerNode> {
+  async findCoordinator(type: "group" | "transaction"): Promise<BrokerNode> {
     if (this.#known.coordinator) return this.#known.coordinator;
     const request = { keyType: KEY_TYPES[type], key: this.name, coordinatorKeys: [this.name] };
-    const result = await this.call(this.#bootstrap, "FindCoordinator", request);
+    const result = await this.call(this.bootstrap, "FindCoordinator", request);
     if (type === "transaction" && result.call.version === 0)
       throw blame(result.call, "unclear", "lacks the key type that a transaction needs", {
         symptom: { kind: "missing-api" },
       });
     const { coordinators } = result.body;
     const entry = coordinators ? coordinators.find(({ key }: Body) => key === this.name) : result.body;
-    this.#known.coordinator = toNode(result, entry, "the coordinator");
+    if (!entry) throw result.lacks("key", "the address of the coordinator", "later");
+    const rule = this.profile.coordinatorsById[type];
+    const isById = rule === "always" || (rule === "if listed" && this.findListed(entry.nodeId) !== undefined);
+    this.#known.coordinator = isById
+      ? await this.#lookUpCoordinator(result, entry)
+      : toNode(result, entry, "the coordinator");
     return this.#known.coordinator;
   }
 
-  close(): void {
-    this.#isClosed = true;
-    for (const connection of this.#connections.values()) connection.close();
+  /** Returns a broker's entry in the last Metadata response. */
+  findListed(nodeId: number): Body | undefined {
+    return this.#lastMetadata?.body.brokers.find((broker: Body) => broker.nodeId === nodeId);
   }
 
-  get #bootstrap(): BrokerNode {
+  async #lookUpCoordinator(found: CallResult, { nodeId, host, port }: Body): Promise<BrokerNode> {
+    const known = this.findListed(nodeId);
+    if (known?.host !== host || known?.port !== port) this.goOn();
+    if (!known) await this.askMetadata([]);
+    const listed = this.findListed(nodeId);
+    if (!listed) throw found.lacks("nodeId", `a coordinator that Metadata lists: it names node ${nodeId}`, "later");
+    return toNode(this.#lastMetadata!, listed, "the coordinator");
+  }
+
+  readonly close = (): void => {
+    this.stage.clock.signal?.removeEventListener("abort", this.close);
+    this.#isClosed = true;
+    for (const connection of this.#connections.values()) connection.close();
+  };
+
+  /** The address that the user gave. */
+  get bootstrap(): BrokerNode {
     return { endpoint: this.stage.links.target.endpoint };
   }
 
@@ -228,14 +285,21 @@ export class ImitatedClient {
     const key = `${nodeId} ${endpoint.text} ${purpose}`;
     const known = this.#connections.get(key);
     if (known && !known.isBroken) return known;
-    const { links, clock } = this.stage;
-    await this.stage.expectSameCluster(endpoint, advertisedBy);
+    const { links, clock, guard } = this.stage;
+    const unreachable = { ...advertisedBy, symptom: { kind: "unreachable" } } as const;
+    const hasEnded = (): boolean => this.#isClosed || isOver(clock);
+    if (!hasEnded() && (await guard.isForeign(endpoint)))
+      throw new UseProblem(
+        "stops",
+        `the broker advertises ${endpoint.text}, which has another cluster ID`,
+        unreachable,
+      );
+    if (hasEnded()) throw new UseProblem("unclear", "the time was up before the client could connect");
     const channel = await links.open(endpoint).catch((error) => {
       if (!(error instanceof KwireError)) throw error;
       const place = nodeId === undefined ? endpoint.text : `${endpoint.text}, which the broker advertises`;
       throw new UseProblem("stops", `the client can't connect to ${place}: ${error.reason}`, {
-        ...advertisedBy,
-        symptom: { kind: "unreachable" },
+        ...unreachable,
         retry: "reconnect",
       });
     });
@@ -244,12 +308,15 @@ export class ImitatedClient {
     if (this.#isClosed) connection.close();
     if (this.#advertised && this.has("asksVersionsOnce")) return connection;
     const habit = this.#role === "admin" ? "adminNamesNode" : "namesNode";
-    const namesNode = this.has(habit) && (nodeId ?? -1) >= 0 && this.#clusterId;
+    const clusterId = this.#lastMetadata?.body.clusterId;
+    const namesNode = this.has(habit) && (nodeId ?? -1) >= 0 && clusterId;
     const [, highest] = this.profile.versions.ApiVersions!;
-    const { call, body: advertised } = await connection.askVersions(
-      highest,
-      namesNode ? { clusterId: this.#clusterId, nodeId } : {},
-    );
+    const {
+      call,
+      body: advertised,
+      isShort,
+    } = await connection.askVersions(highest, namesNode ? { clusterId, nodeId } : {});
+    if (isShort) this.goOn();
     if (advertised.errorCode !== 0) connection.close();
     this.#judge(call, { errorCode: advertised.errorCode });
     this.#advertised = advertised as ApiVersionsBody;
@@ -262,10 +329,11 @@ function findNode(metadata: CallResult, nodeId: number, role: string): BrokerNod
   return toNode(metadata, entry, role);
 }
 
-function toNode({ lacks, call }: CallResult, entry: Body | undefined, role: string): BrokerNode {
+function toNode({ lacks, oddlyLacks, call }: CallResult, entry: Body | undefined, role: string): BrokerNode {
   const what = `the address of ${role}`;
   if (!entry) throw lacks("nodeId", what, "later");
-  if (!entry.host) throw lacks("host", what, "later");
+  // For Node and Go, an empty host is this machine.
+  if (!entry.host) throw oddlyLacks("host", what, "later");
   if (!(entry.port > 0 && entry.port < 65536)) throw lacks("port", what, "later");
   return { nodeId: entry.nodeId, endpoint: endpointOf(entry.host, entry.port), advertisedBy: call };
 }

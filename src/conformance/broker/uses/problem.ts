@@ -2,7 +2,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { ApiName } from "../../../core/messages/index.ts";
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import type { MalformedBytes } from "../../../inspect/malformed/index.ts";
+import { isOver, PAUSE_MS, startWait, type UseClock } from "./clock.ts";
 import type { UseExchange, UseSymptom } from "./obstacle.ts";
+
+/** A client gives up after this many failed connections. No problem counts as lasting after fewer attempts. */
+const ENOUGH_ATTEMPTS = 3;
 
 /** What a cell of the table says. It never says "works", because kwire only imitates the client. */
 export type UseCell = "passes" | "stops" | "unclear" | "skipped";
@@ -21,6 +25,8 @@ interface ProblemDetails extends Partial<UseCall> {
   symptom?: UseSymptom | undefined;
   /** The response that the client couldn't read, or has misread. */
   malformed?: MalformedBytes | undefined;
+  /** Suite 4 lacks this reason to stop, so there the use is unclear. */
+  isNewStop?: boolean;
   /** Why a client would try again: it waits for the broker to get ready, or opens another connection. */
   retry?: "later" | "reconnect" | undefined;
 }
@@ -42,36 +48,18 @@ export function blame(call: UseCall, cell: UseProblem["cell"], text: string, det
   return new UseProblem(cell, `${call.api} v${call.version} ${text}`, { ...call, ...details });
 }
 
-/** The time of all uses of a run. */
-export interface UseClock {
-  /** When they end, as `Date.now()` counts. */
-  deadline: number;
-  /** An error or a silence only stops a use if it lasts this long. */
-  lastingMs: number;
-  signal: AbortSignal | undefined;
-}
-
-/** How long an imitated client waits before it tries again, and between heartbeats. */
-export const PAUSE_MS = 200;
-const MAX_CONNECTION_ATTEMPTS = 3;
-
-/** Whether the time is up, or the user has stopped the run. */
-export function isOver({ deadline, signal }: UseClock): boolean {
-  return Date.now() >= deadline || signal?.aborted === true;
-}
-
 /** Repeats a step as a client does, until it succeeds or its problem lasts. */
 export async function persist<Result>(clock: UseClock, step: () => Promise<Result>): Promise<Result> {
-  const startedAt = Date.now();
-  for (let failedConnections = 0; ; await sleep(PAUSE_MS)) {
+  const hasLasted = startWait(clock);
+  for (let attempts = 0, failedConnections = 0; ; await sleep(PAUSE_MS)) {
     try {
       return await step();
     } catch (error) {
       if (!(error instanceof UseProblem) || !error.details.retry) throw error;
       const { retry, ...details } = error.details;
-      if (retry === "reconnect" && ++failedConnections === MAX_CONNECTION_ATTEMPTS)
+      if (retry === "reconnect" && ++failedConnections === ENOUGH_ATTEMPTS)
         throw new UseProblem(error.cell, error.message, details);
-      if (Date.now() - startedAt >= clock.lastingMs) throw new UseProblem(error.cell, error.message, details);
+      if (++attempts >= ENOUGH_ATTEMPTS && hasLasted()) throw new UseProblem(error.cell, error.message, details);
       if (isOver({ ...clock, deadline: clock.deadline - 2 * PAUSE_MS }))
         throw new UseProblem("unclear", `${error.message}, and then the time was up`, {
           ...details,

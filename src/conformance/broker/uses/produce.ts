@@ -5,7 +5,7 @@ import type { Body } from "../check.ts";
 import { needsTopicId } from "../request-frame.ts";
 import type { BrokerNode, ImitatedClient } from "./imitated-client.ts";
 import { UseProblem } from "./problem.ts";
-import { listSharedVersions } from "./versions.ts";
+import { chooseVersion, listSharedVersions } from "./versions.ts";
 
 /** From the next versions on, a request belongs to a transaction of `transaction.version` 2 (KIP-890). */
 const BEFORE_TRANSACTION_V2 = { Produce: 11, EndTxn: 4 };
@@ -16,14 +16,22 @@ interface ProducerIdentity {
   producerEpoch: number;
 }
 
-/** Writes three records without a producer ID. */
-export function write(client: ImitatedClient): Promise<void> {
-  return produce(client, undefined, null);
+/** One batch for a client's topic. */
+export interface ProduceOptions {
+  /** The partition's number. */
+  index?: number;
+  values?: readonly string[];
+  identity?: ProducerIdentity;
+  transactionalId?: string | null;
+  highestVersion?: number | undefined;
 }
 
-/** Gets a producer ID, and writes three records with it. */
+/** Gets a producer ID, and writes three records with it. Only a client that `dropsIdempotence` may lack the API. */
 export async function writeIdempotently(client: ImitatedClient): Promise<void> {
-  await produce(client, await initIdempotence(client), null);
+  if (client.shares("InitProducerId")) return produce(client, { identity: await initIdempotence(client) });
+  const reason = "without InitProducerId, the client writes, but not idempotently";
+  client.doubt = new UseProblem("unclear", reason, { api: "InitProducerId", symptom: { kind: "missing-api" } });
+  await produce(client);
 }
 
 /** Writes three records in a transaction, and commits it. */
@@ -44,10 +52,14 @@ export async function commitTransaction(client: ImitatedClient): Promise<void> {
     await client.persist(async () => {
       const { body, lacks } = await client.call(await findCoordinator(), "AddPartitionsToTxn", request);
       if (!body.resultsByTopicV3AndBelow.find(client.isOwnTopic)?.resultsByPartition.length)
-        throw lacks("resultsByPartition", "the partition");
+        client.stopOrGoOn(lacks("resultsByPartition", "the partition"));
     });
   }
-  await produce(client, identity, name, isV2 ? undefined : BEFORE_TRANSACTION_V2.Produce);
+  await produce(client, {
+    identity,
+    transactionalId: name,
+    highestVersion: isV2 ? undefined : BEFORE_TRANSACTION_V2.Produce,
+  });
   const request = { transactionalId: name, ...identity, committed: true };
   const highestVersion = isV2 ? undefined : BEFORE_TRANSACTION_V2.EndTxn;
   await client.persist(async () => client.call(await findCoordinator(), "EndTxn", request, { highestVersion }));
@@ -67,18 +79,19 @@ function initProducerId(
   const { idempotent, transactional } = client.profile.transactionTimeoutsMs;
   const request = { transactionalId, transactionTimeoutMs: transactionalId ? transactional : idempotent };
   return client.persist(async () => {
-    const { body, lacks } = await client.call(await findBroker(), "InitProducerId", request);
-    if (body.producerId < 0n || body.producerEpoch < 0) throw lacks("producerId", "a producer ID");
+    const { body, lacks, oddlyLacks } = await client.call(await findBroker(), "InitProducerId", request);
+    if (body.producerId < 0n) throw lacks("producerId", "a producer ID");
+    if (body.producerEpoch < 0) throw oddlyLacks("producerEpoch", "a producer epoch");
     return { producerId: body.producerId, producerEpoch: body.producerEpoch };
   });
 }
 
-async function produce(
+/** Writes one batch with acks=-1. By default, it has three records for partition 0, and no producer ID. */
+export async function produce(
   client: ImitatedClient,
-  identity: ProducerIdentity | undefined,
-  transactionalId: string | null,
-  highestVersion?: number,
+  { index = 0, values = ["0", "1", "2"], identity, transactionalId = null, highestVersion }: ProduceOptions = {},
 ): Promise<void> {
+  chooseVersion(client.profile, client.stage.links.advertised, "Produce");
   const findHighest = (api: ApiName): number =>
     listSharedVersions(client.profile, client.stage.links.advertised, api)[0] ?? -1;
   for (const api of client.has("needsFetchForBatches") ? (["Produce", "Fetch"] as const) : (["Produce"] as const)) {
@@ -87,29 +100,31 @@ async function produce(
       throw new UseProblem("unclear", reason, { api, symptom: { kind: "missing-api" } });
   }
   const usualVersion = Math.min(findHighest("Produce"), highestVersion ?? Infinity);
-  const records = makeBatch(client, identity, transactionalId !== null);
+  const records = makeBatch(client, values, identity, transactionalId !== null);
   await client.persist(async () => {
-    const [partition] = await client.findPartitions();
+    const partition = (await client.findPartitions(index + 1))[index];
     if (client.has("assumesTopicIds") && client.topicId === ZERO_UUID && needsTopicId("Produce", usualVersion))
       throw new UseProblem("unclear", `Metadata lacks the topic's ID, which Produce v${usualVersion} needs`, {
         ...partition!.leader.advertisedBy,
         symptom: { kind: "value", field: "topicId" },
       });
-    const topicData = [{ name: client.name, topicId: client.topicId, partitionData: [{ index: 0, records }] }];
+    const topicData = [{ name: client.name, topicId: client.topicId, partitionData: [{ index, records }] }];
     const request = { transactionalId, acks: -1, topicData };
     const { body, lacks } = await client.call(partition!.leader, "Produce", request, { highestVersion });
     const results: Body[] = body.responses.find(client.isOwnTopic)?.partitionResponses ?? [];
-    if (!results.some(({ index }) => index === 0)) throw lacks("partitionResponses", "the partition");
+    if (!results.some((result) => result.index === index))
+      client.stopOrGoOn(lacks("partitionResponses", "the partition"));
   });
 }
 
 function makeBatch(
   { profile }: ImitatedClient,
+  values: readonly string[],
   identity: ProducerIdentity | undefined,
   transactional: boolean,
 ): Uint8Array {
   const { partitionLeaderEpoch = -1, producerEpoch = -1, baseSequence = -1 } = profile.batch;
-  const records = ["0", "1", "2"].map((value) => ({
+  const records = values.map((value) => ({
     key: encodeUtf8("k"),
     value: encodeUtf8(value),
     timestamp: Date.now(),

@@ -34,6 +34,10 @@ export interface WireProfile {
   leaveReason?: string;
   habits: readonly ClientHabit[];
   stopsAt: readonly StoppingResponse[];
+  /** The values that other clients need, but that it finishes without, as `Api.field`. They make a use unclear. */
+  copesWithout: readonly string[];
+  /** The coordinators that it looks up in Metadata, whatever address FindCoordinator has. */
+  coordinatorsById: Readonly<Partial<Record<"group" | "transaction", "always" | "if listed">>>;
   /** The error codes that it doesn't act on, or not always, by their paths. They make a use unclear. */
   ignoredErrors: readonly string[];
 }
@@ -49,7 +53,13 @@ export type StoppingResponse =
   /** Metadata names a controller that isn't among its brokers. */
   | "unknownController"
   /** CreateTopics describes the new topic, but its `configs` are null. */
-  | "nullConfigs";
+  | "nullConfigs"
+  /** A fetched batch doesn't match its CRC, or doesn't decode. */
+  | "brokenBatch"
+  /** Fetch names a preferred read replica, and the client drops the records of that response. */
+  | "readReplica"
+  /** Fetch names a preferred read replica that Metadata doesn't list, so the client never fetches again. */
+  | "unknownReadReplica";
 
 /** What only some clients do. */
 export type ClientHabit =
@@ -73,6 +83,12 @@ export type ClientHabit =
   | "initsAtController"
   /** It leaves out AddPartitionsToTxn if the cluster has `transaction.version` 2 (KIP-890). */
   | "usesTransactionV2"
+  /** It accepts a response to ApiVersions that ends before `throttleTimeMs`. */
+  | "acceptsShortVersions"
+  /** In some APIs, it doesn't read the tagged fields at the end of a response. */
+  | "skipsLastTags"
+  /** Without InitProducerId, its default producer writes without idempotence. */
+  | "dropsIdempotence"
   | "usesFetchSessions"
   | "sendsLeaderEpochs"
   /** OffsetFetch has its member ID and generation. */

@@ -34,7 +34,9 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     habits: [
       "namesNode", "fallsBackToV0", "usesTransactionV2", "usesFetchSessions", "sendsLeaderEpochs", "assumesTopicIds",
     ],
-    stopsAt: ["undecodable", "endlessThrottle", "nullConfigs"],
+    coordinatorsById: { transaction: "if listed" },
+    copesWithout: ["OffsetFetch.partitions", "FindCoordinator.key"],
+    stopsAt: ["undecodable", "endlessThrottle", "nullConfigs", "brokenBatch"],
     ignoredErrors: ["Metadata.errorCode", PARTITION_ERROR, "DescribeTopicPartitions.topics.partitions.errorCode"],
   },
   {
@@ -60,8 +62,9 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     },
     assignment: { version: 0, end: EMPTY_USER_DATA },
     committedMetadata: "empty", autoCreates: ["producer"],
-    habits: ["sendsLeaderEpochs", "needsLeaveGroup", "needsFetchForBatches"],
-    stopsAt: [], ignoredErrors: [PARTITION_ERROR],
+    habits: ["sendsLeaderEpochs", "needsLeaveGroup", "needsFetchForBatches", "skipsLastTags"],
+    coordinatorsById: { transaction: "always" }, copesWithout: [],
+    stopsAt: ["readReplica"], ignoredErrors: [PARTITION_ERROR],
   },
   {
     id: "kafkajs", name: "kafkajs", release: "2.2.4", clientIds: { usual: "kafkajs" },
@@ -82,8 +85,16 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     assignors: { RoundRobinAssigner: { version: 0, end: EMPTY_USER_DATA } },
     assignment: { version: 0, end: EMPTY_USER_DATA },
     committedMetadata: "null", autoCreates: ["producer", "consumer", "list"],
-    habits: ["asksVersionsOnce", "stepsDownVersions", "ignoresLowestVersion", "listsAllTopics", "initsAtController"],
-    stopsAt: ["unknownController"], ignoredErrors: ["Fetch.errorCode"],
+    habits: [
+      "asksVersionsOnce", "stepsDownVersions", "ignoresLowestVersion", "listsAllTopics", "initsAtController",
+      "acceptsShortVersions",
+    ],
+    coordinatorsById: { group: "always", transaction: "always" },
+    copesWithout: [
+      "Produce.partitionResponses", "ListOffsets.offset", "InitProducerId.producerId",
+      "AddPartitionsToTxn.resultsByPartition", "CreateTopics.topics", "JoinGroup.metadata",
+    ],
+    stopsAt: ["unknownController", "unknownReadReplica"], ignoredErrors: ["Fetch.errorCode"],
   },
   {
     id: "franz-go", name: "franz-go", release: "1.22.3", clientIds: { usual: "kgo" },
@@ -107,8 +118,9 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     committedMetadata: "member ID", autoCreates: [], leaveReason: "client leaving group per normal operation",
     habits: [
       "stepsDownAfterReset", "namesNode", "adminNamesNode", "usesTransactionV2", "usesFetchSessions",
-      "sendsLeaderEpochs", "namesMemberInOffsetFetch",
+      "sendsLeaderEpochs", "namesMemberInOffsetFetch", "dropsIdempotence",
     ],
-    stopsAt: ["refusalNotInV0"], ignoredErrors: [PARTITION_ERROR],
+    coordinatorsById: { group: "always", transaction: "always" }, copesWithout: ["InitProducerId.producerId"],
+    stopsAt: ["refusalNotInV0", "brokenBatch", "readReplica"], ignoredErrors: [PARTITION_ERROR],
   },
 ];

@@ -9,9 +9,9 @@ export async function createAndDescribe(client: ImitatedClient, onCreated: () =>
     const topics = [{ name, numPartitions: PARTITION_COUNT, replicationFactor: 1 }];
     const { body, lacks, stops } = await client.call(await client.findController(), "CreateTopics", { topics });
     const topic = body.topics.find(client.isOwnTopic);
-    if (!topic) throw lacks("topics", "the topic");
+    if (!topic) client.stopOrGoOn(lacks("topics", "the topic"));
     onCreated();
-    const isDescribed = !topic.topicConfigErrorCode && topic.numPartitions !== -1;
+    const isDescribed = topic && !topic.topicConfigErrorCode && topic.numPartitions !== -1;
     if (isDescribed && topic.configs === null && client.profile.stopsAt.includes("nullConfigs"))
       throw stops("configs", "has null `configs`, which the client can't handle");
   });

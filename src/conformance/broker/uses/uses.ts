@@ -1,9 +1,10 @@
 import type { ApiName } from "../../../core/messages/index.ts";
 import { readInGroup } from "./consume.ts";
 import type { ImitatedClient } from "./imitated-client.ts";
-import { commitTransaction, write, writeIdempotently } from "./produce.ts";
+import { commitTransaction, produce, writeIdempotently } from "./produce.ts";
 import type { WireProfile } from "./profile.ts";
 import { CLIENT_PROFILES } from "./profiles.ts";
+import type { UseTopic } from "./stage.ts";
 import { createAndDescribe } from "./topics.ts";
 
 /** Something that applications do with a client. One script plays it for every client. */
@@ -22,7 +23,7 @@ export interface BrokerUse {
   partitionCount: number;
   /** The APIs that every client needs for it. */
   apis: readonly ApiName[];
-  play(clients: readonly [ImitatedClient, ...ImitatedClient[]], onCreated: () => void): Promise<void>;
+  play(clients: readonly [ImitatedClient, ...ImitatedClient[]], topic: UseTopic): Promise<void>;
 }
 
 /** One cell of the table. */
@@ -45,7 +46,7 @@ const READING = {
 // biome-ignore format: a table
 const USES: readonly BrokerUse[] = [
   { name: "write", title: "write", text: "writes records without idempotence", ...WRITING,
-    page: "guides/first-conversation/", apis: ["Metadata", "Produce"], play: ([client]) => write(client) },
+    page: "guides/first-conversation/", apis: ["Metadata", "Produce"], play: ([client]) => produce(client) },
   { name: "read-in-group", title: "read in a group", text: "joins a group, reads records and commits its offset",
     ...READING, clientCount: 1, partitionCount: 1 },
   { name: "two-members", title: "two members", text: "shares two partitions with a second member",
@@ -58,7 +59,7 @@ const USES: readonly BrokerUse[] = [
     play: ([client]) => commitTransaction(client) },
   { name: "topics", title: "create and describe", text: "creates a topic, lists it and describes it",
     role: "admin", clientCount: 1, partitionCount: 0, page: "guides/build-a-broker/", apis: ["Metadata", "CreateTopics"],
-    play: ([client], onCreated) => createAndDescribe(client, onCreated) },
+    play: ([client], { onCreated }) => createAndDescribe(client, onCreated) },
 ];
 
 /** Every use of every client. */

@@ -28,7 +28,10 @@ export function chooseVersion(
   const version = listSharedVersions(profile, advertised, api).find(isUsable);
   if (version !== undefined) return version;
   const { minVersion, maxVersion } = requireOffered(advertised, api);
-  const reason = `the broker has ${api} v${minVersion} to v${maxVersion}, and the client can use none of them`;
+  const reason =
+    maxVersion < Math.max(minVersion, 0)
+      ? `the broker advertises ${api} without a valid version`
+      : `the broker has ${api} v${minVersion} to v${maxVersion}, and the client can use none of them`;
   throw new UseProblem("stops", reason, { api, symptom: { kind: "missing-api" } });
 }
 

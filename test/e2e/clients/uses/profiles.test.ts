@@ -1,9 +1,7 @@
 // Proves the profiles: each pinned library sends what kwire's imitation of it sends, and stops where its profile says.
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { Cluster as BrokerCluster } from "../../../../src/conformance/broker/cluster.ts";
 import { Links } from "../../../../src/conformance/broker/links.ts";
 import { CLIENT_PROFILES } from "../../../../src/conformance/broker/uses/profiles.ts";
-import { UseStage } from "../../../../src/conformance/broker/uses/stage.ts";
 import { USE_CHECKS } from "../../../../src/conformance/broker/uses/uses.ts";
 import type { DecodedFrame } from "../../../../src/core/protocol/index.ts";
 import { BATCH } from "../../../../src/core/records/index.ts";
@@ -11,8 +9,9 @@ import { targetOf } from "../../../../src/live/client/index.ts";
 import { kwire } from "../../../cli/run.ts";
 import { Cluster } from "../../kafka/cluster.ts";
 import { LIBRARIES } from "../libraries.ts";
+import { changeField } from "./change-field.ts";
 import { playRealUse, prepareRealClient, type RealClient } from "./real-clients.ts";
-import { STOPPING_RESPONSES } from "./stopping-responses.ts";
+import { MISSING_VALUES, STOPPING_RESPONSES } from "./stopping-responses.ts";
 import { startWatchingProxy } from "./watching-proxy.ts";
 
 /** These differ between runs, so only whether they are set counts. */
@@ -29,20 +28,16 @@ const KNOWN_DIFFERENCES: Readonly<Record<string, RegExp>> = {
   "franz-go": /^Fetch \S+\.(?:sessionEpoch = (?![01]$)|topics = \[\]|max\w+ = 1$)/,
 };
 
-const FLAGS = ["--suite", "4", "--allow-changes", "--timeout", "30", "--json"];
+const FLAGS = ["--suite", "5", "--allow-changes", "--timeout", "30", "--json"];
 
 const kafka = new Cluster();
 const clients = new Map<string, RealClient>();
 let links: Links;
-let stage: UseStage;
 beforeAll(async () => {
   await kafka.start(1);
   for (const { id } of CLIENT_PROFILES) clients.set(id, await prepareRealClient(id));
   links = new Links(targetOf({ to: kafka.address(), write: true }));
   await links.start();
-  const cluster = new BrokerCluster(links, undefined);
-  await cluster.describe();
-  stage = new UseStage(links, cluster, { deadline: Date.now() + 120_000, lastingMs: 0, signal: undefined });
 });
 afterAll(async () => {
   links.close();
@@ -99,13 +94,14 @@ describe.concurrent("a stopping response", () => {
   const cases = CLIENT_PROFILES.flatMap(({ id, stopsAt }) => stopsAt.map((kind) => [id, kind] as const));
 
   test.for(cases)("stops %s and its imitation: %s", { timeout: 600_000 }, async ([id, kind], { expect }) => {
-    const { useName, edit, adminSettings, error } = STOPPING_RESPONSES[kind];
+    const { useName, edit, adminSettings, error, limitMs = 120_000 } = STOPPING_RESPONSES[kind];
     const check = USE_CHECKS.find(({ profile, use }) => profile.id === id && use.name === useName)!;
     using proxy = await startWatchingProxy(kafka.address(), edit);
     const [{ stdout }, played] = await Promise.all([
       kwire(["conformance", proxy.to, ...FLAGS, "--only", check.id]),
-      playRealUse(clients.get(id)!, check.use, {
-        stage,
+      playRealUse(clients.get(id)!, check, {
+        links,
+        limitMs,
         bootstrap: proxy.to,
         name: `kwire-conformance-${id}-${kind}`,
         adminSettings,
@@ -113,6 +109,22 @@ describe.concurrent("a stopping response", () => {
     ]);
     expect(played).toEqual({ isFinished: false, errors: expect.stringMatching(error) });
     expect(JSON.parse(stdout).uses).toMatchObject([{ cell: "stops" }]);
+  });
+});
+
+describe.concurrent("a missing value", () => {
+  const cases = CLIENT_PROFILES.flatMap(({ id, copesWithout }) => copesWithout.map((field) => [id, field] as const));
+
+  test.for(cases)("doesn't stop %s or its imitation: %s", { timeout: 600_000 }, async ([id, field], { expect }) => {
+    const [useName, change] = MISSING_VALUES[field]!;
+    const check = USE_CHECKS.find(({ profile, use }) => profile.id === id && use.name === useName)!;
+    using proxy = await startWatchingProxy(kafka.address(), changeField(change));
+    const name = `kwire-conformance-${id}-${field}`;
+    const [{ stdout }, played] = await Promise.all([
+      kwire(["conformance", proxy.to, ...FLAGS, "--only", check.id]),
+      playRealUse(clients.get(id)!, check, { links, limitMs: 120_000, bootstrap: proxy.to, name }),
+    ]);
+    expect([played, JSON.parse(stdout).uses]).toMatchObject([{ isFinished: true }, [{ cell: "unclear" }]]);
   });
 });
 
@@ -128,17 +140,17 @@ describe.concurrent("a healthy broker", () => {
       // What a library sends in a rebalance depends on races, such as which member had read a partition.
       using rebalancing = await startWatchingProxy(kafka.address());
       using imitated = await startWatchingProxy(kafka.address());
-      stage.clock.deadline = Date.now() + 120_000;
       const checks = USE_CHECKS.filter((check) => check.profile === profile);
       // A member can finish a rebalance before its first heartbeat is due.
       const hasHeartbeat = (): boolean => rebalancing.connections.flat().some(({ api }) => api.name === "Heartbeat");
       const [{ stdout }, ...played] = await Promise.all([
         kwire(["conformance", imitated.to, ...FLAGS, "--only", `uses/${profile.id}`]),
-        ...checks.map(({ use }) =>
-          playRealUse(client, use, {
-            stage,
-            bootstrap: (use.clientCount > 1 ? rebalancing : real).to,
-            name: `kwire-conformance-${Date.now()}-${use.name}`,
+        ...checks.map((check) =>
+          playRealUse(client, check, {
+            links,
+            limitMs: 120_000,
+            bootstrap: (check.use.clientCount > 1 ? rebalancing : real).to,
+            name: `kwire-conformance-${Date.now()}-${check.use.name}`,
             mayEnd: hasHeartbeat,
           }),
         ),

@@ -4,8 +4,11 @@ import { readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { UseStage } from "../../../../src/conformance/broker/uses/stage.ts";
-import type { BrokerUse } from "../../../../src/conformance/broker/uses/uses.ts";
+import type { Links } from "../../../../src/conformance/broker/links.ts";
+import { ClientPreparation } from "../../../../src/conformance/broker/uses/client-preparation.ts";
+import { UseProblem } from "../../../../src/conformance/broker/uses/problem.ts";
+import { createStage } from "../../../../src/conformance/broker/uses/stage.ts";
+import type { UseCheck } from "../../../../src/conformance/broker/uses/uses.ts";
 import { buildOnce, copyAdapter, prepareGo, prepareNode, preparePython, run, TAP } from "../install.ts";
 import { LIBRARIES } from "../libraries.ts";
 
@@ -30,7 +33,10 @@ export interface RealOutcome {
 }
 
 interface RealUseOptions {
-  stage: UseStage;
+  /** Where kwire prepares the topic and the records. */
+  links: Links;
+  /** How long the library may take, once its topic is ready. */
+  limitMs: number;
   bootstrap: string;
   /** The name of its topic, group and transactional ID. */
   name: string;
@@ -46,6 +52,7 @@ interface AdapterEvent {
   partition?: number;
   offset?: string;
   committed?: boolean;
+  partitionCount?: number;
 }
 
 /** Installs a library. Prepare one at a time. */
@@ -71,11 +78,11 @@ async function compileJavaAdmin(adapter: string[]): Promise<string[]> {
   return [...adapter.slice(0, adapter.indexOf("-cp")), ...classPath, "Topics"];
 }
 
-/** Plays a use, until the library has finished it, its program has ended, or the stage's time is up. */
+/** Plays a use, until the library has finished it, its program has ended, or its time is up. */
 export async function playRealUse(
   client: RealClient,
-  use: BrokerUse,
-  { stage, bootstrap, name, adminSettings = [], mayEnd = () => true }: RealUseOptions,
+  { profile, use }: UseCheck,
+  { links, limitMs, bootstrap, name, adminSettings = [], mayEnd = () => true }: RealUseOptions,
 ): Promise<RealOutcome> {
   let errors = "";
   const noteErrors = (text: unknown): void => {
@@ -102,10 +109,23 @@ export async function playRealUse(
   const consume = { action: "consume", topics: [name], group: name, groupProtocol: "classic" };
   const needs = ["consume", "classic-groups", "commit"];
   let isFinished: () => boolean | Promise<boolean>;
-  if (use.partitionCount > 0) await stage.createTopic(name, use.partitionCount, () => {});
+  const pulse = {
+    get responsiveMs() {
+      return Date.now();
+    },
+  };
+  const stage = createStage(links, { deadline: Infinity, lastingMs: limitMs / 4, pulse, signal: undefined });
+  const preparation = new ClientPreparation(stage, profile);
+  // The broker may have stored the records although it reports a failure, so the library still gets its chance.
+  const append = (index: number, values: string[]): Promise<void> =>
+    preparation.append(name, index, values, stage.clock).catch((error) => {
+      if (!(error instanceof UseProblem)) throw error;
+      noteErrors(error.message);
+    });
+  if (use.partitionCount > 0) await preparation.createTopic(name, use.partitionCount, () => {});
   if (use.role === "admin") {
     start([...client.admin, bootstrap, name, ...adminSettings]);
-    isFinished = () => list("done").length > 0;
+    isFinished = () => list("done")[0]?.partitionCount === 2;
   } else if (use.role === "producer") {
     const isTransaction = use.name === "transaction";
     const records = [0, 1, 2].map((id) => ({
@@ -127,15 +147,20 @@ export async function playRealUse(
     start(client.adapter, { action: "produce", needs: ["produce"], ...job });
     isFinished = () => list("confirmed").length === 3 && (!isTransaction || list("transaction")[0]?.committed === true);
   } else if (use.clientCount === 1) {
-    await stage.append(name, 0, ["0", "1", "2"]);
-    start(client.adapter, { ...consume, needs: [...needs, "close"], closeAfter: 3 });
-    isFinished = () => list("committed").some(({ offset }) => offset === "3") && list("closed").length > 0;
+    await append(0, ["0", "1", "2"]);
+    start(client.adapter, { ...consume, needs: [...needs, "close"], closeAfter: 4 });
+    let secondBatch: Promise<void> | undefined;
+    isFinished = async () => {
+      if (list("record").length >= 3) secondBatch ??= append(0, ["3"]);
+      await secondBatch;
+      return list("committed").some(({ offset }) => offset === "4") && list("closed").length > 0;
+    };
   } else {
     for (let member = 0; member < use.clientCount; member++) start(client.adapter, { ...consume, needs });
     let sharedRounds = 0;
     let countedRecords = 0;
     isFinished = async () => {
-      for (const index of [0, 1]) await stage.append(name, index, ["0"]);
+      for (const index of [0, 1]) await append(index, ["0"]);
       const records = list("record");
       if (records.length === countedRecords) return false;
       countedRecords = records.length;
@@ -145,11 +170,12 @@ export async function playRealUse(
     };
   }
   try {
-    for (; Date.now() < stage.clock.deadline - 2 * ROUND_MS; await sleep(ROUND_MS)) {
+    for (const end = Date.now() + limitMs; Date.now() < end; await sleep(ROUND_MS)) {
       const isLastRound = hasEnded;
       if (await isFinished()) return { isFinished: true };
       if (isLastRound) break;
     }
+    if (use.role === "consumer") noteErrors(`It has read ${list("record").length} records.`);
     return { isFinished: false, errors };
   } finally {
     for (const child of children) child.kill("SIGKILL");

@@ -1,11 +1,15 @@
+import type { Body } from "../../../../src/conformance/broker/check.ts";
 import type { StoppingResponse } from "../../../../src/conformance/broker/uses/profile.ts";
 import type { DecodedFrame } from "../../../../src/core/protocol/index.ts";
+import { BATCH } from "../../../../src/core/records/index.ts";
 import { changeField } from "./change-field.ts";
 
 interface StoppingCase {
   useName: string;
   edit(response: DecodedFrame, request: DecodedFrame): unknown;
   adminSettings?: readonly string[];
+  /** For a library that would try forever. */
+  limitMs?: number;
   /** What the real library reports. */
   error: RegExp;
 }
@@ -19,6 +23,12 @@ function respondWith(apiName: string, lowestVersion: number, hex: string): Stopp
     api.name === apiName && version >= lowestVersion && header.clientId !== "kwire"
       ? Buffer.from(hex.replaceAll(" ", ""), "hex")
       : undefined;
+}
+
+function breakCrcs({ api, body }: DecodedFrame): void {
+  if (api.name !== "Fetch") return;
+  for (const { records } of (body as Body).responses.flatMap(({ partitions }: Body) => partitions))
+    if (records?.length) records[BATCH.crc.at] ^= 1;
 }
 
 /** How the watching proxy causes each response that a profile may list in `stopsAt`. */
@@ -50,4 +60,34 @@ export const STOPPING_RESPONSES: Readonly<Record<StoppingResponse, StoppingCase>
     edit: changeField("CreateTopics.topics.configs = null"),
     error: /NullPointerException/,
   },
+  brokenBatch: {
+    useName: "read-in-group",
+    edit: breakCrcs,
+    limitMs: 40_000,
+    error: /seek past the record|calculated crc/,
+  },
+  readReplica: {
+    useName: "read-in-group",
+    edit: changeField("Fetch.responses.partitions.preferredReadReplica = 1"),
+    limitMs: 40_000,
+    error: /It has read 0 records/,
+  },
+  unknownReadReplica: {
+    useName: "read-in-group",
+    edit: changeField("Fetch.responses.partitions.preferredReadReplica = 0"),
+    limitMs: 40_000,
+    error: /It has read 3 records/,
+  },
+};
+
+/** For each value that a profile may list in `copesWithout`: a use that gets it, and the change that removes it. */
+export const MISSING_VALUES: Readonly<Record<string, readonly [useName: string, change: string]>> = {
+  "OffsetFetch.partitions": ["read-in-group", "OffsetFetch.groups.topics = empty"],
+  "FindCoordinator.key": ["read-in-group", "FindCoordinator.coordinators.key = empty"],
+  "Produce.partitionResponses": ["write", "Produce.responses = empty"],
+  "ListOffsets.offset": ["read-in-group", "ListOffsets.topics.partitions.offset = -1"],
+  "InitProducerId.producerId": ["idempotent-write", "InitProducerId.producerId = -1"],
+  "AddPartitionsToTxn.resultsByPartition": ["transaction", "AddPartitionsToTxn.resultsByTopicV3AndBelow = empty"],
+  "CreateTopics.topics": ["topics", "CreateTopics.topics = empty"],
+  "JoinGroup.metadata": ["read-in-group", "JoinGroup.members.metadata = empty"],
 };

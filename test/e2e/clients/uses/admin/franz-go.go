@@ -26,6 +26,6 @@ func main() {
 		time.Sleep(200 * time.Millisecond)
 	}
 	time.Sleep(20 * time.Millisecond)
-	must(admin.Metadata(ctx, topic))
-	fmt.Println(`{"event":"done"}`)
+	partitions := must(admin.Metadata(ctx, topic)).Topics[topic].Partitions
+	fmt.Printf(`{"event":"done","partitionCount":%d}`+"\n", len(partitions))
 }

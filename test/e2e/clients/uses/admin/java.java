@@ -12,8 +12,8 @@ class Topics {
     try (var admin = Admin.create(config)) {
       admin.createTopics(List.of(new NewTopic(args[1], 2, (short) 1))).all().get();
       while (!admin.listTopics().names().get().contains(args[1])) Thread.sleep(200);
-      admin.describeTopics(List.of(args[1])).allTopicNames().get();
-      System.out.println("{\"event\":\"done\"}");
+      var topic = admin.describeTopics(List.of(args[1])).allTopicNames().get().get(args[1]);
+      System.out.println("{\"event\":\"done\",\"partitionCount\":" + topic.partitions().size() + "}");
     }
   }
 }

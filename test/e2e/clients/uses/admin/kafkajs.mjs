@@ -9,6 +9,11 @@ await admin.connect();
 // The library's own wait throws if a busy broker doesn't know the topic yet.
 await admin.createTopics({ topics: [{ topic, numPartitions: 2, replicationFactor: 1 }], waitForLeaders: false });
 while (!(await admin.listTopics()).includes(topic)) await sleep(200);
-await admin.fetchTopicMetadata({ topics: [topic] });
-console.log('{"event":"done"}');
+const { topics } = await admin.fetchTopicMetadata({ topics: [topic] });
+console.log(
+  JSON.stringify({
+    event: "done",
+    partitionCount: topics.find((/** @type {{ name: string }} */ { name }) => name === topic).partitions.length,
+  }),
+);
 await admin.disconnect();

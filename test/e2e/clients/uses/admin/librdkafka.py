@@ -1,4 +1,5 @@
 # Creates a topic, lists it and describes it: BOOTSTRAP TOPIC.
+import json
 import sys
 import time
 
@@ -10,5 +11,5 @@ admin = AdminClient({"bootstrap.servers": bootstrap})
 admin.create_topics([NewTopic(topic, 2, 1)])[topic].result()
 while topic not in admin.list_topics(timeout=10).topics:
     time.sleep(0.2)
-admin.describe_topics(TopicCollection([topic]))[topic].result()
-print('{"event":"done"}', flush=True)
+described = admin.describe_topics(TopicCollection([topic]))[topic].result()
+print(json.dumps({"event": "done", "partitionCount": len(described.partitions)}), flush=True)
