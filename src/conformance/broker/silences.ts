@@ -41,7 +41,7 @@ export class Silences {
       const count = isPatient ? inRow : all;
       if (count < FULL_WAITS) return waitMs;
       const shortenedMs = this.#timeoutMs * Math.max(2 ** -count, LIMITS.shortestWait);
-      return Math.min(waitMs, Math.max(shortenedMs, SLOWEST_FACTOR * slowestResponseMs));
+      return Math.min(waitMs, Math.ceil(Math.max(shortenedMs, SLOWEST_FACTOR * slowestResponseMs)));
     }, this.#timeoutMs);
   }
 

@@ -30,6 +30,7 @@ export abstract class AdapterReport<Result extends BasicResult> extends SuiteRep
       const positions = new Map(this.allChecks.map(({ id }, position) => [id, position]));
       this.checks.sort((a, b) => (positions.get(a.id) ?? positions.size) - (positions.get(b.id) ?? positions.size));
     });
+    this.hasReachedEnd = !signal.aborted;
     if (this.checks.every(({ result }) => result === "absent" || result === "skipped"))
       throw new KwireError("nothing was checked, because each check is absent or skipped", { code: "invalid-value" });
   }

@@ -33,6 +33,8 @@ export abstract class SuiteReport<
   scope: string;
   /** Why the run ended early. */
   error: Error | undefined;
+  /** Whether each chosen check has had its turn. The run can still have an error, if none of them could run. */
+  hasReachedEnd = false;
   /** Gets each result as it comes. */
   onProgress: ((result: BasicResult, total: number) => void) | undefined;
   /** With a baseline, only a failure of one of these checks is new. The others count as known. */

@@ -94,7 +94,7 @@ describe("a failure", () => {
     const { code, stdout } = await kwire(["conformance", server.to, ...ONLY], "", { columns: 80 });
     expect(code).toBe(3);
     expect(stdout).toMatch(
-      /: 2 checks failed, 1 passed\n\n 1\. unreadable: ListGroups [^(]+\(2\s+checks\)\n\nFAIL bytes\/ListGroups\/v1\n {2}Sent ListGroups v1\. Kafka responds to each version [^.]*\.\n {2}ListGroups v1, byte 0xe, groups: /,
+      /: 2 checks failed, 1 passed\n\n 1\. unreadable: ListGroups [^(]+\(fails\s+2\s+checks\)\n\nFAIL bytes\/ListGroups\/v1\n {2}Sent ListGroups v1\. Kafka responds to each version [^.]*\.\n {2}ListGroups v1, byte 0xe, groups: /,
     );
     expect(stdout).toMatch(/00 \[end\]\n +ListGroups response v1: 1 likely mistake\n/);
     expect(stdout).toContain("Similar failures: bytes/ListGroups/v2");

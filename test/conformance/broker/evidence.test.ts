@@ -21,7 +21,7 @@ test("a wrong offset is named before a wrong timestamp, and both are marked", as
     topics: [{ name: body.topics[0].name, partitions: [{ timestamp: 5n, offset: 1n }] }],
   });
   const text = await check("behaviour/lookups/time-in-empty-log");
-  expect(text).toContain("ListOffsets returns a wrong offset");
+  expect(text).toContain("ListOffsets returns the wrong offset");
   expect(text.match(/(?<=^ {2}> \S+\.)\w+ /gm)).toEqual(["timestamp ", "offset "]);
 });
 
@@ -47,7 +47,7 @@ test("of many earlier steps, the last six are named", () => {
   const earlierSteps = Array.from("abcdefgh", (name) => ({ name, sent: "X" }));
   const failure = { earlierSteps, rule: {}, step: {} };
   const check = { id: "behaviour/a", failure, command: "", checkCommand: "" };
-  const cause = { checks: [check], shapes: [] } as unknown as BrokerCause<BrokerEntry>;
+  const cause = { example: check, checks: [check], uses: [] } as unknown as BrokerCause<BrokerEntry>;
   expect(failureText(cause, "", 80)).toContain("Earlier steps: 2 more, c (X), d (X), e (X), f (X), g (X), h (X).\n");
 });
 

@@ -39,7 +39,7 @@ describe("the text", () => {
     expect(await check("bytes/ListGroups")).toMatchInlineSnapshot(`
       {
         "code": 0,
-        "stderr": "This was suite 1. For more checks, add --suite 4.
+        "stderr": "This was suite 1. For more checks, add --suite 5.
       ",
         "stdout": "127.0.0.1:1: 2 checks passed, none failed
 
@@ -59,8 +59,8 @@ describe("the text", () => {
       check
 
        1. unreadable: ListGroups returns bytes that don't decode, in
-          bytes/ListGroups/v1. Clients may reject the response when they manage
-          groups. (2 checks)
+          bytes/ListGroups/v1. That happens in v1 and v2, but not in v0. Clients may
+          reject the response when they manage groups. (fails 2 checks)
 
       FAIL bytes/ListGroups/v1
         Sent ListGroups v1. Kafka responds to each version that it advertises, with
@@ -100,10 +100,10 @@ describe("the text", () => {
 
        1. refused: ListOffsets closes the connection, in
           behaviour/lookups/time-in-empty-log. Clients can't look
-          up offsets in this case. (1 check)
-       2. wrong-data: Produce returns a wrong logStartOffset, in
+          up offsets in this case. (fails 1 check)
+       2. wrong-data: Produce returns the wrong logStartOffset, in
           behaviour/lookups/produce. Clients get wrong information
-          when they write records. (1 check)
+          when they write records. (fails 1 check)
 
       FAIL behaviour/lookups/time-in-empty-log (cause 1)
         Sent ListOffsets v1. In an empty partition, any time
@@ -154,8 +154,8 @@ describe("the text", () => {
     });
     const only = "behaviour/compression-none/produce,behaviour/compression-gzip/produce";
     const { stdout } = await check(only, ["--allow-changes"], { columns: 100 });
-    expect(stdout).toMatch(/write records in this case\. Senders include sarama\. \(1 check\)/);
-    expect(stdout).toContain("\n  No check passed in which Produce records.compression is gzip.\n");
+    expect(stdout).toMatch(/in\s+this\s+case\.\s+Senders\s+include\s+sarama\.\s+\(fails 1 check\)/);
+    expect(stdout.replaceAll(/\s+/g, " ")).toContain("No request passed in which Produce records.compression is gzip.");
   });
 
   test("of an API that no client of the census uses names none", async () => {
@@ -174,7 +174,9 @@ describe("the text", () => {
     startFaultyBroker();
     writeFileSync(KNOWN, "bytes/ListGroups/v1");
     const run = () => check(FAULTY, ["--known-failures", KNOWN]);
-    expect((await run()).stdout).toMatch(/^\S+ 1 check failed, 2 passed, 1 known failure\n\n 1\. [^(]*\(1 check\)\n/);
+    expect((await run()).stdout).toMatch(
+      /^\S+ 1 check failed, 2 passed, 1 known failure\n\n 1\. [^(]*\(fails 1 check\)\n/,
+    );
     writeFileSync(KNOWN, "bytes/ListGroups");
     const { code, stdout } = await run();
     expect([code, stdout]).toEqual([
@@ -202,7 +204,9 @@ describe("the text", () => {
       1,
       `${ADDRESS}: the broker stopped responding after bytes/ListGroups/v0: refused\n`,
     ]);
-    expect(stdout).toMatch(/^\S+ the run ended early\. 1 check failed, 0 passed\n\n 1\. crash: /);
+    expect(stdout).toMatch(
+      /^The run ended early: the broker stopped [^:]+: refused\n\n\S+ 1 check failed, 0 passed\n\n 1\. crash: /,
+    );
   });
 
   test("of a run that sent nothing has no verdict", async () => {
@@ -210,7 +214,7 @@ describe("the text", () => {
     const { code, stdout, stderr } = await check("bytes/Produce");
     expect([code, stdout.split("\n")[0], stderr]).toEqual([
       1,
-      `${ADDRESS}: no verdict. 0 checks passed, none failed`,
+      "The run has no verdict.",
       `${ADDRESS}: no check could run, so there is no verdict. bytes/Produce: the broker doesn't advertise Produce\n`,
     ]);
   });
@@ -232,14 +236,30 @@ test("--json has the evidence of a failure", async () => {
       "broker": "127.0.0.1:1",
       "causes": [
         {
+          "blocked": [],
           "checks": [
             "bytes/ListGroups/v1",
           ],
           "clients": [],
+          "command": "kwire conformance 127.0.0.1:1 --only bytes/ListGroups/v1",
           "effect": "Clients may reject the response when they manage groups.",
           "harm": "unreadable",
+          "losesData": false,
+          "otherFields": [],
+          "request": "0000000f001000010000000300056b77697265",
+          "response": "0000000a00000003000000000000",
           "shapes": [],
           "summary": "ListGroups returns bytes that don't decode, in bytes/ListGroups/v1.",
+          "title": "ListGroups returns bytes that don't decode.",
+          "uses": [],
+          "versions": {
+            "failed": [
+              1,
+            ],
+            "passed": [
+              0,
+            ],
+          },
         },
       ],
       "checks": [
@@ -304,7 +324,7 @@ test("--json has the evidence of a failure", async () => {
         "skipped": 0,
       },
       "error": null,
-      "latestSuite": 4,
+      "latestSuite": 5,
       "leftovers": [],
       "prefix": "PREFIX",
       "suite": 1,

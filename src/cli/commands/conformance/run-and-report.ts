@@ -41,7 +41,6 @@ export async function runAndReport(
   } catch (error) {
     report.error = error as Error;
   }
-  const runError = report.error;
   const junitError = writeJunit(flags.junit, formatJunit);
   report.error ??= junitError;
   const { checks, error } = report;
@@ -50,8 +49,8 @@ export async function runAndReport(
     const changes = formatBaselineOutcome(baseline, report, terminal.columns);
     await terminal.write(`${changes}${printer.formatText()}\n${formatBaselineVerdict(baseline, terminal.columns)}\n`);
   } else if (checks.length > 0)
-    await terminal.write(formatEarlyEnd(runError, flags, terminal.columns) + printer.formatText());
-  if (runError && flags.updateBaseline && (flags.json || checks.length === 0))
+    await terminal.write(formatEarlyEnd(report, flags, terminal.columns) + printer.formatText());
+  if (!baseline && flags.updateBaseline && (flags.json || checks.length === 0))
     terminal.note(describeUnusedBaseline(flags)[0]!);
   if (error instanceof ForcedStop) process.kill(process.pid, error.signal);
   if (error instanceof AdapterError) return printAdapterError(terminal, error);
@@ -62,11 +61,18 @@ export async function runAndReport(
   if (hasLoss || checks.some(({ isProblem }) => isProblem)) terminal.exitCode = CHECK_FAILED;
 }
 
-/** Returns the first lines of a report whose run didn't reach its end. */
-function formatEarlyEnd(error: Error | undefined, flags: ConformanceFlags, columns: number | undefined): string {
+/** Returns the first lines of a report whose run has ended with an error. */
+function formatEarlyEnd(
+  { error, hasReachedEnd }: SuiteReport,
+  flags: ConformanceFlags,
+  columns: number | undefined,
+): string {
   if (!error) return "";
   const reason = error instanceof KwireError ? error.reason : error.message;
-  const lines = [`The run ended early, so its results are incomplete: ${reason}`, ...describeUnusedBaseline(flags)];
+  const lines = [
+    hasReachedEnd ? "The run has no verdict." : `The run ended early: ${reason}`,
+    ...describeUnusedBaseline(flags),
+  ];
   return `${lines.map((line) => style("yellow", wrap(prose(oneLine(line)), columns))).join("\n")}\n\n`;
 }
 

@@ -35,7 +35,7 @@ export function findAftermath({ step, state, body, reply }: CheckAttempt, eviden
   const changesNothing =
     isReading(step.api) && !(body.sessionEpoch >= 0) && (step.api !== "Heartbeat" || !response?.errorCode);
   if (!response) return changesNothing && !step.keep && !step.until ? "same" : "other";
-  if (isOverdue || !isUsable(step.keep?.(response, state) ?? {})) return "other";
+  if (isOverdue || !isUsable(step.keep?.(response, state) ?? {}, state)) return "other";
   if (changesNothing) return "same";
   if (surplusRecords) return "other";
   const differingRows = listDifferingRows(rows, expected);
@@ -62,8 +62,9 @@ function listOtherDecisions(differingRows: readonly string[], rows: Rows, kafkaR
 }
 
 /** Whether a step has got the IDs that later steps send. */
-function isUsable(kept: Partial<SeriesState>): boolean {
-  const { memberId, secondMemberId, generation = 0 } = kept;
+function isUsable(kept: Partial<SeriesState>, state: SeriesState): boolean {
+  const { secondMemberId, generation = 0 } = kept;
+  const memberId = "generation" in kept ? state.memberId : kept.memberId;
   const { producerId = 0n, producerEpoch = 0 } = kept.secondProducer ?? kept;
   const hasPartition = !("partition" in kept) || kept.partition !== undefined;
   const hasNumbers = generation >= 0 && producerId >= 0n && producerEpoch >= 0;
