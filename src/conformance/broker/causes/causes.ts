@@ -8,7 +8,7 @@ import { type CheckFinding, type Finding, listCheckFindings, listObstacleFinding
 import { findSuspectShapes, listCommonSenders } from "./suspects.ts";
 import { BROKER_HARMS, type BrokerHarm } from "./symptom.ts";
 import { formatTitle, formatTraitTitle } from "./titles.ts";
-import { type FailedTrait, findFailedTrait, joinCommonSlips, listFaultyVersions } from "./traits.ts";
+import { type FailedTrait, findFailedTrait, joinCommonSlips, splitVersions, type VersionSplit } from "./traits.ts";
 
 /** One thing to fix, with the checks and uses that show it. */
 export interface BrokerCause<Check extends CheckResult = CheckResult> {
@@ -22,8 +22,7 @@ export interface BrokerCause<Check extends CheckResult = CheckResult> {
   losesData: boolean;
   /** The fields that are only ever wrong together with the one in the title. */
   otherFields: string[];
-  /** The versions that have the fault, if others get the same request right. */
-  versions: number[];
+  versions: VersionSplit | null;
   /** What all its requests have, and no request that passed. It is a hint, and proves nothing. */
   shapes: string[];
   /** The clients of the census that send each of these shapes, and a version that failed. Without shapes, it is empty. */
@@ -173,7 +172,7 @@ function describeCause<Check extends CheckResult>(
     effect: trait?.trait.advice ?? describeEffect(api, isUnclear ? { ...symptom, harm: "unclear" } : symptom),
     losesData: [...direct, ...companions].some((finding) => finding.symptom.losesData),
     otherFields: [...new Set(companions.flatMap(({ failure, symptom: { field } }) => (failure.field && field) || []))],
-    versions: listFaultyVersions(withSymptom, allChecks),
+    versions: splitVersions(withSymptom, allChecks),
     shapes,
     clients: listCommonSenders(shapes, results),
     example,

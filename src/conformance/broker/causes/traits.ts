@@ -119,14 +119,20 @@ export function joinCommonSlips(findings: readonly CheckFinding[]): void {
       for (const { symptom } of sharing) symptom.key = text;
 }
 
-/** Returns the versions that show a symptom, if the same request was judged in other versions and doesn't. */
-export function listFaultyVersions(group: readonly Finding[], allChecks: readonly CheckResult[]): number[] {
-  if (group.some(({ api, check }) => api !== group[0]!.api || check.request?.api.name !== api)) return [];
-  const versions = new Set(group.map(({ check }) => check.request!.version));
+/** The versions in which a request shows a symptom, and those in which the same request passes. */
+export interface VersionSplit {
+  failed: number[];
+  passed: number[];
+}
+
+/** Returns null unless the version decides whether a symptom shows. */
+export function splitVersions(group: readonly Finding[], allChecks: readonly CheckResult[]): VersionSplit | null {
+  if (group.some(({ api, check }) => api !== group[0]!.api || check.request?.api.name !== api)) return null;
+  const listVersions = (checks: readonly CheckResult[]): number[] =>
+    [...new Set(checks.flatMap(({ request }) => request?.version ?? []))].sort((a, b) => a - b);
   const nameRequest = ({ id }: CheckResult): string => id.replace(/\/v\d+$/, "");
   const requests = new Set(group.map(({ check }) => nameRequest(check)));
-  const hasGoodVersion = allChecks.some(
-    (check) => hasPassed(check) && requests.has(nameRequest(check)) && !versions.has(check.version!),
-  );
-  return hasGoodVersion ? [...versions].sort((a, b) => a - b) : [];
+  const failed = listVersions(group.map(({ check }) => check));
+  const passed = listVersions(allChecks.filter((check) => check.result === "pass" && requests.has(nameRequest(check))));
+  return passed.length > 0 && !passed.some((version) => failed.includes(version)) ? { failed, passed } : null;
 }

@@ -5,8 +5,9 @@ import { counted } from "../../../../core/text/index.ts";
 export function listHints({ otherFields, versions, shapes }: BrokerCause): string[] {
   return [
     otherFields.length > 0 && `Also wrong: ${otherFields.map((field) => `\`${field}\``).join(", ")}.`,
-    versions.length > 0 && `It only shows in ${formatVersions(versions)}.`,
-    shapes.length > 0 && `It only shows when ${shapes.join(" and ")}.`,
+    versions !== null &&
+      `That happens in ${formatVersions(versions.failed)}, but not in ${formatVersions(versions.passed)}.`,
+    shapes.length > 0 && `No request passed in which ${shapes.join(", or ")}.`,
   ].filter((hint) => hint !== false);
 }
 
@@ -24,5 +25,7 @@ export function countEffects({ uses, checks, blocked }: BrokerCause): string {
 
 function formatVersions(versions: readonly number[]): string {
   const isRange = versions.length > 2 && versions.at(-1)! - versions[0]! === versions.length - 1;
-  return isRange ? `v${versions[0]} to v${versions.at(-1)}` : versions.map((version) => `v${version}`).join(", ");
+  return isRange
+    ? `v${versions[0]} to v${versions.at(-1)}`
+    : versions.map((version) => `v${version}`).join(versions.length === 2 ? " and " : ", ");
 }
