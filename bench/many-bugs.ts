@@ -6,7 +6,7 @@
 //   --show NAME,NAME            print kwire's report for these faults, such as m07,long-metadata, or for none
 //   --only ID                   run these checks instead of the usual ones
 //   --fresh                     reuse no report of an earlier run
-//   --choose                    draw new mutants, and store them
+//   --choose                    replace the stored mutants that no longer exist, or that the suite misses
 //   --jobs N                    how many runs overlap
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
@@ -76,15 +76,16 @@ async function show(names: string[]): Promise<void> {
   console.log(stdout || stderr);
 }
 
-/** Takes the first mutants of a random order that the suite catches, and that don't make the cluster throw. */
+/** Tries the stored mutants, then random ones. The suite must catch a mutant, and the cluster must not throw. */
 async function chooseMutants(): Promise<void> {
   const [{ reached }, clean] = await Promise.all([runs.readText([]), runs.readReport([])]);
   requireClean(clean);
   // `addLine` only writes the cluster's transcript.
-  const candidates = shuffled(
+  const drawn = shuffled(
     reached.filter((text) => !text.includes("addLine")),
     dice,
   );
+  const candidates = [...new Set([...Object.values(mutants).filter((text) => mutantIds.has(text)), ...drawn])];
   const caught = new Set<string>();
   await runSideBySide(candidates, async (text) => {
     if (caught.size >= MUTANT_COUNT) return;

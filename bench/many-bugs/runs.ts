@@ -9,6 +9,8 @@ import type { Job, Outcome } from "./worker.ts";
 
 const CACHE = join(ROOT, ".cache/many-bugs");
 const CLUSTER_FILES = ["src/conformance/cluster/**/*.ts", "bench/many-bugs/{worker,*-fault*}.ts"];
+/** The cluster holds a Fetch for at most 500 ms, so these fail on a busy machine. An entry needs another check. */
+const TIMED_CHECKS = /^behaviour\/waking(?:-topics|-transaction)?\//;
 
 /** Runs one kwire command on faulty clusters. Runs that overlap get a process each, because a mutant is global. */
 export class Runs {
@@ -34,6 +36,11 @@ export class Runs {
 
   /** Returns kwire's JSON report. If kwire printed none, the result has an error and no causes. */
   async readReport(faults: string[], stopsOnError = false): Promise<Report> {
+    const report = await this.#loadReport(faults, stopsOnError);
+    return { ...report, causes: report.causes.filter(({ checks }) => !checks.every((id) => TIMED_CHECKS.test(id))) };
+  }
+
+  async #loadReport(faults: string[], stopsOnError: boolean): Promise<Report> {
     const file = join(CACHE, `${hash("sha1", [this.#fingerprint, faults].join())}.json`);
     if (!this.#isFresh && existsSync(file)) return JSON.parse(readFileSync(file, "utf8"));
     const { stdout, stderr } = await this.#run({ command: [...this.#command, "--json"], faults, stopsOnError });

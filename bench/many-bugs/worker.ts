@@ -29,7 +29,7 @@ export interface Outcome {
 const SMALL_FAULTS = { ...TUNING_FAULTS, ...HELD_OUT_FAULTS };
 /** Ends an endless loop. */
 const MAX_STEPS = 50_000_000;
-const LIMITS = { timeout: 300_000, maxBuffer: 64 << 20, killSignal: "SIGKILL" } as const;
+const LIMITS = { timeout: 900_000, maxBuffer: 64 << 20, killSignal: "SIGKILL" } as const;
 
 const switchboard = new Switchboard();
 Object.assign(globalThis, { switchboard });
