@@ -1,12 +1,14 @@
 import { expect, test } from "vitest";
+import { PartitionModel } from "../../../src/conformance/client/calls/partition-model.ts";
 import { CLIENT_CHECKS } from "../../../src/conformance/client/cases/all.ts";
 import { listClientCauses } from "../../../src/conformance/client/causes.ts";
+import { CheckState } from "../../../src/conformance/client/check-state.ts";
 import { JUDGED_PROPERTIES } from "../../../src/conformance/client/properties.ts";
 import { listChanges } from "../../../src/conformance/client/record-content.ts";
 import { getRule } from "../../../src/core/rules/index.ts";
 import { checkModel } from "../../cli/conformance/with-model.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { confirmAll, connect, deliver, runHistory, type Step, write } from "./made-up-client.ts";
+import { confirmAll, connect, deliver, print, runHistory, type Step, write } from "./made-up-client.ts";
 
 const { file } = temporaryFiles();
 const SOME_CHECKS =
@@ -148,4 +150,18 @@ test("the rules and the controls of each property exist", () => {
     for (const id of [rule, ...ownRules, ...dependentRules]) expect(getRule(id).id).toBe(id);
     for (const name of controls) expect(ids).toContain(`consumer/${name}`);
   }
+});
+
+test("a judgement has the offsets and the records that its reason names", async () => {
+  const delivery = await runHistory("consumer/records/plain", [connect, deliver([0]), deliver([1], { timestamp: 5 })]);
+  expect(delivery.judgement!.subject).toEqual({ offsets: [1n] });
+  const committed = print({ event: "transaction", round: 0, committed: true });
+  const transaction = await runHistory("producer/transactions/commit-abort-commit", [connect, committed]);
+  expect(transaction.judgement).toMatchObject({ harm: "lost", subject: { records: [0] } });
+});
+
+test("only the offsets of an early Fetch count as fetched before a pause", () => {
+  const partition = new PartitionModel(new CheckState(CLIENT_CHECKS[0]!).cluster.getPartition("a-0"));
+  partition.addFetch({ offset: 1n, lastOffset: 2n });
+  expect([0n, 1n, 2n, 3n].filter((offset) => partition.wasFetchedBeforePause(offset))).toEqual([1n, 2n]);
 });

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { Transcript } from "../../../src/conformance/client/transcript.ts";
+import { listLines, Transcript } from "../../../src/conformance/client/transcript.ts";
 import { type CallLine, NodeCall, type NodeConnection } from "../../../src/conformance/cluster/call.ts";
 import { writeFrameCapture } from "../../../src/live/record/frame-capture.ts";
 
@@ -65,5 +65,14 @@ test.each([
   expect(writeFrameCapture).toHaveBeenLastCalledWith([
     { ...CONNECTION, from: "client", time: 1, bytes: REQUEST },
     ...sent.map((bytes) => ({ ...CONNECTION, from: "broker", time: 2, bytes })),
+  ]);
+});
+
+test("a line keeps the parts of its text", () => {
+  const lost = exchange("Fetch", { request: "from 2", result: "batch 2", isLost: true }, "a-0");
+  const lines = listLines(record(lost, exchange("Fetch", { ending: "close" })).calls);
+  expect(lines.map((line) => line.exchange)).toMatchObject([
+    { message: "Fetch v0", request: "a-0 from 2", response: "batch 2 (never arrives)", closesConnection: false },
+    { nodeId: 1, closesConnection: true },
   ]);
 });
