@@ -50,12 +50,17 @@ export class ClientPreparation implements UsePreparation {
       await awaitTopic(client);
     };
     const profiles = listProfilesFrom(this.#profile);
-    const autoCreators = profiles.filter(({ autoCreates }) => autoCreates.includes("producer"));
-    const failure = await this.#tryInTurn("create the topic", name, this.#stage.clock, [
-      ...profiles.map((profile): Way => ({ profile, role: "admin", work: create })),
-      ...autoCreators.map((profile): Way => ({ profile, role: "producer", work: awaitTopic })),
-    ]);
-    return failure ? { ...topic, failure } : topic;
+    const { clock } = this.#stage;
+    const creations = profiles.map((profile): Way => ({ profile, role: "admin", work: create }));
+    const failure = await this.#tryInTurn("create a topic", name, clock, creations);
+    if (!failure) return topic;
+    const autoCreations = profiles
+      .filter(({ autoCreates }) => autoCreates.includes("producer"))
+      .map((profile): Way => ({ profile, role: "producer", work: awaitTopic }));
+    const shortClock = { ...clock, lastingMs: FALLBACK_PATIENCE * clock.lastingMs };
+    const autoFailure = await this.#tryInTurn("auto-create the topic", name, shortClock, autoCreations);
+    // With more time, the broker might have created it.
+    return { ...topic, failure: autoFailure?.cell === "unclear" ? autoFailure : failure };
   }
 
   async append(name: string, index: number, values: readonly string[], clock: UseClock): Promise<void> {

@@ -23,6 +23,8 @@ const ENDLESS_THROTTLE_MS = 540_000;
 const PATIENCE = 1.5;
 /** A timer can end a little before `Date.now()` says so. */
 const TIMER_ERROR_MS = 20;
+/** The decoder gives this the same code as a forbidden null. */
+const TOO_HIGH_COUNT = /^\d+ (?:elements|tagged fields), but /;
 const API_KEYS_AT = 10;
 
 /** A response that a client can read. */
@@ -184,7 +186,7 @@ export class ImitatedConnection {
     if (fault!.kind === "order" || !frame) return true;
     const lacksLastTags = !fault!.field && fault!.byteOffset === bytes!.length;
     if (lacksLastTags && this.#profile.habits.includes("skipsLastTags")) return false;
-    return frame.error!.code === "truncated";
+    return frame.error!.code === "truncated" || TOO_HIGH_COUNT.test(fault!.reason);
   }
 
   #checkThrottle(ended: EndedCall, { throttleTimeMs = 0 }: Body, start: string): void {

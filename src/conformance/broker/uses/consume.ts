@@ -34,12 +34,14 @@ export async function readInGroup(clients: readonly ImitatedClient[], topic: Use
     for (const member of members) member.stop();
   }
   await Promise.all(members.map((member) => member.leave()));
-  if (partitionCount < members.length)
-    throw new UseProblem(
-      "unclear",
-      "the topic has one partition, so the second member had nothing to read",
-      first.shares("CreateTopics") ? {} : { api: "CreateTopics", symptom: { kind: "missing-api" } },
-    );
+  if (partitionCount >= members.length) return;
+  const { failure } = topic;
+  const reason = "the topic has one partition, so the second member had nothing to read";
+  throw new UseProblem(
+    failure?.cell ?? "unclear",
+    failure ? `${reason}: ${failure.message}` : reason,
+    failure?.details,
+  );
 }
 
 /** Waits until the members are in one generation, and have each partition once. */

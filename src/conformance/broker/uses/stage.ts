@@ -24,7 +24,7 @@ export interface UsePreparation {
 export interface PreparedTopic {
   /** How many partitions the broker has agreed to. It chooses the number for a topic that it auto-creates. */
   partitionCount?: number;
-  /** Why the topic may not exist. */
+  /** Why CreateTopics has failed. The broker may still auto-create the topic. */
   failure?: UseProblem;
 }
 

@@ -63,19 +63,19 @@ export const STOPPING_RESPONSES: Readonly<Record<StoppingResponse, StoppingCase>
   brokenBatch: {
     useName: "read-in-group",
     edit: breakCrcs,
-    limitMs: 40_000,
+    limitMs: 60_000,
     error: /seek past the record|calculated crc/,
   },
   readReplica: {
     useName: "read-in-group",
     edit: changeField("Fetch.responses.partitions.preferredReadReplica = 1"),
-    limitMs: 40_000,
+    limitMs: 60_000,
     error: /It has read 0 records/,
   },
   unknownReadReplica: {
     useName: "read-in-group",
     edit: changeField("Fetch.responses.partitions.preferredReadReplica = 0"),
-    limitMs: 40_000,
+    limitMs: 60_000,
     error: /It has read 3 records/,
   },
 };
