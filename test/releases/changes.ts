@@ -44,11 +44,11 @@ export const CORRECTIONS: Correction[] = [
     covers: [/^explain \w+7fff7fff --json: .*\.certainty: "certain" → "likely"$/],
   },
   {
-    since: "0.7.0",
-    now: "`latestSuite` is 4",
+    since: "0.8.0",
+    now: "`latestSuite` is 5",
     example:
-      "conformance BROKER --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].latestSuite: 3 → 4",
-    covers: [/^conformance .*\.latestSuite: [23] → 4$/],
+      "conformance BROKER --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].latestSuite: 4 → 5",
+    covers: [/^conformance .*\.latestSuite: [234] → 5$/],
   },
   {
     since: "0.6.0",

@@ -3,8 +3,9 @@
 export type { BrokerCause } from "./causes/causes.ts";
 export { listVersionSenders } from "./census/senders.ts";
 export { describeUncheckedRules, LATEST_BROKER_SUITE, type ListedCheck, listChecks } from "./checks/all.ts";
+export type { BrokerEntry, UseEntry } from "./entries.ts";
 export { recordedExpectations } from "./expectations.ts";
 export type { CheckFailure, CheckResult } from "./judge.ts";
-export { type BrokerEntry, BrokerReport, type UseEntry } from "./report.ts";
+export { BrokerReport } from "./report.ts";
 export { type ConformanceReport, runConformance } from "./run.ts";
 export { USES_SUITE } from "./uses/uses.ts";

@@ -1,30 +1,21 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { errorCodes } from "../../core/messages/index.ts";
-import { type Outgoing, outgoingOf } from "../../live/client/index.ts";
-import type { Endpoint } from "../../traffic/capture/index.ts";
+import { outgoingOf } from "../../live/client/index.ts";
+import type { CheckAttempt } from "./attempt.ts";
 import { hasKnownEffect } from "./causes/effects.ts";
-import {
-  type Body,
-  type CheckSeries,
-  type CheckStep,
-  describeCheck,
-  findSplit,
-  type Rows,
-  type SeriesState,
-} from "./check.ts";
+import { type Body, type CheckStep, describeCheck, findSplit, type Rows } from "./check.ts";
 import { READABLE_RESPONSE } from "./checks/bytes.ts";
 import { VERSIONS_FALLBACK } from "./checks/manners.ts";
-import { type BrokerReply, findMalformedResponse, readableBodyOf } from "./exchange.ts";
+import { findMalformedResponse, readableBodyOf } from "./exchange.ts";
 import { findAftermath } from "./going-on/aftermath.ts";
 import type { LogEnds } from "./going-on/log-end.ts";
 import { findHarmlessDifference, type HarmlessDifference } from "./harmless.ts";
 import {
   type CheckFailure,
-  type CheckResult,
+  type CheckOutcome,
   CRASHED,
   type Difference,
-  type EarlierStep,
   isErrorRow,
   listDifferences,
   listDifferingRows,
@@ -39,26 +30,6 @@ import { FIRST_FAIR_SUITE, FIRST_THOROUGH_SUITE } from "./plan.ts";
 import { requestFrame } from "./request-frame.ts";
 import type { RunContext } from "./run-context.ts";
 import { sentText } from "./sent-text.ts";
-
-/** A result without its ID. */
-export type CheckOutcome = Omit<CheckResult, "id">;
-
-/** The requests of a check, and what came back. */
-export interface CheckAttempt {
-  id: string;
-  series: CheckSeries;
-  state: SeriesState;
-  step: CheckStep;
-  version: number;
-  body: Body;
-  requests: readonly Outgoing[];
-  endpoint: Endpoint;
-  reply: BrokerReply;
-  earlierSteps: readonly EarlierStep[];
-  logEnds: LogEnds;
-  /** What the step's own request seemed to show, if this is the second request that decides it. */
-  confirms?: HarmlessDifference;
-}
 
 /** The rows that show what a request has done: whether it was accepted, where its records went, and which IDs it got. */
 const EFFECT_ROWS = /errorCode$|baseOffset$|^(?:producerId|memberId|generationId|memberEpoch|\(outcome\))$/i;
@@ -77,7 +48,11 @@ const BROKER_GONE: Difference = {
 };
 
 /** Compares a reply with the recorded responses of Kafka, and with the rest of the run. */
-export async function judgeAttempt(context: RunContext, attempt: CheckAttempt): Promise<CheckOutcome> {
+export async function judgeAttempt(
+  context: RunContext,
+  attempt: CheckAttempt,
+  logEnds: LogEnds,
+): Promise<CheckOutcome> {
   const { id, series, step, version, requests, reply } = attempt;
   const seen = observeReply(attempt);
   const rows = showRows(seen);
@@ -93,7 +68,7 @@ export async function judgeAttempt(context: RunContext, attempt: CheckAttempt): 
     });
   if (reply.wasRushed) return { ...skipForSilence(step.api), blockedBy: context.silences.get(step.api)!.at(-1)! };
   const { isPersistent } = context.links;
-  if (isPersistent && step.api === "Produce" && kafka) attempt.logEnds.noteWrite(attempt, kafka.rows);
+  if (isPersistent && step.api === "Produce" && kafka) logEnds.noteWrite(attempt, kafka.rows);
   // At the level `bytes`, any response is right, even in a version that neither recorded release has.
   const expected =
     series.id === "bytes"
@@ -101,14 +76,14 @@ export async function judgeAttempt(context: RunContext, attempt: CheckAttempt): 
       : recorded.map((response) => response.rows);
   const harmless = reply.fault ? undefined : findHarmlessDifference(step, rows, listDifferingRows(seen.rows, expected));
   if (harmless?.confirmWith && !attempt.confirms)
-    return judgeAttempt(context, await sendConfirmation(context, attempt, harmless));
+    return judgeAttempt(context, await sendConfirmation(context, attempt, harmless), logEnds);
   const differences = listDifferences(reply, seen, expected, {
     isHarmful: (row) => hasKnownEffect(step.api, row),
     harmlessRows: harmless?.listRows(rows),
   });
   const contradictions = await checkRelations(context, attempt, seen, isPersistent ? differences : []);
   if (differences.length + contradictions.length > 0) {
-    const progress = differences.length > 0 ? await findProgress(context, attempt, seen, expected) : WORK_DONE;
+    const progress = differences.length > 0 ? await findProgress(context, attempt, seen, expected, logEnds) : WORK_DONE;
     const faults = [...differences, ...contradictions];
     return describeFailures(attempt, isPersistent ? faults : faults.slice(0, 1), { rows, kafka, ...progress });
   }
@@ -129,8 +104,9 @@ async function findProgress(
   attempt: CheckAttempt,
   seen: Observation,
   expected: readonly Rows[],
+  logEnds: LogEnds,
 ): Promise<StepProgress> {
-  const { step, state, reply, logEnds } = attempt;
+  const { step, state, reply } = attempt;
   const response = readableBodyOf(reply);
   const isOverdue = response !== undefined && step.until?.(response, state) === false;
   const expectedEffects = expected.map((kafkaRows) => keepRows(kafkaRows, EFFECT_ROWS));

@@ -6,8 +6,7 @@ import type { CheckStep, KafkaBehaviour, Rows } from "./check.ts";
 import type { BrokerReply, ReplyFault } from "./exchange.ts";
 import type { KafkaResponse } from "./expectations.ts";
 import { type Observation, showRows } from "./observe.ts";
-import type { FailedPreparation } from "./preparation-obstacle.ts";
-import type { Relation } from "./relations/claims.ts";
+import type { Culprit, Relation } from "./relations/claims.ts";
 import type { UseObstacle } from "./uses/obstacle.ts";
 
 /** The row that says whether a response came. */
@@ -47,6 +46,15 @@ export interface CheckResult extends MistakeEvidence {
   request?: DecodedFrame | undefined;
 }
 
+/** A request of kwire's own that went wrong, in the form of a use that it stops. */
+export type FailedPreparation = Pick<
+  CheckResult,
+  "api" | "version" | "request" | "obstacle" | "malformed" | "mistakes"
+>;
+
+/** A result without its ID. */
+export type CheckOutcome = Omit<CheckResult, "id">;
+
 /** Where a check failed. */
 export interface CheckFailure extends Difference {
   /** The requests in words. */
@@ -79,13 +87,6 @@ export interface EarlierStep {
   name: string;
   /** Its requests in words. */
   sent: string;
-}
-
-/** An earlier request that has caused a failure. */
-export interface Culprit {
-  api: string;
-  /** Follows the name of the API. */
-  text: string;
 }
 
 /** Something that is wrong in a reply. */

@@ -1,6 +1,6 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
-import type { ApiName } from "../../core/messages/index.ts";
+import { type ApiName, errorCodes } from "../../core/messages/index.ts";
 import type { DecodedFrame } from "../../core/protocol/index.ts";
 import {
   type ApiVersionsBody,
@@ -20,7 +20,7 @@ import type { Body } from "./check.ts";
 import { CrashError } from "./crash-error.ts";
 import { type BrokerReply, exchange, findMalformedResponse, readReply } from "./exchange.ts";
 import { requestFrame } from "./request-frame.ts";
-import { Silences } from "./silences.ts";
+import { SilenceBudget } from "./silences.ts";
 import { UnreadableError } from "./unreadable-error.ts";
 
 /** A request that isn't a check, and what came back. */
@@ -38,7 +38,7 @@ export class Links {
   readonly target: BrokerTarget;
   /** Whether the run goes on wherever a client would. See `FIRST_PERSISTENT_SUITE`. */
   readonly isPersistent: boolean;
-  readonly silences: Silences;
+  readonly silences: SilenceBudget;
   lastAsked: AskedExchange | undefined;
   advertised: ApiVersionsBody = { errorCode: 0, apiKeys: [] };
   /** Gets each response that `ask` returns. */
@@ -53,12 +53,14 @@ export class Links {
   constructor(target: BrokerTarget, isPersistent = false) {
     this.target = target;
     this.isPersistent = isPersistent;
-    this.silences = new Silences(target.timeoutMs);
+    this.silences = new SilenceBudget(target.timeoutMs);
   }
 
   /** Asks for the versions. It takes any ApiVersions version that works, because the checks find the others. */
   async start(): Promise<void> {
-    const body = await this.ask("ApiVersions", SOFTWARE, this.target.endpoint, [0, 3, 4]);
+    // kafkajs begins with v2.
+    const versions = this.isPersistent ? [0, 2, 3, 4] : [0, 3, 4];
+    const body = await this.ask("ApiVersions", SOFTWARE, this.target.endpoint, versions);
     if (body.errorCode !== 0)
       throw new KwireError(`ApiVersions failed with error ${body.errorCode}`, {
         code: "invalid-value",
@@ -153,6 +155,8 @@ export class Links {
       const reply = await this.send(endpoint, [request], "preparation");
       this.lastAsked = { endpoint, request, reply };
       const { frame, fault, missing } = reply;
+      const hasOtherVersions = this.isPersistent && version !== versions.at(-1);
+      if (hasOtherVersions && frame?.body.errorCode === errorCodes.UNSUPPORTED_VERSION) continue;
       // Bytes after the end leave the values whole.
       if (frame?.version === version && (!fault || frame.error?.code === "leftover")) {
         this.onAsked?.(endpoint, request, frame);

@@ -1,17 +1,11 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { type BrokerReply, findMalformedResponse } from "./exchange.ts";
-import type { CheckResult } from "./judge.ts";
+import type { FailedPreparation } from "./judge.ts";
 import type { AskedExchange } from "./links.ts";
 import { errorCodesIn } from "./observe.ts";
 import type { UseSymptom } from "./uses/obstacle.ts";
 
-/** A request of kwire's own that went wrong, in the form of a use that it stops. */
-export type FailedPreparation = Pick<
-  CheckResult,
-  "api" | "version" | "request" | "obstacle" | "malformed" | "mistakes"
->;
-
-/** Describes the request that should have created a topic, or found its leader. */
+/** Describes a failed request that checks depend on, such as the one that should have created their topic. */
 export function describeObstacle({ endpoint, request, reply }: AskedExchange): FailedPreparation {
   const exchange = { address: endpoint.text, request: request.bytes, response: reply.bytes };
   const { api, version } = request.frame!;

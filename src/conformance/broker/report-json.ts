@@ -3,9 +3,9 @@
 import { toHex } from "../../core/wire/index.ts";
 import type { Reported } from "../shared/index.ts";
 import type { BrokerCause } from "./causes/causes.ts";
+import type { BrokerEntry, UseEntry } from "./entries.ts";
 import type { CheckFailure, CheckResult } from "./judge.ts";
 import { FIRST_PERSISTENT_SUITE } from "./plan.ts";
-import type { BrokerEntry, UseEntry } from "./report.ts";
 
 /** Reports have at most this much of a request or response. */
 const SHOWN_BYTES = 4096;

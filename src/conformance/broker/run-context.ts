@@ -2,7 +2,7 @@ import type { KwireError } from "../../core/error/index.ts";
 import type { ApiName } from "../../core/messages/index.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Expectations } from "./expectations.ts";
-import type { CheckOutcome } from "./judge-attempt.ts";
+import type { CheckOutcome } from "./judge.ts";
 import type { Links } from "./links.ts";
 import type { RunRelations } from "./relations/run-relations.ts";
 

@@ -1,6 +1,7 @@
 import { type ApiName, errorCodes, newTopicId } from "../../core/messages/index.ts";
 import { type Channel, effectOf, type Outgoing, outgoingOf } from "../../live/client/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
+import type { CheckAttempt } from "./attempt.ts";
 import { type Body, type CheckSeries, type CheckStep, findSplit, type MakeFrame, type SeriesState } from "./check.ts";
 import { createTraces, noteChanges, noteRequest, type Traces } from "./clean-up.ts";
 import { denialIn, isCold, roleOf } from "./cluster.ts";
@@ -8,8 +9,8 @@ import { type BrokerReply, readableBodyOf } from "./exchange.ts";
 import { findSecondMember, isAskingForId, isAskingForSecondId } from "./going-on/direct-joins.ts";
 import { LogEnds } from "./going-on/log-end.ts";
 import { findSubject, isReading, listNeeds, type StatePart } from "./going-on/state-parts.ts";
-import { type CheckResult, type EarlierStep, hasPassed } from "./judge.ts";
-import { type CheckAttempt, type CheckOutcome, judgeAttempt, skipForSilence } from "./judge-attempt.ts";
+import { type CheckOutcome, type CheckResult, type EarlierStep, hasPassed } from "./judge.ts";
+import { judgeAttempt, skipForSilence } from "./judge-attempt.ts";
 import { FIRST_FAIR_SUITE } from "./plan.ts";
 import { needsTopicId, requestFrame } from "./request-frame.ts";
 import type { RunContext } from "./run-context.ts";
@@ -206,27 +207,15 @@ export class SeriesRun {
     const earlierSteps = [...this.#changingSteps];
     this.#noteChangingStep(step, requests, reply);
     if (!reply) return { result: "pass" };
-    const [series, state, logEnds] = [this.series, this.#state, this.#logEnds];
-    const attempt: CheckAttempt = {
-      id,
-      series,
-      state,
-      step,
-      version,
-      body,
-      requests,
-      endpoint,
-      reply,
-      earlierSteps,
-      logEnds,
-    };
+    const [series, state] = [this.series, this.#state];
+    const attempt: CheckAttempt = { id, series, state, step, version, body, requests, endpoint, reply, earlierSteps };
     const response = readableBodyOf(reply);
     if (response) noteChanges(this.traces, step.api, body, response);
     const declined = this.#declineIn(attempt);
     if (declined) return declined;
     this.#learnFrom(attempt);
     const exemption = response && step.findExemption?.(response, this.#state);
-    return exemption ? { result: "absent", reason: exemption } : judgeAttempt(this.#shared, attempt);
+    return exemption ? { result: "absent", reason: exemption } : judgeAttempt(this.#shared, attempt, this.#logEnds);
   }
 
   /** Only the steps of a behaviour depend on each other. A request that is refused as a whole changes nothing. */

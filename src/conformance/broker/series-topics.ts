@@ -3,7 +3,7 @@ import { ZERO_UUID } from "../../core/wire/index.ts";
 import type { CheckSeries, SeriesState } from "./check.ts";
 import type { Traces } from "./clean-up.ts";
 import { type NewTopicOptions, PreparationError } from "./cluster.ts";
-import type { CheckOutcome } from "./judge-attempt.ts";
+import type { CheckOutcome } from "./judge.ts";
 import { describeObstacle } from "./preparation-obstacle.ts";
 import type { RunContext } from "./run-context.ts";
 

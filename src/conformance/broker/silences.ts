@@ -18,7 +18,7 @@ interface SilenceCounts {
 }
 
 /** Bounds the time that a run waits for responses that don't come, without giving up on an API. */
-export class Silences {
+export class SilenceBudget {
   readonly #timeoutMs: number;
   readonly #counts = new Map<string, SilenceCounts>();
   #waitedMs = 0;

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { Body } from "../../../src/conformance/broker/check.ts";
 import { isFlexible } from "../../../src/conformance/broker/request-frame.ts";
-import { Silences } from "../../../src/conformance/broker/silences.ts";
+import { SilenceBudget } from "../../../src/conformance/broker/silences.ts";
 import { type ApiName, apiKeys, errorCodes, responses } from "../../../src/core/messages/index.ts";
 import { editBatches } from "./editing-proxy.ts";
 import { editRequests, editResponses, insertBytes, type RoughFault, testRoughBroker } from "./rough-broker.ts";
@@ -267,7 +267,7 @@ describe("silences", () => {
   });
 
   test("shorten the wait, but not below the API's slowest response", () => {
-    const silences = new Silences(1000);
+    const silences = new SilenceBudget(1000);
     const waits = Array.from({ length: 8 }, () => {
       silences.noteSilence(["a"], 1);
       return silences.findWaitMs(["a", "b"]);

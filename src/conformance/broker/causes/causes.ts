@@ -4,7 +4,7 @@ import { listSenders } from "../census/senders.ts";
 import type { CheckResult } from "../judge.ts";
 import { findOrigins, isCompanion } from "./consequences.ts";
 import { describeEffect, findFieldEffect } from "./effects.ts";
-import { type CheckFinding, type Finding, listCheckFindings, listObstacleFindings } from "./findings.ts";
+import { type BrokerFinding, type CheckFinding, listCheckFindings, listObstacleFindings } from "./findings.ts";
 import { findSuspectShapes, listCommonSenders } from "./suspects.ts";
 import { BROKER_HARMS, type BrokerHarm } from "./symptom.ts";
 import { formatTitle, formatTraitTitle } from "./titles.ts";
@@ -43,7 +43,7 @@ interface FindingGroup<Check extends CheckResult> {
   direct: CheckFinding<Check>[];
   companions: CheckFinding<Check>[];
   sequels: CheckFinding<Check>[];
-  obstacles: Finding<Check>[];
+  obstacles: BrokerFinding<Check>[];
   trait?: FailedTrait;
 }
 
@@ -100,7 +100,7 @@ function groupFindings<Check extends CheckResult>(
       ...(key === trait && { trait }),
     }),
   );
-  const homes = new Map<Finding, FindingGroup<Check>>();
+  const homes = new Map<BrokerFinding, FindingGroup<Check>>();
   const leading: FindingGroup<Check>[] = [];
   for (const group of groups.toSorted((a, b) => b.direct.length - a.direct.length)) {
     const home = leading.find(({ direct }) => isCompanion(group.direct, direct)) ?? group;
@@ -113,8 +113,8 @@ function groupFindings<Check extends CheckResult>(
 }
 
 /** Within a harm, wrong values with a known effect and missing refusals come first, then the APIs of most clients. */
-function compareUrgency(a: Finding, b: Finding): number {
-  const weigh = ({ api, symptom }: Finding): number =>
+function compareUrgency(a: BrokerFinding, b: BrokerFinding): number {
+  const weigh = ({ api, symptom }: BrokerFinding): number =>
     Number(findFieldEffect(api, symptom) !== undefined || symptom.errors?.got === "NONE") +
     Number(symptom.losesData === true);
   return (
@@ -125,7 +125,7 @@ function compareUrgency(a: Finding, b: Finding): number {
 }
 
 /** A use only sends valid requests, so a check that Kafka refuses shows something else. */
-function isSameFault({ direct, companions, obstacles }: FindingGroup<CheckResult>, obstacle: Finding): boolean {
+function isSameFault({ direct, companions, obstacles }: FindingGroup<CheckResult>, obstacle: BrokerFinding): boolean {
   const { key, field } = obstacle.symptom;
   return [...direct, ...companions, ...obstacles].some(
     ({ api, symptom }) =>
@@ -138,7 +138,7 @@ function isSameFault({ direct, companions, obstacles }: FindingGroup<CheckResult
 function listBlocked(
   findings: readonly CheckFinding[],
   allChecks: readonly CheckResult[],
-): Map<Finding, readonly CheckResult[]> {
+): Map<BrokerFinding, readonly CheckResult[]> {
   const skipped = groupsByKey(allChecks, ({ blockedBy }) => blockedBy);
   const blockers = groupsOf(findings, ({ check }) => check.id).map(
     (ofCheck) => ofCheck.find(({ failure }) => !failure.spareBytes) ?? ofCheck[0],
@@ -148,12 +148,12 @@ function listBlocked(
 
 function describeCause<Check extends CheckResult>(
   { direct, companions, sequels, obstacles, trait }: FindingGroup<Check>,
-  blockedByFinding: ReadonlyMap<Finding, readonly CheckResult[]>,
+  blockedByFinding: ReadonlyMap<BrokerFinding, readonly CheckResult[]>,
   allChecks: readonly CheckResult[],
   answered: readonly DecodedFrame[],
 ): BrokerCause<Check> {
   const stop = obstacles.find(({ check }) => check.result !== "note");
-  const isLikeStop = ({ api, check, symptom }: Finding): boolean =>
+  const isLikeStop = ({ api, check, symptom }: BrokerFinding): boolean =>
     api === stop?.api && check.version === stop.check.version && symptom.harm === direct[0]!.symptom.harm;
   const shown = direct.find(isLikeStop) ?? direct[0] ?? stop ?? obstacles[0]!;
   const { check: example, api, symptom } = shown;

@@ -2,7 +2,7 @@ import type { CheckFailure, CheckResult } from "../judge.ts";
 import { type FailureSymptom, findObstacleSymptom, findSymptom } from "./symptom.ts";
 
 /** One thing that is wrong in a check or a use. */
-export interface Finding<Check extends CheckResult = CheckResult> {
+export interface BrokerFinding<Check extends CheckResult = CheckResult> {
   /** Its `failure` or `obstacle` is that of this finding. */
   check: Check;
   api: string;
@@ -10,7 +10,7 @@ export interface Finding<Check extends CheckResult = CheckResult> {
 }
 
 /** A finding in a response that was compared with Kafka's. */
-export type CheckFinding<Check extends CheckResult = CheckResult> = Finding<Check> & { failure: CheckFailure };
+export type CheckFinding<Check extends CheckResult = CheckResult> = BrokerFinding<Check> & { failure: CheckFailure };
 
 /** Returns a finding for each wrong field of a check. */
 export function listCheckFindings<Check extends CheckResult>(result: Check): CheckFinding<Check>[] {
@@ -31,7 +31,7 @@ export function listCheckFindings<Check extends CheckResult>(result: Check): Che
 }
 
 /** Returns what has stopped a use, or has left a check without its topic. */
-export function listObstacleFindings<Check extends CheckResult>(result: Check): Finding<Check>[] {
+export function listObstacleFindings<Check extends CheckResult>(result: Check): BrokerFinding<Check>[] {
   const check = result.preparation ? { ...result, ...result.preparation } : result;
   const { obstacle, api = "The broker" } = check;
   return obstacle ? [{ check, api, symptom: findObstacleSymptom(api, obstacle.symptom) }] : [];

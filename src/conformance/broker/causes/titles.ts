@@ -1,13 +1,13 @@
 import { counted } from "../../../core/text/index.ts";
-import type { Finding } from "./findings.ts";
+import type { BrokerFinding } from "./findings.ts";
 import type { FailedTrait } from "./traits.ts";
 
 const NAMED_APIS = 3;
 
 /** Says what the broker does, without a full stop. */
 export function formatTitle(
-  { check: { failure, reason, preparation }, api, symptom }: Finding,
-  sharing: readonly Finding[],
+  { check: { failure, reason, preparation }, api, symptom }: BrokerFinding,
+  sharing: readonly BrokerFinding[],
 ): string {
   if (preparation) return `${api} ${symptom.text} when kwire creates a topic`;
   if (!failure) return reason!.charAt(0).toUpperCase() + reason!.slice(1);
@@ -17,12 +17,15 @@ export function formatTitle(
 }
 
 /** Says which requests the broker fails, without a full stop. */
-export function formatTraitTitle({ trait, failedCount, sentCount }: FailedTrait, findings: readonly Finding[]): string {
+export function formatTraitTitle(
+  { trait, failedCount, sentCount }: FailedTrait,
+  findings: readonly BrokerFinding[],
+): string {
   const share = failedCount === sentCount ? "All" : `${failedCount} of`;
   return `${share} ${sentCount} requests ${trait.text} fail (${listApis(findings)})`;
 }
 
-function listApis(findings: readonly Finding[]): string {
+function listApis(findings: readonly BrokerFinding[]): string {
   const apis = [...new Set(findings.map(({ api }) => api))];
   const more = apis.length > NAMED_APIS ? ` and ${counted(apis.length - NAMED_APIS, "more API")}` : "";
   return apis.slice(0, NAMED_APIS).join(", ") + more;

@@ -6,7 +6,7 @@ import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import type { Body } from "../check.ts";
 import { type CheckResult, hasPassed, isErrorRow, nameError } from "../judge.ts";
 import { isFlexible, needsTopicId } from "../request-frame.ts";
-import type { CheckFinding, Finding } from "./findings.ts";
+import type { BrokerFinding, CheckFinding } from "./findings.ts";
 
 /** Something that requests of many APIs can have. */
 export interface RequestTrait {
@@ -58,7 +58,7 @@ export interface FailedTrait {
   trait: RequestTrait;
   failedCount: number;
   sentCount: number;
-  explains(finding: Finding): boolean;
+  explains(finding: BrokerFinding): boolean;
 }
 
 /** Returns the first trait whose requests fail in several APIs, although other requests of these APIs work. */
@@ -92,7 +92,7 @@ export function findFailedTrait(
     );
     if (!isWidespread || new Set(telling.map(({ api }) => api)).size < MIN_APIS_OF_TRAIT) continue;
     const failingApis = new Set(failing.map(([{ api }]) => api));
-    const explains = ({ api, check, symptom }: Finding): boolean =>
+    const explains = ({ api, check, symptom }: BrokerFinding): boolean =>
       hasTrait(check) && failingApis.has(api) && symptom.harm !== "crash";
     return { trait, failedCount: failed.length, sentCount: sent.length, explains };
   }
@@ -126,7 +126,7 @@ export interface VersionSplit {
 }
 
 /** Returns null unless the version decides whether a symptom shows. */
-export function splitVersions(group: readonly Finding[], allChecks: readonly CheckResult[]): VersionSplit | null {
+export function splitVersions(group: readonly BrokerFinding[], allChecks: readonly CheckResult[]): VersionSplit | null {
   if (group.some(({ api, check }) => api !== group[0]!.api || check.request?.api.name !== api)) return null;
   const listVersions = (checks: readonly CheckResult[]): number[] =>
     [...new Set(checks.flatMap(({ request }) => request?.version ?? []))].sort((a, b) => a - b);

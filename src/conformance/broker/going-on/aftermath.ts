@@ -1,7 +1,7 @@
+import type { CheckAttempt } from "../attempt.ts";
 import type { Body, Rows, SeriesState } from "../check.ts";
 import { readableBodyOf } from "../exchange.ts";
 import { isErrorRow, listDifferingRows, nameError } from "../judge.ts";
-import type { CheckAttempt } from "../judge-attempt.ts";
 import { errorCodesIn } from "../observe.ts";
 import { isReading } from "./state-parts.ts";
 

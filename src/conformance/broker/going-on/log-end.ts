@@ -1,8 +1,8 @@
 import { KwireError } from "../../../core/error/index.ts";
 import { readBatches } from "../../../core/records/index.ts";
+import type { CheckAttempt } from "../attempt.ts";
 import type { Body, Rows } from "../check.ts";
 import { fetchFrom, LATEST, listOffsets } from "../checks/bodies.ts";
-import type { CheckAttempt } from "../judge-attempt.ts";
 import type { Links } from "../links.ts";
 import { needsTopicId } from "../request-frame.ts";
 

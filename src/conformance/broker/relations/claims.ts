@@ -1,12 +1,18 @@
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import { type ByteFinder, createByteFinder } from "../byte-finder.ts";
-import type { Culprit } from "../judge.ts";
 import type { Observation } from "../observe.ts";
 import { MessageField } from "./field.ts";
 import type { ValueSightings, ValueSubject } from "./sightings.ts";
 
 /** One response can't make a run keep more than this many broken claims. */
 const MAX_MISMATCHES = 100;
+
+/** An earlier request that has caused a failure. */
+export interface Culprit {
+  api: string;
+  /** Follows the name of the API. */
+  text: string;
+}
 
 /** What holds between the values of a run. */
 export interface Relation {
