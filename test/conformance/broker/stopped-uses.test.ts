@@ -127,6 +127,9 @@ test.each<[string, string, Fault, string]>([
   ["java/read-in-group", "a coordinator without a port", respond("FindCoordinator", { port: 0 }), "FindCoordinator value port"],
   ["java/read-in-group", "endless rebalances", rebalances, "Heartbeat error REBALANCE_IN_PROGRESS"],
   ["java/read-in-group", "an empty assignment", respond("SyncGroup", {}), "SyncGroup value assignment"],
+  ["java/read-in-group", "a truncated assignment", respond("SyncGroup", { assignment: new Uint8Array(3) }), "SyncGroup value assignment"],
+  ["java/read-in-group", "an empty subscription", edit("JoinGroup", (usual) => ({ ...usual, members: [{ memberId: "a" }] })), "JoinGroup value metadata"],
+  ["java/topics", "a topic that is never listed", edit("CreateTopics", (_, { body }) => ({ topics: [{ name: body.topics[0].name }] })), "Metadata value topics"],
   ["java/read-in-group", "a made-up commit", setInPartition("OffsetFetch", { committedOffset: 1n }), "OffsetFetch value committedOffset"],
   ["java/read-in-group", "no valid generation", setInPartition("OffsetCommit", { errorCode: 22 }), "OffsetCommit error ILLEGAL_GENERATION"],
   ["kafkajs/read-in-group", "no response to JoinGroup", respond("JoinGroup", "silent"), "JoinGroup silent"],
@@ -174,6 +177,9 @@ test.each<[string, string, string, Fault[]]>([
   ["kafkajs/write", "no throttle in ApiVersions", "pass", [shortVersions(SHORT_VERSIONS)]],
   ["franz-go/idempotent-write", "no producer IDs", "note InitProducerId missing-api", []],
   ["java/idempotent-write", "no producer IDs", "fail InitProducerId missing-api", []],
+  ["java/write", "a long throttle", "note Produce value throttleTimeMs", [respond("Produce", { throttleTimeMs: 30_001 })]],
+  ["java/write", "an error for members in ApiVersions", "fail ApiVersions error UNKNOWN_MEMBER_ID", [edit("ApiVersions", (_, { version }) => ({ errorCode: version === 5 ? 25 : 0 }))]],
+  ["java/read-in-group", "a cluster ID on only one node", "pass", [edit("Metadata", (_, { nodeId }) => ({ clusterId: nodeId === 1 ? "one" : null })), respond("FindCoordinator", { port: 2 })]],
   ["java/write", "no response", "fail Produce silent", [respond("Produce", "silent")]],
 ])("in both suites, %s with %s is: %s", async (use, _what, result, faults) => {
   expect([await judge(use, 5, ...faults), await judge(use, 4, ...faults)]).toEqual([result, result]);
@@ -200,6 +206,11 @@ describe("the preparation", () => {
     edit("CreateTopics", (_, { version, body }) =>
       version >= fromVersion ? { topics: [{ name: body.topics.pop().name, errorCode }] } : undefined,
     );
+  const secondNodeControls: Fault = (broker) => {
+    broker.nodeIds = [1, 2];
+    broker.replies.Metadata = () => ({ controllerId: 2 });
+    broker.replies.CreateTopics = ({ nodeId }) => (nodeId === 2 ? undefined : "closed");
+  };
   const autoCreates: Fault = (broker) => {
     broker.replies.Metadata = ({ body }) => {
       if (body.allowAutoTopicCreation) for (const { name } of body.topics) broker.topics.add(name);
@@ -211,6 +222,7 @@ describe("the preparation", () => {
   test.each<[string, string, string, Fault[]]>([
     ["java/write", "only old versions create topics", "pass", [refuseTopics(errorCodes.TOPIC_ALREADY_EXISTS, 5)]],
     ["franz-go/write", "only Metadata creates topics", "pass", [refuseTopics(-1), autoCreates]],
+    ["java/write", "only the controller creates topics", "pass", [secondNodeControls]],
     ["java/write", "CreateTopics hangs", "pass", [respond("CreateTopics", "silent"), autoCreates]],
     ["java/write", "nothing creates topics", "fail CreateTopics error UNKNOWN_SERVER_ERROR", [refuseTopics(-1)]],
     ["java/write", "a policy forbids the topic", "note CreateTopics error POLICY_VIOLATION", [refuseTopics(errorCodes.POLICY_VIOLATION)]],
