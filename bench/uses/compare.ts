@@ -22,7 +22,7 @@ for (const { id } of CLIENT_PROFILES) clients.set(id, await prepareRealClient(id
 let runCount = 0;
 
 async function connect(to: string): Promise<{ links: Links; cluster: Cluster } & Disposable> {
-  const links = new Links(targetOf({ to, write: true }));
+  const links = new Links(targetOf({ to, write: true }), true);
   await links.start();
   const cluster = new Cluster(links, undefined);
   return { links, cluster, [Symbol.dispose]: () => links.close() };
