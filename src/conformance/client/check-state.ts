@@ -44,6 +44,8 @@ export interface CheckJudgement {
   api?: string | undefined;
   /** Whether the library had reported an error before it stalled or stopped. */
   hasLibraryError?: boolean;
+  /** For a note: whether a release has failed the check for this. */
+  wasFailure?: true;
   /** The bytes that don't decode. */
   malformed?: MalformedBytes | undefined;
   /** The client only stopped or reported an error. It gave no wrong result. */

@@ -30,6 +30,7 @@ const WRONG_OFFSET: WrongRow = ["topics[0].partitions[0].offset", "0", "2"];
 function fail(name: string, api: ApiName, [row, expected, got]: WrongRow, details: Details = {}): CheckResult {
   const failure = {
     row,
+    isNull: got === "null",
     reason: `expected ${expected}, got ${got}`,
     rows: { [OUTCOME]: RESPONDED, [row]: got },
     kafka: { release: "4.4", rows: { [OUTCOME]: RESPONDED, [row]: expected } },
@@ -102,14 +103,14 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^wrong-error: Fetch gets a response, where Kafka disconnects,/, "Fetch", [OUTCOME, CLOSED, RESPONDED]],
   [/^wrong-error: Fetch returns unknown error \(999\) instead of INVALID_REQUEST,.* may react in the wrong way/, "Fetch", ["errorCode", "INVALID_REQUEST (42)", "unknown error (999)"]],
   [/^wrong-error: Fetch returns B instead of C,/, "Fetch", ["errorCode", "C (3)", "B (2)"], { kafka: { release: "4.4", rows: { errorCode: "C (3)", "a.errorCode": "A (1)" } } }],
-  [/^wrong-data: Fetch returns a wrong `ids`,/, "Fetch", ["ids[10]", "1", "2"]],
+  [/^wrong-data: Fetch returns the wrong `ids`,/, "Fetch", ["ids[10]", "1", "2"]],
   [/^wrong-error: Heartbeat succeeds/, "Heartbeat", ACCEPTED, { step: { rule: "expire-session" } }],
   [/^wrong-data: Fetch waits on after Kafka would respond.* Consumers get records or errors late\.$/, "Fetch", [OUTCOME, RESPONDED, "silence"], AWAITED],
   [/^wrong-data: .* A rebalance ends late, or never\.$/, "SyncGroup", [OUTCOME, RESPONDED, "silence"], AWAITED],
   [/^wrong-data: Fetch returns the wrong number of `records`,/, "Fetch", ["a.records.length", "3", "2"]],
   [/^wrong-data: Fetch returns the wrong number of `records`,/, "Fetch", ["a.records.length", "3", "4"], AWAITED],
   [/^wrong-data: Fetch returns the wrong number of `topics`,/, "Fetch", ["a[10].topics.length", "3", "2"], AWAITED],
-  [/^wrong-data: Fetch returns a wrong `errorCode`,/, "Fetch", REFUSED, { kafka: undefined }],
+  [/^wrong-data: Fetch returns the wrong `errorCode`,/, "Fetch", REFUSED, { kafka: undefined }],
   [/^wrong-data: Fetch differs from Kafka on "session",.* wrong information when they read records\.$/, "Fetch", ["(session)", "false", "true"]],
   [/^wrong-data: .*still open after its timeout.* A dead producer blocks/, "Fetch", WRONG_OFFSET, { isOverdue: true, step: { rule: "abort-after-timeout" } }],
   [/^wrong-data: .*stays after the rebalance timeout.* A dead member may keep/, "Heartbeat", ACCEPTED, { isOverdue: true, step: { rule: "expire-rebalance" } }],
@@ -212,12 +213,13 @@ describe("a later failure", () => {
   test.each([
     ["a write that Kafka refuses", fail("a/first", "Produce", ACCEPTED)],
     ["a write that Kafka accepts", fail("a/first", "Produce", REFUSED)],
-    ["a member's heartbeat", fail("a/first", "ConsumerGroupHeartbeat", ACCEPTED)],
+    ["a transaction that didn't end", fail("a/first", "EndTxn", REFUSED)],
     ["a read of the same rule", fail("a/first", "Fetch", ACCEPTED, { step: { rule: "a/read" } })],
-    ["a wrong value that the series keeps", fail("a/first", "Produce", WRONG_OFFSET, { step: { keep: () => ({}) } })],
+    ["a wrong value that shows another state", fail("a/first", "Produce", WRONG_OFFSET, { hasDoneItsWork: false })],
   ])("follows from %s", (_, first) => expect(listGroups(first, read)).toEqual(["a/first a/read"]));
 
   test.each([
+    ["a member's heartbeat, which changes no log", fail("a/first", "ConsumerGroupHeartbeat", ACCEPTED)],
     ["another series", fail("b/first", "Produce", ACCEPTED)],
     ["a read", fail("a/first", "Fetch", ACCEPTED)],
     ["a refusal with another error", fail("a/first", "Produce", OTHER_ERROR)],

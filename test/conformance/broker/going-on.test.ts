@@ -279,3 +279,28 @@ describe("silences", () => {
     expect([silences.findWaitMs(["a"]), silences.findWaitMs(["b"])]).toEqual([450, 1000]);
   });
 });
+
+test.each<[string, string, RoughFault[]]>([
+  [
+    "an error instead of success and of other errors",
+    "classic-group",
+    [editResponses("Heartbeat", "", set({ errorCode: -1 }))],
+  ],
+  [
+    "a bad entry, alone and between others",
+    "offsets several-topics",
+    [editResponses("OffsetCommit", "topics.partitions", set({ errorCode: 0 }))],
+  ],
+  [
+    "a broker that leads nothing",
+    "records",
+    [
+      editProduced(set({ errorCode: 6 })),
+      editFetched(set({ errorCode: 6 })),
+      editResponses("ListOffsets", "topics.partitions", set({ errorCode: 6 })),
+    ],
+  ],
+])("one entry covers %s", async (_, ids, faults) => {
+  const { titles, failed } = await testRoughBroker(ids, faults);
+  expect([titles, failed.length > 1]).toEqual([[expect.any(String)], true]);
+});

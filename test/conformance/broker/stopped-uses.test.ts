@@ -195,7 +195,7 @@ test.each<[string, Fault]>([
 
 test("a crash casts doubt on a closed connection, but not on an error that the broker has sent", async () => {
   const dead: Fault = (broker) => Object.assign(broker, { isDead: true });
-  expect(await judge("java/write", 5, dead, respond("Produce", "closed"))).toBe("note Produce closed");
+  expect(await judge("java/write", 5, dead, respond("Produce", "closed"))).toBe("note Produce crash Produce v9");
   expect(await judge("java/read-in-group", 5, dead, refusedCommit)).toMatch(/^fail/);
   expect(await judge("java/read-in-group", 4, dead, refusedCommit)).toMatch(/^note/);
 });

@@ -45,11 +45,9 @@ test("a broker with only ApiVersions stops every use, and the report names what 
   new MadeUpBroker("Vote:0-0 Produce");
   const { code, stdout } = await play("uses");
   expect(code).toBe(3);
-  expect(stdout).toMatch(/^127\.0\.0\.1:1: 0 of 24 uses pass, 24 stop\n/);
-  expect(stdout).toContain(" 1. Java, librdkafka, kafkajs, franz-go: the broker doesn't advertise Metadata.");
-  expect(stdout).toContain(
-    "24 checks failed, 0 passed\n\nMissing APIs: Metadata, FindCoordinator, JoinGroup, SyncGroup,",
-  );
+  expect(stdout).toMatch(/^127\.0\.0\.1:1: 24 checks failed, 0 passed\n\n0 of 24 uses pass, 24 stop\./);
+  expect(stdout).toContain(" 1. missing-api: The broker doesn't advertise Metadata");
+  expect(stdout).toContain("\nMissing APIs: Metadata, FindCoordinator, JoinGroup, SyncGroup,");
 });
 
 test("the table has a column for each client, and a reason for each cell that doesn't pass", async () => {
@@ -57,37 +55,57 @@ test("the table has a column for each client, and a reason for each cell that do
   broker.replies.InitProducerId = ({ version }) => ({ producerId: 7n, errorCode: version < 3 ? -1 : 0 });
   broker.replies.Produce = (request) => accept(request, { baseOffset: request.version === 7 ? -1n : 0n });
   const { code, stdout } = await play("uses/*/*write", "--skip", "uses/franz-go/write");
-  expect(stdout.slice(0, stdout.indexOf("\nlevel"))).toMatchInlineSnapshot(`
-    "127.0.0.1:1: 5 of 8 uses pass, 1 stops, 1 is unclear, 1 skipped
-    kwire imitated each client's requests. It didn't run the libraries.
+  expect(
+    stdout.slice(0, stdout.indexOf("\nlevel")).replaceAll(/(?<=conformance-)\w{8}|(?<=--bytes )\w+/g, "…"),
+  ).toMatchInlineSnapshot(`
+    "127.0.0.1:1: 1 check failed, 5 passed, 1 unclear, 1 skipped
 
+    5 of 8 uses pass, 1 stops, 1 is unclear, 1 skipped. kwire imitates the
+    libraries, and doesn't run them.
                       Java    librdkafka  kafkajs      franz-go
                       4.4.0   2.16.1      2.2.4        1.22.3
     write             passes  passes      unclear (2)  skipped
     idempotent write  passes  passes      stops (1)    passes
 
-     1. kafkajs: InitProducerId v1 returns UNKNOWN_SERVER_ERROR.
-     2. kafkajs: Produce v7: responses.partitionResponses.baseOffset is negative,
-        unlike Kafka's.
+     1. refused: InitProducerId v1 returns UNKNOWN_SERVER_ERROR, in
+        uses/kafkajs/idempotent-write. Clients can't get a producer ID in this case.
+        (stops 1 use)
+     2. unclear: Produce v7: responses.partitionResponses.baseOffset is negative,
+        unlike Kafka's, in uses/kafkajs/write. kwire doesn't know whether the real
+        library accepts that, so try it. (may stop 1 use)
 
-    To play one use again:
+    STOPS uses/kafkajs/idempotent-write (cause 1)
+      InitProducerId v1 returns UNKNOWN_SERVER_ERROR.
+      Request: InitProducerId v1 {transactionalId: null, transactionTimeoutMs:
+      60000}
+      Response: {throttleTimeMs: 0, errorCode: -1, producerId: 7, producerEpoch: 0}
+      kwire send --to 127.0.0.1:1 --write --bytes …
       kwire conformance 127.0.0.1:1 --allow-changes --suite 4 --only uses/kafkajs/idempotent-write
 
-    127.0.0.1:1: 1 check failed, 5 passed, 1 note, 1 skipped
+    UNCLEAR uses/kafkajs/write (cause 2)
+      Produce v7: responses.partitionResponses.baseOffset is negative, unlike
+      Kafka's.
+      Request: Produce v7 {transactionalId: null, acks: -1, timeoutMs: 30000,
+      topicData: [{name: "kwire-conformance-…-kafkajs-write", partitionData:
+      [{index: 0, records: <88 bytes>}]}]}
+      Response: {responses: [{name: "kwire-conformance-…-kafkajs-write",
+      partitionResponses: [{index: 0, errorCode: 0, baseOffset: -1, logAppendTimeMs:
+      -1, logStartOffset: -1}]}], throttleTimeMs: 0}
+      kwire conformance 127.0.0.1:1 --allow-changes --suite 4 --only uses/kafkajs/write
     "
   `);
   expect([code, broker.topics.size]).toEqual([3, 0]);
 });
 
-test("one use gets no command to play it again, and a known stop is marked", async () => {
+test("a known stop is marked, and is no thing to fix", async () => {
   new MadeUpBroker("Vote:0-0 Produce");
   const file = join(mkdtempSync(join(tmpdir(), "kwire-")), "known.txt");
   onTestFinished(() => rmSync(dirname(file), { recursive: true }));
   writeFileSync(file, "uses/java/write\n");
   const { stdout } = await play("uses/java/write", "--known-failures", file);
-  expect(stdout).toMatch(/^127\.0\.0\.1:1: 0 of 1 use passes, 1 stops\n/);
-  expect(stdout).toContain("advertise Metadata. This is a known failure.");
-  expect(stdout).not.toContain("To play one use again");
+  expect(stdout).toContain("\n0 of 1 use passes, 1 stops.");
+  expect(stdout).toContain("stops (known)\nknown: the broker doesn't advertise Metadata.");
+  expect(stdout).not.toContain(" 1. ");
 });
 
 test("without --allow-changes, kwire plays no use and prints no table", async () => {
@@ -192,7 +210,8 @@ describe("a write", () => {
       return "closed";
     };
     const { code, stdout, stderr } = await play("uses/*/write");
-    expect(stdout).toMatch(/^\S+ 0 of 4 uses pass, 4 are unclear\n/);
+    expect(stdout).toMatch(/^The run ended early: .*\n0 of 4 uses pass, 4 are unclear\./s);
+    expect(stdout).toMatch(/ 1\. crash: The broker stopped during the uses, and didn't respond to Produce v/);
     expect([code, stderr]).toEqual([1, expect.stringContaining("the broker stopped responding during the uses")]);
   });
 });
@@ -419,4 +438,35 @@ test.each([
   expect(() => chooseVersion(CLIENT_PROFILES[0]!, { apiKeys } as never, "Produce")).toThrow(
     expect.objectContaining({ cell: "stops", details: { api: "Produce", symptom: { kind: "missing-api" } } }),
   );
+});
+
+test.each<[MadeUpReply, string, string]>([
+  ["closed", "stops", "ApiVersions closes the connection."],
+  ["silent", "stops", "ApiVersions gets no response."],
+  [new Uint8Array(1), "unclear", "ApiVersions returns bytes that don't decode."],
+])("a broker whose only reply is %j still gets its table and its list", async (reply, cell, title) => {
+  startWritable().replies.ApiVersions = () => reply;
+  const { code, stdout } = await play("uses/java", "--suite", "5", "--json");
+  expect(code).toBe(1);
+  expect(JSON.parse(stdout)).toMatchObject({ uses: Array(6).fill({ cell }), causes: [{ title, uses: { length: 6 } }] });
+});
+
+test("a stopped use joins the entry of a check with the same symptom, which then comes first", async () => {
+  const broker = startWritable(`${WRITING} ListGroups:1-1`);
+  broker.replies.ListGroups = () => new Uint8Array(6);
+  broker.replies.Produce = (request) => (request.version < 7 ? accept(request) : "closed");
+  const { stdout } = await play("uses/java/write,bytes/ListGroups,bytes/Produce/v8,bytes/Produce/v9", "--json");
+  expect(JSON.parse(stdout).causes).toMatchObject([
+    { uses: ["uses/java/write"], checks: ["bytes/Produce/v9", "bytes/Produce/v8"] },
+    { harm: "unreadable" },
+  ]);
+});
+
+test("a run that ends early says that it wrote no baseline", async () => {
+  startWritable().replies.ApiVersions = () => "closed";
+  const file = join(mkdtempSync(join(tmpdir(), "kwire-")), "baseline.txt");
+  onTestFinished(() => rmSync(dirname(file), { recursive: true }));
+  const flags = ["--suite", "5", "--baseline", file, "--update-baseline"];
+  expect((await play("uses", ...flags)).stdout).toMatch(/^The run ended early: closed\nkwire wrote no baseline/);
+  expect((await play("uses", ...flags, "--json")).stderr).toContain("kwire wrote no baseline");
 });

@@ -37,3 +37,12 @@ test.each<[Omit<BasicResult, "id">, Partial<ReportOptions>, string, boolean]>([
   report.setKnownFailures(knownFailures);
   expect(report.failsWith(result)).toBe(isProblem);
 });
+
+test.each([
+  [{ wasFailure: true } as const, false],
+  [{}, true],
+])("with a baseline and --fail-on-notes, a note with %j fails the run: %s", (judgement, isProblem) => {
+  const report = new MadeUpReport({ suite: 1, ...NOTES });
+  report.mustPass = new Set();
+  expect(report.failsWith({ result: "note", judgement })).toBe(isProblem);
+});

@@ -161,7 +161,7 @@ function describeCause<Check extends CheckResult>(
   const results = withSymptom.map(({ check }) => check);
   const shapes = trait ? [] : findSuspectShapes(results, symptom.harm, allChecks, answered);
   const title = trait ? formatTraitTitle(trait, direct) : formatTitle(shown, direct);
-  const isUnclear = example.result === "note";
+  const isUnclear = example.result === "note" && symptom.harm !== "crash";
   const failed = [...(example.failure ? [shown] : []), ...direct, ...companions, ...sequels];
   const unprepared = obstacles.flatMap(({ check }) => (check.preparation ? [check] : []));
   return {

@@ -15,8 +15,10 @@ const COMPARED_SPARE_BYTES = 32;
 /** Returns the origin of each finding that is only a consequence. The findings are in the order of their steps. */
 export function findOrigins<Found extends CheckFinding>(findings: readonly Found[]): Map<Found, Found> {
   const origins = findMisreadValues(findings);
+  // Only the steps of a behaviour depend on each other.
+  const dependent = findings.filter(({ check }) => check.id.startsWith("behaviour"));
   const sequels = new Map<Found, Found>();
-  for (const ofSeries of groupsByKey(findings, ({ check }) => check.id.split("/", 2).join()).values()) {
+  for (const ofSeries of groupsByKey(dependent, ({ check }) => check.id.split("/", 2).join()).values()) {
     const earlier: Found[] = [];
     for (const finding of ofSeries.filter((candidate) => !origins.has(candidate))) {
       const origin = earlier.findLast((candidate) => leadsTo(candidate, finding));

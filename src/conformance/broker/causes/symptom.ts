@@ -79,6 +79,10 @@ export function findObstacleSymptom(api: string, symptom: UseSymptom): FailureSy
   switch (symptom.kind) {
     case "missing-api":
       return createSymptom(api, "missing-api", "is missing");
+    case "crash": {
+      const suspects = symptom.suspects.length > 0 ? `, and didn't respond to ${symptom.suspects.join(", ")}` : "";
+      return { harm: "crash", key: "crash in uses", text: `stopped during the uses${suspects}` };
+    }
     case "unreachable":
       return { ...createSymptom(api, "wrong-data", "returns an address that doesn't work"), field: "port" };
     case "closed":
@@ -187,7 +191,8 @@ function describeError(api: string, rule: string, expected: string, got: string)
   if (got === "NONE")
     return {
       harm: "wrong-error",
-      key: `${rule} ${expected}`,
+      // Which of the two errors a missing topic gets only depends on the version.
+      key: `${rule} ${expected.replace("UNKNOWN_TOPIC_ID", "UNKNOWN_TOPIC_OR_PARTITION")}`,
       text: `succeeds, where Kafka returns ${expected}`,
       errors,
     };

@@ -10,6 +10,7 @@ export function formatTitle(
   sharing: readonly BrokerFinding[],
 ): string {
   if (preparation) return `${api} ${symptom.text} when kwire creates a topic`;
+  if (!failure && symptom.harm === "crash") return `The broker ${symptom.text}`;
   if (!failure) return reason!.charAt(0).toUpperCase() + reason!.slice(1);
   const subject = failure.step.connection?.kind === "frames" && !failure.isUnwanted ? failure.sent : api;
   const otherApis = listApis(sharing.filter((other) => other.api !== api && other.symptom.text === symptom.text));

@@ -52,6 +52,7 @@ const MIN_FAILED_SHARE = 0.75;
 const MIN_APIS_OF_TRAIT = 2;
 /** Two APIs can have the same slip by chance. */
 const MIN_APIS_OF_SHARED_CODE = 3;
+const ROUTING_ERRORS = ["NOT_LEADER_OR_FOLLOWER", "NOT_COORDINATOR"];
 
 /** A trait whose requests the broker fails. */
 export interface FailedTrait {
@@ -111,12 +112,34 @@ function isAcceptedByKafka({ failure: { kafka } }: CheckFinding): boolean {
   return Object.entries(kafka?.rows ?? {}).every(([row, value]) => !isErrorRow(row) || nameError(value) === "NONE");
 }
 
-/** Gives the same key to a slip that many APIs have in their common parts: spare bytes, or a wrong throttle time. */
+/** Gives one key to the symptoms that point at the same code. */
 export function joinCommonSlips(findings: readonly CheckFinding[]): void {
-  const slips = findings.filter(({ failure, symptom }) => failure.spareBytes || symptom.field === "throttleTimeMs");
-  for (const [text, sharing] of groupsByKey(slips, ({ symptom }) => symptom.text))
+  for (const [text, sharing] of groupsByKey(findings.filter(isInSharedCode), ({ symptom }) => symptom.text))
     if (new Set(sharing.map(({ api }) => api)).size >= MIN_APIS_OF_SHARED_CODE)
       for (const { symptom } of sharing) symptom.key = text;
+  const wrongErrors = findings.filter(({ symptom }) => symptom.errors);
+  for (const sharing of groupsOf(wrongErrors, ({ api, symptom }) => `${api} ${symptom.errors!.got}`)) {
+    // An API that refuses valid requests with an error also returns it where Kafka has another one.
+    const refusal = sharing.find(({ symptom }) => symptom.harm === "refused");
+    for (const finding of sharing)
+      finding.symptom.key = (refusal ?? findAlone(finding, sharing) ?? finding).symptom.key;
+  }
+}
+
+/** Most brokers have one function that ends a response, and one that finds a leader or coordinator. */
+function isInSharedCode({ failure, symptom: { field, errors } }: CheckFinding): boolean {
+  const isMisrouted = errors?.expected === "NONE" && ROUTING_ERRORS.includes(errors.got);
+  return failure.spareBytes !== undefined || field === "throttleTimeMs" || isMisrouted;
+}
+
+/** For a bad entry between valid ones, returns the same failure in a request that only has the bad entry. */
+function findAlone(finding: CheckFinding, ofApi: readonly CheckFinding[]): CheckFinding | undefined {
+  const hasSeveral = ({ failure }: CheckFinding): boolean =>
+    Object.keys(failure.kafka?.rows ?? {}).some((row) => isErrorRow(row) && row.includes("[1]"));
+  const kind = finding.symptom.errors!.expected.replace(/(?<=^UNKNOWN_TOPIC).*/, "");
+  return hasSeveral(finding)
+    ? ofApi.find((other) => !hasSeveral(other) && other.symptom.errors!.expected.startsWith(kind))
+    : undefined;
 }
 
 /** The versions in which a request shows a symptom, and those in which the same request passes. */

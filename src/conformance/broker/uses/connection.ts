@@ -2,11 +2,12 @@ import { API_KEYS, defaultCatalog } from "../../../core/catalog/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
 import { type DecodedFrame, decodeFrame } from "../../../core/protocol/index.ts";
+import { Reader } from "../../../core/wire/index.ts";
 import { type Channel, isFallback, outgoingOf } from "../../../live/client/index.ts";
 import { socketFailureOf } from "../../../live/net/index.ts";
 import type { Body } from "../check.ts";
 import { type BrokerReply, findMalformedResponse, readReply } from "../exchange.ts";
-import { requestFrame } from "../request-frame.ts";
+import { isFlexible, requestFrame } from "../request-frame.ts";
 import { isOver, startWait, type UseClock } from "./clock.ts";
 import type { UseExchange, UseSymptom } from "./obstacle.ts";
 import { blame, type UseCall, UseProblem } from "./problem.ts";
@@ -23,8 +24,6 @@ const ENDLESS_THROTTLE_MS = 540_000;
 const PATIENCE = 1.5;
 /** A timer can end a little before `Date.now()` says so. */
 const TIMER_ERROR_MS = 20;
-/** The decoder gives this the same code as a forbidden null. */
-const TOO_HIGH_COUNT = /^\d+ (?:elements|tagged fields), but /;
 const API_KEYS_AT = 10;
 
 /** A response that a client can read. */
@@ -49,6 +48,7 @@ interface EndedCall {
 export class ImitatedConnection {
   /** Whether it has failed, so that the next request needs another one. */
   isBroken = false;
+  onUnanswered: ((call: UseCall) => void) | undefined;
   readonly #channel: Channel;
   readonly #profile: WireProfile;
   readonly #clientId: string;
@@ -119,6 +119,7 @@ export class ImitatedConnection {
           throw new UseProblem("unclear", error.reason, { ...call, symptom: { kind: "value", field: "size" } });
         });
         exchange.response = reply.bytes;
+        if (reply.missing && !this.isBroken) this.onUnanswered?.(call);
         const waitedMs = Date.now() - sentAt;
         return { call, reply, waitedMs, hasLasted: hasLasted(), hasGivenUp: waitedMs >= timeoutMs - TIMER_ERROR_MS };
       })
@@ -186,7 +187,7 @@ export class ImitatedConnection {
     if (fault!.kind === "order" || !frame) return true;
     const lacksLastTags = !fault!.field && fault!.byteOffset === bytes!.length;
     if (lacksLastTags && this.#profile.habits.includes("skipsLastTags")) return false;
-    return frame.error!.code === "truncated" || TOO_HIGH_COUNT.test(fault!.reason);
+    return frame.error!.code === "truncated" || hasTooHighCount(frame, bytes!);
   }
 
   #checkThrottle(ended: EndedCall, { throttleTimeMs = 0 }: Body, start: string): void {
@@ -218,4 +219,14 @@ export class ImitatedConnection {
 /** Clients ignore bytes after the last field. */
 function isReadable(frame: DecodedFrame | undefined): boolean {
   return frame !== undefined && (!frame.error || frame.error.code === "leftover");
+}
+
+/** Whether decoding has stopped at a count of more entries than there are bytes left. */
+function hasTooHighCount({ api, version, error }: DecodedFrame, bytes: Uint8Array): boolean {
+  const reader = new Reader(bytes, error!.byteOffset);
+  try {
+    return (isFlexible(api.name as ApiName, version) ? reader.uvarint() : reader.int32()) > reader.remaining;
+  } catch {
+    return false;
+  }
 }

@@ -304,6 +304,7 @@ export class ImitatedClient {
       });
     });
     const connection = new ImitatedConnection(channel, this.profile, this.#clientId, clock);
+    connection.onUnanswered = (call) => this.stage.answered.addUnanswered(call);
     this.#connections.set(key, connection);
     if (this.#isClosed) connection.close();
     if (this.#advertised && this.has("asksVersionsOnce")) return connection;

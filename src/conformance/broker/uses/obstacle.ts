@@ -4,6 +4,8 @@ export type UseSymptom =
   | { kind: "missing-api" }
   /** Nothing listens at an advertised address, or another cluster does. */
   | { kind: "unreachable" }
+  /** The broker stopped while the uses ran side by side. Any request that got no response may have done that. */
+  | { kind: "crash"; suspects: string[] }
   | { kind: "closed" | "silent" }
   | { kind: "unreadable"; fault: "order" | "layout" | "content" }
   /** `error` is the name of the error code. */

@@ -15,8 +15,12 @@ export function formatUses(
   columns: number | undefined,
 ): string {
   if (entries.length === 0) return "";
-  const unexplained = entries.filter(({ cell, check }) => ["stops", "unclear"].includes(cell) && !check.obstacle);
-  const reasons = [...groupsByKey(unexplained, ({ cell, check }) => `${cell}: ${check.reason}.`).keys()];
+  const unexplained = entries.filter(
+    ({ cell, check }) => ["stops", "unclear"].includes(cell) && (!check.obstacle || check.isKnown),
+  );
+  const reasons = [
+    ...groupsByKey(unexplained, ({ cell, check }) => `${check.isKnown ? "known" : cell}: ${check.reason}.`).keys(),
+  ];
   return [
     wrap(prose(`${countCells(entries)}. kwire imitates the libraries, and doesn't run them.`), columns),
     ...formatTable(entries, causes),
