@@ -225,7 +225,7 @@ function isReadable(frame: DecodedFrame | undefined): boolean {
 function hasTooHighCount({ api, version, error }: DecodedFrame, bytes: Uint8Array): boolean {
   const reader = new Reader(bytes, error!.byteOffset);
   try {
-    return (isFlexible(api.name as ApiName, version) ? reader.uvarint() : reader.int32()) > reader.remaining;
+    return (isFlexible(api.name as ApiName, version) ? reader.unsignedVarint() : reader.int32()) > reader.remaining;
   } catch {
     return false;
   }
