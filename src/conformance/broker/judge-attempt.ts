@@ -81,9 +81,10 @@ export async function judgeAttempt(
     isHarmful: (row) => hasKnownEffect(step.api, row),
     harmlessRows: harmless?.listRows(rows),
   });
-  const contradictions = await checkRelations(context, attempt, seen, isPersistent ? differences : []);
+  const progress = differences.length > 0 ? await findProgress(context, attempt, seen, expected, logEnds) : WORK_DONE;
+  const rightRows = progress.hasDoneItsWork ? kafka?.rows : undefined;
+  const contradictions = await checkRelations(context, attempt, seen, isPersistent ? differences : [], rightRows);
   if (differences.length + contradictions.length > 0) {
-    const progress = differences.length > 0 ? await findProgress(context, attempt, seen, expected, logEnds) : WORK_DONE;
     const faults = [...differences, ...contradictions];
     return describeFailures(attempt, isPersistent ? faults : faults.slice(0, 1), { rows, kafka, ...progress });
   }
@@ -179,15 +180,18 @@ async function checkRelations(
   { series, requests, endpoint, reply }: CheckAttempt,
   seen: Observation,
   differences: readonly Difference[],
+  rightRows: Rows | undefined,
 ): Promise<Difference[]> {
   if (!reply.frame || reply.fault || reply.loginFacts) return [];
   const request = requests.findLast(({ hasResponse }) => hasResponse)!;
   const wrongRows = differences.find(({ differingRows }) => differingRows)?.differingRows ?? [];
-  const wrongFields = new Set(wrongRows.flatMap((row) => seen.paths.get(row) ?? []));
+  const wrongFields = new Map(
+    wrongRows.flatMap((row) => (seen.paths.has(row) ? [[seen.paths.get(row)!, rightRows?.[row]]] : [])),
+  );
   const timestampType = series.settings?.["message.timestamp.type"] ?? "CreateTime";
   const known = series.id === "bytes" ? { repeated: seen } : { wrongFields, timestampType };
   const contradictions = await relations.check(endpoint, request, reply.frame, known);
-  const wrongNames = new Set(Array.from(wrongFields, nameField));
+  const wrongNames = new Set(Array.from(wrongFields.keys(), nameField));
   // An entry that should have an error has no right values, and a record at a wrong offset is held against another one.
   const hasWrongEntries =
     wrongRows.some(isErrorRow) || (wrongNames.has("baseOffset") && reply.frame.api.name === "Fetch");

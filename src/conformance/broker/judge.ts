@@ -22,6 +22,8 @@ export const HAS_WAITED = "(has waited)";
 /** The row that says whether a client without a login got what it asked for. */
 export const SERVED = "(serves the request)";
 
+const NAME_ROW = /\[\d+\]\.(?:name|topic|topicId|index|partitionIndex)$/;
+
 /** The outcome of a check. */
 export interface CheckResult extends MistakeEvidence {
   id: string;
@@ -189,7 +191,11 @@ function listWrongValues(
   const wrongRows = differingRows.filter((row) => !harmlessRows.includes(row));
   // A wrong length or error code explains a missing row, and shifts the entries of its list.
   const shiftedLists = wrongRows.filter((row) => row.endsWith(".length")).map((row) => row.replace(/\.length$/, "["));
-  const comparable = wrongRows.filter((row) => row in seen.rows && !shiftedLists.some((list) => row.startsWith(list)));
+  const present = wrongRows.filter((row) => row in seen.rows && !shiftedLists.some((list) => row.startsWith(list)));
+  // Entries are sorted by their names, so a wrong name pairs them with the wrong ones of Kafka.
+  const wrongName = present.find((row) => NAME_ROW.test(row) && seen.rows[row.replace(NAME_ROW, ".length")] !== "1");
+  const mixedList = wrongName?.replace(NAME_ROW, "[");
+  const comparable = present.filter((row) => row === wrongName || !mixedList || !row.startsWith(mixedList));
   const worst = comparable.find(isErrorRow) ?? comparable.find(isHarmful) ?? wrongRows[0];
   if (worst === undefined) return [];
   // A fact, which is in parentheses, is computed from the fields.

@@ -39,6 +39,7 @@ export class Links {
   /** Whether the run goes on wherever a client would. See `FIRST_PERSISTENT_SUITE`. */
   readonly isPersistent: boolean;
   readonly silences: SilenceBudget;
+  /** The last request of `ask` that worked, or the first one of a call that failed. */
   lastAsked: AskedExchange | undefined;
   advertised: ApiVersionsBody = { errorCode: 0, apiKeys: [] };
   /** Gets each response that `ask` returns. */
@@ -149,21 +150,25 @@ export class Links {
   ): Promise<Body> {
     const location = endpoint.text;
     let error = new KwireError(`the broker has no version of ${api} that works`, { code: "unknown-version", location });
+    let firstAsked: AskedExchange | undefined;
     for (const version of versions.filter((one) => !this.#broken.has(`${api} ${one}`))) {
       const request = outgoingOf(requestFrame(api, version, this.nextHeader(), body));
       if (!this.target.write) checkReadOnly([request], "add --write");
       const reply = await this.send(endpoint, [request], "preparation");
-      this.lastAsked = { endpoint, request, reply };
+      firstAsked ??= { endpoint, request, reply };
+      this.lastAsked = firstAsked;
       const { frame, fault, missing } = reply;
       const hasOtherVersions = this.isPersistent && version !== versions.at(-1);
       if (hasOtherVersions && frame?.body.errorCode === errorCodes.UNSUPPORTED_VERSION) continue;
       // Bytes after the end leave the values whole.
       if (frame?.version === version && (!fault || frame.error?.code === "leftover")) {
+        this.lastAsked = { endpoint, request, reply };
         this.onAsked?.(endpoint, request, frame);
         return frame.body;
       }
       if (missing?.kind === "silent" || fault?.field === "size") {
-        error = missing ?? new KwireError(fault!.reason, { code: "malformed", location });
+        if (!reply.wasRushed || reply === firstAsked.reply)
+          error = missing ?? new KwireError(fault!.reason, { code: "malformed", location });
         // A request that is only slow may still take effect, so it isn't sent twice.
         if (this.isPersistent && !effectOf(request)) continue;
         throw error;

@@ -1,4 +1,5 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
+import type { Body } from "./check.ts";
 import { type BrokerReply, findMalformedResponse } from "./exchange.ts";
 import type { FailedPreparation } from "./judge.ts";
 import type { AskedExchange } from "./links.ts";
@@ -17,6 +18,7 @@ function describeReply({ missing, fault, frame }: BrokerReply): UseSymptom {
   if (missing) return { kind: missing.kind === "closed" ? "closed" : "silent" };
   if (fault) return { kind: "unreadable", fault: fault.kind };
   const [errorCode] = errorCodesIn(frame?.body);
-  if (errorCode === undefined) return { kind: "value", field: "partitions" };
+  if (errorCode === undefined)
+    return { kind: "value", field: (frame?.body as Body | undefined)?.topics?.length === 0 ? "topics" : "partitions" };
   return { kind: "error", error: defaultCatalog().findError(errorCode)?.name ?? `unknown error (${errorCode})` };
 }

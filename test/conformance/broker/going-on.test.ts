@@ -304,3 +304,40 @@ test.each<[string, string, RoughFault[]]>([
   const { titles, failed } = await testRoughBroker(ids, faults);
   expect([titles, failed.length > 1]).toEqual([[expect.any(String)], true]);
 });
+
+test.each<[string, string, RoughFault]>([
+  [
+    "Produce returns the wrong number of `responses`.",
+    "records-oldest clients-gzip",
+    editResponses("Produce", "", set({ responses: [] })),
+  ],
+  [
+    "Produce leaves out an entry that Kafka returns.",
+    "clients-gzip",
+    editResponses("Produce", "", set({ responses: [] })),
+  ],
+  [
+    "Fetch returns UNKNOWN_SERVER_ERROR.",
+    "compression-gzip clients-gzip",
+    editResponses("Fetch", "", set({ errorCode: -1 })),
+  ],
+  ["Fetch returns the wrong `topic`.", "two-topics", editResponses("Fetch", "responses", set({ topic: "" }))],
+  [
+    "FindCoordinator returns the wrong number of `coordinators`.",
+    "offsets classic-group",
+    editResponses("FindCoordinator", "", set({ coordinators: [] })),
+  ],
+])("%s has no entry for its consequences in %s", async (title, ids, fault) => {
+  expect((await testRoughBroker(ids, [fault])).titles).toEqual([title]);
+});
+
+test("records are held against what was written, even if Produce has returned a wrong offset", async () => {
+  const faults = [
+    editProduced((partition) => partition.baseOffset++),
+    editFetched((partition) => editBatches(partition, set({ baseSequence: 77 }))),
+  ];
+  expect(await testRoughBroker("idempotence clients-uncompressed", faults)).toMatchObject({
+    titles: ["Produce returns the wrong `baseOffset`.", "Fetch returns the wrong `baseSequence`."],
+    skipped: [],
+  });
+});

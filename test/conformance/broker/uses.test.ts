@@ -211,7 +211,7 @@ describe("a write", () => {
     };
     const { code, stdout, stderr } = await play("uses/*/write");
     expect(stdout).toMatch(/^The run ended early: .*\n0 of 4 uses pass, 4 are unclear\./s);
-    expect(stdout).toMatch(/ 1\. crash: The broker stopped during the uses, and didn't respond to Produce v/);
+    expect(stdout).toMatch(/ 1\. crash: The broker stopped after Produce v/);
     expect([code, stderr]).toEqual([1, expect.stringContaining("the broker stopped responding during the uses")]);
   });
 });
@@ -469,4 +469,14 @@ test("a run that ends early says that it wrote no baseline", async () => {
   const flags = ["--suite", "5", "--baseline", file, "--update-baseline"];
   expect((await play("uses", ...flags)).stdout).toMatch(/^The run ended early: closed\nkwire wrote no baseline/);
   expect((await play("uses", ...flags, "--json")).stderr).toContain("kwire wrote no baseline");
+});
+
+test("a broker that freezes at kwire's first Metadata request gets that blamed", async () => {
+  const broker = startWritable("Metadata:0-4");
+  broker.replies.Metadata = () => {
+    broker.isDead = true;
+    return "silent";
+  };
+  const { causes } = JSON.parse((await play("uses/java", "--suite", "5", "--json")).stdout);
+  expect(causes).toMatchObject([{ harm: "crash", title: "The broker stopped after Metadata v4." }]);
 });

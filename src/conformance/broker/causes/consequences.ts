@@ -6,10 +6,12 @@ import { findSubject, isReading, listNeeds } from "../going-on/state-parts.ts";
 import { isErrorRow } from "../judge.ts";
 import { isInvalidRequest } from "../plan.ts";
 import type { CheckFinding } from "./findings.ts";
-import type { BrokerHarm } from "./symptom.ts";
+import { type BrokerHarm, MISSING_ENTRY, ROUTING_ERRORS } from "./symptom.ts";
 
 /** No earlier failure excuses these. */
 const GRAVE_HARMS: readonly BrokerHarm[] = ["crash", "open-access", "unreadable"];
+const LEADER_LOOKUPS = ["Metadata brokers", "Metadata leaderId"];
+const COORDINATOR_LOOKUPS = ["Metadata brokers", "FindCoordinator coordinators", "FindCoordinator nodeId"];
 const COMPARED_SPARE_BYTES = 32;
 
 /** Returns the origin of each finding that is only a consequence. The findings are in the order of their steps. */
@@ -34,7 +36,33 @@ export function findOrigins<Found extends CheckFinding>(findings: readonly Found
     const readsBack = haveSameRule(origin, sequel) && !isReading(origin.api);
     origins.set(sequel, (!readsBack && byKey.get(sequel.symptom.key)?.[0]) || (origins.get(origin) ?? origin));
   }
+  for (const finding of independent) {
+    const origin = findOriginElsewhere(finding, independent);
+    if (origin) origins.set(finding, origin);
+  }
+  for (const [finding, origin] of origins) origins.set(finding, origins.get(origin) ?? origin);
   return origins;
+}
+
+/** Some symptoms say less than one that another series shows. */
+function findOriginElsewhere<Found extends CheckFinding>(
+  { api, symptom }: Found,
+  findings: readonly Found[],
+): Found | undefined {
+  const isMisrouted = ({ errors }: Found["symptom"]): boolean => ROUTING_ERRORS.includes(errors?.got ?? "");
+  if (symptom.field === MISSING_ENTRY) {
+    const ofApi = findings.filter(
+      (other) => other.api === api && other.symptom.field !== MISSING_ENTRY && !isMisrouted(other.symptom),
+    );
+    return (
+      ofApi.find((other) => other.failure.row?.endsWith(".length") && other.symptom.field !== "records") ??
+      ofApi.find((other) => other.symptom.harm === "refused" && other.failure.row === "errorCode")
+    );
+  }
+  if (!isMisrouted(symptom)) return undefined;
+  // kwire has sent the request where a wrong lookup pointed.
+  const lookups = symptom.errors!.got === "NOT_COORDINATOR" ? COORDINATOR_LOOKUPS : LEADER_LOOKUPS;
+  return findings.find((other) => lookups.includes(`${other.api} ${other.symptom.field}`));
 }
 
 /**

@@ -59,6 +59,11 @@ const OMISSIONS: Readonly<Record<string, string>> = {
   "move-leader": "a reassignment hasn't finished",
 };
 
+/** The field of a symptom if a check only compares some fields of an entry, and the entry isn't there. */
+export const MISSING_ENTRY = "entry";
+/** A broker returns these if a request should have gone to another one. */
+export const ROUTING_ERRORS: readonly string[] = ["NOT_LEADER_OR_FOLLOWER", "NOT_COORDINATOR"];
+
 const MISSING_RESPONSES = { closed: "closes the connection", silent: "gets no response" };
 
 /** Any other error leaves it open whether something has happened. */
@@ -80,8 +85,8 @@ export function findObstacleSymptom(api: string, symptom: UseSymptom): FailureSy
     case "missing-api":
       return createSymptom(api, "missing-api", "is missing");
     case "crash": {
-      const suspects = symptom.suspects.length > 0 ? `, and didn't respond to ${symptom.suspects.join(", ")}` : "";
-      return { harm: "crash", key: "crash in uses", text: `stopped during the uses${suspects}` };
+      const suspects = symptom.suspects.length > 0 ? `after ${symptom.suspects.join(" or ")}` : "during the uses";
+      return { harm: "crash", key: "crash in uses", text: `stopped ${suspects}` };
     }
     case "unreachable":
       return { ...createSymptom(api, "wrong-data", "returns an address that doesn't work"), field: "port" };
@@ -142,6 +147,8 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
     const harm = (kafka?.rows[OUTCOME] ?? RESPONDED) === RESPONDED ? "refused" : "wrong-error";
     return ofApi(harm, MISSING_RESPONSES[outcome === SILENT ? "silent" : "closed"]);
   }
+  if (!relation && !(row in rows))
+    return { ...ofApi("wrong-data", "leaves out an entry that Kafka returns"), field: MISSING_ENTRY };
   const errorCode = defaultCatalog().findError(nameError(rows[row] ?? ""))?.code;
   const isInconclusive = isErrorRow(row) && !ERRORS_OF_OMISSIONS.includes(errorCode);
   const omission = failure.isOverdue && !isInconclusive && OMISSIONS[step.rule];

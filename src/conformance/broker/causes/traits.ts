@@ -7,6 +7,7 @@ import type { Body } from "../check.ts";
 import { type CheckResult, hasPassed, isErrorRow, nameError } from "../judge.ts";
 import { isFlexible, needsTopicId } from "../request-frame.ts";
 import type { BrokerFinding, CheckFinding } from "./findings.ts";
+import { ROUTING_ERRORS } from "./symptom.ts";
 
 /** Something that requests of many APIs can have. */
 export interface RequestTrait {
@@ -52,7 +53,6 @@ const MIN_FAILED_SHARE = 0.75;
 const MIN_APIS_OF_TRAIT = 2;
 /** Two APIs can have the same slip by chance. */
 const MIN_APIS_OF_SHARED_CODE = 3;
-const ROUTING_ERRORS = ["NOT_LEADER_OR_FOLLOWER", "NOT_COORDINATOR"];
 
 /** A trait whose requests the broker fails. */
 export interface FailedTrait {

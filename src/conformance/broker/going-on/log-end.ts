@@ -21,8 +21,10 @@ export class LogEnds {
     this.#lastWritten = [];
     for (const row of Object.keys(kafkaRows).filter((key) => key.endsWith(".baseOffset"))) {
       const [topic, partition] = row.split(".");
-      if (!OWN_TOPIC.includes(kafkaRows[`${topic}.name`] ?? kafkaRows[`${topic}.topicId`]!)) continue;
-      const index = Number(kafkaRows[`${topic}.${partition}.index`]);
+      // Some recordings of a write to one partition only have its offset.
+      const name = kafkaRows[`${topic}.name`] ?? kafkaRows[`${topic}.topicId`];
+      if (name !== undefined && !OWN_TOPIC.includes(name)) continue;
+      const index = Number(kafkaRows[`${topic}.${partition}.index`] ?? sent[0]?.index);
       const { batches } = readBatches(sent.find((entry) => entry.index === index)?.records ?? new Uint8Array(0));
       const end = Number(kafkaRows[row]) + batches.flatMap(({ records = [] }) => records).length;
       // A repeated batch has its old offset.

@@ -59,8 +59,8 @@ export interface Mismatch {
 export interface CheckFacts {
   /** Its rows, if the run sends the same request in each version. */
   repeated?: Observation;
-  /** The paths of the fields that differ from Kafka's. Later responses aren't held against them. */
-  wrongFields?: ReadonlySet<string>;
+  /** The paths of the fields that differ from Kafka's, each with Kafka's value if the broker's state is still right. */
+  wrongFields?: ReadonlyMap<string, string | undefined>;
   /** The `message.timestamp.type` of its topic, unless the check accepts both. */
   timestampType?: string;
 }

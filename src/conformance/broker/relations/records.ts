@@ -89,7 +89,9 @@ function noteProduced(claims: Claims, name: string, partition: MessageField, sen
   const [batch] = listBatches(sent);
   if (!batch) return;
   const { producerId, records } = batch.value;
-  const baseOffset = partition.get("baseOffset");
+  const returned = partition.get("baseOffset");
+  const rightOffset = claims.exchange.wrongFields?.get(returned.path);
+  const baseOffset = rightOffset === undefined ? returned : returned.as(BigInt(rightOffset));
   if (producerId < 0n) claims.compare(NEXT_OFFSET, claims.seen.nextOffset(name), baseOffset, AT_LEAST);
   else claims.note(claims.seen.writer(name), batch.get("producerId"));
   const time = partition.get("logAppendTimeMs");
@@ -99,7 +101,8 @@ function noteProduced(claims: Claims, name: string, partition: MessageField, sen
   const hasWrongTime = time.value !== -1n && !mayHaveTime && claims.suite >= NO_APPEND_TIME.suite;
   if (claims.exchange.timestampType !== "LogAppendTime")
     claims.require(NO_APPEND_TIME, time, "-1", () => !hasWrongTime);
-  if (claims.isWrong(baseOffset) || claims.seen.record(name, baseOffset.value, "key").list().length > 0) return;
+  if (claims.isWrong(returned) && rightOffset === undefined) return;
+  if (claims.seen.record(name, baseOffset.value, "key").list().length > 0) return;
   claims.note(claims.seen.producerEpoch(producerId), batch.get("producerEpoch"));
   claims.replace(claims.seen.nextOffset(name), baseOffset.as(baseOffset.value + BigInt(records.length)));
   for (const [i, record] of batch.list("records").entries()) {
