@@ -7,7 +7,7 @@ import { Links } from "../../../src/conformance/broker/links.ts";
 import { type PlayedUses, playUses } from "../../../src/conformance/broker/uses/play-uses.ts";
 import { USE_CHECKS } from "../../../src/conformance/broker/uses/uses.ts";
 import { type ApiName, errorCodes } from "../../../src/core/messages/index.ts";
-import { BATCH } from "../../../src/core/records/index.ts";
+import { BATCH, encodeBatch } from "../../../src/core/records/index.ts";
 import { ChannelError, targetOf } from "../../../src/live/client/index.ts";
 import { ADDRESS, MadeUpBroker, type MadeUpReply, type MadeUpRequest, withoutWaiting } from "./made-up-broker.ts";
 
@@ -110,6 +110,19 @@ const wrongCrc = edit("Fetch", ({ responses }) => {
   return undefined;
 });
 const rebalances = respond("Heartbeat", { errorCode: errorCodes.REBALANCE_IN_PROGRESS });
+const forgetsMembers: Fault = (broker) => {
+  edit("JoinGroup", (_, { body }) =>
+    body.memberId ? undefined : { errorCode: errorCodes.MEMBER_ID_REQUIRED, memberId: "a" },
+  )(broker);
+  respond("Heartbeat", { errorCode: errorCodes.UNKNOWN_MEMBER_ID })(broker);
+};
+const noLeader: Fault = (broker) => {
+  edit("JoinGroup", (usual) => ({ ...usual, leader: "" }))(broker);
+  broker.replies.SyncGroup = () => ({});
+};
+const otherValues = setInPartition("Fetch", {
+  records: encodeBatch({ records: [{ key: null, value: Buffer.from("other"), timestamp: 1 }] }),
+});
 const refusedCommit = setInPartition("OffsetCommit", { errorCode: errorCodes.INVALID_COMMIT_OFFSET_SIZE });
 const withSpareByte = (bytes: Uint8Array): Buffer => Buffer.concat([bytes, new Uint8Array(1)]);
 // No error, then Produce v3 to v9, and Metadata v0 to v12.
@@ -126,6 +139,10 @@ test.each<[string, string, Fault, string]>([
   ["kafkajs/read-in-group", "an unknown coordinator", respond("FindCoordinator", { nodeId: 0 }), "FindCoordinator value nodeId"],
   ["java/read-in-group", "a coordinator without a port", respond("FindCoordinator", { port: 0 }), "FindCoordinator value port"],
   ["java/read-in-group", "endless rebalances", rebalances, "Heartbeat error REBALANCE_IN_PROGRESS"],
+  ["java/read-in-group", "a forgotten member", forgetsMembers, "Heartbeat error UNKNOWN_MEMBER_ID"],
+  ["java/read-in-group", "endless handshakes", respond("JoinGroup", { errorCode: errorCodes.MEMBER_ID_REQUIRED, memberId: "a" }), "JoinGroup error MEMBER_ID_REQUIRED"],
+  ["java/read-in-group", "no leader", noLeader, "JoinGroup value leader"],
+  ["java/read-in-group", "other values", otherValues, "Fetch value value"],
   ["java/read-in-group", "an empty assignment", respond("SyncGroup", {}), "SyncGroup value assignment"],
   ["java/read-in-group", "a truncated assignment", respond("SyncGroup", { assignment: new Uint8Array(3) }), "SyncGroup value assignment"],
   ["java/read-in-group", "an empty subscription", edit("JoinGroup", (usual) => ({ ...usual, members: [{ memberId: "a" }] })), "JoinGroup value metadata"],

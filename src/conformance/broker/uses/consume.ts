@@ -69,6 +69,8 @@ function explainUnstableGroup(members: readonly ImitatedMember[]): UseProblem {
     return new UseProblem("stops", `the group doesn't become stable. Last, ${rebalance.message}`, rebalance.details);
   const memberships = members.map(({ membership }) => membership!).sort((a, b) => a.generationId - b.generationId);
   const [oldest, newest] = [memberships[0]!, memberships.at(-1)!];
+  if (!memberships.some(({ isLeader }) => isLeader))
+    return newest.joined.lacks("leader", "a `leader` that is one of the members");
   return oldest.generationId === newest.generationId
     ? newest.synced.lacks("assignment", "assignments that give each partition to one member")
     : oldest.heartbeat.lacks("errorCode", "the error that tells a member of a new generation");

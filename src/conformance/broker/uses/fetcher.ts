@@ -42,6 +42,7 @@ export class ImitatedFetcher {
   async read(expected: readonly string[]): Promise<void> {
     const missing = new Set(expected);
     for (const value of expected) this.#written.add(value);
+    let withOtherValues: CallResult | undefined;
     await this.#client.persist(async () => {
       const result = await this.#fetch();
       for (const value of this.#readValues(result)) {
@@ -50,11 +51,15 @@ export class ImitatedFetcher {
         // A producer without idempotence can write a record twice.
         else if (this.#written.has(value) && !missing.has(value)) this.#client.goOn();
         else {
+          if (!this.#written.has(value)) withOtherValues ??= result;
           missing.delete(value);
           this.#client.goOn(result.oddlyLacks("records", "the values that kwire wrote, in their order"));
         }
       }
-      if (missing.size > 0) throw result.lacks("records", "the records that kwire wrote", "later");
+      if (missing.size === 0) return;
+      if (withOtherValues)
+        throw withOtherValues.lacks("value", "the values that kwire wrote: its records have other values", "later");
+      throw result.lacks("records", "the records that kwire wrote", "later");
     });
   }
 

@@ -11,6 +11,9 @@ import { blame, UseProblem } from "./problem.ts";
 export interface Membership {
   generationId: number;
   partitions: readonly number[];
+  isLeader: boolean;
+  /** The JoinGroup that named the leader. */
+  joined: CallResult;
   /** The SyncGroup that assigned them. */
   synced: CallResult;
   /** Its last Heartbeat. */
@@ -62,7 +65,9 @@ export class ImitatedMember {
       });
       this.responseCount++;
       if (result.errorCode === errorCodes.UNKNOWN_MEMBER_ID) this.client.memberId = "";
-      if (result.errorCode !== 0) {
+      // Kafka gives a new member its ID with this error.
+      const isHandshake = result.errorCode === errorCodes.MEMBER_ID_REQUIRED && !body.memberId && result.body.memberId;
+      if (result.errorCode !== 0 && !isHandshake) {
         const error = defaultCatalog().findError(result.errorCode)!.name;
         this.lastRebalance = blame(result.call, "stops", `returned ${error}`, {
           symptom: { kind: "error", error },
@@ -109,9 +114,9 @@ export class ImitatedMember {
         this.client.stopOrGoOn(joined.lacks("metadata", "the subscriptions that the members sent"));
       this.client.goOn();
     }
-    const memberIds: string[] = leader === this.client.memberId ? members.map(({ memberId }: Body) => memberId) : [];
-    if (leader === this.client.memberId && !memberIds.includes(leader))
-      throw joined.lacks("members", "the leader among the members");
+    const isLeader = leader === this.client.memberId;
+    const memberIds: string[] = isLeader ? members.map(({ memberId }: Body) => memberId) : [];
+    if (isLeader && !memberIds.includes(leader)) throw joined.lacks("members", "the leader among the members");
     const assignments = memberIds.map((memberId, place) => ({
       memberId,
       assignment: this.#writeAssignment(place, memberIds.length),
@@ -122,7 +127,7 @@ export class ImitatedMember {
       [joined, synced].some(({ body }) => (body.protocolType ?? "consumer") !== "consumer") ||
       (synced.body.protocolName ?? protocolName) !== protocolName;
     if (isOtherProtocol) this.client.goOn(synced.oddlyLacks("protocolType", "the group's protocol type and name"));
-    return { generationId, partitions: this.#readAssignment(synced), synced };
+    return { generationId, partitions: this.#readAssignment(synced), isLeader, joined, synced };
   }
 
   #listPartitions(place: number, memberCount: number): number[] {
