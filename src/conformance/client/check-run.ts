@@ -103,7 +103,9 @@ export class CheckRun {
       do await this.#waitForClient();
       while (!this.#isOver(adapter));
       const flaws = [...this.state.flaws.values()].map((flaw) => this.#addEvidence(flaw, []));
-      return joinOutcomes([this.#conclude(adapter), ...flaws]);
+      const story = this.#conclude(adapter);
+      if (this.state.wasFailure) story.wasFailure = true;
+      return joinOutcomes([story, ...flaws]);
     } finally {
       await adapter?.kill();
       server.close();

@@ -44,8 +44,6 @@ export interface CheckJudgement {
   api?: string | undefined;
   /** Whether the library had reported an error before it stalled or stopped. */
   hasLibraryError?: boolean;
-  /** For a note: whether a release has failed the check for this. */
-  wasFailure?: true;
   /** The bytes that don't decode. */
   malformed?: MalformedBytes | undefined;
   /** The client only stopped or reported an error. It gave no wrong result. */
@@ -71,6 +69,8 @@ export class CheckState {
   progressAt: number = Date.now();
   /** Whether the application has shut its consumer down, so that the adapter may exit. */
   isClosed = false;
+  /** Whether the client did something legal for which a release failed the check. */
+  wasFailure = false;
   /** The rule for wrong data, if the check's own is only about progress. */
   readonly dataRule: string | undefined;
   readonly #rule: string;

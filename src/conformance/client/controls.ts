@@ -46,7 +46,19 @@ export async function compareWithControls(result: ClientResult, source: ControlR
       outcomes.push({ ...outcome, ruleId });
     else excusedFlaws.push({ ruleId, reason: outcome.reason!, failsCheck: owner.id });
   }
-  return { ...joinOutcomes(outcomes), ...(excusedFlaws.length > 0 && { excusedFlaws }) };
+  return { ...joinOutcomes(outcomes), ...(excusedFlaws.length > 0 && { excusedFlaws, wasFailure: true }) };
+}
+
+/** Lists the results that leave a flaw to this check, although no result fails for that flaw. */
+export function listRelyingResults(owner: ClientCheck, results: readonly ClientResult[]): ClientResult[] {
+  if (results.some(({ check }) => check === owner)) return [];
+  const reportedRules = results
+    .flatMap(listOutcomes)
+    .filter(({ check, judgement, isSituational }) => check.action === owner.action && judgement?.flaw && !isSituational)
+    .map(({ ruleId }) => ruleId);
+  return results.filter(({ excusedFlaws }) =>
+    excusedFlaws?.some(({ failsCheck, ruleId }) => failsCheck === owner.id && !reportedRules.includes(ruleId)),
+  );
 }
 
 async function findGeneralRule(outcome: ClientResult, source: ControlResults): Promise<string | undefined> {
@@ -95,7 +107,8 @@ function needsProperty(check: ClientCheck, flaw: PropertyFlaw, controlFlaw: Prop
 }
 
 function isAbout(check: ClientCheck, { property }: PropertyFlaw): boolean {
-  const { rule, ownRules = [] } = JUDGED_PROPERTIES[property];
+  const { rule, ownRules = [], controls = [], failsControls } = JUDGED_PROPERTIES[property];
+  if (failsControls && controls.some((name) => getControl(check, name) === check)) return true;
   return [rule, ...ownRules].includes(check.rule);
 }
 

@@ -16,18 +16,22 @@ export class DeliveredContent {
     this.#state = state;
   }
 
-  /** Returns a record's true offset. That is the reported one, unless the value belongs to another record. */
+  /** Returns a record's true offset. That is the reported one, unless the content belongs to another record. */
   findOffset(log: ScriptedLog, event: RecordEvent): bigint {
     const reported = BigInt(event.offset);
     // A changed value may equal another record's by chance.
     if (this.#state.flaws.has("value")) return reported - this.#shift;
     const bytes = Buffer.from(event.value ?? "", "hex");
-    const offsets = log.batches
-      .flatMap(({ records }) => records.filter(({ value }) => bytes.equals(value ?? new Uint8Array())))
-      .map(({ offset }) => offset);
+    const records = log.batches.flatMap((batch) => batch.records);
+    const sameValue = records.filter(({ value }) => bytes.equals(value ?? new Uint8Array()));
+    const offsets = sameValue.map(({ offset }) => offset);
     if (offsets.includes(reported - this.#shift)) return reported - this.#shift;
     if (offsets.includes(reported)) this.#shift = 0n;
-    else if (offsets.length === 1 && bytes.length > 0) this.#shift = reported - offsets[0]!;
+    else if (offsets.length === 1 && bytes.length > 0) {
+      const claimed = records.find(({ offset }) => offset === reported - this.#shift);
+      const hasWrongValue = claimed && countMatches(claimed, event) > countMatches(sameValue[0]!, event);
+      if (!hasWrongValue) this.#shift = reported - offsets[0]!;
+    }
     return reported - this.#shift;
   }
 
@@ -48,4 +52,10 @@ export class DeliveredContent {
     for (const { property, deviation, text } of changes)
       this.#state.addFlaw(property, { reason: describe(` with ${text}`), partition, subject }, deviation);
   }
+}
+
+/** Counts which of its key and its timestamp a delivery has from a record. Another flaw may have changed either. */
+function countMatches(record: RecordValue, event: RecordEvent): number {
+  const { key, timestamp } = toContent(record);
+  return Number(key === event.key) + Number(timestamp === event.timestamp);
 }

@@ -9,6 +9,8 @@ interface JudgedProperty {
   dependentRules?: readonly string[];
   /** The checks that show whether the client has the flaw on a healthy cluster. */
   controls?: readonly string[];
+  /** Whether the controls are about the property too, whatever their rule is. */
+  failsControls?: true;
 }
 
 /** A key of {@link JUDGED_PROPERTIES}. */
@@ -32,12 +34,14 @@ export const JUDGED_PROPERTIES: Readonly<Record<PropertyName, JudgedProperty>> =
     rule: "opaque-bytes",
     dependentRules: ["tombstone", "compressed-records", "zigzag", "message-sets", "partial-batch"],
     controls: ["records/plain"],
+    failsControls: true,
   },
   key: {
     title: "changes the keys of records",
     rule: "opaque-bytes",
     ownRules: ["tombstone", "key-partition"],
     controls: ["records/plain"],
+    failsControls: true,
   },
   nulls: { title: "confuses null with an empty key or value", rule: "tombstone", controls: ["records/null-and-empty"] },
   headers: {

@@ -1,13 +1,16 @@
 import { loadCodecs } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { AdapterError } from "../shared/index.ts";
+import { CLIENT_CHECKS } from "./cases/all.ts";
 import type { ClientCheck, ClientResult } from "./check.ts";
 import { type AdapterSettings, CheckRun } from "./check-run.ts";
-import { type ControlResults, compareWithControls } from "./controls.ts";
+import { type ControlResults, compareWithControls, listRelyingResults } from "./controls.ts";
 
 interface ClientRunOptions extends AdapterSettings {
   /** How many checks run at once. */
   jobs: number;
+  /** Whether to add the failure of a check that isn't chosen, because it owns a flaw of a chosen one. */
+  shouldAddOwner?(owner: ClientCheck, flawed: ClientCheck): boolean;
   /** Gets each result as it comes, with the run that has its traffic and its log. */
   onResult(result: ClientResult, run: CheckRun): void;
 }
@@ -58,6 +61,11 @@ export async function runClientChecks(checks: readonly ClientCheck[], options: C
   const queue = checks.slice(1).values();
   await Promise.all(Array.from({ length: options.jobs }, () => runAll(queue).catch((error) => stop.abort(error))));
   stop.signal.throwIfAborted();
+  // This comes last and in a fixed order, so that timing doesn't decide which checks are added.
+  for (const owner of CLIENT_CHECKS) {
+    const flawed = listRelyingResults(owner, results).filter(({ check }) => checks.includes(check));
+    if (flawed.some(({ check }) => options.shouldAddOwner?.(owner, check))) await runAll([owner]);
+  }
 }
 
 /** Returns a controller that the user's signal aborts, with the error that the command prints. */

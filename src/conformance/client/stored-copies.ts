@@ -26,7 +26,8 @@ export function listStored({ logs }: ScriptedCluster, records: readonly JobRecor
         }),
       ),
   );
-  for (const copies of groupsOf(stored, ({ log }) => log)) {
+  // A topic that is created again has two logs for one partition of the job.
+  for (const copies of groupsOf(stored, ({ log }) => log.name)) {
     const confirmed = records.filter(
       (record) => record.outcome?.event === "confirmed" && isAddressedTo(record, copies[0].log),
     );

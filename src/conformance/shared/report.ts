@@ -13,8 +13,8 @@ export interface BasicResult {
   blockedBy?: string;
   /** Why it didn't pass. A codec's result has that in `deviation`. */
   reason?: string | undefined;
-  /** A baseline excuses a note that was a failure in a release, as it did then. */
-  judgement?: { wasFailure?: true } | undefined;
+  /** Whether a release would have failed it. A baseline then excuses a note or a skip, as it did the failure. */
+  wasFailure?: true;
   deviation?: { reason: string } | undefined;
 }
 
@@ -86,7 +86,7 @@ export abstract class SuiteReport<
   /** @param total how many checks run, if this is one of them */
   protected add(result: Result, total?: number): void {
     const isListed = result.result === "note" ? this.#isKnownNote(result.id) : this.isKnown(result.id);
-    const isExcusable = hasFailed(result) || result.judgement?.wasFailure === true;
+    const isExcusable = hasFailed(result) || (result.wasFailure === true && result.result !== "pass");
     const isKnown = isListed || (isExcusable && this.mustPass?.has(result.id) === false);
     const isMissed = this.options.strict === true && result.result === "skipped" && !result.isIntended;
     const isFailedNote = this.options.failOnNotes === true && result.result === "note";

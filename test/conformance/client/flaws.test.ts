@@ -30,8 +30,8 @@ test.each([
   ["drops-headers", "record-headers/headers: binary headers", undefined],
   ["adds-header", "record-headers/headers: binary headers", undefined],
   ["null-as-empty", "tombstone/nulls: null-and-empty", undefined],
-  ["longer-keys", "opaque-bytes/key: null-and-empty binary", undefined],
-  ["longer-values", "opaque-bytes/value: null-and-empty binary gzip", undefined],
+  ["longer-keys", "opaque-bytes/key: plain null-and-empty binary", undefined],
+  ["longer-values", "opaque-bytes/value: plain null-and-empty binary gzip", undefined],
   ["high-offsets", "record-offset/confirmed-offset: plain", "offset-gaps/delivered-offset: gaps"],
 ])("%s only fails the checks of its property, and is named once", async (quirk, ofProducer, ofConsumer) => {
   const patterns = SOME_CHECKS.split(" ").map((name) => `*/${name}`);
@@ -47,16 +47,56 @@ test("flaws hide no lost record, which comes first", async () => {
     "producer/lost/confirm-only-stored: leader-moves",
     "producer/other/record-offset/confirmed-offset: plain",
     "producer/other/tombstone/nulls: null-and-empty",
+    "producer/other/record-timestamp/timestamp: earlier-timestamp",
   ]);
 });
 
-test("a flaw whose own check is left out fails nothing, but the report names it once", async () => {
+test("a flaw whose own check is in --skip fails nothing, but the report names it once", async () => {
   const { stdout, code } = await checkModel(
-    "--only producer/routing/node-zero,producer/records/plain -- model early-timestamps",
+    "--only producer/routing/node-zero,producer/records/plain --skip */earlier-timestamp -- model early-timestamps",
   );
   expect(stdout.match(/That\s+fails\s+producer\/records\/earlier-timestamp/g)).toHaveLength(1);
   expect(code).toBe(0);
   expect((await checkModel("--only producer/records -- model early-timestamps")).stdout).not.toMatch(/That\s+fails/);
+});
+
+const ROUTING = "--only producer/routing/node-zero,producer/routing/topic-recreated";
+const BASELINE_HEADER = "kwire-baseline 1 client --suite 1\n";
+
+test("a flaw whose own check isn't chosen fails one added check, and no record counts as lost", async () => {
+  expect(await listCauses(ROUTING, "garbage")).toEqual([
+    "producer/other/opaque-bytes/value: plain",
+    "producer/other/opaque-bytes/key: plain",
+    "producer/other/record-timestamp/timestamp: earlier-timestamp",
+  ]);
+});
+
+test.each([
+  ["--known-failures", "producer/routing/node-zero", 3],
+  ["--known-failures", "producer/routing", 0],
+  ["--known-failures", "producer/records", 0],
+  ["--baseline", `${BASELINE_HEADER}producer/routing/node-zero\n`, 0],
+  ["--baseline", `${BASELINE_HEADER}producer/records/plain\n`, 0],
+  ["--baseline", `${BASELINE_HEADER}producer/records/plain\nproducer/routing/node-zero\n`, 3],
+])("wrong values in other checks with %s %j exit with %i", async (flag, text, code) => {
+  expect(await checkModel(`${ROUTING} ${flag} ${file(text)} -- model longer-values`)).toMatchObject({ code });
+});
+
+test("a baseline excuses the notes and skips that have an excused flaw", async () => {
+  const flags = `--only producer --baseline ${file(BASELINE_HEADER)} --fail-on-notes --strict`;
+  expect(await checkModel(`${flags} -- model early-timestamps`)).toMatchObject({ code: 0 });
+});
+
+test("wrong timestamps don't make wrong offsets look like lost records", async () => {
+  expect((await listCauses("--only consumer/records/plain", "high-offsets early-timestamps")).join()).not.toMatch(
+    /lost|opaque/,
+  );
+});
+
+test("the value of an earlier record is a wrong value, not a duplicate", async () => {
+  const value = Buffer.from("v0").toString("hex");
+  const result = await runHistory("consumer/records/plain", [connect, deliver([0]), deliver([1], { value })]);
+  expect(result.reason).toBe('Offset 1 of partition `a-0` was delivered with the value "v0" instead of "v1".');
 });
 
 test.each(["", " early-timestamps"])("a timestamp that is wrong after an error fails that check%s", async (more) => {
@@ -95,6 +135,13 @@ test("--explore reports a flaw once, and goes on to a lost record", async () => 
     "producer/lost/confirm-only-stored: confirm-only-stored",
     "producer/other/record-timestamp/timestamp: plain",
   ]);
+});
+
+test("--explore leaves out a flawed workload that is a known failure", async () => {
+  const flags = `${EXPLORE} --known-failures ${file("producer/plain")}`;
+  const { stdout } = await checkModel(`${flags} -- model early-timestamps confirms-errors`);
+  expect(stdout).toContain("The workload plain wasn't explored");
+  expect(stdout).not.toContain("confirm-only-stored");
 });
 
 test("--explore finds a flaw that needs a fault, and knows it by its former ID too", async () => {

@@ -41,8 +41,9 @@ test.each<[Omit<BasicResult, "id">, Partial<ReportOptions>, string, boolean]>([
 test.each([
   [{ wasFailure: true } as const, false],
   [{}, true],
-])("with a baseline and --fail-on-notes, a note with %j fails the run: %s", (judgement, isProblem) => {
-  const report = new MadeUpReport({ suite: 1, ...NOTES });
+])("with a baseline, --fail-on-notes and --strict, a note or a skip with %j fails the run: %s", (facts, isProblem) => {
+  const report = new MadeUpReport({ suite: 1, ...NOTES, ...STRICT });
   report.mustPass = new Set();
-  expect(report.failsWith({ result: "note", judgement })).toBe(isProblem);
+  expect(report.failsWith({ result: "note", ...facts })).toBe(isProblem);
+  expect(report.failsWith({ result: "skipped", ...facts })).toBe(isProblem);
 });

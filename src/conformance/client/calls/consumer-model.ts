@@ -77,7 +77,8 @@ export class ConsumerModel {
       if (!partition.wasFetchedBeforePause(offset)) return fail(", but the partition is paused", "pause-partition");
       // sarama documents that a pause only stops further fetches.
       const evidence = describe(" during a pause. The library had already fetched it");
-      this.note ??= { ...evidence, result: "note", ruleId: "pause-partition", wasFailure: true };
+      this.note ??= { ...evidence, result: "note", ruleId: "pause-partition" };
+      this.#state.wasFailure = true;
     }
     if (++this.#polledCount > limit) this.#state.addFlaw("poll-size", describe(` after the poll's limit of ${limit}`));
     const record = partition.log.findVisible(offset);
@@ -123,13 +124,10 @@ export class ConsumerModel {
       const position = duePositions.get(partition) ?? NO_COMMIT;
       const lack = `the coordinator has ${describeCommits([commit])} for partition \`${name}\`, but the consumer commits automatically, and delivered offset ${position - 1n}`;
       // franz-go documents that it only commits the records of earlier polls automatically.
-      if (commit < position)
-        this.note ??= {
-          ...this.#describe(lack, name, [commit]),
-          result: "note",
-          ruleId: "clean-close",
-          wasFailure: true,
-        };
+      if (commit < position) {
+        this.note ??= { ...this.#describe(lack, name, [commit]), result: "note", ruleId: "clean-close" };
+        this.#state.wasFailure = true;
+      }
     }
   }
 

@@ -29,6 +29,11 @@ const EXPLAINED_PER_RUN = 10;
 /** These get twice as many cases, because they promise the most about data. */
 const DOUBLE_WORKLOADS: readonly Workload[] = ["idempotent", "transactions"];
 
+/** Returns the ID of a workload's run without faults. */
+export function nameBaseline(workload: Workload): string {
+  return `${isConsumer(workload) ? "consumer" : "producer"}/${workload}`;
+}
+
 /** Runs random cases for a time, and hands those that don't pass to the triage. */
 export class Exploration {
   readonly triage: AlarmTriage;
@@ -121,10 +126,13 @@ export class Exploration {
     return workloads.filter((workload) => working.includes(workload));
   }
 
-  /** Chooses workloads by their result without faults. Flaws don't count, because they hide nothing. */
+  /** Chooses workloads by their result without faults. Flaws hide nothing, so they only count in a known failure. */
   #listWorkloads(isWanted: (result: string) => boolean): Workload[] {
     return this.baselines
-      .filter(({ result }) => isWanted(getStoryOutcome(result).result))
+      .filter(({ faultCase, result }) => {
+        const isKnown = this.#settings.isKnown(nameBaseline(faultCase.workload));
+        return isWanted((isKnown ? result : getStoryOutcome(result)).result);
+      })
       .map(({ faultCase }) => faultCase.workload);
   }
 

@@ -4,9 +4,9 @@ import { KwireError } from "../../../core/error/index.ts";
 import { type AdapterOptions, commandLine, hasFailed, selectChecks } from "../../shared/index.ts";
 import { toCheck } from "../fault-cases/case-check.ts";
 import { formatCase } from "../fault-cases/case-file.ts";
-import { completeCase, isConsumer, WORKLOADS, type Workload } from "../fault-cases/fault-case.ts";
+import { completeCase, WORKLOADS, type Workload } from "../fault-cases/fault-case.ts";
 import { type ClientEntry, ClientReport } from "../report.ts";
-import { Exploration } from "./exploration.ts";
+import { Exploration, nameBaseline } from "./exploration.ts";
 import { type ExploredFinding, listFormerIds } from "./findings.ts";
 import { toTapRules } from "./tap-rules.ts";
 
@@ -122,8 +122,4 @@ export class ExploreReport extends ClientReport {
       this.add(entry);
     }
   }
-}
-
-function nameBaseline(workload: Workload): string {
-  return `${isConsumer(workload) ? "consumer" : "producer"}/${workload}`;
 }

@@ -6,6 +6,7 @@ const CHANGES: Record<string, (record: AdapterRecord, library: Library) => Parti
   "some-early-timestamps": ({ timestamp }) => ({ timestamp: timestamp - Number(timestamp % 1000 === 4) }),
   "late-after-error": ({ timestamp }, { cluster }) =>
     cluster.writes.some(({ errorCode }) => errorCode) ? { timestamp: timestamp + 500 } : {},
+  garbage: () => ({ value: "dead", key: "beef", timestamp: 5 }),
   "drops-headers": () => ({ headers: [] }),
   "adds-header": ({ headers }) => ({ headers: [...headers, { key: "trace", value: "01" }] }),
   "null-as-empty": ({ key, value }) => ({ key: key ?? "", value: value ?? "" }),
