@@ -341,3 +341,20 @@ test("records are held against what was written, even if Produce has returned a 
     skipped: [],
   });
 });
+
+test("a log with fewer offsets than records is blamed on Produce, not on what reads it", async () => {
+  const keepFirstRecord = editRequests("Produce", ({ topicData }) =>
+    editBatches(topicData[0].partitionData[0], (batch) =>
+      set({ records: batch.records.slice(0, 1), lastOffsetDelta: 0, lastOffset: undefined, maxTimestamp: undefined })(
+        batch,
+      ),
+    ),
+  );
+  const { causes } = await testRoughBroker("records compression-gzip", [keepFirstRecord]);
+  expect(causes).toMatchObject([{ title: "Produce accepts more records than it gives offsets to.", losesData: true }]);
+});
+
+test("a repeated write isn't blamed on the versions after the first", async () => {
+  const { causes } = await testRoughBroker("write-versions", [NO_IDEMPOTENCE]);
+  expect(causes).toMatchObject([{ title: "Produce stores a repeated batch again.", versions: null }]);
+});

@@ -6,7 +6,7 @@ import { findOrigins, isCompanion } from "./consequences.ts";
 import { describeEffect, findFieldEffect } from "./effects.ts";
 import { type BrokerFinding, type CheckFinding, listCheckFindings, listObstacleFindings } from "./findings.ts";
 import { findSuspectShapes, listCommonSenders } from "./suspects.ts";
-import { BROKER_HARMS, type BrokerHarm } from "./symptom.ts";
+import { BROKER_HARMS, type BrokerHarm, SHORT_LOG } from "./symptom.ts";
 import { formatTitle, formatTraitTitle } from "./titles.ts";
 import { type FailedTrait, findFailedTrait, joinCommonSlips, splitVersions, type VersionSplit } from "./traits.ts";
 
@@ -127,11 +127,13 @@ function compareUrgency(a: BrokerFinding, b: BrokerFinding): number {
 /** A use only sends valid requests, so a check that Kafka refuses shows something else. */
 function isSameFault({ direct, companions, obstacles }: FindingGroup<CheckResult>, obstacle: BrokerFinding): boolean {
   const { key, field } = obstacle.symptom;
-  return [...direct, ...companions, ...obstacles].some(
-    ({ api, symptom }) =>
-      !["wrong-error", "invalid-request"].includes(symptom.harm) &&
-      (symptom.key === key || (field !== undefined && symptom.field === field && api === obstacle.api)),
-  );
+  const lacksRecords = field === "records" && obstacle.check.result === "fail";
+  return [...direct, ...companions, ...obstacles].some(({ api, check, symptom }) => {
+    if (["wrong-error", "invalid-request"].includes(symptom.harm)) return false;
+    // Null instead of empty records is another fault than records that never come.
+    if (lacksRecords && (check.failure?.isNull || symptom.field === SHORT_LOG)) return symptom.field === SHORT_LOG;
+    return symptom.key === key || (field !== undefined && symptom.field === field && api === obstacle.api);
+  });
 }
 
 /** Spare bytes block nothing, so the check's most harmful wrong value does. */
@@ -172,7 +174,10 @@ function describeCause<Check extends CheckResult>(
     effect: trait?.trait.advice ?? describeEffect(api, isUnclear ? { ...symptom, harm: "unclear" } : symptom),
     losesData: [...direct, ...companions].some((finding) => finding.symptom.losesData),
     otherFields: [...new Set(companions.flatMap(({ failure, symptom: { field } }) => (failure.field && field) || []))],
-    versions: splitVersions(withSymptom, allChecks),
+    versions: splitVersions(
+      [...withSymptom, ...sequels.filter((sequel) => sequel.symptom.key === symptom.key)],
+      allChecks,
+    ),
     shapes,
     clients: listCommonSenders(shapes, results),
     example,

@@ -6,10 +6,17 @@ import { findSubject, isReading, listNeeds } from "../going-on/state-parts.ts";
 import { isErrorRow } from "../judge.ts";
 import { isInvalidRequest } from "../plan.ts";
 import type { CheckFinding } from "./findings.ts";
-import { type BrokerHarm, MISSING_ENTRY, ROUTING_ERRORS } from "./symptom.ts";
+import { type BrokerHarm, isTooLow, MISSING_ENTRY, ROUTING_ERRORS, SHORT_LOG } from "./symptom.ts";
 
 /** No earlier failure excuses these. */
 const GRAVE_HARMS: readonly BrokerHarm[] = ["crash", "open-access", "unreadable"];
+const LOG_POSITIONS = [
+  "Produce baseOffset",
+  "Fetch records",
+  "Fetch highWatermark",
+  "Fetch lastStableOffset",
+  "ListOffsets offset",
+];
 const LEADER_LOOKUPS = ["Metadata brokers", "Metadata leaderId"];
 const COORDINATOR_LOOKUPS = ["Metadata brokers", "FindCoordinator coordinators", "FindCoordinator nodeId"];
 const COMPARED_SPARE_BYTES = 32;
@@ -46,7 +53,7 @@ export function findOrigins<Found extends CheckFinding>(findings: readonly Found
 
 /** Some symptoms say less than one that another series shows. */
 function findOriginElsewhere<Found extends CheckFinding>(
-  { api, symptom }: Found,
+  { api, symptom, failure }: Found,
   findings: readonly Found[],
 ): Found | undefined {
   const isMisrouted = ({ errors }: Found["symptom"]): boolean => ROUTING_ERRORS.includes(errors?.got ?? "");
@@ -58,6 +65,13 @@ function findOriginElsewhere<Found extends CheckFinding>(
       ofApi.find((other) => other.failure.row?.endsWith(".length") && other.symptom.field !== "records") ??
       ofApi.find((other) => other.symptom.harm === "refused" && other.failure.row === "errorCode")
     );
+  }
+  if (
+    LOG_POSITIONS.includes(`${api} ${symptom.field}`) &&
+    (isTooLow(failure) || (failure.relation && api === "Produce"))
+  ) {
+    // A short log only explains other series if it shows after a plain write.
+    return findings.find((other) => other.symptom.field === SHORT_LOG && other.failure.step.rule === "assign-offsets");
   }
   if (!isMisrouted(symptom)) return undefined;
   // kwire has sent the request where a wrong lookup pointed.

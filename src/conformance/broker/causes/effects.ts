@@ -32,6 +32,8 @@ const FIELD_EFFECTS: Meanings = [
   [/ (?:host|port|nodeId|leaderId)$/, "Clients may go to the wrong broker."],
   [/^Produce baseOffset$/, "Producers report a wrong offset, or the log has other records than it should."],
   [/^Produce store-once$/, "A producer's retry duplicates its records."],
+  [/^Produce short-log$/, "Consumers miss records. Check that each batch is stored, with one offset for each record."],
+  [/^Metadata partitions$/, "Either the topic was created with other partitions, or Metadata doesn't list them."],
   [/^Fetch records$/, "Consumers get fewer or more records than from Kafka."],
   [/^Fetch (?:key|value|headers|offset)$/, "Consumers get changed records."],
   [/^Fetch timestamp(?:Delta)?$/, "Consumers see wrong timestamps."],
@@ -59,7 +61,7 @@ export function describeEffect(api: string, symptom: FailureSymptom): string {
   const { harm, errors } = symptom;
   const activity = findMeaning(ACTIVITIES, api) ?? `use ${api}`;
   if (harm === "crash") return "If that repeats, one such request takes the broker away from all clients.";
-  if (harm === "missing-api") return `Clients need it to ${activity}.`;
+  if (harm === "missing-api") return `Clients need it to ${activity}. See \`kwire show ${api}\`.`;
   if (harm === "unclear") return "kwire doesn't know whether the real library accepts that, so try it.";
   if (harm === "open-access") return "Anyone who reaches the port can use it.";
   if (harm === "invalid-request")

@@ -61,6 +61,8 @@ const OMISSIONS: Readonly<Record<string, string>> = {
 
 /** The field of a symptom if a check only compares some fields of an entry, and the entry isn't there. */
 export const MISSING_ENTRY = "entry";
+/** The field of a symptom if a log has fewer offsets than records were written. */
+export const SHORT_LOG = "short-log";
 /** A broker returns these if a request should have gone to another one. */
 export const ROUTING_ERRORS: readonly string[] = ["NOT_LEADER_OR_FOLLOWER", "NOT_COORDINATOR"];
 
@@ -115,6 +117,11 @@ function describeFault(api: string, fault: ReplyFault["kind"], spareBytes?: Uint
       text: `returns ${counted(spareBytes.length, "byte")} after its last field`,
     };
   return createSymptom(api, "unreadable", `returns ${fault === "layout" ? "bytes" : "records"} that don't decode`);
+}
+
+/** Whether a failure is about a number that is below Kafka's. */
+export function isTooLow({ row = "", rows, kafka }: CheckFailure): boolean {
+  return Number(rows[row]) < Number(kafka?.rows[row]);
 }
 
 /** Fewer records alone aren't lost, because the next request may return them. */
@@ -175,6 +182,13 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
   }
   if (field === "baseOffset" && step.rule === "store-once" && failure.surplusRecords! > 0)
     return { ...ofApi("wrong-data", "stores a repeated batch again"), field: step.rule };
+  // Produce, ListOffsets and Fetch agree that the log is too short.
+  if (field === "baseOffset" && failure.surplusRecords! < 0 && isTooLow(failure))
+    return {
+      ...ofApi("wrong-data", "accepts more records than it gives offsets to"),
+      field: SHORT_LOG,
+      losesData: true,
+    };
   const wrongValue = failure.isNull ? "null for" : "the wrong";
   const text = `returns ${row.endsWith(".length") ? "the wrong number of" : wrongValue} \`${field}\``;
   return {

@@ -4,6 +4,7 @@ import { groupsByKey, groupsOf } from "../../../core/collections/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import type { Body } from "../check.ts";
+import { isReading } from "../going-on/state-parts.ts";
 import { type CheckResult, hasPassed, isErrorRow, nameError } from "../judge.ts";
 import { isFlexible, needsTopicId } from "../request-frame.ts";
 import type { BrokerFinding, CheckFinding } from "./findings.ts";
@@ -151,6 +152,8 @@ export interface VersionSplit {
 /** Returns null unless the version decides whether a symptom shows. */
 export function splitVersions(group: readonly BrokerFinding[], allChecks: readonly CheckResult[]): VersionSplit | null {
   if (group.some(({ api, check }) => api !== group[0]!.api || check.request?.api.name !== api)) return null;
+  // Each write changes the state for the next version.
+  if (group[0]!.symptom.harm === "wrong-data" && !isReading(group[0]!.api)) return null;
   const listVersions = (checks: readonly CheckResult[]): number[] =>
     [...new Set(checks.flatMap(({ request }) => request?.version ?? []))].sort((a, b) => a - b);
   const nameRequest = ({ id }: CheckResult): string => id.replace(/\/v\d+$/, "");

@@ -39,7 +39,7 @@ export async function readInGroup(clients: readonly ImitatedClient[], topic: Use
   const reason = "the topic has one partition, so the second member had nothing to read";
   throw new UseProblem(
     failure?.cell ?? "unclear",
-    failure ? `${reason}: ${failure.message}` : reason,
+    failure ? `${failure.message}. So the second member had no partition to read` : reason,
     failure?.details,
   );
 }
@@ -71,6 +71,8 @@ function explainUnstableGroup(members: readonly ImitatedMember[]): UseProblem {
   const [oldest, newest] = [memberships[0]!, memberships.at(-1)!];
   if (!memberships.some(({ isLeader }) => isLeader))
     return newest.joined.lacks("leader", "a `leader` that is one of the members");
+  if (memberships.filter(({ isLeader, generationId }) => isLeader && generationId === newest.generationId).length > 1)
+    return newest.joined.lacks("leader", "a `leader` that is the same for both members: each gets its own ID");
   return oldest.generationId === newest.generationId
     ? newest.synced.lacks("assignment", "assignments that give each partition to one member")
     : oldest.heartbeat.lacks("errorCode", "the error that tells a member of a new generation");

@@ -100,7 +100,9 @@ function formatCause(cause: BrokerCause, index: number, columns: number | undefi
   const senders = clients.length > 0 ? [`Senders include ${clients.join(", ")}.`] : [];
   const number = `${index + 1}. `.padStart(4);
   const sentences = [summary, ...listHints(cause), effect, ...senders].join(" ");
-  const text = prose(`${style("red", harm)}: ${oneLine(sentences)} (${countEffects(cause)})`);
+  const text = prose(
+    `${style("red", cause.losesData ? "lost data" : harm)}: ${oneLine(sentences)} (${countEffects(cause)})`,
+  );
   return number + wrap(" ".repeat(number.length) + text, columns).trimStart();
 }
 
