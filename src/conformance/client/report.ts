@@ -1,4 +1,3 @@
-import { availableParallelism } from "node:os";
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { getRule } from "../../core/rules/index.ts";
 import {
@@ -66,7 +65,7 @@ export class ClientReport extends AdapterReport<ClientEntry> {
   }
 
   protected async runAdapter(signal: AbortSignal): Promise<void> {
-    const { command, timeoutMs, jobs = Math.min(16, 4 * availableParallelism()), save } = this.options;
+    const { command, timeoutMs, jobs, save } = this.options;
     const { wanted, skipped } = selectChecks(this.allChecks, this.options);
     const { serveListener } = this;
     if (serveListener && wanted.length !== 1)

@@ -1,14 +1,18 @@
+import { availableParallelism } from "node:os";
 import { loadCodecs } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { AdapterError } from "../shared/index.ts";
 import { CLIENT_CHECKS } from "./cases/all.ts";
 import type { ClientCheck, ClientResult } from "./check.ts";
+import { takeLongestFirst } from "./check-order.ts";
 import { type AdapterSettings, CheckRun } from "./check-run.ts";
 import { type ControlResults, compareWithControls, listRelyingResults } from "./controls.ts";
+import { type JobLimits, runInPool } from "./job-pool.ts";
+import { hasSpareCapacity, watchLoad } from "./machine-load.ts";
 
 interface ClientRunOptions extends AdapterSettings {
-  /** How many checks run at once. */
-  jobs: number;
+  /** How many checks run at once, in the given order. Without it, the longest start first, and the machine's load decides. */
+  jobs: number | undefined;
   /** Whether to add the failure of a check that isn't chosen, because it owns a flaw of a chosen one. */
   shouldAddOwner?(owner: ClientCheck, flawed: ClientCheck): boolean;
   /** Gets each result as it comes, with the run that has its traffic and its log. */
@@ -17,6 +21,10 @@ interface ClientRunOptions extends AdapterSettings {
 
 /** If a producer or a consumer times out this often and has passed nothing, the other checks would only take time. */
 const MAX_FIRST_TIMEOUTS = 3;
+/** How many checks run at once for each core, on a busy and on an idle machine. */
+const JOBS_PER_CORE = { min: 4, max: 16 };
+/** More cores don't help, because one event loop serves all clusters. */
+const MAX_CORES = 4;
 
 /**
  * Runs checks in parallel, and the controls that their failures need. When it returns or throws, all adapters have ended.
@@ -43,28 +51,29 @@ export async function runClientChecks(checks: readonly ClientCheck[], options: C
     getResult: (check) =>
       runOnce(check).catch((error) => (error instanceof AdapterError ? undefined : Promise.reject(error))),
   };
-  const runAll = async (queue: Iterable<ClientCheck>): Promise<void> => {
-    for (const check of queue) {
-      stop.signal.throwIfAborted();
-      const alone = await runOnce(check);
-      // With --serve, the user would have to start the adapter for each control.
-      const result = options.serveListener ? alone : await compareWithControls(alone, controls);
-      results.push(result);
-      options.onResult(result, unreported.get(check)!);
-      unreported.delete(check);
-      // A folder of cases may have nothing but stalls.
-      if (result.result === "timeout" && !check.caseFile) throwIfAlwaysHanging(results, result);
-    }
+  const runAndReport = async (check: ClientCheck): Promise<void> => {
+    stop.signal.throwIfAborted();
+    const alone = await runOnce(check);
+    // With --serve, the user would have to start the adapter for each control.
+    const result = options.serveListener ? alone : await compareWithControls(alone, controls);
+    results.push(result);
+    options.onResult(result, unreported.get(check)!);
+    unreported.delete(check);
+    // A folder of cases may have nothing but stalls.
+    if (result.result === "timeout" && !check.caseFile) throwIfAlwaysHanging(results, result);
   };
+  const [first, ...others] = checks;
   // The first check runs alone, so that an adapter that builds itself or doesn't start does so only once.
-  await runAll(checks.slice(0, 1));
-  const queue = checks.slice(1).values();
-  await Promise.all(Array.from({ length: options.jobs }, () => runAll(queue).catch((error) => stop.abort(error))));
+  if (first) await runAndReport(first);
+  const hasPassed = (action: ClientCheck["action"]): boolean => countResultsOf(results, action, "pass") > 0;
+  const queue = options.jobs ? others.values() : takeLongestFirst(others, hasPassed);
+  const limits = chooseLimits(options.jobs, unreported);
+  await runInPool(queue, (check) => runAndReport(check).catch((error) => stop.abort(error)), limits);
   stop.signal.throwIfAborted();
   // This comes last and in a fixed order, so that timing doesn't decide which checks are added.
   for (const owner of CLIENT_CHECKS) {
     const flawed = listRelyingResults(owner, results).filter(({ check }) => checks.includes(check));
-    if (flawed.some(({ check }) => options.shouldAddOwner?.(owner, check))) await runAll([owner]);
+    if (flawed.some(({ check }) => options.shouldAddOwner?.(owner, check))) await runAndReport(owner);
   }
 }
 
@@ -77,9 +86,30 @@ export function followInterrupt(signal: AbortSignal): AbortController {
   return stop;
 }
 
+function chooseLimits(jobs: number | undefined, runs: ReadonlyMap<ClientCheck, CheckRun>): JobLimits {
+  if (jobs) return { min: jobs, max: jobs, hasRoom: () => false };
+  const cores = Math.min(MAX_CORES, availableParallelism());
+  const min = cores * JOBS_PER_CORE.min;
+  const measureLoad = watchLoad();
+  // An adapter that waits for a lock or a disk before its first request leaves the cores idle, and more would only queue.
+  const countStarting = (): number => [...runs.values()].filter((run) => run.transcript.calls.length === 0).length;
+  return {
+    min,
+    max: cores * JOBS_PER_CORE.max,
+    hasRoom: () => hasSpareCapacity(measureLoad()) && countStarting() < min,
+  };
+}
+
+function countResultsOf(
+  results: readonly ClientResult[],
+  action: ClientCheck["action"],
+  kind: ClientResult["result"],
+): number {
+  return results.filter(({ check, result }) => check.action === action && result === kind).length;
+}
+
 function throwIfAlwaysHanging(results: readonly ClientResult[], { check, stderr = [] }: ClientResult): void {
-  const count = (kind: ClientResult["result"]): number =>
-    results.filter((other) => other.check.action === check.action && other.result === kind).length;
+  const count = (kind: ClientResult["result"]): number => countResultsOf(results, check.action, kind);
   if (count("pass") > 0 || count("timeout") < MAX_FIRST_TIMEOUTS) return;
   const reason = `the adapter timed out in ${MAX_FIRST_TIMEOUTS} jobs to ${check.action}, and passed none. Check that it flushes each line, or raise --timeout`;
   throw new AdapterError(reason, check.id, stderr);
