@@ -13,8 +13,7 @@ Examples:
                                             the wrong byte in a message
   kwire encode Vote 2 --frame --set voterId=3 | kwire decode
   kwire send Metadata --to localhost:9092   what a real broker responds
-  kwire conformance --to localhost:9092 --suite latest --allow-changes
-                                            which clients can use a test broker
+  kwire test broker localhost:9092          what to fix in your broker
   kwire explain "Local: Queue full"         the causes and the fix of an error
   kwire diagnose --to localhost:9092        what is wrong in a live cluster
   kwire diagnose broker.pcap                what is wrong in a packet capture
@@ -44,7 +43,7 @@ const JOBS: Readonly<Record<string, Record<string, () => Promise<Adder>>>> = {
     send: async () => (await import("./commands/send/send.ts")).addSend,
   },
   "Test your implementation:": {
-    conformance: async () => (await import("./commands/conformance/conformance.ts")).addConformance,
+    test: async () => (await import("./commands/conformance/test-command.ts")).addTest,
     generate: async () => (await import("./commands/generate.ts")).addGenerate,
   },
   "Troubleshoot:": {
@@ -55,6 +54,7 @@ const JOBS: Readonly<Record<string, Record<string, () => Promise<Adder>>>> = {
   },
   "Other commands:": {
     schema: async () => (await import("./commands/schema-check.ts")).addSchema,
+    conformance: async () => (await import("./commands/conformance/conformance.ts")).addConformance,
     completion: async () => (await import("./commands/completion/completion.ts")).addCompletion,
   },
 };

@@ -47,7 +47,7 @@ Examples:
 
 const VECTORS_EXAMPLES = `
 Each message becomes a file of JSON Lines. A line has an "id", the bytes as "hex", their "value" and the "rule" that it tests.
-If "valid" is false, Kafka rejects the bytes. To let kwire run the vectors, use kwire conformance --codec.
+If "valid" is false, Kafka rejects the bytes. To let kwire run the vectors, use kwire test codec.
 Older vector files are replaced. If a file of the same name has other content, nothing is written.
 
 Examples:

@@ -134,6 +134,23 @@ export class Terminal {
     return stdin;
   }
 
+  /** Whether a person can see a question, and answer it. */
+  get canAsk(): boolean {
+    return this.isInteractive && this.#streams.stderr.isTTY === true;
+  }
+
+  /** Asks a question on standard error, and returns the next line of standard input. At its end, that is empty. */
+  async ask(question: string): Promise<string> {
+    const { stdin, stderr } = this.#streams;
+    const { createInterface } = await import("node:readline");
+    stderr.write(this.#printable(question, stderr));
+    const lines = createInterface({ input: stdin, terminal: false });
+    const { value } = await lines[Symbol.asyncIterator]().next();
+    lines.close();
+    if (value === undefined) stderr.write("\n");
+    return value ?? "";
+  }
+
   /** Whether standard input is a terminal. */
   get isInteractive(): boolean {
     return this.#streams.stdin.isTTY === true;

@@ -1,6 +1,7 @@
 /** Checks whether a broker responds like Kafka. @module */
 
 export type { BrokerCause } from "./causes/causes.ts";
+export { listSymptomKeys } from "./causes/findings.ts";
 export { listVersionSenders } from "./census/senders.ts";
 export { describeUncheckedRules, LATEST_BROKER_SUITE, type ListedCheck, listChecks } from "./checks/all.ts";
 export type { BrokerEntry, UseEntry } from "./entries.ts";

@@ -60,13 +60,13 @@ export async function judgeAttempt(
   const recorded = context.expectations(recordedAs.id, recordedAs.version, seen.rows);
   const [kafka] = recorded;
   if (await hasKilledBroker(context, attempt))
-    return describeFailures(attempt, [BROKER_GONE], {
+    return describeFailures(attempt, [{ ...BROKER_GONE, ...(context.isOverlapping && { hasOtherSuspects: true }) }], {
       rows: { ...rows, [OUTCOME]: CRASHED },
       kafka,
       hasDoneItsWork: false,
       canGoOn: false,
     });
-  if (reply.wasRushed) return { ...skipForSilence(step.api), blockedBy: context.silences.get(step.api)!.at(-1)! };
+  if (reply.wasRushed) return { ...skipForSilence(step.api), blockedBy: context.silences.get(step.api)?.at(-1) ?? id };
   const { isPersistent } = context.links;
   if (isPersistent && step.api === "Produce" && kafka) logEnds.noteWrite(attempt, kafka.rows);
   // At the level `bytes`, any response is right, even in a version that neither recorded release has.
@@ -93,6 +93,11 @@ export async function judgeAttempt(
   const request = requests[0]!.frame;
   const note = context.suite >= FIRST_FAIR_SUITE && (harmless ?? attempt.confirms);
   return note ? { result: "note", reason: note.reason, request } : { result: "pass", request };
+}
+
+/** Returns the result of a check that would change the broker. Older suites keep the flag's older name. */
+export function skipForConsent({ isPersistent }: RunContext["links"]): CheckOutcome {
+  return { result: "skipped", reason: `needs ${isPersistent ? "--allow-changes" : "--write"}`, needsConsent: true };
 }
 
 /** Returns the result of a check that kwire doesn't wait for. */
@@ -202,7 +207,9 @@ async function checkRelations(
 async function hasKilledBroker(context: RunContext, { id, endpoint, reply }: CheckAttempt): Promise<boolean> {
   const death = reply.frame ? undefined : await context.links.deathOf(endpoint);
   if (!death) return false;
-  const reason = `the broker stopped responding after ${id}: ${death}`;
+  const reason = context.isOverlapping
+    ? `the broker stopped responding: ${death}. To find the check that does it, leave out --jobs`
+    : `the broker stopped responding after ${id}: ${death}`;
   context.death = new KwireError(reason, { code: "invalid-value", location: endpoint.text });
   return true;
 }

@@ -35,6 +35,8 @@ export interface CheckResult extends MistakeEvidence {
   reason?: string;
   /** Whether it is skipped on purpose: by you, or because kwire never sends it. */
   isIntended?: boolean;
+  /** Whether it is skipped because it would change the broker. */
+  needsConsent?: true;
   /** The failed check that it is skipped for. */
   blockedBy?: string;
   failure?: CheckFailure;
@@ -104,6 +106,8 @@ export interface Difference extends Pick<ReplyFault, "spareBytes" | "isUnwanted"
   fault: ReplyFault["kind"] | undefined;
   /** What the value breaks, if it is held against the run and not against a recording. */
   relation?: Relation;
+  /** For a crash: whether other checks were running too. */
+  hasOtherSuspects?: boolean;
   /** Whether the wrong value is null. */
   isNull?: boolean;
   culprit?: Culprit | undefined;

@@ -33,7 +33,7 @@ export interface AskedExchange {
 /** Checks and kwire's own requests count their silences apart, so that an API's first check gets the whole timeout. */
 type RequestPurpose = "check" | "preparation";
 
-/** The connections of a run, one for each broker. */
+/** The connections of a run, one for each broker and job. */
 export class Links {
   readonly target: BrokerTarget;
   /** Whether the run goes on wherever a client would. See `FIRST_PERSISTENT_SUITE`. */
@@ -44,7 +44,9 @@ export class Links {
   advertised: ApiVersionsBody = { errorCode: 0, apiKeys: [] };
   /** Gets each response that `ask` returns. */
   onAsked: ((endpoint: Endpoint, request: Outgoing, response: DecodedFrame) => void) | undefined;
-  readonly #channels = new Map<string, Channel>();
+  /** For each broker, the connections that wait for no response. */
+  readonly #idleChannels = new Map<string, Channel[]>();
+  #lastSilenceEnd = -Infinity;
   /** The versions that `ask` no longer tries. */
   readonly #broken = new Set<string>();
   /** For each broker, the first request that it closed a connection on since its last response. */
@@ -107,16 +109,18 @@ export class Links {
     requests: readonly Outgoing[],
     purpose: RequestPurpose = "check",
   ): Promise<BrokerReply> {
-    const channel = this.#channels.get(endpoint.text) ?? (await this.open(endpoint));
-    this.#channels.set(endpoint.text, channel);
+    const idle = this.#idleChannels.get(endpoint.text) ?? [];
+    this.#idleChannels.set(endpoint.text, idle);
+    const channel = idle.pop() ?? (await this.open(endpoint));
     await channel.write(Buffer.concat(requests.map(({ bytes }) => bytes)));
-    const reply = await this.read(channel, requests, purpose);
+    const reply = await this.read(channel, requests, purpose).catch((error) => {
+      channel.close();
+      throw error;
+    });
     if (reply.missing?.kind !== "closed") this.#unanswered.delete(endpoint.text);
     else if (!this.#unanswered.has(endpoint.text)) this.#unanswered.set(endpoint.text, requests[0]!);
-    if (reply.fault || reply.missing || channel.hasUnreadBytes) {
-      channel.close();
-      this.#channels.delete(endpoint.text);
-    }
+    if (reply.fault || reply.missing || channel.hasUnreadBytes) channel.close();
+    else idle.push(channel);
     return reply;
   }
 
@@ -131,7 +135,9 @@ export class Links {
     const waitedMs = performance.now() - startTime;
     // The rest of a truncated response doesn't come either. A timer can end a little early.
     if (reply.missing?.kind === "silent" || (!reply.frame && waitedMs > 0.9 * waitMs)) {
-      this.silences.noteSilence(subjects, waitMs);
+      // Silences that overlap only count once.
+      this.silences.noteSilence(subjects, Math.min(waitMs, performance.now() - this.#lastSilenceEnd));
+      this.#lastSilenceEnd = performance.now();
       return { ...reply, wasRushed: waitMs < this.target.timeoutMs };
     }
     this.silences.noteResponse(subjects, waitedMs);
@@ -200,7 +206,7 @@ export class Links {
   }
 
   close(): void {
-    for (const channel of this.#channels.values()) channel.close();
+    for (const channel of [...this.#idleChannels.values()].flat()) channel.close();
   }
 }
 

@@ -64,6 +64,15 @@ export function planRun(
   return [[...new Set([...waiting, ...valid])], logins, invalid.reverse()];
 }
 
+/**
+ * Whether a series gets the same results while others run.
+ * When any topic is deleted, Kafka 3 drops a group that a member is about to join. The checks of waiting measure time.
+ */
+export function canOverlap({ series }: PlannedSeries): boolean {
+  const measuresTime = /^behaviour\/wa(?:it|k)ing/.test(series.id);
+  return hasDependentSteps(series) && !measuresTime && !series.steps.some(({ api }) => api === "DeleteTopics");
+}
+
 function hasDependentSteps({ id }: CheckSeries): boolean {
   return id.startsWith("behaviour");
 }

@@ -31,7 +31,7 @@ export async function* playSeries(context: RunContext, planned: CheckSeries, hoo
       return hooks.isOver() ? undefined : await work();
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;
-      context.death = error;
+      context.death ??= error;
       return undefined;
     }
   }

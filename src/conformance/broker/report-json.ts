@@ -18,7 +18,7 @@ const formatBytes = (bytes: Uint8Array | undefined): string | null =>
 export function causesToJson(causes: readonly BrokerCause<BrokerEntry>[], suite: number): object[] {
   return causes
     .filter(({ checks }) => suite >= FIRST_PERSISTENT_SUITE || checks.length > 0)
-    .map(({ example, checks, uses, blocked, ...cause }) => {
+    .map(({ example, checks, uses, blocked, hasTrait: _, ...cause }) => {
       const exchange = example.failure ?? example.obstacle?.exchange;
       return {
         ...cause,

@@ -23,6 +23,8 @@ export interface RunContext {
   creatingVersions?: readonly number[];
   /** A check in which a member got into its group without asking for an ID first. */
   directJoin?: string;
+  /** Whether several series are sending requests at once. */
+  isOverlapping?: boolean;
   /** Why the run can't go on. */
   death?: KwireError;
 }

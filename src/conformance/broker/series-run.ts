@@ -10,7 +10,7 @@ import { findSecondMember, isAskingForId, isAskingForSecondId } from "./going-on
 import { LogEnds } from "./going-on/log-end.ts";
 import { findSubject, isReading, listNeeds, type StatePart } from "./going-on/state-parts.ts";
 import { type CheckOutcome, type CheckResult, type EarlierStep, hasPassed } from "./judge.ts";
-import { judgeAttempt, skipForSilence } from "./judge-attempt.ts";
+import { judgeAttempt, skipForConsent, skipForSilence } from "./judge-attempt.ts";
 import { FIRST_FAIR_SUITE } from "./plan.ts";
 import { needsTopicId, requestFrame } from "./request-frame.ts";
 import type { RunContext } from "./run-context.ts";
@@ -128,7 +128,7 @@ export class SeriesRun {
       return { result: "absent", reason: `the feature ${feature[0]} is below ${feature[1]}` };
     if (needsLogin && !links.target.login) return { result: "absent", reason: "needs a port with a SASL login" };
     if (needsSecondBroker && !cluster.hasSeveralBrokers) return NEEDS_SECOND_BROKER;
-    return changesCluster && !links.target.write ? NEEDS_WRITE : undefined;
+    return changesCluster && !links.target.write ? skipForConsent(links) : undefined;
   }
 
   async run(usual: CheckStep): Promise<CheckResult> {
@@ -242,7 +242,7 @@ export class SeriesRun {
     if (sendTo === "wrong-broker" && !cluster.hasSeveralBrokers) return NEEDS_SECOND_BROKER;
     const hasFrames = connection?.kind === "frames";
     const maySendAnything = links.target.write || (hasFrames && connection.isProbe);
-    if (!maySendAnything && requests.some(effectOf)) return NEEDS_WRITE;
+    if (!maySendAnything && requests.some(effectOf)) return skipForConsent(links);
     if (!links.isPersistent && (silences.get(api) ?? []).length >= MAX_SILENCES && !hasFrames)
       return skipForSilence(api);
     return undefined;
@@ -325,7 +325,6 @@ export class SeriesRun {
   }
 }
 
-const NEEDS_WRITE: CheckOutcome = { result: "skipped", reason: "needs --write" };
 const NEEDS_SECOND_BROKER: CheckOutcome = { result: "absent", reason: "needs a second broker" };
 
 function skipFor(failedId: string): CheckOutcome {

@@ -7,19 +7,28 @@ export type PausingTask = AsyncGenerator<number, void>;
 const POLL_MS = 50;
 
 /**
- * Runs the first task that isn't pausing, until all have ended. Only one works at a time, so a crash has one suspect.
+ * Runs the first tasks that aren't pausing, until all have ended.
  * @param isOver ends all pauses
+ * @param jobs how many work at a time. With one, a crash has one suspect.
  */
-export async function takeTurns(tasks: readonly PausingTask[], isOver: () => boolean): Promise<void> {
+export async function takeTurns(tasks: readonly PausingTask[], isOver: () => boolean, jobs = 1): Promise<void> {
   const dueTimes = new Map(tasks.map((task) => [task, 0]));
-  while (dueTimes.size > 0) {
-    const task = [...dueTimes].find(([, dueTime]) => dueTime <= performance.now() || isOver())?.[0];
-    if (!task) {
-      await sleep(POLL_MS);
-      continue;
+  const working = new Set<PausingTask>();
+  const isDue = ([task, dueTime]: [PausingTask, number]): boolean =>
+    !working.has(task) && (dueTime <= performance.now() || isOver());
+  const work = async (): Promise<void> => {
+    while (dueTimes.size > working.size) {
+      const task = [...dueTimes].find(isDue)?.[0];
+      if (!task) {
+        await sleep(POLL_MS);
+        continue;
+      }
+      working.add(task);
+      const { done, value: pauseMs } = await task.next();
+      working.delete(task);
+      if (done) dueTimes.delete(task);
+      else dueTimes.set(task, performance.now() + pauseMs);
     }
-    const { done, value: pauseMs } = await task.next();
-    if (done) dueTimes.delete(task);
-    else dueTimes.set(task, performance.now() + pauseMs);
-  }
+  };
+  await Promise.all(Array.from({ length: jobs }, work));
 }

@@ -147,11 +147,12 @@ export class ClientReport extends AdapterReport<ClientEntry> {
   #toEntry(result: ClientResult, capture?: string): ClientEntry {
     const { id, path } = result.check;
     const { serve, failOnNotes, command } = this.options;
-    const flags = ["--client", path && "--case", path, serve && "--serve", failOnNotes && "--fail-on-notes"];
+    const flags = [path && "--case", path, serve && "--serve", failOnNotes && "--fail-on-notes"];
     return {
       ...result,
       id,
       command: this.formatRepeat(
+        "client",
         id,
         flags.filter((flag) => typeof flag === "string"),
         command,

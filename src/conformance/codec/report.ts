@@ -29,12 +29,12 @@ export class CodecReport extends AdapterReport<CodecResult & { isIntended: boole
     this.allChecks = sets.flatMap(({ vectors }) => vectors);
     this.#catalog = catalog;
     this.#sets = sets;
-    this.#flags = ["--codec", ...catalogFlags];
+    this.#flags = catalogFlags;
   }
 
   /** Groups the failures and notes. */
   findCauses(): CodecCause[] {
-    return findCauses(this.checks, (id) => this.formatRepeat(id, this.#flags, this.options.command));
+    return findCauses(this.checks, (id) => this.formatRepeat("codec", id, this.#flags, this.options.command));
   }
 
   /** Selects vectors. None runs without the plain one of its set. */

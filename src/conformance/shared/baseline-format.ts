@@ -60,6 +60,12 @@ export function formatBaseline(scope: BaselineScope, passed: Iterable<string>, a
   return `${[header, ...lines, ...exceptionLines.sort()].join("\n")}\n`;
 }
 
+/** Returns the suite in a baseline's first line, if it is one of this kind. */
+export function readBaselineSuite(text: string, kind: BaselineScope["kind"]): number | undefined {
+  const header = HEADER.exec(text.split(/[\r\n]/, 1)[0]!.trim());
+  return header?.[1] === kind ? Number(header[2]) : undefined;
+}
+
 /**
  * Reads a baseline. Its lines can have any order, as after a merge.
  * @throws KwireError `file` with the line that is wrong

@@ -1,3 +1,4 @@
+import type { BaselineScope } from "./baseline-format.ts";
 import { type CheckSelection, compilePatterns, findMatches, type NamedCheck } from "./selection.ts";
 
 /** In a file of known failures, `note ID` accepts a note of that check, but not a failure. */
@@ -22,7 +23,12 @@ export interface BasicResult {
 export type Reported<Result> = Result & { isKnown: boolean; isProblem: boolean };
 
 /** The flags that every report needs. */
-export type ReportOptions = CheckSelection & { strict?: boolean; failOnNotes?: boolean };
+export interface ReportOptions extends CheckSelection {
+  strict?: boolean;
+  failOnNotes?: boolean;
+  /** With it, a report's commands begin with `kwire test`, which runs this suite by default. */
+  testDefaultSuite?: number;
+}
 
 /** The results of one run. Brokers, clients and codecs each extend it. */
 export abstract class SuiteReport<
@@ -38,7 +44,7 @@ export abstract class SuiteReport<
   /** Whether each chosen check has had its turn. The run can still have an error, if none of them could run. */
   hasReachedEnd = false;
   /** Gets each result as it comes. */
-  onProgress: ((result: BasicResult, total: number) => void) | undefined;
+  onProgress?(result: Reported<Result>, total: number): void;
   /** With a baseline, only a failure of one of these checks is new. The others count as known. */
   mustPass: Pick<ReadonlySet<string>, "has"> | undefined;
   /** Whether the file of known failures has an ID. */
@@ -91,20 +97,31 @@ export abstract class SuiteReport<
     const isMissed = this.options.strict === true && result.result === "skipped" && !result.isIntended;
     const isFailedNote = this.options.failOnNotes === true && result.result === "note";
     this.checks.push({ isKnown, isProblem: !isKnown && (hasFailed(result) || isMissed || isFailedNote), ...result });
-    if (total !== undefined) this.onProgress?.(result, total);
+    if (total !== undefined) this.onProgress?.(this.checks.at(-1)!, total);
   }
 
   /** Returns the command that runs one check again. */
-  protected formatRepeat(id: string, flags: readonly string[], adapter?: readonly string[]): string {
-    const suite = this.options.suite > 1 ? ["--suite", `${this.options.suite}`] : [];
-    return commandLine([
-      "conformance",
+  protected formatRepeat(
+    kind: BaselineScope["kind"],
+    id: string,
+    flags: readonly string[],
+    adapter?: readonly string[],
+  ): string {
+    const { suite, testDefaultSuite = 1 } = this.options;
+    const suiteFlags = suite === testDefaultSuite ? [] : ["--suite", `${suite}`];
+    return this.formatCommand(kind, [
       ...flags,
-      ...suite,
+      ...suiteFlags,
       "--only",
       id,
       ...(adapter?.length ? ["--", ...adapter] : []),
     ]);
+  }
+
+  /** Returns a command that begins like the one that the user has run. */
+  protected formatCommand(kind: BaselineScope["kind"], words: readonly string[]): string {
+    if (this.options.testDefaultSuite) return commandLine(["test", kind, ...words]);
+    return commandLine(["conformance", ...(kind === "broker" ? [] : [`--${kind}`]), ...words]);
   }
 }
 

@@ -83,5 +83,5 @@ export function requireMatches(
 
 /** Throws the error for a wrong command line. */
 export function rejectUsage(reason: string): never {
-  throw new KwireError(reason, { code: "usage", hint: "see kwire conformance --help" });
+  throw new KwireError(reason, { code: "usage" });
 }

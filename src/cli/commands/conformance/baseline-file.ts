@@ -4,8 +4,7 @@ import * as shared from "../../../conformance/shared/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { decodeLeniently, readSmallFile } from "../../../live/client/index.ts";
 import { fileError } from "../../io/input.ts";
-import { usage } from "../arguments.ts";
-import { type ConformanceFlags, chooseSubject } from "./flags.ts";
+import { type ConformanceFlags, chooseSubject, wrongUsage } from "./flags.ts";
 
 /** What `--json` has under `baseline`. */
 export interface BaselineOutcome extends shared.BaselineChanges {
@@ -53,7 +52,7 @@ export class BaselineFile {
     const text = decodeLeniently(readSmallFile(path, "To create it, add --update-baseline"));
     const stored = shared.parseBaseline(text, path, this.#report.allChecks);
     const mismatch = findMismatch(stored, this.#scope);
-    if (mismatch) throw usage("conformance", `${path} ${mismatch}, or choose another file`);
+    if (mismatch) throw wrongUsage(`${path} ${mismatch}, or choose another file`);
     return stored;
   }
 

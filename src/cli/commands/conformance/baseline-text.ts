@@ -5,7 +5,7 @@ import type { JunitCase } from "../../io/junit-xml.ts";
 import { oneLine, style } from "../../io/style.ts";
 import { prose, wrap } from "../../io/wrap.ts";
 import type { BaselineOutcome } from "./baseline-file.ts";
-import { listSome, type Paragraph } from "./report-parts.ts";
+import { createParagraph, listSome } from "./report-parts.ts";
 
 const SHOWN_LOSSES = 20;
 
@@ -17,7 +17,7 @@ export function formatBaselineOutcome(
 ): string {
   const hidesFailures = checks.some((check) => hasFailed(check) && check.isKnown);
   const { updated, lost, gained, notes, notCompared } = outcome;
-  const paragraph: Paragraph = (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
+  const paragraph = createParagraph(columns);
   const losses = groupsOf(lost, describeLoss);
   const lines = [
     formatBaselineVerdict(outcome, columns),

@@ -1,13 +1,15 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import type { AdapterOptions } from "../../../conformance/shared/index.ts";
-import { fileError } from "../../io/input.ts";
-import { type CatalogFlags, usage } from "../arguments.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import type { CatalogFlags } from "../arguments.ts";
 import type { BrokerFlags } from "../send/broker-flags.ts";
-import type { TestSubject } from "./help.ts";
 
-/** The flags of `kwire conformance`. */
+/** What `kwire test` tests. */
+export type TestSubject = "broker" | "client" | "codec";
+
+/** The flags of `kwire test` and `kwire conformance`. */
 export interface ConformanceFlags extends BrokerFlags, CatalogFlags {
+  /** The words after `kwire`, if the command is `kwire test`. */
+  testWords?: readonly string[];
+  verbose?: boolean;
   list?: boolean;
   suite?: string;
   strict?: boolean;
@@ -38,37 +40,7 @@ export function chooseSubject({ client, codec }: ConformanceFlags): TestSubject 
   return client ? "client" : codec ? "codec" : "broker";
 }
 
-/** Returns the number of the suite. The default stays 1, so that a new release doesn't fail a run that passed. */
-export function chooseSuite({ suite = "1" }: ConformanceFlags, latest: number): number {
-  if (suite === "latest") return latest;
-  if (/^[1-9]\d*$/.test(suite) && Number(suite) <= latest) return Number(suite);
-  throw usage(
-    "conformance",
-    `--suite: expected ${latest > 1 ? `1 to ${latest}` : "1"} or latest, got ${JSON.stringify(suite)}`,
-  );
-}
-
-/** Reads the flags of `--client` and `--codec`. */
-export function readAdapterOptions(command: string[], flags: ConformanceFlags, latestSuite: number): AdapterOptions {
-  const { timeout = flags.serve ? Infinity : 30, save: folder } = flags;
-  const keepsFiles = flags.explore !== undefined || flags.case !== undefined;
-  const save = folder === undefined ? undefined : saveFile.bind(undefined, folder, keepsFiles);
-  return { ...flags, command, suite: chooseSuite(flags, latestSuite), timeoutMs: 1000 * timeout, save };
-}
-
-/** @param keepsFiles gives the file a number if another one has its name */
-function saveFile(folder: string, keepsFiles: boolean, name: string, content: Uint8Array | string): string {
-  const locate = (suffix: string): string => join(folder, name.replace(/\.[^/]*$/, `${suffix}$&`).replaceAll("/", "."));
-  let path = locate("");
-  try {
-    mkdirSync(folder, { recursive: true });
-    for (let number = 2; keepsFiles && existsSync(path); number++) {
-      if (readFileSync(path).equals(Buffer.from(content))) return path;
-      path = locate(`.${number}`);
-    }
-    writeFileSync(path, content, { flag: keepsFiles ? "wx" : "w" });
-    return path;
-  } catch (error) {
-    throw fileError(path, error as Error);
-  }
+/** Makes the error for a wrong command line. `startTest` adds the command that prints the help. */
+export function wrongUsage(reason: string): KwireError {
+  return new KwireError(reason, { code: "usage" });
 }

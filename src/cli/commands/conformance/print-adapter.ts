@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, parse } from "node:path";
 import type { Terminal } from "../../io/terminal.ts";
-import { usage } from "../arguments.ts";
+import { wrongUsage } from "./flags.ts";
 
 /** The packages' names, where they differ from their files. */
 const ALIASES: ReadonlyMap<string, string> = new Map([
@@ -10,19 +10,26 @@ const ALIASES: ReadonlyMap<string, string> = new Map([
   ["@platformatic/kafka", "platformatic"],
 ]);
 
-/** Prints a shipped adapter, or the names of all. */
-export function printAdapter(terminal: Terminal, kind: "client" | "codec", library: string | true): Promise<void> {
+/** Returns the path of each shipped adapter, by its library. */
+function listAdapterFiles(kind: "client" | "codec"): Map<string, string> {
   const folder = join(dirname(createRequire(import.meta.url).resolve("kafka-wire/package.json")), "adapters", kind);
-  const files = new Map(
+  return new Map(
     readdirSync(folder)
       .sort()
-      .map((file) => [parse(file).name, file]),
+      .map((file) => [parse(file).name, join(folder, file)]),
   );
+}
+
+/** Returns the path of a library's adapter, if kwire has one. */
+export function findAdapterFile(kind: "client" | "codec", library: string): string | undefined {
+  return listAdapterFiles(kind).get(ALIASES.get(library) ?? library.toLowerCase());
+}
+
+/** Prints a shipped adapter, or the names of all. */
+export function printAdapter(terminal: Terminal, kind: "client" | "codec", library: string | true): Promise<void> {
+  const files = listAdapterFiles(kind);
   if (library === true) return terminal.write(`${[...files.keys()].join("\n")}\n`);
-  const file = files.get(ALIASES.get(library) ?? library.toLowerCase());
-  if (file) return terminal.write(readFileSync(join(folder, file)));
-  throw usage(
-    "conformance",
-    `--print-adapter: expected one of ${[...files.keys()].join(", ")}, got ${JSON.stringify(library)}`,
-  );
+  const file = findAdapterFile(kind, library);
+  if (file) return terminal.write(readFileSync(file));
+  throw wrongUsage(`--print-adapter: expected one of ${[...files.keys()].join(", ")}, got ${JSON.stringify(library)}`);
 }

@@ -5,17 +5,17 @@ const LINE_EVERY_MS = 5000;
 const MAX_UPDATES = 1000;
 
 /** Returns a function that shows how many checks are done. */
-export function showProgress(terminal: Terminal): (check: { id: string; result: string }, total: number) => void {
+export function showProgress(terminal: Terminal): (check: { result: string }, total: number) => void {
   let done = 0;
   let failed = 0;
   let timedOut = 0;
   const showStatus = makeStatusLine(terminal);
-  return ({ id, result }, total) => {
+  return ({ result }, total) => {
     done++;
     if (result === "fail") failed++;
     if (result === "timeout") timedOut++;
     if (done % Math.ceil(total / MAX_UPDATES) !== 0) return;
-    const line = `${done} of ${total} checks, ${failed} failed${timedOut > 0 ? `, ${timedOut} timed out` : ""}: ${id}`;
+    const line = `${done} of ${total} checks, ${failed} failed${timedOut > 0 ? `, ${timedOut} timed out` : ""}`;
     showStatus(line);
   };
 }

@@ -4,12 +4,17 @@ import { countResults, hasFailed, type MistakeEvidence, type SuiteReport } from 
 import { counted } from "../../../core/text/index.ts";
 import { oneLine, style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { prose } from "../../io/wrap.ts";
+import { prose, wrap } from "../../io/wrap.ts";
 
 const SHOWN_NAMES = 5;
 
 /** Fits a text to the terminal. */
 export type Paragraph = (text: string, indent?: string) => string;
+
+/** Makes the function that fits texts to a width. */
+export function createParagraph(columns: number | undefined): Paragraph {
+  return (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
+}
 
 /** Returns a report's first line. */
 export function formatVerdict({ checks, scope, error }: SuiteReport): string {

@@ -1,4 +1,4 @@
-import { AdapterError, type SuiteReport } from "../../../conformance/shared/index.ts";
+import { AdapterError, type BasicResult, type Reported, type SuiteReport } from "../../../conformance/shared/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { decodeLeniently, readSmallFile } from "../../../live/client/index.ts";
 import { ForcedStop, interruptible } from "../../io/interruptible.ts";
@@ -11,21 +11,30 @@ import { BaselineFile, type BaselineOutcome } from "./baseline-file.ts";
 import { formatBaselineOutcome, formatBaselineVerdict, toBaselineCase } from "./baseline-text.ts";
 import type { ConformanceFlags } from "./flags.ts";
 import { resetJunit, writeJunit } from "./junit-file.ts";
+import { FailureNamer } from "./overview/name-failures.ts";
+import type { FailureNews, Overview } from "./overview/overview.ts";
+import { formatOverview } from "./overview/overview-text.ts";
 import { showProgress } from "./progress.ts";
 
 /** How one kind of report is printed. */
-interface ReportPrinter {
+interface ReportPrinter<Result extends BasicResult> {
+  /** Returns the full report of `kwire conformance`. */
   formatText(): string;
+  /** These are for `kwire test`. `--explore` has its own report, and names its failures itself. */
+  describeOverview?(): Overview;
+  describeNews?(check: Reported<Result>): FailureNews[];
+  /** Is called between the run and the report, so that the report stays in view. */
+  onEnd?(): void;
   /** `subject` ends the name of the test suite. `details` belong to the error that ended the run. */
   describeJunit(): { subject: string; cases: JunitCase[]; details?: string };
 }
 
 /** Runs the checks, writes the reports whatever ends the run, and sets the exit code. */
-export async function runAndReport(
+export async function runAndReport<Result extends BasicResult>(
   terminal: Terminal,
   flags: ConformanceFlags,
-  report: SuiteReport,
-  printer: ReportPrinter,
+  report: SuiteReport<Result>,
+  printer: ReportPrinter<Result>,
 ): Promise<void> {
   let baseline: BaselineOutcome | undefined;
   const formatJunit = (error = report.error): string => {
@@ -34,6 +43,16 @@ export async function runAndReport(
     if (error)
       cases.push({ classname: "run", name: "run", result: { kind: "error", message: error.message, ...details } });
     return junitXml(`kwire conformance ${subject}`, cases);
+  };
+  const formatText = (): string =>
+    flags.testWords && printer.describeOverview
+      ? formatOverview(report, printer.describeOverview(), flags, terminal.columns)
+      : printer.formatText();
+  const namer = flags.testWords && printer.describeNews && new FailureNamer(terminal, printer.describeNews);
+  const showCount = showProgress(terminal);
+  report.onProgress = (check, total) => {
+    namer?.add(check);
+    showCount(check, total);
   };
   report.error = resetJunit(flags.junit, formatJunit);
   try {
@@ -44,12 +63,13 @@ export async function runAndReport(
   const junitError = writeJunit(flags.junit, formatJunit);
   report.error ??= junitError;
   const { checks, error } = report;
+  printer.onEnd?.();
+  namer?.end();
   if (flags.json) await terminal.writeJson({ baseline, ...report.toJson() });
   else if (baseline) {
     const changes = formatBaselineOutcome(baseline, report, terminal.columns);
-    await terminal.write(`${changes}${printer.formatText()}\n${formatBaselineVerdict(baseline, terminal.columns)}\n`);
-  } else if (checks.length > 0)
-    await terminal.write(formatEarlyEnd(report, flags, terminal.columns) + printer.formatText());
+    await terminal.write(`${changes}${formatText()}\n${formatBaselineVerdict(baseline, terminal.columns)}\n`);
+  } else if (checks.length > 0) await terminal.write(formatEarlyEnd(report, flags, terminal.columns) + formatText());
   if (!baseline && flags.updateBaseline && (flags.json || checks.length === 0))
     terminal.note(describeUnusedBaseline(flags)[0]!);
   if (error instanceof ForcedStop) process.kill(process.pid, error.signal);
@@ -103,7 +123,6 @@ async function runChecks(
   const file = flags.baseline === undefined ? undefined : new BaselineFile(flags.baseline, flags, report);
   for (const warning of file?.stored?.warnings ?? []) terminal.warn(warning);
   if (file) report.mustPass = flags.updateBaseline ? new Set() : file.stored?.passed;
-  report.onProgress = showProgress(terminal);
   await interruptible(async (signal) => {
     await report.run(signal);
     // A signal during the last check doesn't end a run with an error.

@@ -55,7 +55,8 @@ export function givenBrokerFlags(command: Command): string[] {
   });
 }
 
-function parseSeconds(text: string): number {
+/** Reads the value of `--timeout`. */
+export function parseSeconds(text: string): number {
   const seconds = (parseDuration(text, "s") ?? 0) / 1000;
   if (seconds >= 0.001 && seconds <= 86_400) return seconds;
   throw new InvalidArgumentError("expected seconds, such as 30 or 0.5, or a time such as 500ms");

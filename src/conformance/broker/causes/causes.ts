@@ -20,6 +20,8 @@ export interface BrokerCause<Check extends CheckResult = CheckResult> {
   /** What that breaks. */
   effect: string;
   losesData: boolean;
+  /** Whether it covers all requests of some kind. Then its example is only one of many symptoms. */
+  hasTrait: boolean;
   /** The fields that are only ever wrong together with the one in the title. */
   otherFields: string[];
   versions: VersionSplit | null;
@@ -173,6 +175,7 @@ function describeCause<Check extends CheckResult>(
     summary: `${title}, in ${example.id}.`,
     effect: trait?.trait.advice ?? describeEffect(api, isUnclear ? { ...symptom, harm: "unclear" } : symptom),
     losesData: [...direct, ...companions].some((finding) => finding.symptom.losesData),
+    hasTrait: trait !== undefined,
     otherFields: [...new Set(companions.flatMap(({ failure, symptom: { field } }) => (failure.field && field) || []))],
     versions: splitVersions(
       [...withSymptom, ...sequels.filter((sequel) => sequel.symptom.key === symptom.key)],

@@ -36,3 +36,8 @@ export function listObstacleFindings<Check extends CheckResult>(result: Check): 
   const { obstacle, api = "The broker" } = check;
   return obstacle ? [{ check, api, symptom: findObstacleSymptom(api, obstacle.symptom) }] : [];
 }
+
+/** Returns a key for each thing that is wrong in a result. Results with the same keys have no other causes. */
+export function listSymptomKeys(result: CheckResult): string[] {
+  return [...listCheckFindings(result), ...listObstacleFindings(result)].map(({ symptom }) => symptom.key);
+}

@@ -142,6 +142,8 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
   const outcome = rows[OUTCOME];
   const isAwaited = step.connection?.kind === "awaited";
   const ofApi = (harm: BrokerHarm, text: string): FailureSymptom => createSymptom(api, harm, text);
+  if (failure.hasOtherSuspects)
+    return { harm: "crash", key: "crash", text: "was among the last requests before the broker stopped" };
   if (outcome === CRASHED) return ofApi("crash", "was the last request before the broker stopped");
   if (row === SERVED) return ofApi("open-access", "is served without a valid login");
   if (failure.isUnwanted) return createSymptom("Produce", "unreadable", "responds to a request with acks=0");

@@ -4,37 +4,51 @@ import { KwireError } from "../../../../core/error/index.ts";
 import type { BrokerTarget } from "../../../../live/client/index.ts";
 import { formatMistakes } from "../../../io/mistakes-text.ts";
 import type { Terminal } from "../../../io/terminal.ts";
-import { usage } from "../../arguments.ts";
 import { targetOfFlags } from "../../send/flag-target.ts";
-import { type ConformanceFlags, chooseSuite } from "../flags.ts";
+import { chooseSuite } from "../choose-suite.ts";
+import type { ConformanceFlags } from "../flags.ts";
+import { wrongUsage } from "../flags.ts";
 import { printList } from "../report-parts.ts";
 import { runAndReport } from "../run-and-report.ts";
+import { describeBroker, describeBrokerNews } from "./broker-overview.ts";
 import { formatBrokerReport, listLeftovers, toJunitCase } from "./broker-text.ts";
+import { askForConsent, describeLeftOut } from "./consent.ts";
 import { countCells } from "./uses-text.ts";
 
-/** Runs `kwire conformance` on a broker. */
+/** Runs `kwire test broker`. */
 export async function testBroker(
   terminal: Terminal,
   argument: string | undefined,
-  flags: ConformanceFlags,
+  givenFlags: ConformanceFlags,
   connectionFlags: readonly string[],
 ): Promise<void> {
-  const suite = chooseSuite(flags, LATEST_BROKER_SUITE);
+  const flags = { ...givenFlags };
+  const suiteChoice = chooseSuite(flags, LATEST_BROKER_SUITE);
   const to = flags.to ?? argument;
+  let target: BrokerTarget | undefined;
   const readTarget = (): BrokerTarget => {
-    if (argument === undefined || flags.to === undefined) return targetOfFlags(to, flags, terminal);
-    throw usage("conformance", "name the broker only once: as an argument, or with --to");
+    if (argument !== undefined && flags.to !== undefined)
+      throw wrongUsage("name the broker only once: as an argument, or with --to");
+    target ??= targetOfFlags(to, flags, terminal);
+    return { ...target, write: flags.write === true };
   };
-  const report = new BrokerReport({ ...flags, suite, to, connectionFlags, readTarget });
+  const report = new BrokerReport({ ...flags, ...suiteChoice, to, connectionFlags, readTarget });
   if (flags.list) return listChecks(terminal, report, flags);
+  if (flags.testWords && !flags.write && terminal.canAsk) {
+    const { endpoint } = readTarget();
+    flags.write = await askForConsent(terminal, to ?? endpoint.text);
+  }
   report.onUsesDone = () => {
     const uses = report.listUses();
     terminal.showStatus("");
-    if (!flags.json && uses.length > 0) terminal.note(`${countCells(uses)}.`);
+    if (!flags.json && !flags.testWords && uses.length > 0) terminal.note(`${countCells(uses)}.`);
   };
   try {
     await runAndReport(terminal, flags, report, {
       formatText: () => formatBrokerReport(report, terminal.columns),
+      describeOverview: () => describeBroker(report, flags, terminal.columns),
+      describeNews: (check) => describeBrokerNews(report, check),
+      onEnd: () => warnOfGaps(terminal, report, flags),
       describeJunit: () => ({
         subject: report.address ?? "",
         cases: report.checks.map(toJunitCase),
@@ -48,15 +62,20 @@ export async function testBroker(
       : startMistakes && formatMistakes(startMistakes, "  ").trimStart();
     if (!(error instanceof KwireError && hint)) throw error;
     throw new KwireError(error.reason, { code: error.code, location: error.location, hint });
-  } finally {
-    const names = `the topics and groups that start with ${report.prefix}`;
-    const reason = report.hasApi("DeleteTopics") ? "" : ". The broker lacks DeleteTopics";
-    if (report.leftovers.length > 0) terminal.warn(`could not remove ${report.leftovers.length} of ${names}${reason}`);
-    for (const line of listLeftovers(report)) terminal.note(line);
-    if (report.prefix && flags.keep && flags.write) terminal.note(`Kept ${names}.`);
   }
-  if (!flags.suite && !flags.json)
-    terminal.note(`This was suite ${suite}. For more checks, add --suite ${LATEST_BROKER_SUITE}.`);
+  if (!flags.suite && !flags.json && !flags.testWords)
+    terminal.note(`This was suite ${suiteChoice.suite}. For more checks, add --suite ${LATEST_BROKER_SUITE}.`);
+}
+
+/** Says what the run has left in the cluster, and what JSON would hide from a person. */
+function warnOfGaps(terminal: Terminal, report: BrokerReport, flags: ConformanceFlags): void {
+  const names = `the topics and groups that start with ${report.prefix}`;
+  const reason = report.hasApi("DeleteTopics") ? "" : ". The broker lacks DeleteTopics";
+  if (report.leftovers.length > 0) terminal.warn(`could not remove ${report.leftovers.length} of ${names}${reason}`);
+  if (!flags.testWords || flags.verbose) for (const line of listLeftovers(report)) terminal.note(line);
+  if (report.prefix && flags.keep && flags.write) terminal.note(`Kept ${names}.`);
+  const leftOut = flags.testWords && flags.json && describeLeftOut(report, flags, undefined);
+  if (leftOut) terminal.note(leftOut);
 }
 
 async function listChecks(terminal: Terminal, report: BrokerReport, flags: ConformanceFlags): Promise<void> {

@@ -20,7 +20,8 @@ import { formatUses } from "./uses-text.ts";
 
 const SHOWN_APIS = 12;
 const SHOWN_UNCOMPARED = 5;
-const CONTROLLER =
+/** What a run on a controller leaves out. */
+export const CONTROLLER =
   "This port is a KRaft controller's. kwire only checks its bytes and manners, and doesn't test its quorum.";
 
 /** Returns the report for people: the verdict, a line for each cause, their evidence, and the counts. */
@@ -74,7 +75,8 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
-function describeMissingApis(apis: readonly string[]): string {
+/** Names the first of the APIs that a broker lacks. */
+export function describeMissingApis(apis: readonly string[]): string {
   const more = apis.length > SHOWN_APIS ? ` and ${apis.length - SHOWN_APIS} more` : "";
   return apis.length > 0 ? `Missing APIs: ${apis.slice(0, SHOWN_APIS).join(", ")}${more}.` : "";
 }
@@ -88,7 +90,7 @@ function describeUncompared({ uncompared }: BrokerReport): string[] {
 }
 
 /** The table of uses has the reasons of its own notes. */
-function formatNotes(checks: readonly BrokerEntry[]): string[] {
+export function formatNotes(checks: readonly BrokerEntry[]): string[] {
   const notes = checks.filter(({ id, result }) => result === "note" && !id.startsWith("uses/"));
   return [...groupsByKey(notes, ({ reason }) => reason!)].map(([reason, sharing]) =>
     prose(`${style("yellow", "NOTE")} ${listSome(sharing.map(({ id }) => id))}: ${oneLine(reason)}`),

@@ -5,14 +5,16 @@ import { getRule } from "../../../../core/rules/index.ts";
 import { limitHeap } from "../../../io/limit-heap.ts";
 import { oneLine } from "../../../io/style.ts";
 import type { Terminal } from "../../../io/terminal.ts";
-import { usage } from "../../arguments.ts";
-import { type ConformanceFlags, readAdapterOptions } from "../flags.ts";
+import { readAdapterOptions } from "../adapter-options.ts";
+import type { ConformanceFlags } from "../flags.ts";
+import { wrongUsage } from "../flags.ts";
 import { printList } from "../report-parts.ts";
 import { runAndReport } from "../run-and-report.ts";
+import { describeClient, describeClientNews } from "./client-overview.ts";
 import { formatClientReport, toJunitCase } from "./client-text.ts";
 import { exploreClient } from "./explore-command.ts";
 
-/** Runs `kwire conformance --client`. */
+/** Runs `kwire test client`. */
 export function testClient(terminal: Terminal, adapter: string[], flags: ConformanceFlags): Promise<void> {
   limitHeap();
   const options = readAdapterOptions(adapter, flags, LATEST_CLIENT_SUITE);
@@ -20,7 +22,7 @@ export function testClient(terminal: Terminal, adapter: string[], flags: Conform
     const report = new ExploreReport(options, flags.explore, flags.seed ?? randomInt(1_000_000));
     return (flags.list ? listChecks : exploreClient)(terminal, report, flags);
   }
-  if (flags.seed !== undefined) throw usage("conformance --client", "--seed needs --explore");
+  if (flags.seed !== undefined) throw wrongUsage("--seed needs --explore");
   const report = new ClientReport(options);
   if (flags.case) {
     report.allChecks = flags.case.flatMap(readCases);
@@ -28,7 +30,7 @@ export function testClient(terminal: Terminal, adapter: string[], flags: Conform
   }
   if (flags.list) return listChecks(terminal, report, flags);
   if (flags.serve && adapter.length > 0)
-    throw usage("conformance --client", "with --serve, you start the adapter yourself: leave out its command");
+    throw wrongUsage("with --serve, you start the adapter yourself: leave out its command");
   if (flags.serve)
     report.serveListener = {
       onJob: (job, files) => terminal.note(describeJob(job, files)),
@@ -36,6 +38,8 @@ export function testClient(terminal: Terminal, adapter: string[], flags: Conform
     };
   return runAndReport(terminal, flags, report, {
     formatText: () => formatClientReport(report, terminal.columns),
+    describeOverview: () => describeClient(report, terminal.columns),
+    describeNews: describeClientNews,
     describeJunit: () => ({ subject: "--client", cases: report.checks.map(toJunitCase) }),
   });
 }

@@ -14,6 +14,7 @@ import { oneLine, style } from "../../../io/style.ts";
 import { table } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
 import {
+  createParagraph,
   formatCheckMistakes,
   formatStderr,
   formatToCopy,
@@ -27,17 +28,11 @@ const SHOWN_REMARKS = 5;
 /** Returns the report for people: the verdict, each new failure, the notes and the counts. */
 export function formatClientReport(report: ClientReport, columns: number | undefined): string {
   const { checks } = report;
-  const paragraph: Paragraph = (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
+  const paragraph = createParagraph(columns);
   const causes = report.listCauses();
   const overview = causes.map(({ harm, ruleId, failures }) => ({ harm, rule: ruleId, checks: failures.length }));
   const failures = causes.map((cause) => cause.failures);
-  const notes = checks
-    .filter(({ result }) => result === "note")
-    .map(
-      ({ id, reason, check, isProblem }) =>
-        `${isProblem ? style("red", "NEW NOTE") : style("yellow", "NOTE")} ${id}\n${paragraph(`${check.story} ${reason}`.trim(), "  ")}`,
-    );
-  const remarks = [...new Set(checks.flatMap((check) => check.remarks ?? []))].slice(0, SHOWN_REMARKS);
+  const notes = formatNotes(checks, paragraph);
   const folders = groupsByKey(checks, ({ id }) => id.split("/").slice(0, 2).join("/"));
   const unchecked = groupsOf(
     checks.filter(({ result }) => result === "absent" || result === "skipped"),
@@ -52,7 +47,9 @@ export function formatClientReport(report: ClientReport, columns: number | undef
     describeUnreportedFlaws(checks)
       .map((text) => paragraph(text))
       .join("\n"),
-    remarks.map((remark) => paragraph(`A broker can tolerate this: ${remark}`)).join("\n"),
+    listRemarks(checks)
+      .map((remark) => paragraph(remark))
+      .join("\n"),
     table([...folders].map(([folder, results]) => ({ checks: folder, ...countResults(results) }))).trimEnd(),
     unchecked.map((same) => paragraph(`${same.length} ${same[0].result}: ${same[0].reason}`)).join("\n"),
     failures.some(([{ capture }]) => !capture) &&
@@ -63,8 +60,24 @@ export function formatClientReport(report: ClientReport, columns: number | undef
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
+/** Returns a text for each note. */
+export function formatNotes(checks: readonly Reported<ClientEntry>[], paragraph: Paragraph): string[] {
+  return checks
+    .filter(({ result }) => result === "note")
+    .map(
+      ({ id, reason, check, isProblem }) =>
+        `${isProblem ? style("red", "NEW NOTE") : style("yellow", "NOTE")} ${id}\n${paragraph(`${check.story} ${reason}`.trim(), "  ")}`,
+    );
+}
+
+/** Says what is odd in the client's requests, but does no harm. */
+export function listRemarks(checks: readonly ClientEntry[]): string[] {
+  const remarks = [...new Set(checks.flatMap((check) => check.remarks ?? []))].slice(0, SHOWN_REMARKS);
+  return remarks.map((remark) => `A broker can tolerate this: ${remark}`);
+}
+
 /** Names each flaw that fails no check of this run, because the user has left its own check out. */
-function describeUnreportedFlaws(checks: readonly ClientEntry[]): string[] {
+export function describeUnreportedFlaws(checks: readonly ClientEntry[]): string[] {
   const failedIds = new Set(checks.filter(hasFailed).map(({ id }) => id));
   const flaws = checks
     .flatMap(({ excusedFlaws = [] }) => excusedFlaws)

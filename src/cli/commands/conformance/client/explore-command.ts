@@ -3,8 +3,8 @@ import type { ExploreReport } from "../../../../conformance/client/index.ts";
 import { fileError } from "../../../io/input.ts";
 import { oneLine } from "../../../io/style.ts";
 import type { Terminal } from "../../../io/terminal.ts";
-import { usage } from "../../arguments.ts";
 import type { ConformanceFlags } from "../flags.ts";
+import { wrongUsage } from "../flags.ts";
 import { makeStatusLine } from "../progress.ts";
 import { runAndReport } from "../run-and-report.ts";
 import { toJunitCase } from "./client-text.ts";
@@ -14,7 +14,7 @@ const PROGRESS_EVERY_MS = 500;
 /** A night's log would otherwise have thousands of lines. */
 const LINE_EVERY_MS = 30_000;
 
-/** Runs `kwire conformance --client --explore`. */
+/** Runs `kwire test client --explore`. */
 export async function exploreClient(terminal: Terminal, report: ExploreReport, flags: ConformanceFlags): Promise<void> {
   if (flags.save !== undefined) requireWritable(flags.save);
   if (flags.seed === undefined) terminal.note(`Exploring with --seed ${report.seed}`);
@@ -35,8 +35,7 @@ export async function exploreClient(terminal: Terminal, report: ExploreReport, f
 
 /** A wrong folder must show before the run, not hours later. */
 function requireWritable(folder: string): void {
-  if (existsSync(folder) && !statSync(folder).isDirectory())
-    throw usage("conformance --client", "--save: expected a folder, got a file");
+  if (existsSync(folder) && !statSync(folder).isDirectory()) throw wrongUsage("--save: expected a folder, got a file");
   try {
     mkdirSync(folder, { recursive: true });
     accessSync(folder, constants.W_OK);

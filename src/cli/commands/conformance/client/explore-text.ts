@@ -2,16 +2,16 @@ import { type ExploreReport, listCaseLines } from "../../../../conformance/clien
 import { hasFailed } from "../../../../conformance/shared/index.ts";
 import { groupsOf } from "../../../../core/collections/index.ts";
 import { counted } from "../../../../core/text/index.ts";
-import { oneLine, style } from "../../../io/style.ts";
-import { prose, wrap } from "../../../io/wrap.ts";
-import { formatToCopy, type Paragraph } from "../report-parts.ts";
+import { style } from "../../../io/style.ts";
+import { wrap } from "../../../io/wrap.ts";
+import { createParagraph, formatToCopy } from "../report-parts.ts";
 import { formatFailure } from "./client-text.ts";
 
 type Entry = ExploreReport["checks"][number];
 
 /** Returns the report for people: the summary, each new failure, the other findings, and what was tried. */
 export function formatExploreReport(report: ExploreReport, columns: number | undefined): string {
-  const paragraph: Paragraph = (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
+  const paragraph = createParagraph(columns);
   const { checks } = report;
   // Each finding has its own case. Only the runs without faults can repeat each other.
   const isBaseline = ({ id }: Entry): boolean => report.allChecks.some((check) => check.id === id);

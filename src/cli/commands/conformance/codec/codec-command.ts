@@ -9,13 +9,15 @@ import { getRule } from "../../../../core/rules/index.ts";
 import { limitHeap } from "../../../io/limit-heap.ts";
 import type { Terminal } from "../../../io/terminal.ts";
 import { openCatalog } from "../../arguments.ts";
-import { type ConformanceFlags, readAdapterOptions } from "../flags.ts";
+import { readAdapterOptions } from "../adapter-options.ts";
+import type { ConformanceFlags } from "../flags.ts";
 import { printList } from "../report-parts.ts";
 import { runAndReport } from "../run-and-report.ts";
 import { listCodecCases } from "./codec-junit.ts";
+import { describeCodec, describeCodecNews } from "./codec-overview.ts";
 import { formatCodecReport } from "./codec-text.ts";
 
-/** Runs `kwire conformance --codec`. */
+/** Runs `kwire test codec`. */
 export async function testCodec(terminal: Terminal, adapter: string[], flags: ConformanceFlags): Promise<void> {
   limitHeap();
   const options = readAdapterOptions(adapter, flags, LATEST_CODEC_SUITE);
@@ -27,6 +29,8 @@ export async function testCodec(terminal: Terminal, adapter: string[], flags: Co
   if (flags.list) return listChecks(terminal, report, sets, flags);
   return runAndReport(terminal, flags, report, {
     formatText: () => formatCodecReport(report, terminal.columns),
+    describeOverview: () => describeCodec(report, terminal.columns),
+    describeNews: describeCodecNews,
     describeJunit: () => ({ subject: "--codec", cases: listCodecCases(report) }),
   });
 }

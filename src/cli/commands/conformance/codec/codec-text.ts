@@ -1,6 +1,6 @@
 import type { CodecCause, CodecReport } from "../../../../conformance/codec/index.ts";
 import { countResults } from "../../../../conformance/shared/index.ts";
-import { describeVector } from "../../../../conformance/vectors/index.ts";
+import { describeVector, type VectorSet } from "../../../../conformance/vectors/index.ts";
 import { groupsByKey, groupsOf } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
 import { counted } from "../../../../core/text/index.ts";
@@ -10,6 +10,7 @@ import { table } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
 import { formatBytesAround } from "../bytes-around.ts";
 import {
+  createParagraph,
   formatCheckMistakes,
   formatStderr,
   formatToCopy,
@@ -30,17 +31,14 @@ const KINDS: Readonly<Record<string, string>> = {
 /** Returns the report for people: the verdict, each cause with its smallest vector, and the counts. */
 export function formatCodecReport(report: CodecReport, columns: number | undefined): string {
   const causes = report.findCauses();
-  const paragraph: Paragraph = (text, indent = "") => wrap(indent + prose(oneLine(text)), columns);
+  const paragraph = createParagraph(columns);
   const failures = causes.filter(({ checks: [first] }) => first.isProblem);
   const notes = causes.filter(({ checks: [first] }) => first.result === "note");
   const verdict = wrap(
     prose(`${failures.length > 0 ? `${counted(failures.length, "failure")}: ` : ""}${formatVerdict(report)}`),
     columns,
   );
-  const kinds = groupsByKey(
-    report.checks,
-    ({ set }) => KINDS[set.type] ?? (set.schema.startsWith("ConsumerProtocol") ? "group data" : "stored data"),
-  );
+  const kinds = groupsByKey(report.checks, ({ set }) => nameKind(set));
   const rows = [...kinds].map(([kind, results]) => {
     const { timeout: _, ...counts } = countResults(results);
     return { vectors: kind, ...counts };
@@ -63,7 +61,13 @@ export function formatCodecReport(report: CodecReport, columns: number | undefin
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
-function formatFailure(
+/** Returns the row of the table that a set of vectors counts in. */
+export function nameKind({ type, schema }: VectorSet): string {
+  return KINDS[type] ?? (schema.startsWith("ConsumerProtocol") ? "group data" : "stored data");
+}
+
+/** Returns the evidence for a cause. */
+export function formatFailure(
   { checks, bytes, field, byteOffset, messages, patterns, command }: CodecCause,
   paragraph: Paragraph,
 ): string {
@@ -89,7 +93,8 @@ function formatFailure(
   return lines.filter(Boolean).join("\n");
 }
 
-function formatNote({ checks, field }: CodecCause, paragraph: Paragraph): string {
+/** Returns the text of notes that have one cause. */
+export function formatNote({ checks, field }: CodecCause, paragraph: Paragraph): string {
   const [{ id, vector, deviation }] = checks;
   const start = deviation!.path ? `${field}:` : describeVector(vector);
   const others = checks.length > 1 ? ` The same in ${counted(checks.length - 1, "more vector")}.` : "";

@@ -1,0 +1,90 @@
+import {
+  type BrokerCause,
+  type BrokerEntry,
+  type BrokerReport,
+  listSymptomKeys,
+} from "../../../../conformance/broker/index.ts";
+import { counted } from "../../../../core/text/index.ts";
+import { ForcedStop } from "../../../io/interruptible.ts";
+import { wrap } from "../../../io/wrap.ts";
+import type { ConformanceFlags } from "../flags.ts";
+import type { FailureNews, Overview, OverviewEntry, PlacedCheck } from "../overview/overview.ts";
+import { CONTROLLER, describeMissingApis, formatNotes } from "./broker-text.ts";
+import { listHints } from "./cause-text.ts";
+import { describeLeftOut } from "./consent.ts";
+import { failureText } from "./failure-text.ts";
+
+const CAPTION = "kwire imitated these libraries. Numbers point to the list below.";
+const ROWS: Readonly<Record<string, string>> = {
+  bytes: "responses decode",
+  manners: "connections",
+  behaviour: "values and errors",
+};
+
+/** Returns what `kwire test broker` says. */
+export function describeBroker(report: BrokerReport, flags: ConformanceFlags, columns: number | undefined): Overview {
+  const { address = "The broker", checks, uncompared, isController, error, prefix } = report;
+  const uses = report.listUses();
+  const causes = report.listCauses();
+  const unexplained = uses.find(
+    ({ cell, check }) => !check.obstacle && !check.isKnown && ["stops", "unclear"].includes(cell),
+  );
+  const caveats = [
+    isController && CONTROLLER,
+    unexplained !== undefined && `${unexplained.id}: ${unexplained.check.reason}.`,
+    uncompared.length > 0 &&
+      `kwire gave up comparing ${counted(uncompared.length, "value")}, such as ${uncompared[0]!.subject}. So a check may have passed with a wrong one.`,
+    flags.verbose === true && !isController && describeMissingApis(report.listMissingApis()),
+    error instanceof ForcedStop && `Topics, groups and ACLs that start with ${prefix} may be left.`,
+  ];
+  const ofUses = uses.map(
+    ({ use, profile, check }): PlacedCheck => ({ row: use.title, column: profile.name, check, isAlone: true }),
+  );
+  const ofLevels = checks.flatMap((check) => {
+    const row = ROWS[check.id.split("/")[0]!];
+    return row ? { row, column: "", check } : [];
+  });
+  return {
+    subject: address,
+    opening: describeLeftOut(report, flags, columns),
+    table: uses.length > 0 ? ofUses : ofLevels,
+    caption:
+      uses.length === 0
+        ? undefined
+        : causes.some((cause) => cause.uses.length > 0)
+          ? CAPTION
+          : "kwire imitated these libraries.",
+    entries: causes.map((cause) => toEntry(cause, columns)),
+    caveats: caveats.filter((caveat): caveat is string => Boolean(caveat)),
+    formatNotes: () => formatNotes(checks).map((note) => wrap(note, columns)),
+  };
+}
+
+function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined): OverviewEntry {
+  const { title, effect, example, checks, uses, blocked, harm } = cause;
+  // What Kafka does says when the fault shows. A broken response or a crash is wrong in any case.
+  const needsSituation = !["crash", "unreadable"].includes(harm) && !cause.hasTrait && !example.id.startsWith("bytes/");
+  const rule = needsSituation ? example.failure?.rule.text : undefined;
+  return {
+    title,
+    explanation: [...listHints(cause), ...(rule ? [rule] : []), ...(rule && !cause.losesData ? [] : [effect])].join(
+      " ",
+    ),
+    example: { id: example.id, command: example.checkCommand },
+    checks: [...checks, ...uses],
+    blockedCount: blocked.length,
+    formatDetails: () => failureText(cause, "", columns),
+  };
+}
+
+/** A cause is new if this is its only check so far. */
+export function describeBrokerNews(report: BrokerReport, check: BrokerEntry): FailureNews[] {
+  const isNew = ({ example, checks, uses }: BrokerCause): boolean =>
+    example.id === check.id && checks.length + uses.length <= 1;
+  const listTitles = (): string[] =>
+    report
+      .listCauses()
+      .filter(isNew)
+      .map(({ title }) => title);
+  return listSymptomKeys(check).map((key) => ({ key, listTitles }));
+}

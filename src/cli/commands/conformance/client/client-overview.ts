@@ -1,0 +1,46 @@
+import { type ClientEntry, type ClientReport, listClientCauses } from "../../../../conformance/client/index.ts";
+import type { Reported } from "../../../../conformance/shared/index.ts";
+import type { Some } from "../../../../core/collections/index.ts";
+import type { FailureNews, Overview, OverviewEntry } from "../overview/overview.ts";
+import { createParagraph } from "../report-parts.ts";
+import { describeUnreportedFlaws, formatFailure, formatNotes, listRemarks } from "./client-text.ts";
+
+const NEW_NOTE = "The library does something legal that applications may not expect.";
+
+/** Returns what `kwire test client` says. */
+export function describeClient(report: ClientReport, columns: number | undefined): Overview {
+  const { checks } = report;
+  const paragraph = createParagraph(columns);
+  const toEntry = (title: string, failures: Some<Reported<ClientEntry>>): OverviewEntry => ({
+    title,
+    explanation: failures[0].reason!,
+    example: failures[0],
+    checks: failures,
+    formatDetails: () => formatFailure(failures, paragraph),
+  });
+  const newNotes = checks.filter(({ result, isProblem }) => result === "note" && isProblem);
+  return {
+    subject: "Your client",
+    table: checks.flatMap((check) => {
+      const [column, row] = check.id.split("/") as [string, string];
+      return check.check.path ? [] : { row, column, check };
+    }),
+    entries: [
+      ...report.listCauses().map(({ title, failures }) => toEntry(title, failures)),
+      ...newNotes.map((note) => toEntry(NEW_NOTE, [note])),
+    ],
+    caveats: describeUnreportedFlaws(checks),
+    formatNotes: () => [
+      ...formatNotes(
+        checks.filter(({ isProblem }) => !isProblem),
+        paragraph,
+      ),
+      ...listRemarks(checks).map((remark) => paragraph(remark)),
+    ],
+  };
+}
+
+/** Returns the causes of one result. */
+export function describeClientNews(check: ClientEntry): FailureNews[] {
+  return listClientCauses([check]).map(({ key, title }) => ({ key, listTitles: () => [title] }));
+}

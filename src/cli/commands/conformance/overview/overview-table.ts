@@ -1,0 +1,67 @@
+import { hasFailed } from "../../../../conformance/shared/index.ts";
+import { groupsByKey } from "../../../../core/collections/index.ts";
+import { counted } from "../../../../core/text/index.ts";
+import { oneLine, style } from "../../../io/style.ts";
+import { widest } from "../../../io/table.ts";
+import type { OverviewEntry, PlacedCheck } from "./overview.ts";
+
+const GAP = "  ";
+const SHOWN_NUMBERS = 2;
+
+interface OverviewCell {
+  text: string;
+  colour?: Parameters<typeof style>[0];
+}
+
+/** Returns the table of results, or nothing if it has only one cell. A failure has the number of its entry. */
+export function formatOverviewTable(placed: readonly PlacedCheck[], entries: readonly OverviewEntry[]): string {
+  const rows = [...new Set(placed.map(({ row }) => row))];
+  const columns = [...groupsByKey(placed, ({ column }) => column)];
+  if (rows.length * columns.length < 2) return "";
+  const idsOfEntries = entries.map(({ checks }) => new Set(checks.map(({ id }) => id)));
+  const resultColumns = columns.map(([name, ofColumn]): OverviewCell[] => {
+    const cells = groupsByKey(ofColumn, ({ row }) => row);
+    return [{ text: name, colour: "bold" }, ...rows.map((row) => describeCell(cells.get(row) ?? [], idsOfEntries))];
+  });
+  const padded = [["", ...rows].map((row) => ({ text: oneLine(row) })), ...resultColumns].map(padCells);
+  const lines = padded[0]!.map((_, line) =>
+    padded
+      .map((column) => column[line])
+      .join(GAP)
+      .trimEnd(),
+  );
+  return lines.filter(Boolean).join("\n");
+}
+
+function padCells(cells: readonly OverviewCell[]): string[] {
+  const width = widest(cells.map(({ text }) => text));
+  return cells.map(
+    ({ text, colour }) => (colour && text ? style(colour, text) : text) + " ".repeat(width - text.length),
+  );
+}
+
+function describeCell(placed: readonly PlacedCheck[], idsOfEntries: readonly ReadonlySet<string>[]): OverviewCell {
+  if (placed.length === 0) return { text: "" };
+  const checks = placed.map(({ check }) => check);
+  const { isAlone } = placed[0]!;
+  const judged = checks.filter(({ result }) => result !== "skipped" && result !== "absent");
+  if (judged.length === 0)
+    return { text: checks.some(({ result }) => result === "skipped") ? "skipped" : "not applicable", colour: "gray" };
+  const numbers = idsOfEntries.flatMap((ids, index) => (judged.some(({ id }) => ids.has(id)) ? index + 1 : []));
+  const more = numbers.length > SHOWN_NUMBERS ? ", …" : "";
+  const pointer = numbers.length > 0 ? ` (${numbers.slice(0, SHOWN_NUMBERS).join(", ")}${more})` : "";
+  const failed = judged.filter((check) => hasFailed(check) || check.isProblem);
+  if (failed.length > 0) {
+    const text = isAlone ? "failed" : `${failed.length} of ${judged.length} failed`;
+    return failed.every(({ isKnown }) => isKnown)
+      ? { text: isAlone ? "known failure" : `${text} (known)`, colour: "yellow" }
+      : { text: text + pointer, colour: "red" };
+  }
+  const noteCount = judged.filter(({ result }) => result === "note").length;
+  if (isAlone)
+    return noteCount > 0 ? { text: `unclear${pointer}`, colour: "yellow" } : { text: "passed", colour: "green" };
+  return {
+    text: `${judged.length - noteCount} passed${noteCount > 0 ? `, ${counted(noteCount, "note")}` : ""}`,
+    colour: "green",
+  };
+}

@@ -1,0 +1,115 @@
+import { countResults, hasFailed, type SuiteReport } from "../../../../conformance/shared/index.ts";
+import { groupsByKey } from "../../../../core/collections/index.ts";
+import { counted } from "../../../../core/text/index.ts";
+import { oneLine, style } from "../../../io/style.ts";
+import { prose, wrap } from "../../../io/wrap.ts";
+import type { ConformanceFlags } from "../flags.ts";
+import { formatToCopy } from "../report-parts.ts";
+import type { Overview, OverviewEntry } from "./overview.ts";
+import { formatOverviewTable } from "./overview-table.ts";
+
+const SHOWN_ENTRIES = 5;
+/** A library's error can be any text. The details have all of it. */
+const LONGEST_SENTENCES = 240;
+const INDENT = "    ";
+
+/** Returns the report of `kwire test`. `--only` adds the details, and `--verbose` everything else. */
+export function formatOverview(
+  report: SuiteReport,
+  overview: Overview,
+  flags: ConformanceFlags,
+  columns: number | undefined,
+): string {
+  const { opening, entries, caption, caveats } = overview;
+  const paragraph = (text: string): string => wrap(prose(text), columns);
+  const hasDetails = Boolean(flags.verbose || flags.only || flags.case);
+  const limit = flags.verbose ? Infinity : SHOWN_ENTRIES;
+  const shown = entries.slice(0, limit);
+  const table = formatOverviewTable(overview.table, entries);
+  const notes = hasDetails ? overview.formatNotes() : [];
+  const unchecked = hasDetails ? listUnchecked(report) : [];
+  const hidesNotes = hasDetails
+    ? Math.max(notes.length, unchecked.length) > limit
+    : report.checks.some(({ result }) => result !== "pass");
+  const command = !hasDetails && entries[0]?.example.command;
+  const ending = [
+    ...caveats.map((caveat) => paragraph(oneLine(caveat))),
+    entries.length > shown.length
+      ? paragraph(`${counted(entries.length - shown.length, "more thing")} to fix. To see everything, add --verbose.`)
+      : hidesNotes && paragraph("To see everything, add --verbose."),
+    command && `For the details${entries.length > 1 ? " of the first" : ""}, run:\n${formatToCopy(command)}`,
+  ];
+  const parts = [
+    opening,
+    formatResult(report, overview).map(paragraph).join("\n"),
+    table && [table, ...(caption ? [paragraph(caption)] : [])].join("\n"),
+    shown.map((entry, index) => formatEntry(entry, index + 1, columns)).join("\n"),
+    ...(hasDetails
+      ? shown.map((entry, index) => `${shown.length > 1 ? `${index + 1}. ` : ""}${entry.formatDetails()}`)
+      : []),
+    notes.slice(0, limit).join("\n"),
+    unchecked.slice(0, limit).map(paragraph).join("\n"),
+    ending.filter(Boolean).join("\n"),
+  ];
+  return `${parts.filter(Boolean).join("\n\n")}\n`;
+}
+
+function formatResult({ checks, scope, error }: SuiteReport, { subject, entries, table, opening }: Overview): string[] {
+  const knownCount = checks.filter((check) => hasFailed(check) && check.isKnown).length;
+  const { pass, note, fail, timeout, absent, skipped } = countResults(
+    checks.filter((check) => !hasFailed(check) || !check.isKnown),
+  );
+  const unclearCount = table.filter(({ isAlone, check }) => isAlone && check.result === "note").length;
+  const counts = [
+    `${counted(pass, "check")} passed`,
+    fail > 0 && `${fail} failed`,
+    timeout > 0 && `${timeout} timed out`,
+    knownCount > 0 && counted(knownCount, "known failure"),
+    unclearCount > 0 && `${unclearCount} unclear`,
+    note > unclearCount && counted(note - unclearCount, "note"),
+    skipped > 0 && `${skipped} skipped`,
+    absent > 0 && `${absent} not applicable`,
+  ];
+  const problems = checks.filter(({ isProblem }) => isProblem);
+  const isPartial = Boolean(error || opening);
+  let answer = `has no ${knownCount > 0 ? "new " : ""}failure${isPartial ? " in the checks that ran" : ""}`;
+  if (problems.length > 0) answer = "has failed";
+  if (entries.length > 0) answer = `has ${counted(entries.length, "thing")} to fix`;
+  const colour = problems.length > 0 ? "red" : isPartial || entries.length > 0 ? "yellow" : "green";
+  const strictness = problems.some(({ result }) => result === "skipped")
+    ? " With --strict, a skipped check fails the run."
+    : "";
+  return [
+    style(colour, oneLine(`${subject} ${answer} (${scope}).`)),
+    `${counts.filter(Boolean).join(", ")}.${strictness}`,
+  ];
+}
+
+function formatEntry(entry: OverviewEntry, number: number, columns: number | undefined): string {
+  const { title, explanation, example, checks, blockedCount = 0 } = entry;
+  const others = checks.length > 1 ? ` and ${counted(checks.length - 1, "more check")}` : "";
+  const blocked = blockedCount > 0 ? `; blocks ${counted(blockedCount, "check")}` : "";
+  const lines = [
+    `${style("bold", shorten(title))} ${shorten(explanation)}`,
+    style("gray", oneLine(`In ${example.id}${others}${blocked}`)),
+  ];
+  return (
+    `${number}. `.padStart(INDENT.length) +
+    wrap(lines.map((line) => INDENT + prose(line)).join("\n"), columns).trimStart()
+  );
+}
+
+/** Makes a text fit into a few lines. */
+export function shorten(text: string): string {
+  return oneLine(text.length > LONGEST_SENTENCES ? `${text.slice(0, LONGEST_SENTENCES)}…` : text);
+}
+
+function listUnchecked({ checks }: SuiteReport): string[] {
+  return Object.entries({ skipped: "skipped", absent: "not applicable" }).flatMap(([kind, words]) => {
+    const groups = groupsByKey(
+      checks.filter(({ result }) => result === kind),
+      ({ reason, deviation }) => reason ?? deviation?.reason,
+    );
+    return [...groups].map(([reason, { length }]) => oneLine(`${length} ${words}: ${reason}`));
+  });
+}

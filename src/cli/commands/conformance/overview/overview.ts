@@ -1,0 +1,46 @@
+import type { BasicResult, Reported } from "../../../../conformance/shared/index.ts";
+
+/** One thing to fix. */
+export interface OverviewEntry {
+  /** One sentence. */
+  title: string;
+  explanation: string;
+  /** The check that shows it best, and the command that runs that check again. */
+  example: { id: string; command: string | undefined };
+  /** The checks that it fails, or makes unclear. */
+  checks: readonly BasicResult[];
+  blockedCount?: number;
+  formatDetails(): string;
+}
+
+/** A result's place in the table. */
+export interface PlacedCheck {
+  row: string;
+  column: string;
+  check: Reported<BasicResult>;
+  /** Whether it has its cell to itself, in any run. Such a note means that the result is unclear. */
+  isAlone?: boolean;
+}
+
+/** What `kwire test` says of a broker, a client or a codec. */
+export interface Overview {
+  /** Begins the first sentence. */
+  subject: string;
+  /** Comes before the result. */
+  opening?: string | undefined;
+  table: PlacedCheck[];
+  caption?: string | undefined;
+  /** The worst comes first. */
+  entries: OverviewEntry[];
+  /** Sentences that limit what the result means. */
+  caveats: string[];
+  /** Returns the notes, which fail nothing. */
+  formatNotes(): string[];
+}
+
+/** A failure, as it is named during a run. Those with the same key are named once. */
+export interface FailureNews {
+  key: string;
+  /** Returns nothing if the failure only follows from an earlier one. */
+  listTitles(): string[];
+}

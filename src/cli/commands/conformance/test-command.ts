@@ -1,0 +1,70 @@
+import { type Command, Option } from "commander";
+import type { Terminal } from "../../io/terminal.ts";
+import { ADD_SCHEMAS_OPTION, RELEASE_OPTION, SCHEMAS_OPTION } from "../arguments.ts";
+import { addBrokerFlags, parseSeconds } from "../send/broker-flags.ts";
+import type { ConformanceFlags, TestSubject } from "./flags.ts";
+import { SUBJECT_HELP, TEST_HELP } from "./help.ts";
+import { createOptions } from "./options.ts";
+import { startTest } from "./start-test.ts";
+import { checkAdapterCall, checkBrokerCall, rejectUnknownSubject } from "./wrong-calls.ts";
+
+const TIMEOUT_HELP = {
+  client: "how long a check may stall; 30 by default",
+  codec: "how long a reply may take; 30 by default",
+};
+
+/** Adds `kwire test`. */
+export function addTest(program: Command, terminal: Terminal): void {
+  const listWords = (): string[] => (program as Command & { rawArgs: string[] }).rawArgs;
+  const parent = program
+    .command("test")
+    .description("Check whether a broker, client or codec follows the protocol.")
+    .usage("broker|client|codec …")
+    .helpCommand(false)
+    .addHelpText("after", TEST_HELP);
+  for (const subject of ["broker", "client", "codec"] as const) {
+    const command = createCommand(parent, subject);
+    command.action(() => {
+      const flags: ConformanceFlags = {
+        ...command.opts(),
+        client: subject === "client",
+        codec: subject === "codec",
+        testWords: listWords(),
+      };
+      (subject === "broker" ? checkBrokerCall : checkAdapterCall)(command, flags);
+      return startTest(terminal, command, flags);
+    });
+  }
+  parent.allowUnknownOption().allowExcessArguments();
+  parent.action(() =>
+    parent.args.length > 0 ? rejectUnknownSubject(listWords().slice(1)) : parent.help({ error: true }),
+  );
+}
+
+function createCommand(parent: Command, subject: TestSubject): Command {
+  const { description, text } = SUBJECT_HELP[subject];
+  const command = parent.command(subject).description(description).allowExcessArguments().addHelpText("after", text);
+  if (subject === "broker")
+    command.addOption(
+      new Option("--allow-changes", "let kwire create and delete topics and groups").implies({ write: true }),
+    );
+  command.option("--verbose", "print every failure, with its details");
+  for (const { option } of createOptions(subject)) command.addOption(option);
+  if (subject === "broker") return addConnection(command.usage("<host:port> [options]"));
+  command.option("--timeout <seconds>", TIMEOUT_HELP[subject], parseSeconds);
+  if (subject === "codec")
+    for (const option of [SCHEMAS_OPTION, ADD_SCHEMAS_OPTION, RELEASE_OPTION]) command.addOption(Object.create(option));
+  // Without `--`, an unknown option may be the adapter's. The argument's name makes a shell complete files.
+  return command.usage("[options] -- <command…>").argument("[program-file...]").allowUnknownOption();
+}
+
+/** The help leaves out the flags for TLS and logins, but a shell completes them. */
+function addConnection(command: Command): Command {
+  command.addOption(new Option("--to <host:port>").hideHelp()).addOption(new Option("--write").hideHelp());
+  const isShown = ({ helpGroupHeading, long }: Option): boolean =>
+    helpGroupHeading !== "Connection:" || long === "--timeout";
+  return addBrokerFlags(command).configureHelp({
+    groupItems: (_all, visible) =>
+      new Map([["Options:", visible.filter((item) => item instanceof Option && isShown(item))]]),
+  });
+}
