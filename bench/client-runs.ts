@@ -22,10 +22,17 @@ export interface MeasuredRun {
 
 const KWIRE = join(import.meta.dirname, "../dist/bin/kwire.cjs");
 
-/** @throws Error if the run has no verdict */
-export async function measureRun(flags: readonly string[], adapter: readonly string[]): Promise<MeasuredRun> {
+/**
+ * @param kwire the file that Node runs, by default this checkout's build
+ * @throws Error if the run has no verdict
+ */
+export async function measureRun(
+  flags: readonly string[],
+  adapter: readonly string[],
+  kwire: string = KWIRE,
+): Promise<MeasuredRun> {
   const startedAt = performance.now();
-  const child = spawn(process.execPath, [KWIRE, "conformance", "--client", "--json", ...flags, "--", ...adapter]);
+  const child = spawn(process.execPath, [kwire, "conformance", "--client", "--json", ...flags, "--", ...adapter]);
   const memory: number[] = [];
   const timer = setInterval(async () => {
     const status = await readFile(`/proc/${child.pid}/status`, "utf8").catch(() => "");

@@ -1,8 +1,13 @@
+import { sumOf } from "../../core/collections/index.ts";
 import { type ClusterFault, parseFault } from "../cluster/index.ts";
 import type { ClientCheck } from "./check.ts";
+import type { ConsumerCase } from "./consumer-check.ts";
+import type { ProducerCase } from "./producer-check.ts";
 
 /** Rough waits of a client. Only the order that they give matters. */
-const WAIT_MS = { hungNode: 30_000, requestTimeout: 5000, retry: 1000, group: 1000 };
+const WAIT_MS = { hungNode: 30_000, requestTimeout: 5000 };
+/** Before a retry, a producer often waits for its next metadata. */
+const RETRY_MS = { produce: 3000, consume: 1000 };
 
 /**
  * Yields the longest checks first, so that a run doesn't end with one check that waits.
@@ -24,13 +29,16 @@ export function* takeLongestFirst(
   }
 }
 
-function estimateWaitMs({ action, faults = [] }: ClientCheck): number {
-  const faultsMs = faults.reduce((sum, line) => sum + estimateFaultMs(parseFault(line)), 0);
-  return faultsMs + (action === "consume" ? WAIT_MS.group : 0);
+function estimateWaitMs(check: ClientCheck & Partial<ProducerCase & ConsumerCase>): number {
+  const { action, faults = [], rounds = [], prepare, run } = check;
+  // Code doesn't show its faults, so it counts as one.
+  const faultCount = faults.length + (prepare || run ? 1 : 0);
+  const faultsMs = sumOf(faults, (line) => estimateFaultMs(parseFault(line)));
+  return faultsMs + faultCount * RETRY_MS[action] + sumOf(rounds, ({ pauseMs = 0 }) => pauseMs);
 }
 
 function estimateFaultMs({ word, kind, amount }: ClusterFault): number {
   if (word === "hang") return WAIT_MS.hungNode;
   if (kind.needsTimeout) return WAIT_MS.requestTimeout;
-  return WAIT_MS.retry + (kind.value === "duration" ? amount : 0);
+  return kind.value === "duration" ? amount : 0;
 }

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { availableParallelism, cpus } from "node:os";
+import { cpus } from "node:os";
 
 /** What the machine has to spare. */
 export interface MachineLoad {
@@ -31,8 +31,8 @@ export function hasSpareCapacity({ idleShare, loopShare, freeBytes }: MachineLoa
  * Returns a function that measures the load since its last call.
  * All work on the machine counts against the cores that kwire may use, so a container never takes its host's idle cores for its own.
  */
-export function watchLoad(readFile: SystemFileReader = readSystemFile): () => MachineLoad {
-  const allowedCores = Math.min(availableParallelism(), readCpuQuota(readFile));
+export function watchLoad(cores: number, readFile: SystemFileReader = readSystemFile): () => MachineLoad {
+  const allowedCores = Math.min(cores, readCpuQuota(readFile));
   const readCounters = () => ({
     time: performance.now(),
     idleTimes: readIdleTimes(readFile),

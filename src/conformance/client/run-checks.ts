@@ -8,11 +8,13 @@ import { takeLongestFirst } from "./check-order.ts";
 import { type AdapterSettings, CheckRun } from "./check-run.ts";
 import { type ControlResults, compareWithControls, listRelyingResults } from "./controls.ts";
 import { type JobLimits, runInPool } from "./job-pool.ts";
-import { hasSpareCapacity, watchLoad } from "./machine-load.ts";
+import { hasSpareCapacity, type MachineLoad, watchLoad } from "./machine-load.ts";
 
 interface ClientRunOptions extends AdapterSettings {
   /** How many checks run at once, in the given order. Without it, the longest start first, and the machine's load decides. */
   jobs: number | undefined;
+  /** Replaces the measurement of this machine. */
+  measureLoad?(): MachineLoad;
   /** Whether to add the failure of a check that isn't chosen, because it owns a flaw of a chosen one. */
   shouldAddOwner?(owner: ClientCheck, flawed: ClientCheck): boolean;
   /** Gets each result as it comes, with the run that has its traffic and its log. */
@@ -67,7 +69,7 @@ export async function runClientChecks(checks: readonly ClientCheck[], options: C
   if (first) await runAndReport(first);
   const hasPassed = (action: ClientCheck["action"]): boolean => countResultsOf(results, action, "pass") > 0;
   const queue = options.jobs ? others.values() : takeLongestFirst(others, hasPassed);
-  const limits = chooseLimits(options.jobs, unreported);
+  const limits = chooseLimits(options, unreported);
   await runInPool(queue, (check) => runAndReport(check).catch((error) => stop.abort(error)), limits);
   stop.signal.throwIfAborted();
   // This comes last and in a fixed order, so that timing doesn't decide which checks are added.
@@ -86,11 +88,13 @@ export function followInterrupt(signal: AbortSignal): AbortController {
   return stop;
 }
 
-function chooseLimits(jobs: number | undefined, runs: ReadonlyMap<ClientCheck, CheckRun>): JobLimits {
+function chooseLimits(
+  { jobs, measureLoad = watchLoad(availableParallelism()) }: ClientRunOptions,
+  runs: ReadonlyMap<ClientCheck, CheckRun>,
+): JobLimits {
   if (jobs) return { min: jobs, max: jobs, hasRoom: () => false };
   const cores = Math.min(MAX_CORES, availableParallelism());
   const min = cores * JOBS_PER_CORE.min;
-  const measureLoad = watchLoad();
   // An adapter that waits for a lock or a disk before its first request leaves the cores idle, and more would only queue.
   const countStarting = (): number => [...runs.values()].filter((run) => run.transcript.calls.length === 0).length;
   return {
