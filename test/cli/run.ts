@@ -37,6 +37,8 @@ export interface RunOptions {
   /** Whether its outputs are terminals with colours. */
   isTTY?: boolean;
   columns?: number;
+  /** Whether the input comes from a terminal. */
+  isTyped?: boolean;
 }
 
 /** Runs `kwire` in this process. */
@@ -53,11 +55,12 @@ export async function kwire(
 export async function kwireBytes(
   args: readonly string[],
   input: string | Uint8Array = "",
-  { isTTY = false, columns }: RunOptions = {},
+  { isTTY = false, columns, isTyped }: RunOptions = {},
 ): Promise<{ stdout: Buffer; stderr: string; code: number }> {
   const [stdout, stderr] = [new Sink(isTTY), new Sink(isTTY)];
   if (columns) stdout.columns = stderr.columns = columns;
   const stdin = Readable.from(input.length === 0 ? [] : [Buffer.from(input as string)]);
+  if (isTyped) Object.assign(stdin, { isTTY: true });
   const code = await run(args, new Terminal({ stdin, stdout, stderr, colours: true }));
   return { stdout: stdout.bytes, stderr: stderr.bytes.toString(), code };
 }

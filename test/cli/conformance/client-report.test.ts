@@ -137,3 +137,8 @@ test("a pass that becomes a note isn't lost, and stays in the baseline", async (
   await checkModel(`--only ${NOTE} --baseline ${path} --update-baseline -- model`);
   expect(readFileSync(path, "utf8")).toBe(text);
 });
+
+test("kwire test client names each cause as it happens, and then lists them", async () => {
+  const run = await checkModel(`${MIXED} --jobs 1 --fail-on-notes ${BUGS}`, { columns: 80 }, ["test", "client"]);
+  await expect(formatRun(run)).toMatchFileSnapshot("golden/test-client.txt");
+});

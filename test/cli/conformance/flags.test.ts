@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { chooseSuite, readAdapterOptions } from "../../../src/cli/commands/conformance/flags.ts";
+import { readAdapterOptions } from "../../../src/cli/commands/conformance/adapter-options.ts";
+import { chooseSuite } from "../../../src/cli/commands/conformance/choose-suite.ts";
 import { showProgress } from "../../../src/cli/commands/conformance/progress.ts";
 import { listSome } from "../../../src/cli/commands/conformance/report-parts.ts";
 import type { Terminal } from "../../../src/cli/io/terminal.ts";
@@ -8,14 +9,14 @@ import { kwire } from "../run.ts";
 
 afterEach(() => vi.useRealTimers());
 
-test.each(["client", "codec"])("the help for --%s has only its own flags and examples", async (subject) => {
-  const { stdout } = await kwire(["conformance", `--${subject}`, "--help"], "", { columns: 120 });
+test.each(["broker", "client", "codec"])("the help of test %s has only its own flags and examples", async (subject) => {
+  const { stdout } = await kwire(["test", subject, "--help"], "", { columns: 80 });
   await expect(stdout).toMatchFileSnapshot(`golden/help-${subject}.txt`);
 });
 
-test("the help for a broker has the flags of all three, in groups", async () => {
+test("the help of conformance has the flags of all three, in groups", async () => {
   const { stdout } = await kwire(["conformance", "--help"], "", { columns: 120 });
-  await expect(stdout).toMatchFileSnapshot("golden/help-broker.txt");
+  await expect(stdout).toMatchFileSnapshot("golden/help-conformance.txt");
 });
 
 // Each row has flags that are refused, and similar ones that are accepted.
@@ -36,7 +37,7 @@ test.each([
   ["--client --case a.case --suite 1", "--client --suite 1", "--suite"],
   ["--client a.case", "--client -- node a.case", "put --case before each file, or give it their folder"],
   ["--client --release 4.0", "--client --timeout 5", "--release needs --codec"],
-  ["--jobs 1", "--client --jobs 1", "--jobs needs --client or --codec"],
+  ["--save a", "--client --save a", "--save needs --client or --codec"],
   ["--client --to a:1", "--client", "--to is for a broker, and doesn't go with --client"],
   [
     "--client --only consumer/sticky",
@@ -55,7 +56,7 @@ test.each([
 });
 
 test("the suite is 1 by default, and at most the latest", () => {
-  expect([{}, { suite: "latest" }, { suite: "12" }].map((flags) => chooseSuite(flags, 12))).toEqual([1, 12, 12]);
+  expect([{}, { suite: "latest" }, { suite: "12" }].map((flags) => chooseSuite(flags, 12).suite)).toEqual([1, 12, 12]);
   for (const suite of ["13", "0", "1.5", "+1"])
     expect(() => chooseSuite({ suite }, 12)).toThrow(`--suite: expected 1 to 12 or latest, got "${suite}"`);
   expect(() => chooseSuite({ suite: "2" }, 1)).toThrow("expected 1 or latest");
@@ -78,13 +79,13 @@ test.each([true, false])("with a status line: %s, progress counts failures and t
   const report = showProgress(terminal as unknown as Terminal);
   for (const result of ["pass", "fail", "timeout", "note"]) {
     vi.advanceTimersByTime(2500);
-    report({ id: result, result }, 4);
+    report({ result }, 4);
   }
   const lines = [
-    "1 of 4 checks, 0 failed: pass",
-    "2 of 4 checks, 1 failed: fail",
-    "3 of 4 checks, 1 failed, 1 timed out: timeout",
-    "4 of 4 checks, 1 failed, 1 timed out: note",
+    "1 of 4 checks, 0 failed",
+    "2 of 4 checks, 1 failed",
+    "3 of 4 checks, 1 failed, 1 timed out",
+    "4 of 4 checks, 1 failed, 1 timed out",
   ];
   // Without one, a line is printed every five seconds.
   expect([statuses, notes]).toEqual(hasStatusLine ? [lines, []] : [[], [lines[1], lines[3]]]);
@@ -93,7 +94,7 @@ test.each([true, false])("with a status line: %s, progress counts failures and t
 test("progress is updated at most a thousand times", () => {
   const showStatus = vi.fn(() => true);
   const report = showProgress({ showStatus } as unknown as Terminal);
-  for (let done = 0; done < 3000; done++) report({ id: "a", result: "pass" }, 3000);
+  for (let done = 0; done < 3000; done++) report({ result: "pass" }, 3000);
   expect(showStatus).toHaveBeenCalledTimes(1000);
 });
 

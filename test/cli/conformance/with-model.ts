@@ -7,7 +7,11 @@ import { kwire, type Run, type RunOptions } from "../run.ts";
 const PROGRESS = /^\d+ of \d+ checks, .*\n/gm;
 
 /** Runs `kwire conformance --client` with the model client. The words after `--` are its quirks. */
-export async function checkModel(words: string, options: RunOptions = {}): Promise<Run> {
+export async function checkModel(
+  words: string,
+  options: RunOptions = {},
+  command = ["conformance", "--client"],
+): Promise<Run> {
   await loadCodecs();
   const { run } = AdapterReport.prototype;
   const spy = vi.spyOn(AdapterReport.prototype, "run").mockImplementation(function (
@@ -17,7 +21,7 @@ export async function checkModel(words: string, options: RunOptions = {}): Promi
     return withModelAdapter(() => run.call(this, signal));
   });
   try {
-    const { stderr, ...rest } = await kwire(["conformance", "--client", ...words.split(" ")], "", options);
+    const { stderr, ...rest } = await kwire([...command, ...words.split(" ")], "", options);
     return { ...rest, stderr: stderr.replaceAll(PROGRESS, "") };
   } finally {
     spy.mockRestore();

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type BrokerCause, listCauses } from "../../../src/conformance/broker/causes/causes.ts";
+import { FACT_TEXTS } from "../../../src/conformance/broker/causes/fact-texts.ts";
 import { listSenders } from "../../../src/conformance/broker/census/senders.ts";
 import type { Body, CheckStep } from "../../../src/conformance/broker/check.ts";
 import { sendFrames } from "../../../src/conformance/broker/checks/connections.ts";
@@ -30,6 +31,7 @@ const WRONG_OFFSET: WrongRow = ["topics[0].partitions[0].offset", "0", "2"];
 function fail(name: string, api: ApiName, [row, expected, got]: WrongRow, details: Details = {}): CheckResult {
   const failure = {
     row,
+    request: Buffer.concat(Array(2).fill(requestFrame("ApiVersions", 0, {}, {}))),
     isNull: got === "null",
     reason: `expected ${expected}, got ${got}`,
     rows: { [OUTCOME]: RESPONDED, [row]: got },
@@ -93,14 +95,14 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^crash: .* takes the broker away from all clients\.$/, "Fetch", [OUTCOME, RESPONDED, CRASHED]],
   [/^open-access: Fetch is served without a valid login,/, "Fetch", [SERVED, "false", "true"]],
   [/^unreadable: Fetch returns records that don't decode.* may reject the response when they read records/, "Fetch", WRONG_OFFSET, { fault: "content" }],
-  [/^unreadable: two requests gets the wrong correlation ID,/, "Fetch", WRONG_OFFSET, { fault: "order", sent: "two requests", step: { connection: sendFrames() } }],
+  [/^unreadable: One of several requests on a connection gets the wrong correlation ID,/, "Fetch", WRONG_OFFSET, { fault: "order", sent: "two requests", step: { connection: sendFrames() } }],
   [/^refused: Fetch closes the connection,/, "Fetch", [OUTCOME, RESPONDED, CLOSED], { kafka: undefined }],
   [/^refused: Fetch closes the connection,/, "Fetch", [OUTCOME, RESPONDED, CLOSED], AWAITED],
   [/^refused: Fetch returns CORRUPT_MESSAGE,/, "Fetch", REFUSED, withInnerErrors("NONE (0)")],
   [/^refused: Fetch returns CORRUPT_MESSAGE,/, "Fetch", REFUSED, withInnerErrors("A (1)", "B (2)")],
   [/^refused: Fetch returns B,/, "Fetch", ["a.errorCode", "NONE (0)", "B (2)"], { kafka: { release: "4.4", rows: { "a.errorCode": "NONE (0)", "b.errorCode": "A (1)" } } }],
   [/^wrong-error: Fetch returns CORRUPT_MESSAGE for all entries at once, where Kafka gives each A,/, "Fetch", REFUSED, withInnerErrors("A (1)", "A (1)")],
-  [/^wrong-error: Fetch gets a response, where Kafka disconnects,/, "Fetch", [OUTCOME, CLOSED, RESPONDED]],
+  [/^wrong-error: Fetch keeps the connection open, where Kafka closes it,/, "Fetch", [OUTCOME, CLOSED, RESPONDED]],
   [/^wrong-error: Fetch returns unknown error \(999\) instead of INVALID_REQUEST,.* may react in the wrong way/, "Fetch", ["errorCode", "INVALID_REQUEST (42)", "unknown error (999)"]],
   [/^wrong-error: Fetch returns B instead of C,/, "Fetch", ["errorCode", "C (3)", "B (2)"], { kafka: { release: "4.4", rows: { errorCode: "C (3)", "a.errorCode": "A (1)" } } }],
   [/^wrong-data: Fetch returns the wrong `ids`,/, "Fetch", ["ids[10]", "1", "2"]],
@@ -111,7 +113,7 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^wrong-data: Fetch returns the wrong number of `records`,/, "Fetch", ["a.records.length", "3", "4"], AWAITED],
   [/^wrong-data: Fetch returns the wrong number of `topics`,/, "Fetch", ["a[10].topics.length", "3", "2"], AWAITED],
   [/^wrong-data: Fetch returns the wrong `errorCode`,/, "Fetch", REFUSED, { kafka: undefined }],
-  [/^wrong-data: Fetch differs from Kafka on "session",.* wrong information when they read records\.$/, "Fetch", ["(session)", "false", "true"]],
+  [/^wrong-data: Fetch returns the wrong `sessionId`,.* wrong information when they read records\.$/, "Fetch", ["(session)", "false", "true"]],
   [/^wrong-data: .*still open after its timeout.* A dead producer blocks/, "Fetch", WRONG_OFFSET, { isOverdue: true, step: { rule: "abort-after-timeout" } }],
   [/^wrong-data: .*stays after the rebalance timeout.* A dead member may keep/, "Heartbeat", ACCEPTED, { isOverdue: true, step: { rule: "expire-rebalance" } }],
   [/^wrong-data: .*a reassignment hasn't finished.* Operators can't move/, "Metadata", ACCEPTED, { isOverdue: true, step: { rule: "move-leader" } }],
@@ -332,4 +334,12 @@ describe("the senders", () => {
     ["three shapes differ", [failJoin(), pass(7, { groupId: "", protocolType: "" })]],
     ["the request is invalid", [failJoin(REFUSED, INVALID), pass(7)]],
   ])("aren't named if %s", (_, checks) => expect(findCauses(...checks)).toMatchObject([{ shapes: [], clients: [] }]));
+});
+
+test("each fact of a check has its own sentence", async () => {
+  const { default: recordings } = await import("../../../src/conformance/broker/recorded.json", {
+    with: { type: "json" },
+  });
+  const facts = new Set(recordings.flatMap(({ rows }) => Object.keys(rows).filter((row) => row.startsWith("("))));
+  expect([...facts].sort()).toEqual([...Object.keys(FACT_TEXTS), OUTCOME, SERVED, "(has waited)"].sort());
 });

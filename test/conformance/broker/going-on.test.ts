@@ -358,3 +358,11 @@ test("a repeated write isn't blamed on the versions after the first", async () =
   const { causes } = await testRoughBroker("write-versions", [NO_IDEMPOTENCE]);
   expect(causes).toMatchObject([{ title: "Produce stores a repeated batch again.", versions: null }]);
 });
+
+test("results don't depend on the number of jobs", async () => {
+  const ids = "records idempotence rebalance-follower offsets waiting/at-end record-errors";
+  const faults = [NO_HEADERS, DIRECT_JOINS, closeOn("OffsetCommit", 8)];
+  const { titles, failed, passed, skipped } = await testRoughBroker(ids, faults);
+  expect(titles).toHaveLength(3);
+  expect(await testRoughBroker(ids, faults, { jobs: 8 })).toMatchObject({ titles, failed, passed, skipped });
+});

@@ -74,7 +74,7 @@ test("the table has a column for each client, and a reason for each cell that do
         unlike Kafka's, in uses/kafkajs/write. kwire doesn't know whether the real
         library accepts that, so try it. (may stop 1 use)
 
-    STOPS uses/kafkajs/idempotent-write (cause 1)
+    FAIL uses/kafkajs/idempotent-write (cause 1)
       InitProducerId v1 returns UNKNOWN_SERVER_ERROR.
       Request: InitProducerId v1 {transactionalId: null, transactionTimeoutMs:
       60000}

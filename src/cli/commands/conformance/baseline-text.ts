@@ -5,29 +5,38 @@ import type { JunitCase } from "../../io/junit-xml.ts";
 import { oneLine, style } from "../../io/style.ts";
 import { prose, wrap } from "../../io/wrap.ts";
 import type { BaselineOutcome } from "./baseline-file.ts";
+import type { ConformanceFlags } from "./flags.ts";
 import { createParagraph, listSome } from "./report-parts.ts";
 
-const SHOWN_LOSSES = 20;
+/** The list of things to fix follows, and `kwire test` must fit both on a screen. */
+const SHOWN_LOSSES = { full: 20, short: 3 };
+const RESULT_WORDS: Partial<Record<LostCheck["result"], string>> = {
+  fail: "failed",
+  timeout: "timed out",
+  absent: "not applicable",
+};
 
 /** Returns the text before the report: what was lost, and then what was gained. */
 export function formatBaselineOutcome(
   outcome: BaselineOutcome,
   { checks }: SuiteReport,
+  { testWords, verbose }: ConformanceFlags,
   columns: number | undefined,
 ): string {
   const hidesFailures = checks.some((check) => hasFailed(check) && check.isKnown);
   const { updated, lost, gained, notes, notCompared } = outcome;
   const paragraph = createParagraph(columns);
-  const losses = groupsOf(lost, describeLoss);
+  const shownCount = verbose ? Infinity : SHOWN_LOSSES[testWords ? "short" : "full"];
+  const losses = groupsOf(lost, (check) => describeLoss(check));
   const lines = [
     formatBaselineVerdict(outcome, columns),
     ...losses
-      .slice(0, SHOWN_LOSSES)
+      .slice(0, shownCount)
       .flatMap((same) => [
         paragraph(`LOST ${listSome(same.map(({ id }) => id))}`),
-        paragraph(describeLoss(same[0]), "  "),
+        paragraph(describeLoss(same[0], testWords && RESULT_WORDS[same[0].result]), "  "),
       ]),
-    losses.length > SHOWN_LOSSES && `--json has all ${lost.length} lost checks.`,
+    losses.length > shownCount && `--json has all ${lost.length} lost checks.`,
     gained.length > 0 && paragraph(`GAINED ${listSome(gained)}`),
     notes.length > 0 && paragraph(`Now a note, which isn't a loss: ${listSome(notes)}`),
     notCompared > 0 &&
@@ -60,6 +69,6 @@ function summarize({ file, updated, lost, gained }: BaselineOutcome): string {
   return `${updated ? "Wrote" : "Compared with"} ${file}: ${counted(lost.length, "check")} lost, ${gained.length} gained`;
 }
 
-function describeLoss({ result, reason }: LostCheck): string {
-  return reason ? `${result}: ${reason}` : result;
+function describeLoss({ result, reason }: LostCheck, word: string = result): string {
+  return reason ? `${word}: ${reason}` : word;
 }

@@ -67,7 +67,7 @@ export async function runAndReport<Result extends BasicResult>(
   namer?.end();
   if (flags.json) await terminal.writeJson({ baseline, ...report.toJson() });
   else if (baseline) {
-    const changes = formatBaselineOutcome(baseline, report, terminal.columns);
+    const changes = formatBaselineOutcome(baseline, report, flags, terminal.columns);
     await terminal.write(`${changes}${formatText()}\n${formatBaselineVerdict(baseline, terminal.columns)}\n`);
   } else if (checks.length > 0) await terminal.write(formatEarlyEnd(report, flags, terminal.columns) + formatText());
   if (!baseline && flags.updateBaseline && (flags.json || checks.length === 0))

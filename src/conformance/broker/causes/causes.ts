@@ -156,7 +156,10 @@ function describeCause<Check extends CheckResult>(
   allChecks: readonly CheckResult[],
   answered: readonly DecodedFrame[],
 ): BrokerCause<Check> {
-  const stop = obstacles.find(({ check }) => check.result !== "note");
+  // A longer reason also tells what has followed.
+  const stop = obstacles
+    .toSorted((a, b) => a.check.reason!.length - b.check.reason!.length)
+    .find(({ check }) => check.result !== "note");
   const isLikeStop = ({ api, check, symptom }: BrokerFinding): boolean =>
     api === stop?.api && check.version === stop.check.version && symptom.harm === direct[0]!.symptom.harm;
   const shown = direct.find(isLikeStop) ?? direct[0] ?? stop ?? obstacles[0]!;

@@ -18,6 +18,7 @@ import {
 } from "../judge.ts";
 import { isInvalidRequest } from "../plan.ts";
 import type { UseSymptom } from "../uses/obstacle.ts";
+import { FACT_TEXTS } from "./fact-texts.ts";
 
 /** What a broker's fault does, from the worst down. */
 export const BROKER_HARMS = [
@@ -149,7 +150,8 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
   if (failure.isUnwanted) return createSymptom("Produce", "unreadable", "responds to a request with acks=0");
   if (fault) return describeFault(api, fault, failure.spareBytes);
   if (culprit) return createSymptom(culprit.api, "wrong-data", culprit.text);
-  if (row === OUTCOME && outcome === RESPONDED) return ofApi("wrong-error", "gets a response, where Kafka disconnects");
+  if (row === OUTCOME && outcome === RESPONDED)
+    return ofApi("wrong-error", "keeps the connection open, where Kafka closes it");
   if (row === OUTCOME && outcome === SILENT && isAwaited)
     return { ...ofApi("wrong-data", "waits on after Kafka would respond"), field: "lateResponse" };
   if (row === OUTCOME) {
@@ -180,7 +182,7 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
   if (row.startsWith("(")) {
     if (row === HAS_WAITED)
       return { ...ofApi("wrong-data", "waits where Kafka responds at once"), field: "lateResponse" };
-    return { ...ofApi("wrong-data", `differs from Kafka on "${row.slice(1, -1)}"`), field: "fact" };
+    return { ...ofApi("wrong-data", FACT_TEXTS[row] ?? "responds unlike Kafka"), field: "fact" };
   }
   if (field === "baseOffset" && step.rule === "store-once" && failure.surplusRecords! > 0)
     return { ...ofApi("wrong-data", "stores a repeated batch again"), field: step.rule };
@@ -196,7 +198,7 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
   return {
     ...ofApi(relation?.isUnreadable ? "unreadable" : "wrong-data", text),
     field,
-    losesData: showsLoss(api, failure),
+    losesData: !relation?.isUnreadable && showsLoss(api, failure),
   };
 }
 

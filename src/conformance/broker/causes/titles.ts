@@ -1,4 +1,6 @@
 import { counted } from "../../../core/text/index.ts";
+import { splitRequests } from "../../../live/client/index.ts";
+import type { CheckFailure } from "../judge.ts";
 import type { BrokerFinding } from "./findings.ts";
 import type { FailedTrait } from "./traits.ts";
 
@@ -12,7 +14,7 @@ export function formatTitle(
   if (preparation) return `${api} ${symptom.text} when kwire creates a topic`;
   if (!failure && symptom.harm === "crash") return `The broker ${symptom.text}`;
   if (!failure) return reason!.charAt(0).toUpperCase() + reason!.slice(1);
-  const subject = failure.step.connection?.kind === "frames" && !failure.isUnwanted ? failure.sent : api;
+  const subject = failure.step.connection?.kind === "frames" && !failure.isUnwanted ? nameFrames(failure) : api;
   const otherApis = listApis(sharing.filter((other) => other.api !== api && other.symptom.text === symptom.text));
   return `${subject} ${symptom.text}${otherApis ? ` (also ${otherApis})` : ""}`;
 }
@@ -24,6 +26,12 @@ export function formatTraitTitle(
 ): string {
   const share = failedCount === sentCount ? "All" : `${failedCount} of`;
   return `${share} ${sentCount} requests ${trait.text} fail (${listApis(findings)})`;
+}
+
+/** Names a check's own frames in the singular. The details list them. */
+function nameFrames({ request, sent, step }: CheckFailure): string {
+  if (step.rule === "acks-0") return "Produce with acks=0";
+  return splitRequests(request).length === 1 ? sent : "One of several requests on a connection";
 }
 
 function listApis(findings: readonly BrokerFinding[]): string {

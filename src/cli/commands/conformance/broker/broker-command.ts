@@ -74,7 +74,7 @@ function warnOfGaps(terminal: Terminal, report: BrokerReport, flags: Conformance
   if (report.leftovers.length > 0) terminal.warn(`could not remove ${report.leftovers.length} of ${names}${reason}`);
   if (!flags.testWords || flags.verbose) for (const line of listLeftovers(report)) terminal.note(line);
   if (report.prefix && flags.keep && flags.write) terminal.note(`Kept ${names}.`);
-  const leftOut = flags.testWords && flags.json && describeLeftOut(report, flags, undefined);
+  const leftOut = flags.testWords && flags.json && describeLeftOut(report, flags);
   if (leftOut) terminal.note(leftOut);
 }
 

@@ -24,6 +24,7 @@ const ROWS: Readonly<Record<string, string>> = {
 /** Returns what `kwire test broker` says. */
 export function describeBroker(report: BrokerReport, flags: ConformanceFlags, columns: number | undefined): Overview {
   const { address = "The broker", checks, uncompared, isController, error, prefix } = report;
+  const leftOut = describeLeftOut(report, flags);
   const uses = report.listUses();
   const causes = report.listCauses();
   const unexplained = uses.find(
@@ -46,7 +47,7 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
   });
   return {
     subject: address,
-    opening: describeLeftOut(report, flags, columns),
+    opening: leftOut && wrap(leftOut, columns),
     table: uses.length > 0 ? ofUses : ofLevels,
     caption:
       uses.length === 0
@@ -63,13 +64,16 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
 function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined): OverviewEntry {
   const { title, effect, example, checks, uses, blocked, harm } = cause;
   // What Kafka does says when the fault shows. A broken response or a crash is wrong in any case.
-  const needsSituation = !["crash", "unreadable"].includes(harm) && !cause.hasTrait && !example.id.startsWith("bytes/");
-  const rule = needsSituation ? example.failure?.rule.text : undefined;
+  const needsSituation = !["crash", "unreadable"].includes(harm) && !example.id.startsWith("bytes/");
+  const rule =
+    (needsSituation || example.failure?.relation) && !cause.hasTrait ? example.failure?.rule.text : undefined;
   return {
     title,
-    explanation: [...listHints(cause), ...(rule ? [rule] : []), ...(rule && !cause.losesData ? [] : [effect])].join(
-      " ",
-    ),
+    explanation: [
+      ...listHints(cause),
+      ...(rule && !cause.losesData ? [] : [effect]),
+      ...(rule ? [`Expected: ${rule}`] : []),
+    ].join(" "),
     example: { id: example.id, command: example.checkCommand },
     checks: [...checks, ...uses],
     blockedCount: blocked.length,
@@ -77,10 +81,10 @@ function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined): 
   };
 }
 
-/** A cause is new if this is its only check so far. */
+/** A cause is new if this check is its example, and no use has shown it before. */
 export function describeBrokerNews(report: BrokerReport, check: BrokerEntry): FailureNews[] {
-  const isNew = ({ example, checks, uses }: BrokerCause): boolean =>
-    example.id === check.id && checks.length + uses.length <= 1;
+  const isNew = ({ example, uses }: BrokerCause): boolean =>
+    example.id === check.id && uses.every(({ id, result }) => id === check.id || result !== "fail");
   const listTitles = (): string[] =>
     report
       .listCauses()

@@ -1,8 +1,8 @@
 import type { BrokerReport } from "../../../../conformance/broker/index.ts";
 import { counted } from "../../../../core/text/index.ts";
-import { oneLine, style } from "../../../io/style.ts";
+import { oneLine, style, UNBROKEN } from "../../../io/style.ts";
 import type { Terminal } from "../../../io/terminal.ts";
-import { prose, wrap } from "../../../io/wrap.ts";
+import { prose } from "../../../io/wrap.ts";
 import type { ConformanceFlags } from "../flags.ts";
 import { formatToCopy } from "../report-parts.ts";
 import { formatCall } from "../wrong-calls.ts";
@@ -15,14 +15,10 @@ export async function askForConsent(terminal: Terminal, address: string): Promis
 }
 
 /** Says what a run without consent has left out, and how to include it. */
-export function describeLeftOut(
-  { checks }: BrokerReport,
-  { testWords }: ConformanceFlags,
-  columns: number | undefined,
-): string | undefined {
+export function describeLeftOut({ checks }: BrokerReport, { testWords }: ConformanceFlags): string | undefined {
   const { length } = checks.filter(({ needsConsent }) => needsConsent);
   if (length === 0) return undefined;
   const text = `kwire left out ${counted(length, "check")} of records, groups and topics, because it may not change the broker. To include ${length === 1 ? "it" : "them"}, run:`;
   const words = [...testWords!.filter((word) => word !== "--"), "--allow-changes"];
-  return `${style("yellow", wrap(prose(text), columns))}\n${formatToCopy(formatCall(words))}`;
+  return `${style("yellow", prose(text))}\n${formatToCopy(UNBROKEN + formatCall(words))}`;
 }

@@ -11,7 +11,7 @@ const SHOWN_ENTRIES = 3;
 const LONGEST_MESSAGE = 600;
 /** A longer `kwire send` command is only in the JSON and in the JUnit file. */
 export const LONGEST_COMMAND = 160;
-const HEADINGS: Partial<Record<BrokerEntry["result"], string>> = { fail: "STOPS", note: "UNCLEAR", skipped: "SKIPPED" };
+const HEADINGS: Partial<Record<BrokerEntry["result"], string>> = { fail: "FAIL", note: "UNCLEAR", skipped: "SKIPPED" };
 
 /** Returns the evidence for a use that didn't pass, or for a check that got no topic. */
 export function formatObstacle(check: BrokerEntry, label: string, columns: number | undefined): string {

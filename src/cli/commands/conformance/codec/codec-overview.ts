@@ -27,7 +27,10 @@ export function describeCodec(report: CodecReport, columns: number | undefined):
   return {
     subject: "Your codec",
     table: report.checks.map((check) => ({ row: nameKind(check.set), column: "", check })),
-    entries: causes.filter(({ checks: [first] }) => first.isProblem).map(toEntry),
+    entries: causes
+      .filter(({ checks: [first] }) => first.isProblem)
+      .map(toEntry)
+      .sort((a, b) => b.blockedCount! - a.blockedCount!),
     caveats: [],
     formatNotes: () =>
       causes.filter(({ checks: [first] }) => first.result === "note").map((cause) => formatNote(cause, paragraph)),

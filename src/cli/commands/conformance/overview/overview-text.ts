@@ -86,17 +86,20 @@ function formatResult({ checks, scope, error }: SuiteReport, { subject, entries,
 }
 
 function formatEntry(entry: OverviewEntry, number: number, columns: number | undefined): string {
-  const { title, explanation, example, checks, blockedCount = 0 } = entry;
-  const others = checks.length > 1 ? ` and ${counted(checks.length - 1, "more check")}` : "";
-  const blocked = blockedCount > 0 ? `; blocks ${counted(blockedCount, "check")}` : "";
   const lines = [
-    `${style("bold", shorten(title))} ${shorten(explanation)}`,
-    style("gray", oneLine(`In ${example.id}${others}${blocked}`)),
+    `${style("bold", shorten(entry.title))} ${shorten(entry.explanation)}`,
+    style("gray", oneLine(nameChecks(entry))),
   ];
   return (
     `${number}. `.padStart(INDENT.length) +
     wrap(lines.map((line) => INDENT + prose(line)).join("\n"), columns).trimStart()
   );
+}
+
+function nameChecks({ example, checks, blockedCount = 0 }: OverviewEntry): string {
+  const nameFirst = (count: number): string => `${example.id}${count > 1 ? ` and ${count - 1} more` : ""}`;
+  if (checks.length === 0) return `Blocks ${nameFirst(blockedCount)}`;
+  return `${checks.some(hasFailed) ? "Fails" : "Seen in"} ${nameFirst(checks.length)}${blockedCount > 0 ? `; blocks ${blockedCount}` : ""}`;
 }
 
 /** Makes a text fit into a few lines. */

@@ -1,0 +1,155 @@
+import { readFileSync } from "node:fs";
+import { stripVTControlCharacters } from "node:util";
+import { describe, expect, test } from "vitest";
+// The command loads these later, which would count as the time of the first test.
+import "../../../src/cli/commands/conformance/test-command.ts";
+import "../../../src/cli/commands/conformance/broker/broker-command.ts";
+import "../../../src/conformance/broker/recorded.json" with { type: "json" };
+import { ADDRESS, MadeUpBroker } from "../../conformance/broker/made-up-broker.ts";
+import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { kwire, type RunOptions } from "../run.ts";
+import { formatRun } from "./with-model.ts";
+
+const { file, folder } = temporaryFiles();
+const BROKEN_APIS = [
+  "ListGroups",
+  "DescribeGroups",
+  "DescribeAcls",
+  "DescribeLogDirs",
+  "ListTransactions",
+  "DescribeCluster",
+] as const;
+
+async function testBroker(flags: string, input = "", options: RunOptions = {}) {
+  const run = await kwire(["test", "broker", ADDRESS, ...flags.split(" ")], input, { columns: 80, ...options });
+  const stderr = stripVTControlCharacters(run.stderr).replaceAll(/^\d+ of \d+ checks, .*\n/gm, "");
+  return { code: run.code, stdout: stripVTControlCharacters(run.stdout), stderr };
+}
+
+/** Six APIs close the connection in v1 and v2. */
+function startBroker(): MadeUpBroker {
+  const broker = new MadeUpBroker(`DeleteGroups:0-0 ${BROKEN_APIS.map((api) => `${api}:1-2`).join(" ")}`);
+  for (const api of BROKEN_APIS) broker.replies[api] = () => "closed";
+  return broker;
+}
+
+describe("the report", () => {
+  const ALL = "--allow-changes --skip manners,behaviour";
+
+  test("has the result, the table, five things to fix and the command for the first", async () => {
+    startBroker();
+    await expect(formatRun(await testBroker(ALL))).toMatchFileSnapshot("golden/test-broker.txt");
+  });
+
+  test("has details with --only, and everything with --verbose", async () => {
+    startBroker();
+    const countDetails = async (flags: string) => (await testBroker(flags)).stdout.match(/^\d\. FAIL /gm)?.length;
+    expect([
+      await countDetails(ALL),
+      await countDetails("--only bytes"),
+      await countDetails(`${ALL} --verbose`),
+    ]).toEqual([undefined, 5, 7]);
+  });
+
+  test("is complete in JSON, and its commands repeat the suite unless that is the latest", async () => {
+    startBroker();
+    const { causes } = JSON.parse((await testBroker("--only bytes --suite 2 --json")).stdout);
+    expect(causes).toHaveLength(6);
+    expect(causes[0].command).toMatch(/^kwire test broker \S+ --suite 2 --only bytes\//);
+  });
+
+  test("of a crash with several jobs blames no single check", async () => {
+    const broker = new MadeUpBroker("JoinGroup:0-3");
+    broker.replies.JoinGroup = () => {
+      broker.isDead = true;
+      return "closed";
+    };
+    const { stdout } = await testBroker("--allow-changes --jobs 4 --only behaviour/join-v*");
+    expect(stdout).toMatch(/leave out --jobs\n\n\S+ has 1 thing to fix.* was among the last requests/s);
+  });
+});
+
+describe("consent", () => {
+  const ONLY = "--only bytes/DeleteGroups,bytes/ApiVersions";
+  const TERMINAL = { isTTY: true, isTyped: true };
+
+  test.each<[string, string, RunOptions, boolean, boolean]>([
+    [ONLY, "y\n", TERMINAL, true, true],
+    [ONLY, " YES\r\n", TERMINAL, true, true],
+    [ONLY, "\n", TERMINAL, true, false],
+    [ONLY, "yesterday\n", TERMINAL, true, false],
+    [ONLY, "", TERMINAL, true, false],
+    [ONLY, "y\n", { isTTY: true }, false, false],
+    [ONLY, "y\n", { isTyped: true }, false, false],
+    [`${ONLY} --allow-changes`, "n\n", TERMINAL, false, true],
+    [`${ONLY} --list`, "y\n", TERMINAL, false, false],
+  ])("with %s, %j and %j, kwire asks: %s, and changes the broker: %s", async (flags, input, options, asks, changes) => {
+    const broker = startBroker();
+    const { stderr } = await testBroker(flags, input, options);
+    expect([stderr.includes(`Allow changes to ${ADDRESS}? [y/N] `), broker.list("DeleteGroups").length > 0]).toEqual([
+      asks,
+      changes,
+    ]);
+  });
+
+  test("that is missing comes first, with the whole command", async () => {
+    startBroker();
+    const command = `\n  kwire test broker ${ADDRESS} --only 'bytes/DeleteGroups,bytes/ApiVersions'`;
+    const { stdout } = await testBroker(ONLY);
+    expect(stdout).toMatch(/^kwire left out 1 check /);
+    expect(stdout).toContain(
+      `${command} --allow-changes\n\n${ADDRESS} has no failure in the checks that ran (suite 5).`,
+    );
+    expect((await testBroker(`${ONLY} --json`)).stderr).toContain(`${command} --json --allow-changes\n`);
+  });
+});
+
+test("with a baseline, the default is that file's suite", async () => {
+  startBroker();
+  const findSuite = async (flags: string) =>
+    JSON.parse((await testBroker(`--only bytes/ApiVersions --json ${flags}`)).stdout).suite;
+  const baseline = `--baseline ${file("kwire-baseline 1 broker --suite 2\r\n")}`;
+  expect([await findSuite(baseline), await findSuite(`${baseline} --suite 3`)]).toEqual([2, 3]);
+  await findSuite(`--baseline ${folder}/new.txt --update-baseline`);
+  expect(readFileSync(`${folder}/new.txt`, "utf8")).toMatch(/^kwire-baseline 1 broker --suite 5\n/);
+  const newer = await testBroker(`--baseline ${file("kwire-baseline 1 broker --suite 99\n")}`);
+  expect(newer).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/a\s+newer\s+kwire\n {2}see kwire test broker --help/),
+  });
+});
+
+test.each([
+  ["a:1 --allow-changes", "broker a:1 --allow-changes"],
+  ["server a:1", "broker a:1"],
+  ["producer", "client -- ./adapter"],
+  ["-- node a.js", "codec -- node a.js"],
+  ["--client -- node a.js", "client -- node a.js"],
+  ["broker --strict", "broker localhost:9092 --strict"],
+  ["broker a 1", "broker a:1"],
+  ["client --strict", "client --strict -- ./adapter"],
+  ["client --", "client -- ./adapter"],
+  ["codec --strict python3 -u a.py", "codec --strict -- python3 -u a.py"],
+  ["client cargo run -- fast", "client -- cargo run -- fast"],
+  ["client a.case -- a", "client --case a.case -- a"],
+  ["client a:1 -- a", "client -- a"],
+  ["client kafkajs", "client --print-adapter kafkajs > adapter.mjs"],
+  ["client $(date);`a`", "client -- '$(date);`a`'"],
+])("kwire test %s gets the command %s", async (wrong, right) => {
+  const { code, stderr } = await kwire(["test", ...wrong.split(" ")], "", { columns: 30 });
+  expect([code, stderr]).toEqual([2, expect.stringContaining(`\n  kwire test ${right}\n`)]);
+});
+
+test("a misspelt flag isn't taken for an adapter", async () => {
+  expect((await kwire(["test", "client", "--onyl", "a", "--", "b"])).stderr).toContain("Did you mean --only?");
+});
+
+test("a lost check comes before the report, in the report's words", async () => {
+  startBroker();
+  const baseline = file("kwire-baseline 1 broker --suite 5\nbytes/ListGroups/v1\n");
+  const { code, stdout } = await testBroker(`--only bytes --baseline ${baseline}`);
+  expect([code, stdout]).toEqual([
+    3,
+    expect.stringMatching(/\nLOST bytes\/ListGroups\/v1\n {2}failed: .* has 1 thing to fix/s),
+  ]);
+});
