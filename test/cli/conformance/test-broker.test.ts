@@ -153,3 +153,12 @@ test("a lost check comes before the report, in the report's words", async () => 
     expect.stringMatching(/\nLOST bytes\/ListGroups\/v1\n {2}failed: .* has 1 thing to fix/s),
   ]);
 });
+
+test.each([
+  ["test c", /^client\t.*\ncodec\t/],
+  ["test broker --tls-i", /^--tls-insecure\t/],
+  ["test codec --print-adapter km", /^kmsg\n/],
+  ["test client -- ./", /^:0\n$/],
+])("a shell completes kwire %s", async (words, expected) => {
+  expect((await kwire(["completion", "complete", "--", ...words.split(" ")])).stdout).toMatch(expected);
+});

@@ -9,6 +9,8 @@ import { takesFiles, type ValuePlace, valuesAt } from "./values.ts";
  * @param words the command line up to the cursor, without `kwire`
  */
 export async function candidatesFor(program: Command, words: readonly string[]): Promise<string> {
+  // A program follows the dashes.
+  if (words.slice(0, -1).includes("--")) return `:${ShellCompDirective.ShellCompDirectiveDefault}\n`;
   const root = new RootCommand();
   root.optionLookupMode = "local";
   let place: ValuePlace | undefined;
@@ -32,7 +34,8 @@ function describe(root: RootCommand, target: TabCommand, command: Command, onPla
     () =>
       onPlace({ command, name, choices: of.argChoices });
   for (const option of help.visibleOptions(command)) {
-    const { long, short, flags, description, required } = option;
+    const { long, short, flags, description } = option;
+    const required = option.required || long === "--print-adapter";
     const placeholder = flags.slice(flags.indexOf("<") + 1, -1);
     // An option can have two long names.
     for (const flag of [long, short].filter((flag) => flag?.startsWith("--")))

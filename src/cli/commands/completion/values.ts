@@ -34,6 +34,10 @@ export async function valuesAt(
     const { allGotchas } = await import("../../../inspect/gotchas/index.ts");
     return allGotchas().map(({ id }) => id);
   }
+  if (name.startsWith("--print-adapter ")) {
+    const { listAdapterFiles } = await import("../conformance/print-adapter.ts");
+    return [...listAdapterFiles(command.name() === "codec" ? "codec" : "client").keys()];
+  }
   if (name.startsWith("--scenario ")) return (await import("../../../live/faults/index.ts")).scenarioNames();
   if (/^(?:api|--api .*|--messages .*)$/.test(name)) return apiNames(defaultCatalog());
   if (command.name() === "show" && name === "name") {

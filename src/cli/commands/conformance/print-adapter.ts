@@ -11,7 +11,7 @@ const ALIASES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Returns the path of each shipped adapter, by its library. */
-function listAdapterFiles(kind: "client" | "codec"): Map<string, string> {
+export function listAdapterFiles(kind: "client" | "codec"): Map<string, string> {
   const folder = join(dirname(createRequire(import.meta.url).resolve("kafka-wire/package.json")), "adapters", kind);
   return new Map(
     readdirSync(folder)

@@ -124,6 +124,9 @@ async function runChecks(
   for (const warning of file?.stored?.warnings ?? []) terminal.warn(warning);
   if (file) report.mustPass = flags.updateBaseline ? new Set() : file.stored?.passed;
   await interruptible(async (signal) => {
+    signal.addEventListener("abort", () =>
+      terminal.noteOnScreen("\nStopping. To skip the clean-up, press Ctrl-C again."),
+    );
     await report.run(signal);
     // A signal during the last check doesn't end a run with an error.
     if (file && signal.aborted) throw new KwireError("interrupted", { code: "invalid-value" });

@@ -54,8 +54,8 @@ function createCommand(parent: Command, subject: TestSubject): Command {
   command.option("--timeout <seconds>", TIMEOUT_HELP[subject], parseSeconds);
   if (subject === "codec")
     for (const option of [SCHEMAS_OPTION, ADD_SCHEMAS_OPTION, RELEASE_OPTION]) command.addOption(Object.create(option));
-  // Without `--`, an unknown option may be the adapter's. The argument's name makes a shell complete files.
-  return command.usage("[options] -- <command…>").argument("[program-file...]").allowUnknownOption();
+  // Without `--`, an unknown option may be the adapter's.
+  return command.usage("[options] -- <command…>").allowUnknownOption();
 }
 
 /** The help leaves out the flags for TLS and logins, but a shell completes them. */

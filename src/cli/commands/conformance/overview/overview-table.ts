@@ -7,10 +7,27 @@ import type { OverviewEntry, PlacedCheck } from "./overview.ts";
 
 const GAP = "  ";
 const SHOWN_NUMBERS = 2;
+const MAX_ROWS = 8;
 
 interface OverviewCell {
   text: string;
   colour?: Parameters<typeof style>[0];
+}
+
+/** Makes a long table fit. It keeps the rows of the first things to fix, and joins the others. */
+export function foldRows(placed: readonly PlacedCheck[], entries: readonly OverviewEntry[]): readonly PlacedCheck[] {
+  const rowsById = new Map(placed.map(({ check, row }) => [check.id, row]));
+  const { size: rowCount } = new Set(rowsById.values());
+  if (rowCount <= MAX_ROWS) return placed;
+  const failing = [...entries.map(({ example }) => example), ...entries.flatMap(({ checks }) => checks)];
+  const kept = [...new Set([...failing.flatMap(({ id }) => rowsById.get(id) ?? []), ...rowsById.values()])].slice(
+    0,
+    MAX_ROWS - 1,
+  );
+  const others = placed
+    .filter(({ row }) => !kept.includes(row))
+    .map((place) => ({ ...place, row: `${rowCount - kept.length} more areas` }));
+  return [...placed.filter(({ row }) => kept.includes(row)), ...others];
 }
 
 /** Returns the table of results, or nothing if it has only one cell. A failure has the number of its entry. */

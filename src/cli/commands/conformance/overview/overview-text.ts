@@ -6,7 +6,7 @@ import { prose, wrap } from "../../../io/wrap.ts";
 import type { ConformanceFlags } from "../flags.ts";
 import { formatToCopy } from "../report-parts.ts";
 import type { Overview, OverviewEntry } from "./overview.ts";
-import { formatOverviewTable } from "./overview-table.ts";
+import { foldRows, formatOverviewTable } from "./overview-table.ts";
 
 const SHOWN_ENTRIES = 5;
 /** A library's error can be any text. The details have all of it. */
@@ -25,7 +25,7 @@ export function formatOverview(
   const hasDetails = Boolean(flags.verbose || flags.only || flags.case);
   const limit = flags.verbose ? Infinity : SHOWN_ENTRIES;
   const shown = entries.slice(0, limit);
-  const table = formatOverviewTable(overview.table, entries);
+  const table = formatOverviewTable(flags.verbose ? overview.table : foldRows(overview.table, entries), entries);
   const notes = hasDetails ? overview.formatNotes() : [];
   const unchecked = hasDetails ? listUnchecked(report) : [];
   const hidesNotes = hasDetails
