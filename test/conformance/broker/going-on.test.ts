@@ -366,3 +366,10 @@ test("results don't depend on the number of jobs", async () => {
   expect(titles).toHaveLength(3);
   expect(await testRoughBroker(ids, faults, { jobs: 8 })).toMatchObject({ titles, failed, passed, skipped });
 });
+
+test("Metadata isn't blamed for a replication factor that CreateTopics leaves at zero", async () => {
+  const { titles } = await testRoughBroker("topics/metadata topics/create", [
+    editResponses("CreateTopics", "topics", set({ replicationFactor: 0 })),
+  ]);
+  expect(titles).toEqual(["CreateTopics returns the wrong `replicationFactor`."]);
+});

@@ -85,7 +85,9 @@ function relateCreation(claims: Claims, topic: MessageField): void {
   const asked = claims.request.list("topics").find(({ value }) => value.name === name);
   for (const key of ["numPartitions", "replicationFactor"])
     if (asked && asked.value[key] > 0) claims.match(CREATED, topic.get(key), asked.get(key));
-  if (isCreated) claims.replace(claims.seen.replicaCount(name), topic.get("replicationFactor"));
+  // Metadata is right not to agree with a count that no topic can have.
+  if (isCreated && topic.value.replicationFactor > 0)
+    claims.replace(claims.seen.replicaCount(name), topic.get("replicationFactor"));
   // Java's KafkaAdminClient doesn't expect null here.
   claims.require(CREATED, topic.get("configs"), "a list", (configs) => configs !== null);
   claims.requireDistinct(
