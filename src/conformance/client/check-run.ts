@@ -36,6 +36,8 @@ export interface AdapterSettings {
 type RunningAdapter = AdapterProcess | ManualAdapter;
 
 const POLL_MS = 20;
+/** A poll that takes longer shows that the responses are late too. */
+const LAGGING_MS = 50;
 const STARVED_MS = 200;
 /** After the story, a consumer gets this long to deliver a record too many. */
 const SETTLE_MS = 100;
@@ -130,6 +132,7 @@ export class CheckRun {
     const startedAt = Date.now();
     await sleep(POLL_MS);
     const elapsedMs = Date.now() - startedAt;
+    this.state.lagMs += Math.max(0, elapsedMs - LAGGING_MS);
     if (elapsedMs > STARVED_MS && this.state.progressAt < startedAt) this.state.progressAt += elapsedMs - STARVED_MS;
   }
 

@@ -67,6 +67,8 @@ export class CheckState {
   readonly flaws: Map<PropertyName, CheckJudgement> = new Map();
   /** When the client last came closer to the end, in ms since 1970. */
   progressAt: number = Date.now();
+  /** For how long kwire itself has been too busy to respond. */
+  lagMs = 0;
   /** Whether the application has shut its consumer down, so that the adapter may exit. */
   isClosed = false;
   /** Whether the client did something legal for which a release failed the check. */
@@ -116,6 +118,12 @@ export class CheckState {
   /** @param pauseMs how long the client has nothing to do from now on */
   markProgress(pauseMs = 0): void {
     this.progressAt = Math.max(this.progressAt, Date.now() + pauseMs);
+  }
+
+  /** Returns a clock that starts as `Date.now`, and stands still while kwire is too busy to respond. */
+  startClientClock(): () => number {
+    const earlierLagMs = this.lagMs;
+    return () => Date.now() - (this.lagMs - earlierLagMs);
   }
 
   judge(judgement: CheckJudgement): void {

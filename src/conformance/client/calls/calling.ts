@@ -61,9 +61,7 @@ export function beginCalling(state: CheckState, { workload, log, features, calls
       const shouldCommit = !features.includes("commit") && model.isUndisturbed && lastError === undefined;
       return model.judgeLastCommits(shouldCommit ? positions : new Map());
     }
-    const deadline = Date.now() + PATIENCE_MS.required;
-    if (schedule.findPending()) state.markProgress(PATIENCE_MS.required);
-    await state.until(() => schedule.findPending() !== undefined && Date.now() < deadline && "a request with a fault");
+    await awaitPendingFault(state);
     schedule.isStopped = true;
     await state.until(() => schedule.isActive && "the end of the faults");
     await awaitNewRecords(state, model, () => lastError);
@@ -143,4 +141,15 @@ function addLastPoll(calls: readonly ConsumerCall[]): readonly ConsumerCall[] {
 /** How long a correct adapter may be silent between two results. */
 function countWaitMs(returned: ConsumerCall, next: ConsumerCall | undefined): number {
   return (returned.call === "poll" ? returned.workMs : 0) + (next?.call === "poll" ? next.timeoutMs : 0);
+}
+
+async function awaitPendingFault(state: CheckState): Promise<void> {
+  const readClock = state.startClientClock();
+  const deadline = readClock() + PATIENCE_MS.required;
+  if (state.schedule.findPending()) state.markProgress(PATIENCE_MS.required);
+  await state.until(() => {
+    // However late the deadline gets, the wait is no stall.
+    state.markProgress();
+    return state.schedule.findPending() !== undefined && readClock() < deadline && "a request with a fault";
+  });
 }

@@ -77,10 +77,11 @@ async function writeRounds(
 async function outlastFaults(test: ConsumerTest): Promise<void> {
   const { schedule } = test.state;
   const startedAt = Date.now();
+  const readClock = test.state.startClientClock();
   const isOver = (): boolean => {
     const patienceMs = schedule.findPending() ? PATIENCE_MS.required : PATIENCE_MS.optional;
     return (
-      !schedule.isActive && (!schedule.isWaiting || Date.now() > Math.max(startedAt, schedule.lastHitAt) + patienceMs)
+      !schedule.isActive && (!schedule.isWaiting || readClock() > Math.max(startedAt, schedule.lastHitAt) + patienceMs)
     );
   };
   for (let count = 0; !(await waitAtMost(test, WRITE_EVERY_MS, isOver)); count++)
