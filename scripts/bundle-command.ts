@@ -69,6 +69,9 @@ const lazyGzip: Plugin = {
 
 const NETWORK =
   /src[\\/](?:live|cli[\\/]server|troubleshoot[\\/](?:reach|probe|tap|verdict))[\\/]|(?:tls-flags|flag-target)\.ts$/;
+/** These are only shared widely because a wrong call looks through all names. */
+const LOOK_UP =
+  /src[\\/](?:inspect[\\/]encodings|troubleshoot[\\/]situations)[\\/]|(?:version-steps|layout-diff|diff-words)\.ts$/;
 /** Large layers that several sub-commands need, but most never do. */
 const RARE =
   /src[\\/](?:core[\\/](?:payload|mistakes|conversation)|traffic[\\/](?:tls|dissect)|troubleshoot[\\/](?:ledger|story|diagnosis))[\\/]/;
@@ -110,7 +113,7 @@ const { output } = await bundle.write({
         debugName: "core",
         name: (id, context) => (needsRare(id, context) ? null : "core"),
         minShareCount: 4,
-        test: (id) => !NETWORK.test(id),
+        test: (id) => !NETWORK.test(id) && !LOOK_UP.test(id),
       },
       { name: "dissect", minShareCount: 4, test: /src[\\/]traffic[\\/](?:tls|dissect)[\\/]/ },
       // The parser for .proto text has one importer, so it stays apart.

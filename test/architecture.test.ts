@@ -125,7 +125,7 @@ const LAYERS: Record<string, readonly string[]> = {
   values: ["trace", "records", "payload", "catalog", "edit", "render"],
   formats: ["wire", "trace", "layout", "rules", "render"],
   encodings: ["formats", "wire", "trace", "schema", "layout", "codec", "records", "catalog", "protocol"],
-  specification: ["trace", "catalog", "protocol", "rules", "render", "formats", "encodings", "gotchas"],
+  specification: ["schema", "trace", "catalog", "protocol", "rules", "render", "formats", "encodings", "gotchas"],
   gotchas: ["wire", "layout", "codec", "records", "catalog", "protocol", "render"],
 };
 const BASICS = ["text", "collections", "error"];

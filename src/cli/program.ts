@@ -87,7 +87,8 @@ export async function createProgram(terminal: Terminal, name: string | undefined
   const wanted = COMMANDS.some((own) => own.name === name) ? COMMANDS.filter((own) => own.name === name) : COMMANDS;
   for (const [i, add] of (await Promise.all(wanted.map(({ load }) => load()))).entries())
     add(program.commandsGroup(wanted[i]!.job), terminal, (other) => createProgram(terminal, other));
-  program.helpCommand(true);
+  // For an unknown command, `suggestCommands` prints a whole call.
+  program.helpCommand(true).showSuggestionAfterError(false);
   pointToHelp(program, "kwire");
   return program;
 }

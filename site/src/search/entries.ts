@@ -1,10 +1,5 @@
-import { types } from "kafka-wire/internal/encodings";
-import { allGotchas } from "kafka-wire/internal/gotchas";
-import type { StructLayout } from "kafka-wire/internal/layout";
-import { kipText, wordsOf } from "kafka-wire/internal/render";
-import { formatApis, listRules } from "kafka-wire/internal/rules";
 import { type Situation, stepsOf, withSettings } from "kafka-wire/internal/situations";
-import type { Node } from "kafka-wire/internal/trace";
+import { indexNames, type ReferenceName } from "kafka-wire/internal/specification";
 import { listClientPages } from "../clients/published.ts";
 import type { Guide } from "../guides/guide.ts";
 import { guides } from "../guides/index.ts";
@@ -13,10 +8,8 @@ import { catalog, type Subject, subjects } from "../lib/catalog.ts";
 import { releases } from "../lib/compat.ts";
 import { formats } from "../lib/formats.ts";
 import { guideGroups, guideList } from "../lib/guides.ts";
-import { kips } from "../lib/kips.ts";
 import { entries as entryPoints } from "../lib/library/entries.ts";
 import { summaryOf } from "../lib/library/export-html.ts";
-import { recordFormats } from "../lib/record-formats.ts";
 import { type ManualPage, manual } from "../manual/pages.ts";
 import { findIncident } from "../troubleshoot/incidents.ts";
 import { searchedText } from "../troubleshoot/settings.ts";
@@ -28,10 +21,7 @@ import { shorten, splitSentences } from "./sentences.ts";
 /** These pages mention nearly every word, and answer no question. Only their names find them. */
 const HISTORY_PAGES: ReadonlySet<string> = new Set(["changelog", "upgrading", "performance"]);
 
-/** Other names of named values. */
-const ALIASES: Readonly<Record<string, readonly string[]>> = {
-  CompressionType: ["compression", "codec"],
-};
+const names = indexNames(catalog);
 
 /** Everything that the search finds. */
 export const searchEntries: readonly Entry[] = [
@@ -48,26 +38,8 @@ export const searchEntries: readonly Entry[] = [
       }),
     ),
   ),
-  ...catalog.errors.map(
-    ({ name, code, about, retriable }): Entry => ({
-      kind: "Errors",
-      title: name,
-      ...splitAbout(about),
-      fact: `code ${code}${retriable ? ", retry" : ""}`,
-      url: `errors/#${name}`,
-      number: code,
-    }),
-  ),
-  ...types.map(
-    ({ slug, name, rule, aliases = [] }): Entry => ({
-      kind: "Types",
-      title: name,
-      ...splitAbout(rule),
-      fact: "type",
-      url: `types/${slug}/`,
-      aliases,
-    }),
-  ),
+  ...names.errors.map((name) => ({ ...toEntry(name), number: name.error.code })),
+  ...names.types.map(toEntry),
   ...formats.map(
     (format): Entry => ({
       kind: "Formats",
@@ -79,37 +51,12 @@ export const searchEntries: readonly Entry[] = [
       passages: listFormatPassages(format),
     }),
   ),
-  ...valueEntries(),
+  ...names.values.map(toEntry),
   ...guides.flatMap(chapterEntries),
-  ...allGotchas().map(
-    ({ id, title, text }): Entry => ({
-      kind: "Gotchas",
-      title,
-      ...splitAbout(text),
-      fact: "",
-      url: `gotchas/#${id}`,
-    }),
-  ),
-  ...listRules().map(
-    ({ id, text, effect = "", apis, page }): Entry => ({
-      kind: "Rules",
-      title: `Rule ${id}`,
-      ...splitAbout(`${text} ${effect}`),
-      fact: formatApis(apis.slice(0, 3)),
-      url: page,
-    }),
-  ),
+  ...names.gotchas.map(toEntry),
+  ...names.rules.map(toEntry),
   ...listedAreas().flatMap(({ situations }) => situations.map(situationEntry)),
-  ...kips.map(
-    ({ kip, changes }): Entry => ({
-      kind: "KIPs",
-      title: kipText(kip),
-      about: [...new Set(changes.map(({ name, version }) => `${name} v${version}`))].slice(0, 4).join(", "),
-      fact: "",
-      url: `kips/#KIP-${kip.number}`,
-      aliases: [`KIP ${kip.number}`],
-    }),
-  ),
+  ...names.kips.map(toEntry),
   ...pageEntries(),
   ...manual.flatMap(manualEntries),
   ...releases.map(
@@ -121,8 +68,8 @@ export const searchEntries: readonly Entry[] = [
       url: `compat/#${release}-${release}`,
     }),
   ),
-  ...fieldEntries(),
-  ...recordFieldEntries(),
+  ...names.fields.map((name) => ({ ...toEntry(name), since: [...name.history.byVersion.keys()][0]! })),
+  ...names.recordFields.map(toEntry),
   ...entryPoints.flatMap(({ slug, name: entry, exports }) =>
     exports
       .filter(({ home }) => home.slug === slug)
@@ -294,76 +241,8 @@ function situationEntry(situation: Situation): Entry {
   };
 }
 
-function valueEntries(): Entry[] {
-  return catalog.enumerations.flatMap((set): Entry[] => [
-    {
-      kind: "Values",
-      title: set.name,
-      about: firstSentence(set.about),
-      fact: "",
-      url: `values/#${set.name}`,
-      aliases: ALIASES[set.name] ?? [],
-    },
-    ...set.values.map(
-      ({ name, value, about }): Entry => ({
-        kind: "Values",
-        title: name,
-        ...splitAbout(about ?? ""),
-        fact: `${set.name} ${value}`,
-        url: `values/#${set.name}`,
-      }),
-    ),
-  ]);
-}
-
-/** Each field at the newest version that has it. Of fields with the same name, the one in the most versions is first. */
-function fieldEntries(): Entry[] {
-  const ages = new Map<Entry, number>();
-  const all = subjects.flatMap(({ name: page, api, schemas }) =>
-    schemas.flatMap((schema): Entry[] => {
-      const id = api ? schema.type : "message";
-      const found = new Map<string, Entry>();
-      for (const version of catalog.versions(schema.name).toReversed()) {
-        const visit = (struct: StructLayout, before: string): void => {
-          for (const { name, type, schema: own } of [...struct.fields, ...struct.taggedFields]) {
-            const path = before === "" ? name : `${before}.${name}`;
-            const url = `${page}/v${version}/#${id}.${path}`;
-            const fact = api ? `${page} ${id}` : page;
-            const entry: Entry = found.get(path) ?? {
-              kind: "Fields",
-              title: name,
-              ...splitAbout(own.about ?? ""),
-              fact,
-              url,
-            };
-            entry.since = version;
-            found.set(path, entry);
-            ages.set(entry, (ages.get(entry) ?? 0) + 1);
-            const inner = type.kind === "array" ? type.element : type;
-            if (inner.kind === "struct") visit(inner.struct, type.kind === "array" ? `${path}[0]` : path);
-          }
-        };
-        visit(catalog.layout(schema.name, version).struct, "");
-      }
-      return [...found.values()];
-    }),
-  );
-  return all.sort((a, b) => ages.get(b)! - ages.get(a)!);
-}
-
-/** The fields of batches, records, their headers and message sets, each on the first page that has it. */
-function recordFieldEntries(): Entry[] {
-  const found = new Map<Node["of"], Entry>();
-  for (const { slug, title: page, sections } of recordFormats) {
-    const { id, sample } = sections[0]!;
-    for (const node of sample!.root.children) {
-      if (!("key" in node.of) || found.has(node.of)) continue;
-      const { name, remarks } = wordsOf(node, sample!.root);
-      const url = `formats/${slug}/#${id}.${node.of.key}`;
-      found.set(node.of, { kind: "Fields", title: name, about: remarks, fact: page, url });
-    }
-  }
-  return [...found.values()];
+function toEntry({ kind, title, text, fact, url, aliases }: ReferenceName): Entry {
+  return { kind, title, ...splitAbout(text), fact, url, ...(aliases && { aliases }) };
 }
 
 function firstSentence(text: string): string {

@@ -68,11 +68,15 @@ function hasPayloadSchemas(path: string): boolean {
   }
 }
 
+/** Whether an argument is a version: `2` or `v2`. */
+export function isVersion(text: string): boolean {
+  return /^v?\d{1,5}$/i.test(text);
+}
+
 /** Reads a version argument: `2` or `v2`. */
 export function parseVersion(text: string): number {
-  const match = /^v?(\d{1,5})$/i.exec(text);
-  if (!match) throw new InvalidArgumentError("expected a version: 2 or v2");
-  return Number(match[1]);
+  if (!isVersion(text)) throw new InvalidArgumentError("expected a version: 2 or v2");
+  return Number(text.replace(/^v/i, ""));
 }
 
 /**

@@ -28,7 +28,7 @@ interface ServeOptions extends BrokerFlags {
 export function addServe(program: Command, terminal: Terminal): void {
   const command = program
     .command("serve")
-    .description("Open the reference, guides and workbench in your browser.")
+    .description("Open the site in your web browser: reference, guides, docs, search and workbench.")
     .argument("[file]", "a capture, log segment or message to open in the workbench")
     .option("--port <number>", `the first free one from ${DEFAULT_PORT} by default; 0 is any free one`, parsePort)
     .option("--no-open", "don't open the browser")

@@ -29,6 +29,7 @@ import { prose } from "../io/wrap.ts";
 import {
   ADD_SCHEMAS_OPTION,
   type CatalogFlags,
+  isVersion,
   openCatalog,
   parseVersion,
   RELEASE_OPTION,
@@ -55,6 +56,7 @@ const EXAMPLES = `
 The default is the newest version, request and response.
 
 The name can also be RecordBatch, Record, RecordHeader, ControlBatch, MessageSet, or a primitive type.
+It can be a field, an error, a rule, a setting or a KIP too. For part of a name, you get a search of all names.
 kwire show types prints all primitive types.
 kwire show formats lists the pages on compression, logins, settings and more.
 
@@ -65,6 +67,8 @@ Examples:
   kwire show Fetch --response --hex
   kwire show RegisterBrokerRecord 3 --json
   kwire show Fetch --rules
+  kwire show Fetch.maxWaitMs
+  kwire show KIP-482
   kwire show RecordBatch
   kwire show COMPACT_STRING
   kwire show lz4
@@ -72,14 +76,15 @@ Examples:
   kwire show ApiVersions 4 --request --bytes | xxd`;
 
 /** Adds `kwire show`. */
-export function addShow(program: Command, terminal: Terminal): void {
+export function addShow(program: Command, terminal: Terminal, programFor: (name: string) => Promise<Command>): void {
   const part = (flags: string, text: string, others: string[]): Option => new Option(flags, text).conflicts(others);
   const others = (chosen: string): string[] => PARTS.filter((name) => name !== chosen);
   program
     .command("show")
     .description("Print the reference page of an API or message: its versions, its bytes, and what each byte is.")
     .argument("<name>", "an API by name or key (Vote, 52), or a message (VoteRequest, RegisterBrokerRecord)")
-    .argument("[version]", "its version: 2 or v2", parseVersion)
+    .argument("[version]", "its version: 2, v2 or latest")
+    .allowExcessArguments()
     .addOption(part("--request", "only the request", ["response"]))
     .addOption(part("--response", "only the response", ["request"]))
     .addOption(part("--fields", "only the fields, of one version or of all", others("fields")))
@@ -94,25 +99,45 @@ export function addShow(program: Command, terminal: Terminal): void {
     .addOption(ADD_SCHEMAS_OPTION)
     .addOption(RELEASE_OPTION)
     .addHelpText("after", EXAMPLES)
-    .action((name, version, options) => show(terminal, name, version, options));
+    .action(async (_name, _version, options: ShowOptions, { args }: Command) => {
+      const catalog = await openCatalog(terminal, options);
+      if (await showPage(terminal, catalog, args, options)) return;
+      const { lookUp } = await import("../guess/index.ts");
+      const found = lookUp(catalog, args, { ...options, part: PARTS.find((part) => options[part]) });
+      if (typeof found === "string") await terminal.print(found);
+      else if (found[0] === "show") await showPage(terminal, catalog, found.slice(1), options);
+      else await (await programFor(found[0]!)).parseAsync(found, { from: "user" });
+    });
 }
 
-async function show(
+/** Prints a page. Returns false if the arguments aren't the name of one, with or without a version. */
+async function showPage(
   terminal: Terminal,
+  catalog: Catalog,
+  [name = "", ...rest]: readonly string[],
+  options: ShowOptions,
+): Promise<boolean> {
+  if (rest.length > 1 || !rest.every(isVersion)) return false;
+  const [version] = rest.map(parseVersion);
+  if (catalog.findApi(name) ?? catalog.findMessage(name)) {
+    await showMessage(terminal, catalog, name, version, options);
+    return true;
+  }
+  const { renderEncoding } = await import("./show-encoding.ts");
+  const part = PARTS.find((flag) => options[flag]);
+  const page = renderEncoding(name, version, part);
+  if (page === undefined) return false;
+  await (typeof page === "string" ? terminal.print(page) : terminal.write(page));
+  return true;
+}
+
+async function showMessage(
+  terminal: Terminal,
+  catalog: Catalog,
   name: string,
   version: number | undefined,
   options: ShowOptions,
 ): Promise<void> {
-  const catalog = await openCatalog(terminal, options);
-  if (!catalog.findApi(name) && !catalog.findMessage(name)) {
-    const { renderEncoding } = await import("./show-encoding.ts");
-    const page = renderEncoding(
-      name,
-      version,
-      PARTS.find((part) => options[part]),
-    );
-    if (page !== undefined) return typeof page === "string" ? terminal.print(page) : terminal.write(page);
-  }
   const subject = findSubject(catalog, name, options);
   const { api } = subject;
   const at = version ?? catalog.newestVersion(messageNames(subject)[0]!);

@@ -20,7 +20,7 @@ const KINDS = {
 export type FileKind = keyof typeof KINDS;
 
 /** Enough for the licence and the comments at the top of a schema. */
-const HEAD_BYTES = 1 << 13;
+export const HEAD_BYTES: number = 1 << 13;
 
 /**
  * Checks that a file isn't for another command. A file of unknown kind passes.
@@ -28,7 +28,7 @@ const HEAD_BYTES = 1 << 13;
  * @throws KwireError `file` with the command to run, or if the file was saved in a wrong encoding
  */
 export function expectKind(head: Uint8Array, file: string, accepted: readonly FileKind[]): void {
-  const kind = kindOf(head);
+  const kind = findFileKind(head);
   const location = file === "-" ? "standard input" : file;
   if (kind === undefined) {
     const error = findMisencoding(head);
@@ -53,7 +53,8 @@ export function isLogSegment(bytes: Uint8Array): boolean {
   return upperHalf >= 0 && upperHalf < 8 && reader.int32() >= SMALLEST_MESSAGE;
 }
 
-function kindOf(head: Uint8Array): FileKind | undefined {
+/** Returns the kind of a file, from its first bytes. */
+export function findFileKind(head: Uint8Array): FileKind | undefined {
   if (isCapture(head)) return "capture";
   if (/^(?:1f8b08|28b52ffd)/.test(toHex(head.subarray(0, 4)))) return "compressed";
   if (isLogSegment(head)) return "segment";

@@ -63,6 +63,17 @@ export function findInput(
   return { file: first };
 }
 
+/** Returns the bytes that an argument spells, in any format. A file's name spells none. */
+export function readBytesArgument(text: string): Uint8Array | undefined {
+  // Short numbers and many words are valid hex or base64 too.
+  if (text.length < 8 || !/^[\da-f]+$|\d[ ,]{0,2}\d|AA/.test(text) || existsSync(text)) return undefined;
+  const reading = readFormat(text);
+  if (reading.kind !== "bytes" || reading.error || reading.more.length > 0 || reading.notes.length > 0)
+    return undefined;
+  const mayBeName = /base64/i.test(reading.format) && !/^AA|=$/.test(text);
+  return mayBeName || text.includes(".") ? undefined : reading.bytes;
+}
+
 /** Reads a whole file, or with `-` standard input. */
 export async function readInput(terminal: Terminal, file: string, what: string): Promise<Uint8Array> {
   return file === "-" ? terminal.read(what) : readFile(file);

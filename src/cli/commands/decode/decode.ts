@@ -7,7 +7,7 @@ import { kindOf, type Node } from "../../../core/trace/index.ts";
 import { SearchQuota, toMalformed } from "../../../inspect/malformed/index.ts";
 import { foundText } from "../../../inspect/render/index.ts";
 import { expectKind, isLogSegment } from "../../io/file-kind.ts";
-import { findInput, piecesOf, readInput } from "../../io/input.ts";
+import { findInput, piecesOf, readBytesArgument, readInput } from "../../io/input.ts";
 import { limitHeapFor } from "../../io/limit-heap.ts";
 import { answerLines } from "../../io/lines.ts";
 import { printHex, printTree } from "../../io/print-pieces.ts";
@@ -42,6 +42,7 @@ FILE    A file to read instead of standard input. A name that is neither an API 
 
 Examples:
   kwire decode request.bin
+  kwire decode 0000000e0012000000000001000464656d6f
   kwire decode Fetch 17 --response response.bin
   kwire decode 00000000000000000000.log
   kwire decode RegisterBrokerRecord 3 record.bin
@@ -58,7 +59,7 @@ export function addDecode(program: Command, terminal: Terminal): void {
     .description("Print what each byte of a message is, or its value as JSON.")
     .argument("[name]", "an API or a message; not needed for requests and log segments")
     .argument("[version]", "its version: 2 or v2")
-    .argument("[file]", "a file; standard input by default")
+    .argument("[file]", "a file or hex; standard input by default")
     .option("--response", "the bytes are a response")
     .addOption(
       new Option("--body", "the bytes are a body: no size, header or version comes before it").conflicts("sizePrefix"),
@@ -106,7 +107,10 @@ async function decodeCommand(
     return answerLines(terminal, LINE_KEYS, (line) => decodeLine(catalog, line));
   }
   // Check the arguments before waiting for input.
-  const { name, version, file } = findInput(catalog, "decode", args);
+  const given = args.filter((arg) => arg !== undefined);
+  const typed = readBytesArgument(given.at(-1) ?? "");
+  const { name, version, file } = findInput(catalog, "decode", typed ? given.slice(0, -1) : given);
+  if (typed && file !== "-") throw usage("decode", "expected a file or bytes, got both");
   if (options.records && name !== undefined) throw usage("decode", "--records needs no message name: leave it out");
   const reader = messageReader(catalog, name, version, options);
   const printing: Printing = {
@@ -117,14 +121,18 @@ async function decodeCommand(
     source: name === undefined ? "header" : "user",
     openRecords: await recordOpener(terminal, options),
   };
-  const input = await readInput(terminal, file, "bytes (hex or binary)");
-  // A body can begin with any bytes.
-  if (!options.body) expectKind(input, file, ["segment", "frame", "hex"]);
-  for (const bytes of piecesOf(terminal, input, file)) {
+  for (const bytes of typed ? [typed] : await readPieces(terminal, file, options)) {
     limitHeapFor(bytes);
     const isRecords = options.records ?? (name === undefined && isLogSegment(bytes));
     await (isRecords ? printRecords(printing, bytes) : printMessages(printing, reader, bytes));
   }
+}
+
+async function readPieces(terminal: Terminal, file: string, { body }: Framing): Promise<Uint8Array[]> {
+  const input = await readInput(terminal, file, "bytes (hex or binary)");
+  // A body can begin with any bytes.
+  if (!body) expectKind(input, file, ["segment", "frame", "hex"]);
+  return piecesOf(terminal, input, file);
 }
 
 /** Most messages have no records, so their readers are only loaded for the first one. A wrong flag still fails at once. */

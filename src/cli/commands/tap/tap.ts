@@ -95,7 +95,7 @@ function programOf(command: Command): string[] {
 export function addTap(program: Command, terminal: Terminal): void {
   const command = program
     .command("tap")
-    .description("Watch the traffic of a live cluster, and inject faults.")
+    .description("Watch the traffic of a live cluster through a proxy, and inject faults.")
     .usage("[options] [-- command...]")
     .argument("[command...]", "a program to run and to judge, with its arguments")
     .option("--to <host:port>", "a broker of the cluster, or several with commas")

@@ -1,0 +1,72 @@
+import { type Catalog, defaultCatalog } from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import { isVersion, parseVersion, usage } from "../commands/arguments.ts";
+import type { DirectionOptions } from "../commands/subject.ts";
+import { findMeanings, listKind } from "./find-meanings.ts";
+import type { Meaning } from "./meaning.ts";
+import { formatCommand } from "./proposal.ts";
+
+/** The flags of `kwire show`. */
+interface LookUpOptions extends DirectionOptions {
+  /** The flag that selects a part of a page: `tree`. */
+  part: string | undefined;
+}
+
+/**
+ * Looks up arguments of `kwire show` that aren't a page's name and version.
+ * @returns the text to print, or the arguments of the command that prints it
+ * @throws KwireError if they mean nothing, or several things
+ */
+export function lookUp(catalog: Catalog, args: readonly string[], options: LookUpOptions): string | readonly string[] {
+  const text = args.join(" ");
+  const ofKind = options.part ? [] : listKind(catalog, text);
+  if (ofKind.length > 0) return ofKind.map(({ command }) => `${formatCommand({ args: command })}\n`).join("");
+  const isNameAndVersion = args.length <= 2 && args.slice(1).every(isVersion);
+  const refuse = (reason: string): KwireError =>
+    new KwireError(reason, { code: isNameAndVersion ? "unknown-message" : "usage" });
+  // A message that the chosen schemas lack must not become a field with its name.
+  if (isNameAndVersion && (defaultCatalog().findApi(args[0]!) ?? defaultCatalog().findMessage(args[0]!)))
+    catalog.api(args[0]!);
+  const { meanings, version } = splitVersion(catalog, text);
+  const wanted = meanings.filter((meaning) => fits(meaning, version, options));
+  const [first] = wanted;
+  // A number alone is an API key.
+  if (!first || /^-?\d+$/.test(text)) {
+    if (meanings.some(({ field }) => field))
+      throw refuse(`"${text}": the field is only in another version or direction`);
+    if (isNameAndVersion) catalog.api(args[0]!);
+    throw usage("show", `"${text}": after the name, expected a version: 2 or v2, or a field`);
+  }
+  const areOfOnePage = wanted.every(({ field, command }) =>
+    field
+      ? field.subject === first.field?.subject
+      : command.join().toLowerCase() === first.command.join().toLowerCase(),
+  );
+  if (!areOfOnePage) throw refuse(`"${text}" has several meanings`);
+  if (!first.render && first.command[0] === "show") {
+    const number = version === "latest" ? first.subject?.newest : version;
+    return number === undefined ? first.command : [...first.command, String(number)];
+  }
+  if (options.part) throw refuse(`--${options.part} needs an API or a message, got the ${first.kind} "${text}"`);
+  return first.render ? wanted.map(({ render }) => render!()).join("\n") : first.command;
+}
+
+type Version = number | "latest" | undefined;
+
+/** A number can be part of a name, as in `KIP 482`, so the whole text is tried first. */
+function splitVersion(catalog: Catalog, text: string): { meanings: Meaning[]; version: Version } {
+  const meanings = findMeanings(catalog, text);
+  const match = /(?:[ /:@_.-]v?|v)(\d{1,5}|latest)(?=$|[ .](?!\d))/i.exec(text);
+  if (meanings.length > 0 || !match) return { meanings, version: undefined };
+  const version = isVersion(match[1]!) ? parseVersion(match[1]!) : "latest";
+  const name = text.replace(match[0], "");
+  // 9.9 isn't version 9 of API key 9.
+  const isDecimal = /^\d+\./.test(text);
+  return { meanings: isDecimal ? [] : findMeanings(catalog, name), version };
+}
+
+function fits({ kind, subject, field }: Meaning, version: Version, { request, response }: DirectionOptions): boolean {
+  if (!field) return version === undefined || subject !== undefined || kind === "format";
+  if ((request && field.message.type !== "request") || (response && field.message.type !== "response")) return false;
+  return version === undefined || field.history.byVersion.has(version === "latest" ? field.subject.newest : version);
+}

@@ -1,0 +1,16 @@
+import type { FieldName, PageSubject } from "../../inspect/specification/index.ts";
+
+/** One thing that a name can mean. */
+export interface Meaning {
+  /** The word that you can put before its name: `rule`. */
+  kind: string;
+  /** Its own name first. */
+  names: readonly string[];
+  /** The arguments of the command that shows it. */
+  command: readonly string[];
+  /** Writes its text. Missing if its command has a page for it. */
+  render?: () => string;
+  /** Set for an API or a message. */
+  subject?: PageSubject;
+  field?: FieldName;
+}

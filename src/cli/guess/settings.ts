@@ -1,0 +1,85 @@
+import { defaultCatalog } from "../../core/catalog/index.ts";
+import { findFormatPage } from "../../inspect/encodings/index.ts";
+import { listStatements } from "../../inspect/specification/index.ts";
+import { CLIENT_SETTINGS, SERVER_SETTINGS } from "../../troubleshoot/advice/index.ts";
+import { allSituations, type SituationStep, stepsOf } from "../../troubleshoot/situations/index.ts";
+import { labelled } from "../commands/guide.ts";
+import { style } from "../io/style.ts";
+import { table } from "../io/table.ts";
+import { prose } from "../io/wrap.ts";
+import type { Meaning } from "./meaning.ts";
+
+/** A setting in one place. Topics and clients can have settings with the same name. */
+interface PlacedSetting {
+  names: readonly string[];
+  text: string;
+}
+
+/** Lists the settings of topics, and those of clients and servers that kwire's advice names. */
+export function listSettings(): Meaning[] {
+  const settings = [...listTopicSettings(), ...listClientSettings(), ...listServerSettings()];
+  return [...new Set(settings.flatMap(({ names }) => names))].map((name) => ({
+    kind: "setting",
+    names: [name],
+    command: ["show", "setting", name],
+    render: () =>
+      renderSetting(
+        name,
+        settings.filter(({ names }) => names.includes(name)),
+      ),
+  }));
+}
+
+function listTopicSettings(): PlacedSetting[] {
+  const { columns, rows } = findFormatPage("topic-settings")!.sections[0]!.table!;
+  return rows.map(([name, ...cells]) => ({
+    names: [name!.replaceAll("`", "")],
+    text: `As a topic setting:\n\n${cells.map((cell, i) => labelled(columns[i + 1]!, cell)).join("")}`,
+  }));
+}
+
+function listClientSettings(): PlacedSetting[] {
+  return Object.entries(CLIENT_SETTINGS).map(([javaName, { libraries }]) => {
+    const rows = Object.entries(libraries).map(([library, own]) => ({
+      library,
+      name: own.name,
+      default: formatDefault(own),
+    }));
+    return { names: [javaName, ...rows.map(({ name }) => name)], text: `As a client setting:\n\n${table(rows)}` };
+  });
+}
+
+function listServerSettings(): PlacedSetting[] {
+  return Object.entries(SERVER_SETTINGS)
+    .filter(([, { of }]) => of !== "topic")
+    .map(([name, own]) => {
+      const amount = formatDefault(own);
+      return { names: [name], text: `A ${own.of} setting.${amount && ` Default: ${amount}.`}\n` };
+    });
+}
+
+function formatDefault({ default: amount, unit }: { default?: number; unit?: string }): string {
+  if (amount === undefined) return "";
+  if (!Number.isFinite(amount)) return "no limit";
+  return unit === "count" ? String(amount) : `${amount} ${unit === "duration" ? "ms" : unit}`;
+}
+
+function renderSetting(name: string, places: readonly PlacedSetting[]): string {
+  const mentions = listStatements(defaultCatalog())
+    .filter(({ address, text }) => text.includes(`\`${name}\``) && !address.startsWith("formats/topic-settings/"))
+    .map(({ address, text }) => `${address}\n  ${prose(text)}\n`);
+  const isMeant = (other: string | undefined): boolean => places.some(({ names }) => names[0] === other);
+  const namesSetting = ({ text, setting, serverSettings = [] }: SituationStep): boolean =>
+    text.includes(`\`${name}\``) || [setting, ...serverSettings].some(isMeant);
+  const problems = allSituations()
+    .filter((situation) => stepsOf(situation).some(namesSetting))
+    .map(({ id }) => `  kwire explain ${id}\n`);
+  const toSection = (title: string, rows: string[]): string[] =>
+    rows.length > 0 ? [`${style("bold", title)}\n\n${rows.join("")}`] : [];
+  return [
+    `${style("bold", name)}\n`,
+    ...places.map(({ text }) => text),
+    ...toSection("In the reference", mentions),
+    ...toSection("Problems that it can affect", problems),
+  ].join("\n");
+}

@@ -1,0 +1,178 @@
+import { execFileSync } from "node:child_process";
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { expect, test } from "vitest";
+import { lookUp } from "../../src/cli/guess/index.ts";
+import { listMeanings } from "../../src/cli/guess/meanings.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { kwire } from "./run.ts";
+
+/** ApiVersions v0 from client `demo`, written by hand. */
+const HEX = "0000000e0012000000000001000464656d6f";
+const SPACED = HEX.replace(/..(?!$)/g, "$& ");
+const CAPTURE = "examples/rebalances.pcap.gz";
+const BROKER = "127.0.0.1:25001";
+const hasShell = process.platform !== "win32";
+
+function listSuggestions(stderr: string): string[] {
+  return stderr.split("\nTry ")[1]?.match(/(?<=^ {2})[a-z].*/gm) ?? [];
+}
+
+/** Lets a real shell split a suggestion, and runs the result. */
+function runSuggestion(line: string): ReturnType<typeof kwire> {
+  const script = `kwire() { cat; printf '\\0%s' "$@"; }; ${line}`;
+  const [input, ...args] = execFileSync("sh", ["-c", script], { input: "", encoding: "utf8" }).split("\0");
+  return kwire(args, input);
+}
+
+test.each([
+  ["show fetch-request", "show FetchRequest"],
+  ["show Fetch latest --response", "show Fetch --response"],
+  ["show Fetch v12 response --tree", "show FetchResponse 12 --tree"],
+  ["show api versions 0", "show ApiVersions 0"],
+  ["show NOT_LEADER_OR_FOLLOWER", "errors 6"],
+  ["show error -1", "errors UNKNOWN_SERVER_ERROR"],
+  ["show gotcha client-id", "gotchas client-id"],
+  ["show 3.9", "compat --release 3.9 --ranges"],
+  [`decode ${HEX}`, "decode"],
+  [`decode ApiVersions 0 ${HEX} --json`, "decode --json"],
+  ["decode AAAADgASAAAAAAABAARkZW1v", "decode"],
+])("%s prints the same as %s", async (guess, known) => {
+  expect(await kwire(guess.split(" "))).toEqual({ ...(await kwire(known.split(" "), HEX)), code: 0 });
+});
+
+test.each([
+  ["Fetch.maxWaitMs", /^FetchRequest.MaxWaitMs: int32, v0-/],
+  ["Produce 9 acks --request", /^ProduceRequest.Acks: int16.*\nAcks\n/s],
+  ["Fetch errorCode", /Partitions.ErrorCode: int16.*FetchResponse.ErrorCode: int16, v7-/s],
+  ["kip 482", /^KIP-482: .*Tagged Fields.*\nMetadata v9\n/s],
+  ["rule min-in-sync", /^A rule of Produce\n.*NOT_ENOUGH_REPLICAS/s],
+  ["linger.ms", /Java +linger.ms +5 ms.*franz-go +ProducerLinger +10 ms/s],
+  ["min.insync.replicas", /topic setting.*Default +1\n.*#min-in-sync.*kwire explain/s],
+  ["socket.request.max.bytes", /A broker setting. Default: 104857600 bytes/],
+  ["rules", /^kwire show rule min-in-sync$/m],
+])("show finds %s", async (name, text) => {
+  expect(await kwire(["show", ...name.split(" ")])).toEqual({
+    code: 0,
+    stderr: "",
+    stdout: expect.stringMatching(text),
+  });
+});
+
+test("the command of each meaning is unambiguous", () => {
+  const catalog = defaultCatalog();
+  // Settings take long to write, so one stands for all.
+  const texts = listMeanings(catalog).filter(
+    ({ render, kind, names }) => render && (kind !== "setting" || names[0] === "acks"),
+  );
+  for (const { command, render } of texts)
+    expect(lookUp(catalog, command.slice(1), { part: undefined })).toContain(render!());
+});
+
+test.runIf(hasShell).each([
+  ["Vote", 2, "kwire show Vote"],
+  ["shwo Vote 2", 2, "kwire show Vote 2"],
+  ["lst", 2, "kwire list"],
+  ["lookup --api-key 18", 2, "kwire show ApiVersions"],
+  ["show Fetch --version 12", 0, "kwire show Fetch 12"],
+  ["explain Fetch 12", 1, "kwire show Fetch 12"],
+  ["error 6", 2, "kwire errors NOT_LEADER_OR_FOLLOWER"],
+  ["errors Fetch", 1, "kwire errors --api Fetch"],
+  ["show NOT_CONTROLLER --json", 1, "kwire errors NOT_CONTROLLER --json"],
+  ["search compact_str", 2, "kwire show COMPACT_STRING"],
+  ["apis", 2, "kwire list"],
+  ["versions", 2, "kwire compat"],
+  ["rules", 2, "kwire show rules"],
+  ["schema Fetch", 2, "kwire show Fetch --schema"],
+  ["list messages", 2, "kwire list --messages"],
+  ["compare Fetch 12 13", 2, "kwire diff Fetch 12 13"],
+  ["diff 3.9 4.0", 2, "kwire compat --release '3.9,4.0' --ranges"],
+  ["diff Fetch 3.9 4.0.1", 2, "kwire diff Fetch --release 3.9 --to-release 4.0"],
+  [`parse ${HEX}`, 2, `kwire explain ${HEX}`],
+  [`decode request ${HEX}`, 1, `kwire decode ${HEX}`],
+  [`decode ${SPACED}`, 2, `kwire decode '${SPACED}'`],
+  ['encode Metadata 12 {"topics":null}', 1, `echo '{"topics":null}' | kwire encode Metadata 12`],
+  ['encode Metadata 12 --json {"topics":null}', 1, `echo '{"topics":null}' | kwire encode Metadata 12`],
+])("%s keeps exit code %i, and suggests %s, which works", async (guess, code, first) => {
+  const run = await kwire(guess.split(" "));
+  const suggestions = listSuggestions(run.stderr);
+  expect([run.code, suggestions[0]]).toEqual([code, first]);
+  for (const line of suggestions) expect((await runSuggestion(line)).code, line).toBe(0);
+});
+
+test.each([
+  [`send ${BROKER} Metadata --tls`, `send Metadata --to ${BROKER} --tls`],
+  [`send ApiVersions --bootstrap-server=${BROKER}`, `send ApiVersions --to ${BROKER}`],
+  ["metadata --host localhost --port 25001", "send Metadata --to localhost:25001"],
+  [`check ${BROKER}`, `test broker ${BROKER}`],
+  ["verify -- ./adapter -x", "test client -- ./adapter -x"],
+  ["proxy", "tap --to localhost:9092"],
+  ["docs", "serve"],
+  [CAPTURE, `capture ${CAPTURE}`],
+])("%s suggests %s", async (guess, first) => {
+  expect(listSuggestions((await kwire(guess.split(" "))).stderr)[0]).toBe(`kwire ${first}`);
+});
+
+test("a name with several meanings lists them, and shows none", async () => {
+  const { code, stdout, stderr } = await kwire(["show", "acks"]);
+  expect([code, stdout]).toEqual([1, ""]);
+  expect(listSuggestions(stderr)).toEqual([
+    "kwire show setting acks",
+    "kwire show value Acks",
+    "kwire show field ProduceRequest.Acks",
+  ]);
+  expect(listSuggestions((await kwire(["show", "partial-batch"])).stderr)).toEqual(
+    expect.arrayContaining(["kwire gotchas partial-batch", "kwire show rule partial-batch"]),
+  );
+  expect((await kwire(["show", "ErrorCode"])).stderr).toMatch(/:\n(?: {2}kwire show .*\n){12} {2}… and \d+ more/);
+});
+
+test.each([
+  ["frobnicate", 2],
+  ["show 9.9", 1],
+  ["show Vote abc", 2],
+  ["show Vote --release 2.4", 1],
+  ["show Fetch --feilds", 2],
+  ["lookup Vote 99", 2],
+  ["decode missing.bin", 1],
+  [`decode missing.bin ${HEX}`, 2],
+  ['encode Vote 2 {"nothing":1}', 1],
+  ['encode Vote 2 {"clusterId":"\u202e"}', 1],
+  ["send Metadata --config missing.properties --nothing", 2],
+])("%s has no answer, and gets no suggestion", async (guess, code) => {
+  const run = await kwire(guess.split(" "));
+  expect([run.code, run.stdout, listSuggestions(run.stderr)]).toEqual([code, "", []]);
+});
+
+test.each(["Fetch 4 SessionId", "Produce acks --response"])(
+  "show %s doesn't show a field that isn't there",
+  async (name) => {
+    expect(await kwire(["show", ...name.split(" ")])).toMatchObject({ code: 2, stdout: "" });
+  },
+);
+
+test.runIf(hasShell)("a shell runs nothing of the user's text", async () => {
+  const json = JSON.stringify({ clusterId: "it's $(echo a) `echo b`; \\ \n" });
+  const [line] = listSuggestions((await kwire(["encode", "Vote", "2", json], "", { columns: 40 })).stderr);
+  expect(await runSuggestion(line!)).toEqual(await kwire(["encode", "Vote", "2"], json));
+});
+
+test("a suggestion names the flags that it drops, and repeats no password", async () => {
+  const { stderr } = await kwire(["send", BROKER, "Metadata", "--password", HEX]);
+  expect(stderr).toContain("This leaves out --password.");
+  expect(stderr).not.toContain(HEX);
+});
+
+test("a guess connects to nothing", async () => {
+  let connections = 0;
+  const server = createServer((socket) => {
+    connections++;
+    socket.destroy();
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  for (const guess of [[], ["compat"], ["show"], ["send", "Metadata"], ["ping", "-b"]])
+    expect((await kwire([...guess, address])).stderr).toContain(`--to ${address}`);
+  server.close();
+  expect(connections).toBe(0);
+});
