@@ -1,7 +1,7 @@
 # kwire's adapter for aiokafka. Save it as adapter.py, then:
 #
 #   pip install aiokafka==0.15.0 cramjam
-#   kwire conformance --client --suite latest -- python3 adapter.py
+#   kwire test client -- python3 adapter.py
 import asyncio
 import json
 import sys

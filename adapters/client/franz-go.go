@@ -1,7 +1,7 @@
 // kwire's adapter for franz-go. Save it as adapter.go, then:
 //
 //	go mod init adapter && go get github.com/twmb/franz-go@v1.22.3 && go mod tidy && go build
-//	kwire conformance --client --suite latest -- ./adapter
+//	kwire test client -- ./adapter
 package main
 
 import (

@@ -2,7 +2,7 @@
 // jackson-databind. Kafka's download has both libraries:
 //
 //   javac -cp "$KAFKA_HOME/libs/*" adapter.java
-//   kwire conformance --client --suite latest -- java -cp "$KAFKA_HOME/libs/*:." Adapter
+//   kwire test client -- java -cp "$KAFKA_HOME/libs/*:." Adapter
 import com.fasterxml.jackson.databind.*;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;

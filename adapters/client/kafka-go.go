@@ -1,7 +1,7 @@
 // kwire's adapter for kafka-go. Save it as adapter.go, then:
 //
 //	go mod init adapter && go get github.com/segmentio/kafka-go@v0.4.51 && go mod tidy && go build
-//	kwire conformance --client --suite latest -- ./adapter
+//	kwire test client -- ./adapter
 package main
 
 import (

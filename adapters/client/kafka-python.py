@@ -1,7 +1,7 @@
 # kwire's adapter for kafka-python. Save it as adapter.py, then:
 #
 #   pip install kafka-python==3.0.13 lz4 python-snappy xxhash zstandard
-#   kwire conformance --client --suite latest -- python3 adapter.py
+#   kwire test client -- python3 adapter.py
 import json
 import sys
 import time

@@ -1,7 +1,7 @@
 // kwire's adapter for kafkajs. Save it as adapter.mjs, then:
 //
 //   npm install kafkajs@2.2.4
-//   kwire conformance --client --suite latest -- node adapter.mjs
+//   kwire test client -- node adapter.mjs
 import { createRequire } from "node:module";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -1,7 +1,7 @@
 # kwire's adapter for librdkafka. Save it as adapter.py, then:
 #
 #   pip install confluent-kafka==2.16.1
-#   kwire conformance --client --suite latest -- python3 adapter.py
+#   kwire test client -- python3 adapter.py
 import json
 import sys
 import time

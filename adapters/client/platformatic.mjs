@@ -1,7 +1,7 @@
 // kwire's adapter for @platformatic/kafka. Save it as adapter.mjs, then:
 //
 //   npm install @platformatic/kafka@2.15.0
-//   kwire conformance --client --suite latest -- node adapter.mjs
+//   kwire test client -- node adapter.mjs
 import { createRequire } from "node:module";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";

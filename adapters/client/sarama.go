@@ -1,7 +1,7 @@
 // kwire's adapter for sarama. Save it as adapter.go, then:
 //
 //	go mod init adapter && go get github.com/IBM/sarama@v1.62.0 && go mod tidy && go build
-//	kwire conformance --client --suite latest -- ./adapter
+//	kwire test client -- ./adapter
 package main
 
 import (

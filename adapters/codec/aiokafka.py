@@ -1,7 +1,7 @@
 # kwire's codec adapter for aiokafka. Save it as adapter.py, then:
 #
 #   pip install aiokafka==0.15.0
-#   kwire conformance --codec --suite latest -- python3 adapter.py
+#   kwire test codec -- python3 adapter.py
 import json
 import sys
 

@@ -2,7 +2,7 @@
 //
 //   cargo init --name adapter && cargo add kafka-protocol@=0.18.0 --features messages_enums
 //   cargo add anyhow bytes hex serde_json && cargo build
-//   kwire conformance --codec --suite latest -- target/debug/adapter
+//   kwire test codec -- target/debug/adapter
 use kafka_protocol::messages::{ApiKey, RequestHeader, RequestKind, ResponseHeader, ResponseKind};
 use kafka_protocol::protocol::{Decodable, Encodable, Message, VersionRange};
 use serde_json::{Value, json};

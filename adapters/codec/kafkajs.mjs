@@ -1,7 +1,7 @@
 // kwire's codec adapter for kafkajs, which can't decode requests or encode responses. Save it as adapter.mjs, then:
 //
 //   npm install kafkajs@2.2.4
-//   kwire conformance --codec --suite latest -- node adapter.mjs
+//   kwire test codec -- node adapter.mjs
 import { createRequire } from "node:module";
 import { createInterface } from "node:readline";
 

@@ -1,7 +1,7 @@
 // kwire's codec adapter for franz-go's kmsg. Save it as adapter.go, then:
 //
 //	go mod init adapter && go get github.com/twmb/franz-go/pkg/kmsg@v1.15.1 && go build
-//	kwire conformance --codec --suite latest -- ./adapter
+//	kwire test codec -- ./adapter
 package main
 
 import (

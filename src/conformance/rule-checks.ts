@@ -28,7 +28,7 @@ export function groupChecksByRule(): Map<string, RuleChecks[]> {
     // More than a hundred cases share one rule, so their folders stand for them.
     const patterns = [...new Set(checks.map(({ id, caseFile }) => (caseFile ? id.split("/", 2).join("/") : id)))];
     const stories = checks.map(({ story, isLatent }) => (isLatent ? `${story} No Kafka does this today.` : story));
-    const command = `kwire conformance --client --suite latest ${formatOnlyFlags(patterns)} -- ./adapter`;
+    const command = `kwire test client ${formatOnlyFlags(patterns)} -- ./adapter`;
     return { ruleId, subject: "client", ids, stories: [...new Set(stories)], command, manual: "docs/clients/" };
   });
   const forBrokers = [...groupsByKey(listChecks(), ({ rule }) => rule.ruleId)].map(([ruleId, checks]): RuleChecks => {
@@ -36,7 +36,7 @@ export function groupChecksByRule(): Map<string, RuleChecks[]> {
     const stories = [...new Set(checks.map(({ rule }) => rule.text))];
     const withoutVersions = [...new Set(ids.map((id) => id.replace(/\/v\d+$/, "")))];
     const onlyFlags = formatOnlyFlags(ids[0]!.startsWith("bytes/") ? ["bytes"] : withoutVersions);
-    const command = `kwire conformance localhost:9092 --allow-changes --suite latest ${onlyFlags}`;
+    const command = `kwire test broker localhost:9092 --allow-changes ${onlyFlags}`;
     return { ruleId, subject: "broker", ids, stories, command, manual: "docs/conformance/" };
   });
   return groupsByKey([...forClients, ...listCodecChecks(), ...forBrokers], ({ ruleId }) => ruleId);
@@ -51,7 +51,7 @@ function listCodecChecks(): RuleChecks[] {
     );
     const patterns =
       ruleId === "message-sets" ? ["records/v0", "records/v1"] : changes.map((change) => `'*/${change}'`);
-    const command = `kwire conformance --codec --suite latest ${formatOnlyFlags(patterns)} -- ./adapter`;
+    const command = `kwire test codec ${formatOnlyFlags(patterns)} -- ./adapter`;
     return { ruleId, subject: "codec", ids: vectors.map(({ id }) => id), stories, command, manual: "docs/codecs/" };
   });
 }

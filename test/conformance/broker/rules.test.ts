@@ -32,13 +32,15 @@ test.each(["", "manners,"])("--list refuses the empty pattern in --only %j", asy
   expect(stderr).toContain('no check matches ""');
 });
 
-test("the count of unchecked rules agrees with the rules' pages, whose commands name their suite", () => {
+test("the count of unchecked rules agrees with the rules' pages, whose commands run the latest suite", () => {
   const checks = groupChecksByRule();
   const findChecks = (id: string) => checks.get(id)?.find(({ subject }) => subject === "broker");
   const unchecked = listRules().filter(({ id, who }) => who !== "sender" && !findChecks(id));
   expect(describeUncheckedRules()).toMatch(new RegExp(`^${unchecked.length} of `));
-  expect(findChecks("group-error-place")!.command).toMatch(/--suite latest \\\s+--only \S+\/offset-fetch$/);
-  expect(findChecks("valid-acks")!.command).toContain("--suite latest");
+  expect(findChecks("group-error-place")!.command).toMatch(
+    /^kwire test broker \S+ --allow-changes \\\s+--only \S+\/offset-fetch$/,
+  );
+  expect(findChecks("valid-acks")!.command).toMatch(/^kwire test broker \S+ --allow-changes \\/);
 });
 
 test("each rule links to a chapter of a guide", async () => {

@@ -34,7 +34,7 @@ test("the contract's page has each feature that a check needs", () => {
 
 test.each(readdirSync(new URL("../../../adapters/client", import.meta.url)))("%s says how to run it", async (file) => {
   const { stdout } = await kwire(["conformance", "--client", "--print-adapter", parse(file).name]);
-  expect(stdout.split("\n").slice(0, 15).join("\n")).toContain("kwire conformance --client --");
+  expect(stdout.split("\n").slice(0, 15).join("\n")).toContain("kwire test client --");
 });
 
 test.each([

@@ -74,7 +74,7 @@ function explainRepeat(
       : "**Before you send this, attach the adapter, and replace `ADAPTER` with the command that starts it.** Then this runs the case:",
     fence("sh", [
       ...(adapter?.setup ?? []),
-      `kwire conformance --client --case bug.case${timeout} -- ${adapter?.command ?? "ADAPTER"}`,
+      `kwire test client --case bug.case${timeout} -- ${adapter?.command ?? "ADAPTER"}`,
     ]),
   ];
   if (adapter?.command.includes("KAFKA_HOME")) parts.push("`KAFKA_HOME` is the folder of Kafka's download.");

@@ -15,6 +15,8 @@ interface ShippedAdapter {
 const COMPILED = [".go", ".java"];
 /** The indented lines of an adapter's first comment. The last one runs the checks. */
 const COMMANDS = /(?<=^(?:#|\/\/)(?:\t| {3})).+/gm;
+/** How that line calls kwire, which differs between releases. */
+const KWIRE_CALL = /(?<=^(?:#|\/\/)(?:\t| {3}))kwire .+? -- /m;
 
 /** Returns the path of kwire's own `package.json`. */
 export function findPackageFile(): string {
@@ -29,7 +31,7 @@ export function findShippedAdapter(command: readonly string[]): ShippedAdapter |
     const { ext } = parse(file);
     const source = readFileSync(join(folder, file), "utf8");
     const sourcePaths = paths.flatMap((path) => [path, ...(COMPILED.includes(ext) ? listSources(path, ext) : [])]);
-    if (sourcePaths.some((path) => hasText(path, source))) return describeShippedAdapter(file, source);
+    if (sourcePaths.some((path) => isCopyOf(path, source))) return describeShippedAdapter(file, source);
   }
   return undefined;
 }
@@ -38,7 +40,7 @@ export function findShippedAdapter(command: readonly string[]): ShippedAdapter |
 export function describeShippedAdapter(file: string, source: string): ShippedAdapter {
   const { name, ext } = parse(file);
   const commands = source.match(COMMANDS)!;
-  const print = `kwire conformance --client --print-adapter ${name} > adapter${ext}`;
+  const print = `kwire test client --print-adapter ${name} > adapter${ext}`;
   const versions = source.split(/^(?:import|package) /m)[0]!.match(/v?\d{1,9}\.\d{1,9}\.\d{1,9}/g) ?? [];
   return { versions, setup: [print, ...commands.slice(0, -1)], command: commands.at(-1)!.split(" -- ")[1]! };
 }
@@ -49,9 +51,11 @@ function listSources(path: string, extension: string): string[] {
   return [join(dir, name + extension), join(path, `adapter${extension}`)];
 }
 
-function hasText(path: string, text: string): boolean {
+function isCopyOf(path: string, source: string): boolean {
   try {
-    return statSync(path).size === Buffer.byteLength(text) && readFileSync(path, "utf8") === text;
+    const stats = statSync(path);
+    if (!stats.isFile() || stats.size > 2 * Buffer.byteLength(source)) return false;
+    return readFileSync(path, "utf8").replace(KWIRE_CALL, "") === source.replace(KWIRE_CALL, "");
   } catch {
     // Most words of a command aren't files.
     return false;
