@@ -54,13 +54,23 @@ test("the manual links to no source of a page, which wouldn't help on GitHub", (
   expect(targets.filter((file) => file.startsWith("site/"))).toEqual([]);
 });
 
-test("each example that runs or lists conformance checks chooses a suite", () => {
-  const files = [...documents, ...filesBelow("adapters", /\.\w+$/), ...filesBelow("site/src", /\.(?:ts|astro)$/)];
-  const commands = files.flatMap((file) => readText(file).match(/kwire conformance [^`"<\n]*/g) ?? []);
-  const examples = commands.filter((command) => / -- | --list| localhost:/.test(command));
-  expect(examples).toContain("kwire conformance --client --suite latest -- node adapter.mjs");
-  // Case files and generated cases belong to no suite.
-  expect(examples.filter((command) => !/ --(?:suite|case|explore) /.test(command))).toEqual([]);
+test("the examples teach kwire test, and the manual names kwire conformance once", () => {
+  const pages = manual.map(({ file }) => file).filter((file) => !["CHANGELOG.md", "docs/upgrading.md"].includes(file));
+  const files = ["README.md", ...pages, ...filesBelow("adapters", /\.\w+$/), ...filesBelow("examples", /\.ts$/)];
+  const mentions = files.flatMap((file) => Array.from(readText(file).matchAll(/kwire conformance/g), () => file));
+  expect(mentions).toEqual(["docs/conformance.md"]);
+  const outdated = /kwire conformance [^`"<\n]*(?: -- |localhost:|--print-adapter)|kwire test [^`"<\n]*--suite latest/;
+  const siteFiles = filesBelow("site/src", /\.(?:ts|astro|txt)$/);
+  expect([...files, ...siteFiles].filter((file) => outdated.test(readText(file)))).toEqual([]);
+});
+
+test("each example for CI pins its suite, or has a baseline", () => {
+  const sections = manual
+    .flatMap(({ file }) => readText(file).split(/^## /m))
+    .filter((text) => /^.* in CI\n/.test(text));
+  const commands = sections.flatMap((section) => section.match(/^kwire test .*/gm) ?? []);
+  expect(commands).not.toEqual([]);
+  expect(commands.filter((command) => !/ --(?:suite \d|baseline )/.test(command))).toEqual([]);
 });
 
 /** Returns the links to files of the repository. */

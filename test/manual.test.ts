@@ -9,10 +9,11 @@ import { GROUPS, PAGES } from "../site/src/manual/contents.ts";
 import { TEST_COMMANDS } from "../site/src/testing/commands.ts";
 import { readScenario } from "../src/live/faults/index.ts";
 import { runPipeline } from "./cli/pipeline.ts";
-import { kwire } from "./cli/run.ts";
+import { kwire, type Run } from "./cli/run.ts";
 import { elided } from "./elided.ts";
-import { startExample } from "./live/client/brokers.ts";
+import { startExample, type TestBroker } from "./live/client/brokers.ts";
 import { posixTest } from "./posix.ts";
+import { TIER } from "./tiers.ts";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
 const read = (file: string): string => readFileSync(ROOT + file, "utf8");
@@ -22,6 +23,12 @@ const directory = mkdtempSync(join(tmpdir(), "kwire-manual-"));
 
 function blocks(language: string, text = manual): string[] {
   return [...text.matchAll(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, "g"))].map(([, block]) => block!);
+}
+
+/** Runs a command as if the broker were at `localhost:9092`. */
+async function runOnBroker(command: string, { to }: TestBroker): Promise<Run> {
+  const run = await kwire(command.replace("localhost:9092", to).split(" ").slice(1));
+  return { ...run, stdout: run.stdout.replaceAll(to, "localhost:9092") };
 }
 
 beforeAll(() => {
@@ -64,7 +71,7 @@ test("only one page gives exit codes, apart from changes between releases", () =
 test("the manual shows every sub-command", async () => {
   const list = (await kwire(["--help"])).stdout.split("Examples:")[0]!;
   const names = list.match(/(?<=^ {2})\w+/gm)!;
-  expect(names).toHaveLength(21);
+  expect(names).toHaveLength(22);
   expect(names.filter((name) => !manual.includes(`kwire ${name}`))).toEqual(["help"]);
 });
 
@@ -89,11 +96,19 @@ posixTest("the first command works in a shell", () => {
   expect(elided(printed, output!)).toBe(output);
 });
 
-test("conformance really prints the failure in its block of text", async () => {
+test("kwire test broker really names a failure, and prints its details", async () => {
   using broker = await startExample("mock-broker", (source) => source.replace("producerId !== -1n", "false"));
-  const args = ["conformance", broker.to, "--write", "--only", "behaviour/idempotence/retry"];
-  const printed = (await kwire(args)).stdout.replaceAll(broker.to, "127.0.0.1:9092");
-  expect(printed).toContain(blocks("text", read("docs/conformance.md"))[1]);
+  const [, , named, details] = blocks("text", read("docs/conformance.md"));
+  const [, command, shown] = /^\$ (.*)\n([\s\S]*)$/.exec(details!)!;
+  const { stdout, stderr } = await runOnBroker(command!, broker);
+  expect(stderr).toContain(named);
+  expect(elided(stdout, shown!)).toBe(shown);
+});
+
+test("a run without consent really begins with what it left out", async () => {
+  using broker = await startExample();
+  const [shown] = blocks("text", read("docs/conformance.md"));
+  expect(elided((await runOnBroker(TEST_COMMANDS.broker, broker)).stdout, shown!)).toBe(shown);
 });
 
 test("the tap really prints its verdict, and reads its scenario", async () => {
@@ -113,20 +128,24 @@ test("the lines of Java are those of the JUnit example, which CI runs", () => {
   for (const line of blocks("java").join("").split("\n")) expect(example).toContain(line);
 });
 
-test("the README and the page Test show the real table of uses for the mock broker", async () => {
+test("the README, the manual and the page Test show the real report for the mock broker", async () => {
   using broker = await startExample();
-  const args = TEST_COMMANDS.broker.replace("localhost:9092", broker.to).split(" ").slice(1);
-  const printed = (await kwire([...args, "--only", "uses"])).stdout.replace(broker.to, "localhost:9092");
   const [, command, readmeOutput] = /^\$ (.*)\n([\s\S]*)$/.exec(blocks("text", read("README.md"))[0]!)!;
+  const report = read("site/src/testing/broker.txt");
   expect(command).toBe(TEST_COMMANDS.broker);
-  for (const shown of [readmeOutput!, read("site/src/testing/broker.txt")]) expect(elided(printed, shown)).toBe(shown);
-});
+  expect(blocks("text", read("docs/conformance.md"))[1]).toBe(report);
+  expect(elided(report, readmeOutput!)).toBe(readmeOutput);
+  // The counts need a whole run, which waits for the mock's timeouts.
+  const [flags, shown] = TIER === "all" ? ["", report] : [" --only uses", `…\n${report.split("\n\n")[1]}\n…\n`];
+  const { stdout } = await runOnBroker(`${command} --allow-changes${flags}`, broker);
+  expect(elided(stdout, shown)).toBe(shown);
+}, 600_000);
 
 test("the cases in the manual are valid case files", async () => {
   const explored = blocks("text", read("docs/clients.md"))[0]!.split("runs:\n")[1]!;
   for (const text of [`kwire-case 1\n${explored}`, blocks("text", read("docs/cases.md"))[0]!]) {
     writeFileSync("shown.case", text);
-    const run = await kwire(["conformance", "--client", "--case", "shown.case", "--list", "--json"]);
+    const run = await kwire(["test", "client", "--case", "shown.case", "--list", "--json"]);
     expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining("error=MESSAGE_TOO_LARGE") });
   }
 });
@@ -135,8 +154,8 @@ test.each([0, 1])("job %i of the contract has the keys that an adapter gets", as
   const job = JSON.parse(blocks("json")[index]!);
   const printKeys = "console.error(Object.keys(JSON.parse(fs.readFileSync(0))).join())";
   const { stderr } = await kwire([
-    "conformance",
-    "--client",
+    "test",
+    "client",
     "--only",
     `${job.action}r`,
     "--",
@@ -150,22 +169,13 @@ test.each([0, 1])("job %i of the contract has the keys that an adapter gets", as
 test("the manual's case with calls gives an adapter the calls of the contract", async () => {
   writeFileSync("calls.case", blocks("text", read("docs/cases.md"))[1]!);
   const printCalls = "for (const call of JSON.parse(fs.readFileSync(0)).calls) console.error(JSON.stringify(call))";
-  const { stderr } = await kwire([
-    "conformance",
-    "--client",
-    "--case",
-    "calls.case",
-    "--",
-    process.execPath,
-    "-e",
-    printCalls,
-  ]);
+  const { stderr } = await kwire(["test", "client", "--case", "calls.case", "--", process.execPath, "-e", printCalls]);
   const { calls } = JSON.parse(`{${blocks("json")[2]}}`);
   expect(stderr.match(/^ {2}\{.*/gm)!.map((line) => JSON.parse(line))).toEqual(calls);
 });
 
 test("the manual has no other blocks", () => {
-  expect(blocks("text")).toHaveLength(8);
+  expect(blocks("text")).toHaveLength(10);
   expect(blocks("json")).toHaveLength(3);
   expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
     new Set(["console", "java", "json", "properties", "sh", "shell", "text", "ts"]),

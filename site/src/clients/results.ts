@@ -1,4 +1,4 @@
-/** What a failure does to an application: the key `harm` of `conformance --client --json`. */
+/** What a failure does to an application: the key `harm` of `test client --json`. */
 export type Harm = "lost" | "duplicated" | "reordered" | "stalled" | "stopped" | "other";
 
 /** What `bench/clients.ts` writes to `results.json`. */

@@ -47,7 +47,11 @@ export const GROUPS: readonly Group[] = [
     pages: [
       listPage("conformance", "Test a broker", "Check whether your broker, proxy or mock responds like Kafka."),
       listPage("codecs", "Test a codec", "Run test vectors through your encoder and decoder."),
-      listPage("clients", "Test a client", "Run the conformance checks on your producer and consumer."),
+      listPage(
+        "clients",
+        "Test a client",
+        "Check whether your producer and consumer keep their records when Kafka fails.",
+      ),
       listPage("adapters", "Write an adapter", "Connect a client library to the checks."),
       listPage("cases", "Write a case", "Describe faults for a client in a few lines."),
       listPage("write", "Write a client or a broker", "What to read, build and check in each step."),

@@ -1,6 +1,6 @@
 /** The commands of the page "Test". The text files next to this one have their output, and tests compare the two. */
 export const TEST_COMMANDS = {
-  broker: "kwire conformance localhost:9092 --suite latest --allow-changes",
-  codec: "kwire conformance --codec --suite latest -- node codec.mjs",
-  client: "kwire conformance --client --suite latest -- node client.mjs",
+  broker: "kwire test broker localhost:9092",
+  codec: "kwire test codec -- node codec.mjs",
+  client: "kwire test client --only producer/idempotence/one-partition-rejected -- node client.mjs",
 } as const;

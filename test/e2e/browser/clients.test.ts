@@ -14,7 +14,7 @@ test("the home page leads to a library's losses, with a command to copy", async 
   expect(headings.slice(0, 3)).toEqual(["Lost records", "Duplicates", "Stalls"]);
   await page.locator("article .command button").first().click();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
-    "kwire conformance --client --suite 3 --only producer/found/idempotent/first-batch-overtaken -- python3 adapter.py",
+    "kwire test client --suite 3 --only producer/found/idempotent/first-batch-overtaken -- python3 adapter.py",
   );
 });
 

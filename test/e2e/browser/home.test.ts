@@ -77,9 +77,7 @@ test("one click leads to Vote's bytes, and one to the command that tests a broke
     "client",
   ]);
   await page.locator("#broker").getByRole("button", { name: "Copy" }).first().click();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
-    "kwire conformance localhost:9092 --suite latest --allow-changes",
-  );
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe("kwire test broker localhost:9092");
 });
 
 test.each([

@@ -24,7 +24,7 @@ async function findFailures(library: string): Promise<string[]> {
 test.each(readdirSync(ADAPTERS))("--print-adapter prints %s, which says how to run it", async (file) => {
   const { stdout } = await kwire(["conformance", "--codec", "--print-adapter", parse(file).name]);
   expect(stdout).toBe(readFileSync(join(ADAPTERS, file), "utf8"));
-  expect(stdout).toContain("kwire conformance --codec --suite latest -- ");
+  expect(stdout).toContain("kwire test codec -- ");
 });
 
 test("kmsg only fails StopReplica v4, where it swaps IsKRaftController and ControllerEpoch", async () => {

@@ -46,7 +46,7 @@ test("Java passes suite 1, and in later suites only fails for its known bug", as
 
 test("the page Test shows what kwire prints for a failure of kafkajs", async () => {
   const shown = readText("site/src/testing/client.txt");
-  const flags = [...TEST_COMMANDS.client.split(" ").slice(1, -3), "--only", /^FAIL (.*)/m.exec(shown)![1]!];
+  const flags = TEST_COMMANDS.client.split(" ").slice(1, -3);
   const adapter = await LIBRARIES.find(({ name }) => name === "kafkajs")!.prepare();
   const { stdout } = await kwire([...flags, "--", ...adapter]);
   expect(elided(stdout, shown)).toBe(shown);

@@ -437,7 +437,7 @@ export const buildABroker: Guide = {
       ["kafkajs 2.2.4", "ApiVersions 2, Metadata 6, Produce 7. To read, it needs a [consumer group](guides/consumer-groups/)."],
     ]), text("So list only versions that you have built."), code(`kcat -b localhost:9092 -L
 kcat -b localhost:9092 -C -t orders -p 0 -o 0 -e`)),
-    section("conformance", "Check it against Kafka", "`kwire conformance` sends a request for each version that you list. It also tries what clients do less often: split frames, null client IDs and unknown tags. Each failure shows the field and the byte, with Kafka's response next to yours.", text("With `--allow-changes`, it also produces and fetches. For that, your broker must create topics, with CreateTopics or on a Metadata request."), code("kwire conformance localhost:9092 --suite latest --allow-changes")),
+    section("conformance", "Check it against Kafka", "`kwire test broker` sends a request for each version that you list. It also tries what clients do less often: split frames, null client IDs and unknown tags. With `--only`, a failure shows the field and the byte, with Kafka's response next to yours.", text("With `--allow-changes`, it also produces and fetches. For that, your broker must create topics, with CreateTopics or on a Metadata request."), code("kwire test broker localhost:9092 --allow-changes")),
   ],
   connections: [
     [talks.odd, talks.refuse],
