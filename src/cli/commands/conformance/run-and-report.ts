@@ -9,7 +9,7 @@ import type { Terminal } from "../../io/terminal.ts";
 import { prose, wrap } from "../../io/wrap.ts";
 import { BaselineFile, type BaselineOutcome } from "./baseline-file.ts";
 import { formatBaselineOutcome, formatBaselineVerdict, toBaselineCase } from "./baseline-text.ts";
-import type { ConformanceFlags } from "./flags.ts";
+import { type ConformanceFlags, chooseSubject } from "./flags.ts";
 import { resetJunit, writeJunit } from "./junit-file.ts";
 import { FailureNamer } from "./overview/name-failures.ts";
 import type { FailureNews, Overview } from "./overview/overview.ts";
@@ -42,7 +42,7 @@ export async function runAndReport<Result extends BasicResult>(
     if (baseline) cases.unshift(toBaselineCase(baseline));
     if (error)
       cases.push({ classname: "run", name: "run", result: { kind: "error", message: error.message, ...details } });
-    return junitXml(`kwire conformance ${subject}`, cases);
+    return junitXml(flags.testWords ? `kwire test ${chooseSubject(flags)}` : `kwire conformance ${subject}`, cases);
   };
   const formatText = (): string =>
     flags.testWords && printer.describeOverview
