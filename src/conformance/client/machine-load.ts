@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { cpus } from "node:os";
+import { performance } from "node:perf_hooks";
 
 /** What the machine has to spare. */
 export interface MachineLoad {
