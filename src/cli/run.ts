@@ -18,6 +18,11 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
 
 async function execute(args: readonly string[], terminal: Terminal): Promise<void> {
   const program = await createProgram(terminal, args[0]);
+  // Commander's own help command only reads the first name.
+  if (args[0] === "help") {
+    const parent = program.commands.find((command) => command.name() === args[1]);
+    parent?.commands.find((command) => command.name() === args[2])?.help();
+  }
   await program.parseAsync(args[0] === "version" ? ["--version"] : args, { from: "user" });
 }
 

@@ -1,7 +1,11 @@
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect, test } from "vitest";
+import { identify } from "../../src/cli/guess/identify.ts";
 import { lookUp } from "../../src/cli/guess/index.ts";
 import { listMeanings } from "../../src/cli/guess/meanings.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
@@ -33,6 +37,9 @@ test.each([
   ["show NOT_LEADER_OR_FOLLOWER", "errors 6"],
   ["show error -1", "errors UNKNOWN_SERVER_ERROR"],
   ["show gotcha client-id", "gotchas client-id"],
+  ["show error 6 --release 3.0", "errors 6"],
+  ["help test broker", "test broker --help"],
+  ["help show Fetch", "show --help"],
   ["show 3.9", "compat --release 3.9 --ranges"],
   [`decode ${HEX}`, "decode"],
   [`decode ApiVersions 0 ${HEX} --json`, "decode --json"],
@@ -106,11 +113,66 @@ test.each([
   ["metadata --host localhost --port 25001", "send Metadata --to localhost:25001"],
   [`check ${BROKER}`, `test broker ${BROKER}`],
   ["verify -- ./adapter -x", "test client -- ./adapter -x"],
+  ["tap", "tap --to localhost:9092"],
+  ["send Metadata", "send Metadata --to localhost:9092"],
   ["proxy", "tap --to localhost:9092"],
   ["docs", "serve"],
   [CAPTURE, `capture ${CAPTURE}`],
 ])("%s suggests %s", async (guess, first) => {
   expect(listSuggestions((await kwire(guess.split(" "))).stderr)[0]).toBe(`kwire ${first}`);
+});
+
+test.each(["0000", "0x001b", "00 1b"])("decode takes the short hex %s after a version", async (hex) => {
+  const { code, stdout } = await kwire(["decode", "Heartbeat", "0", "--body", "--response", hex, "--json"]);
+  expect([code, JSON.parse(stdout).body]).toEqual([0, { errorCode: hex === "0000" ? 0 : 27 }]);
+});
+
+test("a number with leading zeros isn't a version", () => {
+  const kinds = identify(defaultCatalog(), ["Heartbeat", "0", "0000"]).map(({ kind }) => kind);
+  expect(kinds).toEqual(["name", "version", "bytes"]);
+});
+
+test("a file wins over the hex that its name spells", async () => {
+  const [before, folder] = [process.cwd(), mkdtempSync(join(tmpdir(), "kwire-"))];
+  writeFileSync(join(folder, "0000"), Uint8Array.of(0, 27));
+  process.chdir(folder);
+  try {
+    expect((await kwire("decode Heartbeat 0 --body --response 0000".split(" "))).stdout).toContain(
+      "REBALANCE_IN_PROGRESS",
+    );
+  } finally {
+    process.chdir(before);
+    rmSync(folder, { recursive: true });
+  }
+});
+
+test.each([
+  [`decode ${HEX.slice(1)}`, 1, "odd number of digits: 35"],
+  [`decode ApiVersions ${HEX.slice(1)}`, 2, "odd number of digits: 35"],
+  ["decode Heartbeat 0 000", 1, "odd number of digits: 3"],
+  ["show SHARE_SESSION_NOT_FOUND --release 3.0", 1, "Kafka 3.0 doesn't have the error SHARE_SESSION_NOT_FOUND"],
+  ["show linger.ms --release 3.0", 1, "--release doesn't apply to the setting"],
+])("%s exits with %i, and says: %s", async (guess, code, reason) => {
+  expect(await kwire(guess.split(" "))).toEqual({ code, stdout: "", stderr: expect.stringContaining(reason) });
+});
+
+test.each([
+  ["KIP-500", 'KIP "500"', "kips"],
+  ["log.retention.hours", 'setting "log.retention.hours"', "settings"],
+  ["error 999", 'error "999"', "errors"],
+])("show %s names the kind, and the command that lists it", async (name, unknown, plural) => {
+  const { code, stderr } = await kwire(["show", ...name.split(" ")]);
+  expect(code).toBe(1);
+  expect(stderr).toContain(`doesn't know the ${unknown}`);
+  expect(stderr).toContain(`kwire show ${plural}\n`);
+  expect((await kwire(["show", plural])).code).toBe(0);
+});
+
+test.runIf(hasShell)("JSON with a mistake gets the pipe, which names the mistake", async () => {
+  const { code, stderr } = await kwire(["encode", "Metadata", "1", '{"topic":null}']);
+  const suggestions = listSuggestions(stderr);
+  expect([code, suggestions]).toEqual([1, [`echo '{"topic":null}' | kwire encode Metadata 1`]]);
+  expect((await runSuggestion(suggestions[0]!)).stderr).toContain("topics");
 });
 
 test("a name with several meanings lists them, and shows none", async () => {
@@ -136,7 +198,11 @@ test.each([
   ["lookup Vote 99", 2],
   ["decode missing.bin", 1],
   [`decode missing.bin ${HEX}`, 2],
-  ['encode Vote 2 {"nothing":1}', 1],
+  ["show Fetch -1", 2],
+  ["show Fetch v-1", 2],
+  ["show Fetch:-1", 1],
+  ["show Fetch --release", 2],
+  ["show Fetch 12 --tree --hex", 2],
   ['encode Vote 2 {"clusterId":"\u202e"}', 1],
   ["send Metadata --config missing.properties --nothing", 2],
 ])("%s has no answer, and gets no suggestion", async (guess, code) => {

@@ -36,6 +36,14 @@ export function listKind(catalog: Catalog, plural: string): Meaning[] {
   return openDictionary(catalog).all.filter(({ kind }) => `${kind}s`.toLowerCase() === plural.toLowerCase());
 }
 
+/** Finds the kind of an unknown name, from its first word (`error 999`, `KIP-500`) or a setting's dots. */
+export function inferKind(catalog: Catalog, text: string): { kind: string; name: string } | undefined {
+  if (/^[a-z]+(?:\.[a-z][a-z\d]*)+$/.test(text)) return { kind: "setting", name: text };
+  const match = /^([a-z]+)(?: |-?(?=\d))(.+)$/i.exec(text);
+  const [example] = match ? listKind(catalog, `${match[1]}s`) : [];
+  return example && { kind: example.kind, name: match![2]! };
+}
+
 function openDictionary(catalog: Catalog): { all: Meaning[]; byName: Dictionary } {
   const known = dictionaries.get(catalog);
   if (known) return known;

@@ -7,7 +7,7 @@ export const FIT = { name: 16, typo: 12, description: 4, group: 2, help: 1 } as 
 /** Lists the commands that the help shows, with those inside them. */
 export function listCommands(parent: Command): Command[] {
   const visible = parent.createHelp().visibleCommands(parent);
-  return parent.commands.filter((own) => visible.includes(own)).flatMap((own) => [own, ...listCommands(own)]);
+  return parent.commands.filter((child) => visible.includes(child)).flatMap((child) => [child, ...listCommands(child)]);
 }
 
 /** Returns the words that call a command: `test`, `broker`. */
@@ -17,7 +17,7 @@ export function pathOf(command: Command): string[] {
 
 /** Returns the innermost command that arguments call, or the program itself. */
 export function findCommand(parent: Command, [name, ...rest]: readonly string[]): Command {
-  const child = parent.commands.find((own) => own.name() === name);
+  const child = parent.commands.find((command) => command.name() === name);
   return child ? findCommand(child, rest) : parent;
 }
 

@@ -2,7 +2,7 @@ import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { type Catalog, defaultCatalog } from "../../core/catalog/index.ts";
 import { isVersion } from "../commands/arguments.ts";
 import { type FileKind, findFileKind, HEAD_BYTES } from "../io/file-kind.ts";
-import { readBytesArgument } from "../io/input.ts";
+import { readBytesArgument, readHexDigits } from "../io/input.ts";
 import { findMeanings } from "./find-meanings.ts";
 import type { Meaning } from "./meaning.ts";
 
@@ -28,10 +28,19 @@ export function identify(catalog: Catalog, args: readonly string[]): Identified[
     const [next, count] = takeSeveral(catalog, rest) ?? [identifyOne(catalog, rest[0]!), 1];
     // After a name, a number is a version. Elsewhere, it's an API key or an error code.
     const isAfterName = found.some(({ meanings }) => meanings?.some(({ subject }) => subject));
-    found.push(isAfterName && isVersion(next.text) ? { kind: "version", text: next.text } : next);
+    const { kind, text } = next;
+    const isAfterVersion = isAfterName && found.at(-1)?.kind === "version";
+    if (isAfterName && looksLikeVersion(text)) found.push({ kind: "version", text });
+    else if (isAfterVersion && kind === "word" && readHexDigits(text)) found.push({ kind: "bytes", text });
+    else found.push(next);
     start += count;
   }
   return found;
+}
+
+/** A number with leading zeros is more likely hex. */
+function looksLikeVersion(text: string): boolean {
+  return isVersion(text) && !/^0\d/.test(text);
 }
 
 function takeSeveral(catalog: Catalog, args: readonly string[]): [Identified, number] | undefined {
@@ -52,7 +61,7 @@ function identifyOne(catalog: Catalog, text: string): Identified {
   const content = inspectFile(text);
   if (content && (meanings.length === 0 || /[./\\]/.test(text))) return { kind: "file", text, ...content };
   if (meanings.length > 0 && !/^(?:latest$|\.{0,2}\/)/i.test(text)) return { kind: "name", text, meanings };
-  if (isVersion(text) || /^latest$/i.test(text)) return { kind: "version", text };
+  if (looksLikeVersion(text) || /^latest$/i.test(text)) return { kind: "version", text };
   if (/^\s*\{/.test(text)) return { kind: "json", text };
   const hosts = text.replace(/^(?:kafka|tcp|plaintext):\/\//i, "").split(",");
   if (hosts.every((host) => ADDRESS.test(host)))

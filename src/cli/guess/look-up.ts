@@ -2,7 +2,7 @@ import { type Catalog, defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { isVersion, parseVersion, usage } from "../commands/arguments.ts";
 import type { DirectionOptions } from "../commands/subject.ts";
-import { findMeanings, listKind } from "./find-meanings.ts";
+import { findMeanings, inferKind, listKind } from "./find-meanings.ts";
 import type { Meaning } from "./meaning.ts";
 import { formatCommand } from "./proposal.ts";
 
@@ -10,7 +10,11 @@ import { formatCommand } from "./proposal.ts";
 interface LookUpOptions extends DirectionOptions {
   /** The flag that selects a part of a page: `tree`. */
   part: string | undefined;
+  release?: string;
 }
+
+/** For these kinds, kwire doesn't know what a release has. */
+const KINDS_WITHOUT_RELEASE = ["rule", "setting", "gotcha", "problem", "release"];
 
 /**
  * Looks up arguments of `kwire show` that aren't a page's name and version.
@@ -19,11 +23,11 @@ interface LookUpOptions extends DirectionOptions {
  */
 export function lookUp(catalog: Catalog, args: readonly string[], options: LookUpOptions): string | readonly string[] {
   const text = args.join(" ");
-  const ofKind = options.part ? [] : listKind(catalog, text);
+  const ofKind = options.part ? [] : listKind(catalog, text).filter((meaning) => isInRelease(meaning, options.release));
   if (ofKind.length > 0) return ofKind.map(({ command }) => `${formatCommand({ args: command })}\n`).join("");
   const isNameAndVersion = args.length <= 2 && args.slice(1).every(isVersion);
-  const refuse = (reason: string): KwireError =>
-    new KwireError(reason, { code: isNameAndVersion ? "unknown-message" : "usage" });
+  const refuse = (reason: string, hint?: string): KwireError =>
+    new KwireError(reason, { code: isNameAndVersion ? "unknown-message" : "usage", hint });
   // A message that the chosen schemas lack must not become a field with its name.
   if (isNameAndVersion && (defaultCatalog().findApi(args[0]!) ?? defaultCatalog().findMessage(args[0]!)))
     catalog.api(args[0]!);
@@ -34,6 +38,14 @@ export function lookUp(catalog: Catalog, args: readonly string[], options: LookU
   if (!first || /^-?\d+$/.test(text)) {
     if (meanings.some(({ field }) => field))
       throw refuse(`"${text}": the field is only in another version or direction`);
+    const unknown = findMeanings(catalog, text).length === 0 && inferKind(catalog, text);
+    if (unknown) {
+      const { kind, name } = unknown;
+      throw refuse(
+        `kwire doesn't know the ${kind} "${name}"`,
+        `List the ${kind}s that it knows: kwire show ${kind.toLowerCase()}s`,
+      );
+    }
     if (isNameAndVersion) catalog.api(args[0]!);
     throw usage("show", `"${text}": after the name, expected a version: 2 or v2, or a field`);
   }
@@ -43,6 +55,12 @@ export function lookUp(catalog: Catalog, args: readonly string[], options: LookU
       : command.join().toLowerCase() === first.command.join().toLowerCase(),
   );
   if (!areOfOnePage) throw refuse(`"${text}" has several meanings`);
+  if (!isInRelease(first, options.release))
+    throw refuse(
+      `Kafka ${options.release} doesn't have the ${first.kind} ${first.names[0]}: it was added in ${first.since}`,
+    );
+  if (options.release !== undefined && KINDS_WITHOUT_RELEASE.includes(first.kind))
+    throw refuse(`--release doesn't apply to the ${first.kind} "${first.names[0]}": leave it out`);
   if (!first.render && first.command[0] === "show") {
     const number = version === "latest" ? first.subject?.newest : version;
     return number === undefined ? first.command : [...first.command, String(number)];
@@ -51,12 +69,17 @@ export function lookUp(catalog: Catalog, args: readonly string[], options: LookU
   return first.render ? wanted.map(({ render }) => render!()).join("\n") : first.command;
 }
 
+function isInRelease({ since }: Meaning, release: string | undefined): boolean {
+  return !since || !release || since.localeCompare(release.replace(/^v/i, ""), "en", { numeric: true }) <= 0;
+}
+
 type Version = number | "latest" | undefined;
 
 /** A number can be part of a name, as in `KIP 482`, so the whole text is tried first. */
 function splitVersion(catalog: Catalog, text: string): { meanings: Meaning[]; version: Version } {
   const meanings = findMeanings(catalog, text);
-  const match = /(?:[ /:@_.-]v?|v)(\d{1,5}|latest)(?=$|[ .](?!\d))/i.exec(text);
+  // After another separator, a hyphen is a minus sign.
+  const match = /(?<=[a-z\d])(?<! v)(?:[ /:@_.-]v?|v)(0|[1-9]\d{0,4}|latest)(?=$|[ .](?!\d))/i.exec(text);
   if (meanings.length > 0 || !match) return { meanings, version: undefined };
   const version = isVersion(match[1]!) ? parseVersion(match[1]!) : "latest";
   const name = text.replace(match[0], "");

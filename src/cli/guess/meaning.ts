@@ -12,5 +12,7 @@ export interface Meaning {
   render?: () => string;
   /** Set for an API or a message. */
   subject?: PageSubject;
+  /** The release that added an error. */
+  since?: string | undefined;
   field?: FieldName;
 }

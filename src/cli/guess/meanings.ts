@@ -17,9 +17,10 @@ export function listMeanings(catalog: Catalog): Meaning[] {
   const { errors, types, values, gotchas, rules, kips, fields, recordFields } = indexNames(catalog);
   return [
     ...listSubjects(catalog).flatMap(listMessages),
-    ...errors.map(({ error: { name, code, formerNames } }) =>
-      toPage("error", "errors", [name, String(code), `code ${code}`, ...formerNames.map((former) => former.name)]),
-    ),
+    ...errors.map(({ error: { name, code, formerNames, since } }) => ({
+      ...toPage("error", "errors", [name, String(code), `code ${code}`, ...formerNames.map((former) => former.name)]),
+      since,
+    })),
     ...types.map(({ title, aliases = [] }) => toPage("type", "show", [title, ...aliases])),
     ...RECORD_PAGES.map(({ name, aliases }) => toPage("format", "show", [name, ...aliases])),
     ...listFormats().map(({ slug, title, aliases }) => toPage("format", "show", [slug, title, ...aliases])),

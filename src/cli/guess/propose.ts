@@ -23,8 +23,9 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
   const direction = isResponse ? ["--response"] : [];
   const capture = fileOf("capture", "compressed");
   const withJson = (proposals: Proposal[]): Proposal[] =>
-    json ? proposals.map((own) => ({ ...own, uses: [...own.uses, json], input: json.text })) : proposals;
-  const ifAsked = (proposals: Proposal[]): Proposal[] => proposals.map((own) => ({ ...own, needsAsking: true }));
+    json ? proposals.map((proposal) => ({ ...proposal, uses: [...proposal.uses, json], input: json.text })) : proposals;
+  const ifAsked = (proposals: Proposal[]): Proposal[] =>
+    proposals.map((proposal) => ({ ...proposal, needsAsking: true }));
   const namesBroker = flags.some(([flag]) => flag === "--to" || flag === "--config");
   const mayNeedBroker = !command || command.options.some(({ long }) => long === "--to");
   const broker = address ?? (mayNeedBroker && !namesBroker ? "localhost:9092" : undefined);
@@ -66,9 +67,9 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
     ...ifAsked(build("compat", release, otherRelease)),
     ...ifAsked(build("list", "--release", release)),
     ...build("explain", bytes),
-    ...build("explain", "--as", expected, bytes).map((own) => ({
-      ...own,
-      uses: [...own.uses, ...version.map(({ source }) => source)],
+    ...build("explain", "--as", expected, bytes).map((proposal) => ({
+      ...proposal,
+      uses: [...proposal.uses, ...version.map(({ source }) => source)],
     })),
     ...build("decode", bytes),
     ...build("decode", api ?? message, version[0], bytes, ...direction),
@@ -115,6 +116,9 @@ function findMessage(values: readonly Identified[]) {
     newest: String(newest),
     versions: values
       .filter(({ kind }) => kind === "version")
-      .map((own) => ({ text: String(isVersion(own.text) ? parseVersion(own.text) : newest), source: own })),
+      .map((version) => ({
+        text: String(isVersion(version.text) ? parseVersion(version.text) : newest),
+        source: version,
+      })),
   };
 }

@@ -18,7 +18,7 @@ export function rankProposals(program: Command, guess: GuessedCall): Proposal[][
   const fits = new Map(commands.map((command) => [command, rateFit(command, words)]));
   const helps = called
     ? []
-    : commands.map((own) => ({ args: [...pathOf(own), "--help"], uses: [], needsAsking: true }));
+    : commands.map((command) => ({ args: [...pathOf(command), "--help"], uses: [], needsAsking: true }));
   const groups = new Map<number, Proposal[]>();
   for (const bare of [...propose(guess), ...proposeForText(guess), ...helps] as Proposal[]) {
     const command = findCommand(program, bare.args);
@@ -30,8 +30,8 @@ export function rankProposals(program: Command, guess: GuessedCall): Proposal[][
     const weight = proposal.uses.reduce((sum, value) => sum + weigh(value, guess), 0);
     // `kwire show` lists every meaning of a name, whichever command shows it.
     const isMeaning = called?.name() === "show" && bare.about === "";
-    const ownBonus = isNamed || bare.uses.length === 0 ? fit : 0;
-    const bonus = isMeaning ? fits.get(called)! : ownBonus;
+    const fitBonus = isNamed || bare.uses.length === 0 ? fit : 0;
+    const bonus = isMeaning ? fits.get(called)! : fitBonus;
     // A command that the user named comes before its help.
     const score = weight + bonus - Number(isNamed && bare.args.includes("--help"));
     groups.set(score, [...(groups.get(score) ?? []), proposal]);

@@ -38,7 +38,9 @@ export function readGuess(program: Command, args: readonly string[]): GuessedCal
       texts.push(arg);
       continue;
     }
-    const [option] = (command ? [command] : listCommands(program)).flatMap((own) => findOption(own, arg) ?? []);
+    const [option] = (command ? [command] : listCommands(program)).flatMap(
+      (candidate) => findOption(candidate, arg) ?? [],
+    );
     if (next === undefined || isFlag(next) || (option && !option.required)) {
       flags.push([arg]);
       continue;

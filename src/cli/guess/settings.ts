@@ -40,10 +40,10 @@ function listTopicSettings(): PlacedSetting[] {
 
 function listClientSettings(): PlacedSetting[] {
   return Object.entries(CLIENT_SETTINGS).map(([javaName, { libraries }]) => {
-    const rows = Object.entries(libraries).map(([library, own]) => ({
+    const rows = Object.entries(libraries).map(([library, setting]) => ({
       library,
-      name: own.name,
-      default: formatDefault(own),
+      name: setting.name,
+      default: formatDefault(setting),
     }));
     return { names: [javaName, ...rows.map(({ name }) => name)], text: `As a client setting:\n\n${table(rows)}` };
   });
@@ -52,9 +52,9 @@ function listClientSettings(): PlacedSetting[] {
 function listServerSettings(): PlacedSetting[] {
   return Object.entries(SERVER_SETTINGS)
     .filter(([, { of }]) => of !== "topic")
-    .map(([name, own]) => {
-      const amount = formatDefault(own);
-      return { names: [name], text: `A ${own.of} setting.${amount && ` Default: ${amount}.`}\n` };
+    .map(([name, setting]) => {
+      const amount = formatDefault(setting);
+      return { names: [name], text: `A ${setting.of} setting.${amount && ` Default: ${amount}.`}\n` };
     });
 }
 

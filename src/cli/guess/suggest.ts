@@ -11,6 +11,8 @@ import { rankProposals } from "./rank.ts";
 import { type GuessedCall, readGuess } from "./read-guess.ts";
 import { type Execute, failsTrial } from "./trial.ts";
 
+/** These commands can't run without a broker. */
+const BROKER_COMMANDS = ["send", "tap"];
 const MAX_COMMANDS = 4;
 const MAX_NAMES = 12;
 /** Nobody types a longer call. */
@@ -32,36 +34,56 @@ export async function suggestCommands(
   // Hidden characters are printed as escapes, so the copied command would differ.
   if (args.length > MAX_ARGUMENTS || line.length > MAX_LENGTH || line.search(HIDDEN_CHARACTER) >= 0) return "";
   const guess = readGuess(program, args);
-  if (!isAboutArguments(error, guess)) return "";
+  if (!isAboutArguments(error, guess) && !lacksBroker(error, args)) return "";
   for (const group of rankProposals(program, guess)) {
-    const proposals = dropRepeats(group).filter((own) => !isSameCall(own, args, guess));
+    const proposals = dropRepeats(group).filter((proposal) => !isSameCall(proposal, args, guess));
     // The arguments are where they belong, so the error has another cause.
     if (proposals.length === 0) return "";
     const areNames = proposals.some(({ about }) => about === "");
     const limit = areNames ? MAX_NAMES : MAX_COMMANDS;
     const working: Proposal[] = [];
     for (const proposal of proposals.slice(0, limit))
-      if (!(await failsTrial(execute, proposal))) working.push(proposal);
+      if (onlyMovesInput(proposal, guess) || !(await failsTrial(execute, proposal))) working.push(proposal);
     if (working.length > 0) return formatSuggestions(program, working, guess, areNames ? proposals.length - limit : 0);
   }
   return "";
 }
 
-function isAboutArguments(error: Error | undefined, { operands, values }: GuessedCall): boolean {
+/** Whether a proposal is the user's command with its JSON in a pipe. If that fails, its error is the one to read. */
+function onlyMovesInput({ args, input }: Proposal, { command }: GuessedCall): boolean {
+  return input !== undefined && args[0] === command?.name();
+}
+
+function lacksBroker(error: Error | undefined, args: readonly string[]): boolean {
+  const isUsage = error instanceof KwireError && error.code === "usage";
+  return isUsage && BROKER_COMMANDS.includes(args[0]!) && !args.some((arg) => /^--(?:to|config)(?:=|$)/.test(arg));
+}
+
+function isAboutOption({ code }: CommanderError, { command, operands }: GuessedCall): boolean {
+  if (code !== "commander.invalidArgument")
+    return code === "commander.optionMissingArgument" || code === "commander.conflictingOption";
+  // Operands and the values of options share this code.
+  try {
+    for (const [i, operand] of operands.entries()) command?.registeredArguments[i]?.parseArg?.(operand, undefined);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function isAboutArguments(error: Error | undefined, guess: GuessedCall): boolean {
+  const { operands, values } = guess;
   if (!error) {
     const areKnown = values.every(({ kind }) => ["name", "version", "address", "release"].includes(kind));
     return areKnown && operands.length > 0 && pointToReference(defaultCatalog(), operands.join(" ")) === undefined;
   }
-  if (error instanceof CommanderError) return !error.message.startsWith("error: option");
+  if (error instanceof CommanderError) return !isAboutOption(error, guess);
   const message = error.message.toLowerCase();
   const isMisplaced = (operand: string): boolean =>
     values.some(({ kind, text }) => kind === "address" && (text.startsWith(operand) || operand.endsWith(text)));
   if (error instanceof KwireError && error.code === "file")
     return values.some(({ kind, text }) => kind !== "file" && kind !== "word" && text === error.location);
-  return (
-    message.startsWith("expected a broker:") ||
-    operands.some((own) => message.includes(own.toLowerCase()) || isMisplaced(own))
-  );
+  return operands.some((operand) => message.includes(operand.toLowerCase()) || isMisplaced(operand));
 }
 
 /** Keeps one of the commands that only differ in spelling, and no help for a command that is there itself. */

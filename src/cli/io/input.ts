@@ -10,6 +10,9 @@ import type { Terminal } from "./terminal.ts";
 /** Name of standard input in errors. */
 export const STANDARD_INPUT = "standard input";
 
+/** Minimum length of an argument that is bytes in any position. Short numbers and words are valid hex or base64 too. */
+export const MIN_BYTES_TEXT = 8;
+
 /** Maximum length of an array of bytes on every platform. */
 export const MAX_INPUT_BYTES: number = 2 ** 31 - 1;
 
@@ -65,13 +68,20 @@ export function findInput(
 
 /** Returns the bytes that an argument spells, in any format. A file's name spells none. */
 export function readBytesArgument(text: string): Uint8Array | undefined {
-  // Short numbers and many words are valid hex or base64 too.
-  if (text.length < 8 || !/^[\da-f]+$|\d[ ,]{0,2}\d|AA/.test(text) || existsSync(text)) return undefined;
+  if (text.length < MIN_BYTES_TEXT || !/^[\da-f]+$|\d[ ,]{0,2}\d|AA/.test(text) || existsSync(text)) return undefined;
   const reading = readFormat(text);
   if (reading.kind !== "bytes" || reading.error || reading.more.length > 0 || reading.notes.length > 0)
     return undefined;
   const mayBeName = /base64/i.test(reading.format) && !/^AA|=$/.test(text);
   return mayBeName || text.includes(".") ? undefined : reading.bytes;
+}
+
+/** Returns the digits of an argument that is plain hex, also if one is missing. A file's name has none. */
+export function readHexDigits(text: string): string | undefined {
+  const groups = text.replace(/^0x/i, "").split(" ");
+  if (!groups.every((group) => /^[\da-f]+$/i.test(group)) || existsSync(text)) return undefined;
+  // `1 2` isn't the byte 0x12.
+  return groups.filter((group) => group.length % 2 === 1).length > 1 ? undefined : groups.join("");
 }
 
 /** Reads a whole file, or with `-` standard input. */

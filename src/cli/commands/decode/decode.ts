@@ -7,7 +7,7 @@ import { kindOf, type Node } from "../../../core/trace/index.ts";
 import { SearchQuota, toMalformed } from "../../../inspect/malformed/index.ts";
 import { foundText } from "../../../inspect/render/index.ts";
 import { expectKind, isLogSegment } from "../../io/file-kind.ts";
-import { findInput, piecesOf, readBytesArgument, readInput } from "../../io/input.ts";
+import { piecesOf, readInput } from "../../io/input.ts";
 import { limitHeapFor } from "../../io/limit-heap.ts";
 import { answerLines } from "../../io/lines.ts";
 import { printHex, printTree } from "../../io/print-pieces.ts";
@@ -26,6 +26,7 @@ import { addPayloadOptions, namesSchemas, openPayloads, type PayloadFlags } from
 import { type Framing, messageReader } from "./message-reader.ts";
 import type { Printing } from "./print-messages.ts";
 import { type OutputForm, printMessages, printMistakes } from "./print-messages.ts";
+import { readArguments } from "./read-arguments.ts";
 
 interface DecodeOptions extends CatalogFlags, Framing, OutputForm, PayloadFlags {
   records?: boolean;
@@ -107,10 +108,10 @@ async function decodeCommand(
     return answerLines(terminal, LINE_KEYS, (line) => decodeLine(catalog, line));
   }
   // Check the arguments before waiting for input.
-  const given = args.filter((arg) => arg !== undefined);
-  const typed = readBytesArgument(given.at(-1) ?? "");
-  const { name, version, file } = findInput(catalog, "decode", typed ? given.slice(0, -1) : given);
-  if (typed && file !== "-") throw usage("decode", "expected a file or bytes, got both");
+  const { name, version, file, typed } = readArguments(
+    catalog,
+    args.filter((arg) => arg !== undefined),
+  );
   if (options.records && name !== undefined) throw usage("decode", "--records needs no message name: leave it out");
   const reader = messageReader(catalog, name, version, options);
   const printing: Printing = {
