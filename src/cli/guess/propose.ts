@@ -31,10 +31,10 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
   const broker = address ?? (mayNeedBroker && !namesBroker ? "localhost:9092" : undefined);
   const adapter = tail.length > 1 && !command ? tail : ["--", fileOf("program")];
   const live = [
-    ...ifAsked(build("tap", "--to", broker, ...tail)),
+    ...ifAsked(build("tap", "--to", broker, tail)),
     ...build("diagnose", "--to", broker),
     ...build("test", "broker", broker),
-    ...withJson(build("send", api ?? "Metadata", ...version, "--to", broker)),
+    ...withJson(build("send", api ?? "Metadata", version, "--to", broker)),
     ...(bytes?.kind === "bytes"
       ? build("send", "--bytes", bytes, "--to", broker)
       : build("send", bytes, "--to", broker)),
@@ -42,10 +42,10 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
   const encoding = withJson(build("encode", message, version[0] ?? newest));
   const expected = message && { ...message, text: [message, ...version].map(({ text }) => text).join(" ") };
   return [
-    ...build("show", message, ...version),
-    ...build("show", message, ...version, "--release", release),
+    ...build("show", message, version),
+    ...build("show", message, version, "--release", release),
     ...ofKind("name").flatMap((name) => name.meanings!.map((meaning) => proposeMeaning(meaning, [name]))),
-    ...(versions.length > 1 ? build("diff", message, ...versions) : ifAsked(build("diff", message, ...version))),
+    ...(versions.length > 1 ? build("diff", message, versions) : ifAsked(build("diff", message, version))),
     ...build("diff", message, "--release", release, "--to-release", otherRelease),
     ...build("diff", "--bytes", bytes, otherBytes),
     ...ifAsked(build("errors", "--api", api)),
@@ -72,7 +72,7 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
       uses: [...proposal.uses, ...version.map(({ source }) => source)],
     })),
     ...build("decode", bytes),
-    ...build("decode", api ?? message, version[0], bytes, ...direction),
+    ...build("decode", api ?? message, version[0], bytes, direction),
     ...(json ? [...encoding, ...withJson(build("encode"))] : ifAsked(encoding)),
     ...ifAsked(build("encode", message, version[0] ?? newest, fileOf(undefined, "json"))),
     ...build("encode", fileOf("json")),
@@ -80,7 +80,7 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
     ...build("diagnose", capture),
     ...build("log", fileOf("segment")),
     ...build("schema", "check", fileOf("schema")),
-    ...["client", "codec"].flatMap((side) => build("test", side, ...adapter)),
+    ...["client", "codec"].flatMap((side) => build("test", side, adapter)),
     ...build("compat", "--to", address),
     ...(address ? live : ifAsked(live)),
     ...ifAsked(build("serve", "--to", address)),
@@ -96,7 +96,8 @@ export function proposeMeaning({ command, subject }: Meaning, uses: readonly Ide
 }
 
 /** Returns no proposal if a part is missing. */
-function build(...parts: Part[]): Proposal[] {
+function build(...partsOrLists: (Part | readonly Part[])[]): Proposal[] {
+  const parts = partsOrLists.flat();
   if (!parts.every((part) => part !== undefined)) return [];
   const args = parts.map((part) => (typeof part === "string" ? part : part.text));
   const uses = parts.filter((part) => typeof part !== "string").map((part) => ("source" in part ? part.source : part));

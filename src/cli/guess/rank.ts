@@ -111,5 +111,9 @@ function addFlags(proposal: Proposal, command: Command, guess: GuessedCall, word
   );
   const flagWords = guess.values.filter(({ text }) => flags.some(([flag]) => flag === `--${text}`));
   const end = [...args, "--"].indexOf("--");
-  return { ...proposal, args: args.toSpliced(end, 0, ...flags.flat()), uses: [...uses, ...flagWords] };
+  return {
+    ...proposal,
+    args: [...args.slice(0, end), ...flags.flat(), ...args.slice(end)],
+    uses: [...uses, ...flagWords],
+  };
 }

@@ -81,7 +81,10 @@ function isAboutArguments(error: Error | undefined, guess: GuessedCall): boolean
   const message = error.message.toLowerCase();
   const isMisplaced = (operand: string): boolean =>
     values.some(({ kind, text }) => kind === "address" && (text.startsWith(operand) || operand.endsWith(text)));
-  if (error instanceof KwireError && error.code === "file")
+  if (
+    error instanceof KwireError &&
+    (error.code === "file" || operands.some((operand) => operand.includes("*") && operand === error.location))
+  )
     return values.some(({ kind, text }) => kind !== "file" && kind !== "word" && text === error.location);
   return operands.some((operand) => message.includes(operand.toLowerCase()) || isMisplaced(operand));
 }

@@ -58,7 +58,8 @@ export async function judgeAttempt(
   const rows = showRows(seen);
   const recordedAs = { id, version, ...step.recordedAs };
   const recorded = context.expectations(recordedAs.id, recordedAs.version, seen.rows);
-  const [kafka] = recorded;
+  // One release may close the connection where another responds.
+  const kafka = recorded.find((response) => response.rows[OUTCOME] === seen.rows[OUTCOME]) ?? recorded[0];
   if (await hasKilledBroker(context, attempt))
     return describeFailures(attempt, [{ ...BROKER_GONE, ...(context.isOverlapping && { hasOtherSuspects: true }) }], {
       rows: { ...rows, [OUTCOME]: CRASHED },

@@ -202,8 +202,8 @@ function listWrongValues(
   const comparable = present.filter((row) => row === wrongName || !mixedList || !row.startsWith(mixedList));
   const worst = comparable.find(isErrorRow) ?? comparable.find(isHarmful) ?? wrongRows[0];
   if (worst === undefined) return [];
-  // A fact, which is in parentheses, is computed from the fields.
-  const others = comparable.filter((row) => !row.startsWith("(") || !isErrorRow(worst));
+  // A fact, which is in parentheses, is computed from the fields. An entry with an error may lack its name.
+  const others = comparable.filter((row) => !isErrorRow(worst) || !(row.startsWith("(") || NAME_ROW.test(row)));
   const shownRows = showRows(seen);
   const nameFault = (row: string): string => nameField(row) + (isErrorRow(row) ? shownRows[row] : "");
   return groupsOf([worst, ...others], nameFault).map(([row]) => {

@@ -66,7 +66,7 @@ function nameCause({ check, harm = "other", ruleId, judgement, isSituational }: 
   if (harm === "other") return { key, title: `${client} breaks ${rule}.` };
   const symptom = `${client} ${HARM_TITLES[harm]}`;
   if (!isStop) return { key, title: `${symptom}, and breaks ${rule}.` };
-  if (ruleId !== check.rule || !check.faults?.length) return { key, title: `${symptom} when ${rule} applies.` };
+  if (ruleId !== check.rule || !check.faults?.length) return { key, title: `${symptom} in a check of ${rule}.` };
   // All cases with faults have the same rule, so their last fault tells the causes apart.
   const trigger = parseFault(check.faults.at(-1)!).api;
   return { key: `${key}/${trigger}`, title: `${symptom} after a fault hits its ${trigger} request.` };

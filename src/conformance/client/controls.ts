@@ -84,7 +84,7 @@ async function listControlFlaws(
   for (const name of JUDGED_PROPERTIES[property].controls ?? []) {
     const check = getControl(flawed, name);
     const result = await source.getResult(check);
-    if (result) shown.push(...listFlaws(result).map((flaw) => ({ ...flaw, check })));
+    for (const flaw of result ? listFlaws(result) : []) shown.push({ ...flaw, check });
   }
   return shown;
 }

@@ -43,6 +43,7 @@ export abstract class SuiteReport<
   error: Error | undefined;
   /** Whether each chosen check has had its turn. The run can still have an error, if none of them could run. */
   hasReachedEnd = false;
+  wasInterrupted = false;
   /** Gets each result as it comes. */
   onProgress?(result: Reported<Result>, total: number): void;
   /** With a baseline, only a failure of one of these checks is new. The others count as known. */

@@ -120,19 +120,28 @@ test("with a baseline, the default is that file's suite", async () => {
 });
 
 test.each([
-  ["a:1 --allow-changes", "broker a:1 --allow-changes"],
-  ["server a:1", "broker a:1"],
+  ["a:19 --allow-changes", "broker a:19 --allow-changes"],
+  ["server a:19", "broker a:19"],
   ["producer", "client -- ./adapter"],
   ["-- node a.js", "codec -- node a.js"],
   ["--client -- node a.js", "client -- node a.js"],
   ["broker --strict", "broker localhost:9092 --strict"],
-  ["broker a 1", "broker a:1"],
+  ["broker a 19", "broker a:19"],
   ["client --strict", "client --strict -- ./adapter"],
+  ["broker 127.0.0.1 uses --allow-changes", "broker 127.0.0.1:9092 --allow-changes"],
+  ["broker --allow-changes", "broker localhost:9092"],
+  ["--to a:19 --tls --skip manners", "broker --to a:19 --tls --skip manners"],
+  ["--config a.properties", "broker --config a.properties"],
+  ["--client --only producer -- a", "client --only producer -- a"],
+  ["producer node a.js", "client -- node a.js"],
+  ["client node a.js --only producer", "client --only producer -- node a.js"],
+  ["client kafkajs -- node a.js", "client -- node a.js"],
+  ["client a.case b.case go run go", "client --case a.case --case b.case -- go run go"],
   ["client --", "client -- ./adapter"],
   ["codec --strict python3 -u a.py", "codec --strict -- python3 -u a.py"],
   ["client cargo run -- fast", "client -- cargo run -- fast"],
   ["client a.case -- a", "client --case a.case -- a"],
-  ["client a:1 -- a", "client -- a"],
+  ["client a:19 -- a", "client -- a"],
   ["client kafkajs", "client --print-adapter kafkajs > adapter.mjs"],
   ["client $(date);`a`", "client -- '$(date);`a`'"],
 ])("kwire test %s gets the command %s", async (wrong, right) => {
@@ -161,4 +170,39 @@ test.each([
   ["test client -- ./", /^:0\n$/],
 ])("a shell completes kwire %s", async (words, expected) => {
   expect((await kwire(["completion", "complete", "--", ...words.split(" ")])).stdout).toMatch(expected);
+});
+
+test.each(
+  [
+    [
+      `--only bytes/ApiVersions --baseline ${file("kwire-baseline 1 broker --suite 5\nbytes/ApiVersions/v4\n")}`,
+      3,
+      "no longer passes 1 check of its baseline",
+    ],
+    ["--only uses", 1, "wasn't checked"],
+    ["--only uses,bytes/ApiVersions --strict", 3, "wasn't checked completely"],
+  ].map(([flags, code, answer]) => ({ flags: String(flags), code, answer })),
+)("a run without a failure can say that the broker $answer", async ({ flags, code, answer }) => {
+  startBroker();
+  expect(await testBroker(flags)).toMatchObject({
+    code,
+    stdout: expect.stringContaining(`${ADDRESS} ${answer} (suite 5).`),
+  });
+});
+
+test("the details have the request's values and the broker's error message", async () => {
+  new MadeUpBroker("CreateTopics:4-4").replies.CreateTopics = ({ body }) => ({
+    topics: [{ name: body.topics[0].name, errorCode: -1, errorMessage: "no disk" }],
+  });
+  const { stdout } = await testBroker("--allow-changes --only behaviour/topics/create");
+  expect(stdout).toMatch(
+    /Request: \{topics: \[\{name: "<name>",.*validateOnly:\s+false\}\n {2}Your error message: "no disk"\n/s,
+  );
+});
+
+test("Ctrl-C prints the report so far, and says so once", async () => {
+  startBroker().replies.ListGroups = () => void process.listeners("SIGINT").at(-1)!("SIGINT");
+  const { code, stdout, stderr } = await testBroker("--only bytes");
+  expect([code, stderr.includes("interrupted")]).toEqual([1, false]);
+  expect(stdout).toMatch(/^The run ended early: interrupted\n\n\S+ has 1 thing to fix/);
 });

@@ -102,7 +102,7 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^refused: Fetch returns CORRUPT_MESSAGE,/, "Fetch", REFUSED, withInnerErrors("A (1)", "B (2)")],
   [/^refused: Fetch returns B,/, "Fetch", ["a.errorCode", "NONE (0)", "B (2)"], { kafka: { release: "4.4", rows: { "a.errorCode": "NONE (0)", "b.errorCode": "A (1)" } } }],
   [/^wrong-error: Fetch returns CORRUPT_MESSAGE for all entries at once, where Kafka gives each A,/, "Fetch", REFUSED, withInnerErrors("A (1)", "A (1)")],
-  [/^wrong-error: Fetch keeps the connection open, where Kafka closes it,/, "Fetch", [OUTCOME, CLOSED, RESPONDED]],
+  [/^wrong-error: Fetch leaves the connection open, where Kafka closes it,/, "Fetch", [OUTCOME, CLOSED, RESPONDED]],
   [/^wrong-error: Fetch returns unknown error \(999\) instead of INVALID_REQUEST,.* may react in the wrong way/, "Fetch", ["errorCode", "INVALID_REQUEST (42)", "unknown error (999)"]],
   [/^wrong-error: Fetch returns B instead of C,/, "Fetch", ["errorCode", "C (3)", "B (2)"], { kafka: { release: "4.4", rows: { errorCode: "C (3)", "a.errorCode": "A (1)" } } }],
   [/^wrong-data: Fetch returns the wrong `ids`,/, "Fetch", ["ids[10]", "1", "2"]],

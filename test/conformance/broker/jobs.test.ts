@@ -29,3 +29,14 @@ test.each([
   const series = listSeries({ errorCode: 0, apiKeys: [] }).find((candidate) => candidate.id === id)!;
   expect(canOverlap({ series, number: 0, reported: new Set() })).toBe(expected);
 });
+
+test("after an error, no task starts, and those that work end first", async () => {
+  const ended: number[] = [];
+  async function* work(ms: number): PausingTask {
+    await sleep(ms);
+    if (ms === 1) throw new Error("a bug");
+    yield ended.push(ms);
+  }
+  await expect(withoutWaiting(() => takeTurns([1, 50, 2].map(work), () => false, 2))).rejects.toThrow("a bug");
+  expect(ended).toEqual([50]);
+});

@@ -155,7 +155,9 @@ describe("the text", () => {
     const only = "behaviour/compression-none/produce,behaviour/compression-gzip/produce";
     const { stdout } = await check(only, ["--allow-changes"], { columns: 100 });
     expect(stdout).toMatch(/in\s+this\s+case\.\s+Senders\s+include\s+sarama\.\s+\(fails 1 check\)/);
-    expect(stdout.replaceAll(/\s+/g, " ")).toContain("No request passed in which Produce records.compression is gzip.");
+    expect(stdout.replaceAll(/\s+/g, " ")).toContain(
+      "Only the failed requests have this: Produce records.compression is gzip.",
+    );
   });
 
   test("of an API that no client of the census uses names none", async () => {

@@ -162,7 +162,7 @@ test.each<[string, Step[], string[]]>([
   ["consumer/records/plain", [connect, deliver([0, 2], { timestamp: 5 })],
     ["The consumer loses records, and breaks the rule `deliver-in-order`.", "The consumer changes the timestamps of records."]],
   ["consumer/records/append-time", [connect, deliver([0], { timestamp: 5 })],
-    ["The consumer stalls when the rule `append-time` applies.", "The consumer changes the timestamps of records in a check of the rule `append-time`."]],
+    ["The consumer stalls in a check of the rule `append-time`.", "The consumer changes the timestamps of records in a check of the rule `append-time`."]],
   ["producer/records/headers", [change(0, { value: "00", timestamp: 5 }), write([0]), confirmAll],
     ["The producer changes the values of records.", "The producer changes the timestamps of records."]],
   ["producer/records/headers", [change(0, { value: "00" }), write([0]), write([0]), confirmAll],

@@ -23,7 +23,7 @@ const FOREIGN_GROUPS = {
 
 const HELP = `
 It runs suite 1 unless you add --suite, never asks for consent, and prints every failure in detail.
-For more help, see kwire test --help.
+For an adapter, --timeout is 30 seconds by default. For more help, see kwire test --help.
 
 Examples:
   kwire conformance --suite latest --list --only manners`;

@@ -1,4 +1,6 @@
 import { KwireError } from "../../../core/error/index.ts";
+import { shellWord } from "../../io/shell-word.ts";
+import { oneLine } from "../../io/style.ts";
 import type { CatalogFlags } from "../arguments.ts";
 import type { BrokerFlags } from "../send/broker-flags.ts";
 
@@ -43,4 +45,9 @@ export function chooseSubject({ client, codec }: ConformanceFlags): TestSubject 
 /** Makes the error for a wrong command line. `startTest` adds the command that prints the help. */
 export function wrongUsage(reason: string): KwireError {
   return new KwireError(reason, { code: "usage" });
+}
+
+/** Writes a command of kwire that can be copied. */
+export function formatCall(words: readonly string[]): string {
+  return oneLine(`kwire ${words.map(shellWord).join(" ")}`);
 }

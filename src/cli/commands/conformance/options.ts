@@ -20,10 +20,10 @@ const forAdapters = (text: string): TestOption["help"] => ({ client: text, codec
 // biome-ignore format: a table
 const TEST_OPTIONS: readonly TestOption[] = [
   { flags: "--print-adapter [library]", help: forAdapters("print a library's adapter, or list the libraries") },
-  { flags: "--only <id>", help: forAll("run these checks, with details; * is any text"), parse: collect },
+  { flags: "--only <id>", help: forAll("only run these checks; shows details; * is any text"), parse: collect },
   { flags: "--skip <id>", help: forAll("leave out these checks"), parse: collect },
   { flags: "--list", help: forAll("print the checks, and run nothing") },
-  { flags: "--suite <number>", help: forAll("pin the set of checks") },
+  { flags: "--suite <number>", help: forAll("pin the set of checks: a number, or latest") },
   { flags: "--baseline <file>", help: forAll("only fail if a check in this file is lost"), conflicts: ["explore", "case"] },
   { flags: "--update-baseline", help: forAll("write the checks that pass to that file") },
   { flags: "--known-failures <file>", help: forAll("IDs of checks that may fail, one on each line") },
@@ -47,7 +47,9 @@ const TEST_OPTIONS: readonly TestOption[] = [
 /** Makes the options of a subject. Without one, it makes all, each with the subjects that have it. */
 export function createOptions(subject?: TestSubject): { option: Option; subjects: string[] }[] {
   return TEST_OPTIONS.filter(({ help }) => !subject || help[subject]).map(({ flags, help, parse, conflicts = [] }) => {
-    const option = new Option(flags, subject ? help[subject] : Object.values(help)[0]).conflicts(conflicts);
+    const option = new Option(flags, subject ? help[subject] : Object.values(help)[0]!.split(";")[0]).conflicts(
+      conflicts,
+    );
     return { option: parse ? option.argParser<unknown>(parse) : option, subjects: Object.keys(help) };
   });
 }

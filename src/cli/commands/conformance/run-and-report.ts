@@ -3,7 +3,7 @@ import { KwireError } from "../../../core/error/index.ts";
 import { decodeLeniently, readSmallFile } from "../../../live/client/index.ts";
 import { ForcedStop, interruptible } from "../../io/interruptible.ts";
 import { type JunitCase, junitXml } from "../../io/junit-xml.ts";
-import { CHECK_FAILED, report as printError } from "../../io/report.ts";
+import { BAD_INPUT, CHECK_FAILED, report as printError } from "../../io/report.ts";
 import { oneLine, style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { prose, wrap } from "../../io/wrap.ts";
@@ -44,15 +44,16 @@ export async function runAndReport<Result extends BasicResult>(
       cases.push({ classname: "run", name: "run", result: { kind: "error", message: error.message, ...details } });
     return junitXml(flags.testWords ? `kwire test ${chooseSubject(flags)}` : `kwire conformance ${subject}`, cases);
   };
+  const countLosses = (): number => (baseline && !baseline.updated ? baseline.lost.length : 0);
   const formatText = (): string =>
     flags.testWords && printer.describeOverview
-      ? formatOverview(report, printer.describeOverview(), flags, terminal.columns)
+      ? formatOverview(report, { ...printer.describeOverview(), lostCount: countLosses() }, flags, terminal.columns)
       : printer.formatText();
   const namer = flags.testWords && printer.describeNews && new FailureNamer(terminal, printer.describeNews);
   const showCount = showProgress(terminal);
   report.onProgress = (check, total) => {
     namer?.add(check);
-    showCount(check, total);
+    if (!report.wasInterrupted) showCount(check, total);
   };
   report.error = resetJunit(flags.junit, formatJunit);
   try {
@@ -74,11 +75,15 @@ export async function runAndReport<Result extends BasicResult>(
     terminal.note(describeUnusedBaseline(flags)[0]!);
   if (error instanceof ForcedStop) process.kill(process.pid, error.signal);
   if (error instanceof AdapterError) return printAdapterError(terminal, error);
+  // The report's first line has already said so.
+  if (error && report.wasInterrupted && flags.testWords && !flags.json && checks.length > 0) {
+    terminal.exitCode = BAD_INPUT;
+    return;
+  }
   if (error) throw error;
   // With a baseline, the known failures are the checks that come and go.
   for (const pattern of baseline ? [] : report.findFixed()) terminal.warn(describeFixed(pattern, flags));
-  const hasLoss = baseline !== undefined && !baseline.updated && baseline.lost.length > 0;
-  if (hasLoss || checks.some(({ isProblem }) => isProblem)) terminal.exitCode = CHECK_FAILED;
+  if (countLosses() > 0 || checks.some(({ isProblem }) => isProblem)) terminal.exitCode = CHECK_FAILED;
 }
 
 /** Returns the first lines of a report whose run has ended with an error. */
@@ -124,9 +129,10 @@ async function runChecks(
   for (const warning of file?.stored?.warnings ?? []) terminal.warn(warning);
   if (file) report.mustPass = flags.updateBaseline ? new Set() : file.stored?.passed;
   await interruptible(async (signal) => {
-    signal.addEventListener("abort", () =>
-      terminal.noteOnScreen("\nStopping. To skip the clean-up, press Ctrl-C again."),
-    );
+    signal.addEventListener("abort", () => {
+      report.wasInterrupted = true;
+      terminal.noteOnScreen("\nStopping. To skip the clean-up, press Ctrl-C again.");
+    });
     await report.run(signal);
     // A signal during the last check doesn't end a run with an error.
     if (file && signal.aborted) throw new KwireError("interrupted", { code: "invalid-value" });

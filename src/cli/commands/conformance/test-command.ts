@@ -1,12 +1,11 @@
 import { type Command, Option } from "commander";
 import type { Terminal } from "../../io/terminal.ts";
-import { ADD_SCHEMAS_OPTION, RELEASE_OPTION, SCHEMAS_OPTION } from "../arguments.ts";
+import { ADD_SCHEMAS_OPTION, countProgramWords, RELEASE_OPTION, SCHEMAS_OPTION } from "../arguments.ts";
 import { addBrokerFlags, parseSeconds } from "../send/broker-flags.ts";
 import type { ConformanceFlags, TestSubject } from "./flags.ts";
 import { SUBJECT_HELP, TEST_HELP } from "./help.ts";
 import { createOptions } from "./options.ts";
 import { startTest } from "./start-test.ts";
-import { checkAdapterCall, checkBrokerCall, rejectUnknownSubject } from "./wrong-calls.ts";
 
 const TIMEOUT_HELP = {
   client: "how long a check may stall; 30 by default",
@@ -24,21 +23,30 @@ export function addTest(program: Command, terminal: Terminal): void {
     .addHelpText("after", TEST_HELP);
   for (const subject of ["broker", "client", "codec"] as const) {
     const command = createCommand(parent, subject);
-    command.action(() => {
+    command.action(async () => {
       const flags: ConformanceFlags = {
         ...command.opts(),
         client: subject === "client",
         codec: subject === "codec",
         testWords: listWords(),
       };
-      (subject === "broker" ? checkBrokerCall : checkAdapterCall)(command, flags);
+      if (!isComplete(command, flags))
+        (await import("./wrong-calls.ts")).rejectWrongCall(command, listWords().slice(2));
       return startTest(terminal, command, flags);
     });
   }
   parent.allowUnknownOption().allowExcessArguments();
-  parent.action(() =>
-    parent.args.length > 0 ? rejectUnknownSubject(listWords().slice(1)) : parent.help({ error: true }),
-  );
+  parent.action(async () => {
+    if (parent.args.length === 0) parent.help({ error: true });
+    (await import("./wrong-calls.ts")).rejectUnknownSubject(parent, listWords().slice(1));
+  });
+}
+
+/** Whether a call names one broker or has its adapter after `--`, unless it needs neither. */
+function isComplete(command: Command, { to, config, list, serve, printAdapter }: ConformanceFlags): boolean {
+  const { length } = command.args;
+  if (command.name() === "broker") return length === 1 || (length === 0 && Boolean(to || config || list));
+  return length > 0 ? length === countProgramWords(command.parent!) : Boolean(list || serve || printAdapter);
 }
 
 function createCommand(parent: Command, subject: TestSubject): Command {

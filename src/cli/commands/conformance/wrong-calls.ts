@@ -1,85 +1,122 @@
-/** Answers a wrong call of `kwire test` with the whole correct one. @module */
+/** Answers a wrong call of `kwire test` with the whole correct one. Only such a call loads this file. @module */
 
-import { existsSync } from "node:fs";
+import { extname } from "node:path";
 import type { Command } from "commander";
+import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
-import { shellWord } from "../../io/shell-word.ts";
-import { oneLine, UNBROKEN } from "../../io/style.ts";
-import { type ConformanceFlags, chooseSubject } from "./flags.ts";
+import { identify } from "../../guess/index.ts";
+import { UNBROKEN } from "../../io/style.ts";
+import { formatCall, type TestSubject } from "./flags.ts";
 import { findAdapterFile } from "./print-adapter.ts";
 
-const ADDRESS = /^[^\s-]\S*:\d{1,5}$/;
 const EXAMPLE_ADDRESS = "localhost:9092";
-const EXAMPLE_ADAPTER = ["--", "./adapter"];
+const CONSENT_FLAGS = ["--allow-changes", "--write"];
 
-/** Writes a command of kwire that can be copied. */
-export function formatCall(words: readonly string[]): string {
-  return oneLine(`kwire ${words.map(shellWord).join(" ")}`);
+/** The words of a call, as one of the three commands reads them. */
+interface SortedWords {
+  /** The command's own flags, with their values. */
+  flags: string[];
+  /** The other words before `--`. */
+  strays: string[];
+  program: string[];
 }
 
 function reject(reason: string, lines: readonly string[]): never {
   throw new KwireError(reason, { code: "usage", hint: lines.map((line) => UNBROKEN + line).join("\n  ") });
 }
 
+function sortWords({ options }: Command, words: readonly string[]): SortedWords {
+  const end = words.includes("--") ? words.indexOf("--") : words.length;
+  const sorted: SortedWords = { flags: [], strays: [], program: words.slice(end + 1) };
+  for (let index = 0; index < end; index++) {
+    const word = words[index]!;
+    const option = options.find(({ long }) => long === word.split("=")[0]);
+    (option ? sorted.flags : sorted.strays).push(word);
+    const takesValue = option && !option.isBoolean() && !word.includes("=") && index + 1 < end;
+    if (takesValue) sorted.flags.push(words[++index]!);
+  }
+  return sorted;
+}
+
+function findKind(word: string): string {
+  return identify(defaultCatalog(), [word])[0]!.kind;
+}
+
 /** @param words those after `kwire test` */
-export function rejectUnknownSubject(words: readonly string[]): never {
-  const reason = "expected broker, client or codec after test. Run:";
-  const start = words.includes("--")
-    ? words.indexOf("--")
-    : words.findIndex((word) => existsSync(word)) >= 0
-      ? 0
-      : words.length;
-  const address = words.slice(0, start).find((word) => ADDRESS.test(word));
-  if (address)
-    reject(reason, [formatCall(["test", "broker", address, ...(words[0] === address ? words.slice(1) : [])])]);
-  const named = ["broker", "client", "codec"].find((subject) => words[0] === `--${subject}`);
-  const program = words.slice(Math.max(start, named ? 1 : 0)).filter((word, index) => index > 0 || word !== "--");
-  const subjects = named ? [named] : [...(program.length > 0 ? [] : ["broker"]), "client", "codec"];
-  const adapter = program.length > 0 ? ["--", ...program] : EXAMPLE_ADAPTER;
-  return reject(
-    reason,
-    subjects.map((subject) => formatCall(["test", subject, ...(subject === "broker" ? [EXAMPLE_ADDRESS] : adapter)])),
-  );
+export function rejectUnknownSubject({ commands }: Command, words: readonly string[]): never {
+  const named = commands.find((command) => words.includes(`--${command.name()}`));
+  // A first word such as `producer` stands where the subject belongs, unless it is a program such as `node`.
+  const isSubject = /^(?:broker|server|proxy|client|producer|consumer|codec|encoder|decoder)s?$/i.test(words[0]!);
+  const rest = words.slice(Number(isSubject)).filter((word) => word !== `--${named?.name()}`);
+  const fits = (command: Command): boolean => {
+    const { strays, program } = sortWords(command, rest);
+    const hasAddress = strays.some((word) => findKind(word) === "address");
+    if (command.name() === "broker") return hasAddress || strays.length + program.length === 0;
+    return !hasAddress && !strays[0]?.startsWith("-");
+  };
+  const fitting = named ? [named] : commands.filter(fits);
+  const calls =
+    fitting.length > 0
+      ? fitting.map((command) => correct(command, rest))
+      : commands.map((command) => correct(command, []));
+  return reject("expected broker, client or codec after test:", calls);
 }
 
-/** @throws KwireError `usage` unless the call names one broker */
-export function checkBrokerCall({ args }: Command, { to, config, list, testWords }: ConformanceFlags): void {
-  if (args.length === 1 || (args.length === 0 && (to || config || list))) return;
-  const flags = testWords!.slice(2).filter((word) => word !== "--" && !args.includes(word));
-  const address = [...args, args.join(":")].find((word) => ADDRESS.test(word)) ?? EXAMPLE_ADDRESS;
-  reject("expected one address of a broker. For example:", [formatCall(["test", "broker", address, ...flags])]);
-}
-
-/** @throws KwireError `usage` unless the call has its adapter after `--`, or needs none */
-export function checkAdapterCall(command: Command, flags: ConformanceFlags): void {
-  const subject = chooseSubject(flags) as "client" | "codec";
-  const { args } = command;
-  const dashesAt = flags.testWords!.includes("--") ? flags.testWords!.indexOf("--") : Infinity;
-  const [ownWords, program] = [flags.testWords!.slice(0, dashesAt), flags.testWords!.slice(dashesAt + 1)];
-  const adapter = program.length > 0 ? ["--", ...program] : EXAMPLE_ADAPTER;
-  const stray = args.length > program.length ? args[0] : undefined;
-  if (stray === undefined) {
-    if (program.length > 0 || flags.list || flags.serve || flags.printAdapter) return;
-    reject("expected an adapter: a small program that uses your library. For example:", [
-      formatCall([...ownWords, ...adapter]),
+/** @param words those after the command's name, which lack an address or an adapter, or have too much */
+export function rejectWrongCall(command: Command, words: readonly string[]): never {
+  const subject = command.name() as TestSubject;
+  if (subject === "broker") reject("expected one address of a broker:", [correct(command, words)]);
+  const { strays, program } = sortWords(command, words);
+  const [first] = strays;
+  if (first === undefined)
+    reject("expected an adapter, a small program that uses your library:", [
+      correct(command, words),
       `To list the adapters that kwire has: kwire test ${subject} --print-adapter`,
     ]);
-  }
-  if (stray.startsWith("-"))
-    (command.allowUnknownOption(false) as Command & { unknownOption(flag: string): never }).unknownOption(stray);
-  const strayAt = ownWords.lastIndexOf(stray);
-  const insert = (word: string): string[] => ownWords.toSpliced(strayAt, 0, word);
-  if (stray.endsWith(".case"))
-    reject("expected --case before a case file. Run:", [formatCall([...insert("--case"), ...adapter])]);
-  if (ADDRESS.test(stray))
-    reject(`a ${subject}'s test needs no broker. Run:`, [formatCall([...ownWords.toSpliced(strayAt, 1), ...adapter])]);
-  const file = args.length === 1 && !existsSync(stray) && findAdapterFile(subject, stray);
+  if (first.startsWith("-"))
+    (command.allowUnknownOption(false) as Command & { unknownOption(flag: string): never }).unknownOption(first);
+  const file =
+    strays.length === 1 && program.length === 0 && findKind(first) !== "file" && findAdapterFile(subject, first);
   if (file)
     reject("expected an adapter's command. Print this library's adapter, whose first lines say how to run it:", [
-      `${formatCall(["test", subject, "--print-adapter", stray])} > adapter${file.slice(file.lastIndexOf("."))}`,
+      `${formatCall(["test", subject, "--print-adapter", first])} > adapter${extname(file)}`,
     ]);
-  // `cargo run -- ARGS` has dashes of its own.
-  reject("expected -- before the adapter's command. Run:", [
-    formatCall([...insert("--"), ...flags.testWords!.slice(dashesAt)]),
+  return reject("expected only flags, then --, and then the adapter's command:", [correct(command, words)]);
+}
+
+function correct(command: Command, words: readonly string[]): string {
+  const subject = command.name() as TestSubject;
+  const sorted = sortWords(command, words);
+  return formatCall([
+    "test",
+    subject,
+    ...(subject === "broker" ? correctForBroker(sorted) : correctForAdapter(subject, sorted)),
   ]);
+}
+
+function correctForBroker({ flags, strays }: SortedWords): string[] {
+  if (flags.some((flag) => /^--to(?:=|$)/.test(flag))) return flags;
+  const address = [strays.join(":"), ...strays]
+    .flatMap((word) => identify(defaultCatalog(), [word]))
+    .find(({ kind }) => kind === "address");
+  if (address) return [address.text, ...flags];
+  if (flags.some((flag) => /^--(?:config|list)\b/.test(flag))) return flags;
+  // Consent doesn't carry over to an address that the user hasn't named.
+  return [EXAMPLE_ADDRESS, ...flags.filter((flag) => !CONSENT_FLAGS.includes(flag))];
+}
+
+function correctForAdapter(subject: "client" | "codec", { flags, strays, program }: SortedWords): string[] {
+  const isCase = (word: string): boolean => subject === "client" && word.endsWith(".case");
+  const isLibrary = (word: string): boolean =>
+    strays.length === 1 && program.length > 0 && Boolean(findAdapterFile(subject, word));
+  const start = [...strays, ""].findIndex(
+    (word) => word === "" || !(isCase(word) || isLibrary(word) || findKind(word) === "address"),
+  );
+  const caseFlags = strays
+    .slice(0, start)
+    .filter(isCase)
+    .flatMap((path) => ["--case", path]);
+  // `cargo run -- ARGS` has dashes of its own.
+  const adapter = [strays.slice(start), program].flatMap((part) => (part.length > 0 ? ["--", ...part] : []));
+  return [...flags, ...caseFlags, ...(adapter.length > 0 ? adapter : ["--", "./adapter"])];
 }

@@ -1,12 +1,14 @@
 /** Tells the findings that need a fix of their own from those that follow from another. @module */
 
 import { groupsByKey } from "../../../core/collections/index.ts";
+import { errorCodes } from "../../../core/messages/index.ts";
 import { toHex } from "../../../core/wire/index.ts";
+import { isErrorIn, ROUTING_ERRORS } from "../error-names.ts";
 import { findSubject, isReading, listNeeds } from "../going-on/state-parts.ts";
 import { isErrorRow } from "../judge.ts";
 import { isInvalidRequest } from "../plan.ts";
 import type { CheckFinding } from "./findings.ts";
-import { type BrokerHarm, isTooLow, MISSING_ENTRY, ROUTING_ERRORS, SHORT_LOG } from "./symptom.ts";
+import { type BrokerHarm, isTooLow, MISSING_ENTRY, SHORT_LOG } from "./symptom.ts";
 
 /** No earlier failure excuses these. */
 const GRAVE_HARMS: readonly BrokerHarm[] = ["crash", "open-access", "unreadable"];
@@ -56,7 +58,7 @@ function findOriginElsewhere<Found extends CheckFinding>(
   { api, symptom, failure }: Found,
   findings: readonly Found[],
 ): Found | undefined {
-  const isMisrouted = ({ errors }: Found["symptom"]): boolean => ROUTING_ERRORS.includes(errors?.got ?? "");
+  const isMisrouted = ({ errors }: Found["symptom"]): boolean => isErrorIn(errors?.got, ROUTING_ERRORS);
   if (symptom.field === MISSING_ENTRY) {
     const ofApi = findings.filter(
       (other) => other.api === api && other.symptom.field !== MISSING_ENTRY && !isMisrouted(other.symptom),
@@ -71,11 +73,13 @@ function findOriginElsewhere<Found extends CheckFinding>(
     (isTooLow(failure) || (failure.relation && api === "Produce"))
   ) {
     // A short log only explains other series if it shows after a plain write.
-    return findings.find((other) => other.symptom.field === SHORT_LOG && other.failure.step.rule === "assign-offsets");
+    return findings.find(
+      (other) => other.symptom.field === SHORT_LOG && other.check.id.startsWith("behaviour/records"),
+    );
   }
   if (!isMisrouted(symptom)) return undefined;
   // kwire has sent the request where a wrong lookup pointed.
-  const lookups = symptom.errors!.got === "NOT_COORDINATOR" ? COORDINATOR_LOOKUPS : LEADER_LOOKUPS;
+  const lookups = isErrorIn(symptom.errors!.got, [errorCodes.NOT_COORDINATOR]) ? COORDINATOR_LOOKUPS : LEADER_LOOKUPS;
   return findings.find((other) => lookups.includes(`${other.api} ${other.symptom.field}`));
 }
 

@@ -14,7 +14,7 @@ const ACTIVITIES: Meanings = [
   [/^Metadata$/, "find topics and their leaders"],
   [/^FindCoordinator$/, "find their coordinator"],
   [/^ApiVersions$/, "connect"],
-  [/^Sasl/, "log in"],
+  [/^Sasl/, "authenticate"],
   [/^InitProducerId$/, "get a producer ID"],
   [/Txn/, "run a transaction"],
   [/^OffsetCommit$/, "commit offsets"],

@@ -13,7 +13,7 @@ export const FACT_TEXTS: Readonly<Record<string, string>> = {
   "(generations later)": "returns the wrong `generationId`",
   "(has its own ID)": "gives two producers the same ID",
   "(hosts)": "returns the wrong `host`",
-  "(ms after the append time)": "returns another timestamp than the append time",
+  "(ms after the append time)": "returns a timestamp that isn't the append time",
   "(days from the start)": "returns the wrong `timestamp`",
   "(names the leader and its epoch)": "doesn't name the current leader and its epoch",
   "(lists mechanisms)": "lists no mechanisms",

@@ -2,6 +2,7 @@ import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { counted } from "../../../core/text/index.ts";
 import type { Rows } from "../check.ts";
+import { nameErrorKind } from "../error-names.ts";
 import type { ReplyFault } from "../exchange.ts";
 import {
   type CheckFailure,
@@ -64,8 +65,6 @@ const OMISSIONS: Readonly<Record<string, string>> = {
 export const MISSING_ENTRY = "entry";
 /** The field of a symptom if a log has fewer offsets than records were written. */
 export const SHORT_LOG = "short-log";
-/** A broker returns these if a request should have gone to another one. */
-export const ROUTING_ERRORS: readonly string[] = ["NOT_LEADER_OR_FOLLOWER", "NOT_COORDINATOR"];
 
 const MISSING_RESPONSES = { closed: "closes the connection", silent: "gets no response" };
 
@@ -151,7 +150,7 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
   if (fault) return describeFault(api, fault, failure.spareBytes);
   if (culprit) return createSymptom(culprit.api, "wrong-data", culprit.text);
   if (row === OUTCOME && outcome === RESPONDED)
-    return ofApi("wrong-error", "keeps the connection open, where Kafka closes it");
+    return ofApi("wrong-error", "leaves the connection open, where Kafka closes it");
   if (row === OUTCOME && outcome === SILENT && isAwaited)
     return { ...ofApi("wrong-data", "waits on after Kafka would respond"), field: "lateResponse" };
   if (row === OUTCOME) {
@@ -216,8 +215,7 @@ function describeError(api: string, rule: string, expected: string, got: string)
   if (got === "NONE")
     return {
       harm: "wrong-error",
-      // Which of the two errors a missing topic gets only depends on the version.
-      key: `${rule} ${expected.replace("UNKNOWN_TOPIC_ID", "UNKNOWN_TOPIC_OR_PARTITION")}`,
+      key: `${rule} ${nameErrorKind(expected)}`,
       text: `succeeds, where Kafka returns ${expected}`,
       errors,
     };

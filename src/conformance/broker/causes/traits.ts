@@ -4,11 +4,11 @@ import { groupsByKey, groupsOf } from "../../../core/collections/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import type { Body } from "../check.ts";
+import { isErrorIn, nameErrorKind, ROUTING_ERRORS } from "../error-names.ts";
 import { isReading } from "../going-on/state-parts.ts";
 import { type CheckResult, hasPassed, isErrorRow, nameError } from "../judge.ts";
 import { isFlexible, needsTopicId } from "../request-frame.ts";
 import type { BrokerFinding, CheckFinding } from "./findings.ts";
-import { ROUTING_ERRORS } from "./symptom.ts";
 
 /** Something that requests of many APIs can have. */
 export interface RequestTrait {
@@ -129,7 +129,7 @@ export function joinCommonSlips(findings: readonly CheckFinding[]): void {
 
 /** Most brokers have one function that ends a response, and one that finds a leader or coordinator. */
 function isInSharedCode({ failure, symptom: { field, errors } }: CheckFinding): boolean {
-  const isMisrouted = errors?.expected === "NONE" && ROUTING_ERRORS.includes(errors.got);
+  const isMisrouted = errors?.expected === "NONE" && isErrorIn(errors.got, ROUTING_ERRORS);
   return failure.spareBytes !== undefined || field === "throttleTimeMs" || isMisrouted;
 }
 
@@ -137,9 +137,9 @@ function isInSharedCode({ failure, symptom: { field, errors } }: CheckFinding): 
 function findAlone(finding: CheckFinding, ofApi: readonly CheckFinding[]): CheckFinding | undefined {
   const hasSeveral = ({ failure }: CheckFinding): boolean =>
     Object.keys(failure.kafka?.rows ?? {}).some((row) => isErrorRow(row) && row.includes("[1]"));
-  const kind = finding.symptom.errors!.expected.replace(/(?<=^UNKNOWN_TOPIC).*/, "");
+  const kind = nameErrorKind(finding.symptom.errors!.expected);
   return hasSeveral(finding)
-    ? ofApi.find((other) => !hasSeveral(other) && other.symptom.errors!.expected.startsWith(kind))
+    ? ofApi.find((other) => !hasSeveral(other) && nameErrorKind(other.symptom.errors!.expected) === kind)
     : undefined;
 }
 
@@ -153,7 +153,7 @@ export interface VersionSplit {
 export function splitVersions(group: readonly BrokerFinding[], allChecks: readonly CheckResult[]): VersionSplit | null {
   if (group.some(({ api, check }) => api !== group[0]!.api || check.request?.api.name !== api)) return null;
   // Each write changes the state for the next version.
-  if (group[0]!.symptom.harm === "wrong-data" && !isReading(group[0]!.api)) return null;
+  if ((group[0]!.symptom.field || group[0]!.symptom.errors) && !isReading(group[0]!.api)) return null;
   const listVersions = (checks: readonly CheckResult[]): number[] =>
     [...new Set(checks.flatMap(({ request }) => request?.version ?? []))].sort((a, b) => a - b);
   const nameRequest = ({ id }: CheckResult): string => id.replace(/\/v\d+$/, "");

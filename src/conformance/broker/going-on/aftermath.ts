@@ -1,5 +1,7 @@
+import { errorCodes } from "../../../core/messages/index.ts";
 import type { CheckAttempt } from "../attempt.ts";
 import type { Body, Rows, SeriesState } from "../check.ts";
+import { isErrorIn, MISSING_TOPIC_ERRORS } from "../error-names.ts";
 import { readableBodyOf } from "../exchange.ts";
 import { isErrorRow, listDifferingRows, nameError } from "../judge.ts";
 import { errorCodesIn } from "../observe.ts";
@@ -21,9 +23,14 @@ export interface StepEvidence {
 }
 
 /** Clients go on after both. */
-const ACCEPTANCES = ["NONE", "MEMBER_ID_REQUIRED"];
+const ACCEPTANCES = [errorCodes.NONE, errorCodes.MEMBER_ID_REQUIRED];
 /** A broker that accepts such an entry has still handled the others. */
-const ERRORS_OF_MISSING_THINGS = /^UNKNOWN_(?:TOPIC|MEMBER)|_NOT_FOUND$/;
+const ERRORS_OF_MISSING_THINGS = [
+  ...MISSING_TOPIC_ERRORS,
+  errorCodes.UNKNOWN_MEMBER_ID,
+  errorCodes.GROUP_ID_NOT_FOUND,
+  errorCodes.FETCH_SESSION_ID_NOT_FOUND,
+];
 /** These rows show that a group has other members, or that they have other partitions. */
 const GROUP_ROWS = /^(?:members\.length|leader$|\(generations later\)|assignment\.)/;
 
@@ -44,7 +51,7 @@ export function findAftermath({ step, state, body, reply }: CheckAttempt, eviden
   const kafkaErrors = listOtherDecisions(differingRows, rows, kafkaRows, response);
   // If the log is right, it doesn't matter that the broker has returned an error, as for a repeated batch.
   const decisive = surplusRecords === 0 ? kafkaErrors.filter((error) => error !== "NONE") : kafkaErrors;
-  if (decisive.some((error) => !ERRORS_OF_MISSING_THINGS.test(error))) return "other";
+  if (decisive.some((error) => !isErrorIn(error, ERRORS_OF_MISSING_THINGS))) return "other";
   const hasOtherGroup = step.keep !== undefined && differingRows.some((row) => GROUP_ROWS.test(row));
   const hasOldEpoch = Number(rows.producerEpoch) < Number(kafkaRows.producerEpoch);
   return decisive.length > 0 || hasOtherGroup || hasOldEpoch ? "similar" : "same";
@@ -54,10 +61,10 @@ export function findAftermath({ step, state, body, reply }: CheckAttempt, eviden
 function listOtherDecisions(differingRows: readonly string[], rows: Rows, kafkaRows: Rows, response: Body): string[] {
   // For a client, an entry that the response leaves out has no error.
   const isAccepted = (row: string): boolean =>
-    row in rows ? ACCEPTANCES.includes(nameError(rows[row]!)) : errorCodesIn(response).length === 0;
+    row in rows ? isErrorIn(nameError(rows[row]!), ACCEPTANCES) : errorCodesIn(response).length === 0;
   return differingRows.filter(isErrorRow).flatMap((row) => {
     const kafkaError = nameError(kafkaRows[row] ?? "NONE");
-    return ACCEPTANCES.includes(kafkaError) === isAccepted(row) ? [] : [kafkaError];
+    return isErrorIn(kafkaError, ACCEPTANCES) === isAccepted(row) ? [] : [kafkaError];
   });
 }
 

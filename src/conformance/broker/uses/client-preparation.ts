@@ -1,3 +1,5 @@
+import { errorCodes } from "../../../core/messages/index.ts";
+import { isErrorIn } from "../error-names.ts";
 import type { UseClock } from "./clock.ts";
 import { ImitatedClient } from "./imitated-client.ts";
 import { UseProblem } from "./problem.ts";
@@ -94,7 +96,8 @@ export class ClientPreparation implements UsePreparation {
     }
     const { message, details } = problems[0]!;
     // A policy can refuse kwire's topics, and still accept those of an application.
-    const isPolicy = details.symptom?.kind === "error" && details.symptom.error === "POLICY_VIOLATION";
+    const isPolicy =
+      details.symptom?.kind === "error" && isErrorIn(details.symptom.error, [errorCodes.POLICY_VIOLATION]);
     const isStop = !isPolicy && problems.every(({ cell }) => cell === "stops");
     return new UseProblem(isStop ? "stops" : "unclear", `no client can ${task}: ${message}`, details);
   }

@@ -16,9 +16,9 @@ import { failureText } from "./failure-text.ts";
 
 const CAPTION = "kwire imitated these libraries. Numbers point to the list below.";
 const ROWS: Readonly<Record<string, string>> = {
-  bytes: "responses decode",
-  manners: "connections",
-  behaviour: "values and errors",
+  bytes: "bytes: responses decode",
+  manners: "manners: frames and connections",
+  behaviour: "behaviour: values and errors",
 };
 
 /** Returns what `kwire test broker` says. */
@@ -72,12 +72,12 @@ function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined): 
     explanation: [
       ...listHints(cause),
       ...(rule && !cause.losesData ? [] : [effect]),
-      ...(rule ? [`Expected: ${rule}`] : []),
+      ...(rule ? [example.failure!.relation ? rule : `Expected: ${rule}`] : []),
     ].join(" "),
     example: { id: example.id, command: example.checkCommand },
     checks: [...checks, ...uses],
     blockedCount: blocked.length,
-    formatDetails: () => failureText(cause, "", columns),
+    formatDetails: () => failureText(cause, "", columns, true),
   };
 }
 

@@ -7,7 +7,7 @@ export function listHints({ otherFields, versions, shapes }: BrokerCause): strin
     otherFields.length > 0 && `Also wrong: ${otherFields.map((field) => `\`${field}\``).join(", ")}.`,
     versions !== null &&
       `That happens in ${formatVersions(versions.failed)}, but not in ${formatVersions(versions.passed)}.`,
-    shapes.length > 0 && `No request passed in which ${shapes.join(", or ")}.`,
+    shapes.length > 0 && `Only the failed requests have this: ${shapes.join(", and ")}.`,
   ].filter((hint) => hint !== false);
 }
 

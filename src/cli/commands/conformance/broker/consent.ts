@@ -4,8 +4,8 @@ import { oneLine, style, UNBROKEN } from "../../../io/style.ts";
 import type { Terminal } from "../../../io/terminal.ts";
 import { prose } from "../../../io/wrap.ts";
 import type { ConformanceFlags } from "../flags.ts";
+import { formatCall } from "../flags.ts";
 import { formatToCopy } from "../report-parts.ts";
-import { formatCall } from "../wrong-calls.ts";
 
 /** Asks whether kwire may change a broker. Anything but yes means no. */
 export async function askForConsent(terminal: Terminal, address: string): Promise<boolean> {

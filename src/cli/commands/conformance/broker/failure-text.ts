@@ -12,24 +12,33 @@ import { widest } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
 import { formatBytesAround } from "../bytes-around.ts";
 import { formatToCopy, listSome } from "../report-parts.ts";
-import { formatObstacle, LONGEST_COMMAND } from "./obstacle-text.ts";
+import { formatObstacle, LONGEST_COMMAND, listRequestLines } from "./obstacle-text.ts";
 
 const ROWS_AROUND = 4;
 const MAX_EARLIER_STEPS = 6;
 const PIPE_WIDTH = 120;
 
 /** Returns the evidence for a cause. Checks with the same mistake are printed once. */
-export function failureText(cause: BrokerCause<BrokerEntry>, label: string, columns: number | undefined): string {
+export function failureText(
+  cause: BrokerCause<BrokerEntry>,
+  label: string,
+  columns: number | undefined,
+  showsRequest = false,
+): string {
   const { example, uses } = cause;
   if (!example.failure) return formatObstacle(example, label, columns);
   const use = uses.find(({ result }) => result === "fail") ?? uses[0];
-  return [formatFailure(cause, label, columns), ...(use ? [formatObstacle(use, label, columns)] : [])].join("\n\n");
+  return [
+    formatFailure(cause, label, columns, showsRequest),
+    ...(use ? [formatObstacle(use, label, columns)] : []),
+  ].join("\n\n");
 }
 
 function formatFailure(
   { example: first, checks: [, ...others] }: BrokerCause<BrokerEntry>,
   label: string,
   columns: number | undefined,
+  showsRequest: boolean,
 ): string {
   const { id, version, failure, mistakes, command, checkCommand } = first;
   const paragraph = (text: string): string => wrap(`  ${prose(text)}`, columns);
@@ -37,7 +46,10 @@ function formatFailure(
     `${style("red", "FAIL")} ${style("bold", id)}${label}`,
     ...(failure!.earlierSteps.length > 0 ? [paragraph(formatEarlierSteps(failure!))] : []),
     paragraph(ruleLine(failure!)),
+    ...(showsRequest ? listRequestLines(first).map(paragraph) : []),
     paragraph(failureLine(first)),
+    // The table only has the values that a recording has.
+    ...listOtherFailures(first, (other) => other !== failure && other.relation !== undefined).map(paragraph),
     ...failureDetails(failure!, (columns ?? PIPE_WIDTH) - 2).map((line) => `  ${line}`),
     ...(mistakes ? [wrap(formatMistakes(mistakes, "  "), columns)] : []),
     // A behaviour needs the steps before it.
@@ -76,8 +88,10 @@ export function failureLine({ api, version, reason, failure }: CheckResult): str
 }
 
 /** Says what else is wrong in a check's response, with a line for each field. */
-export function listOtherFailures(check: CheckResult): string[] {
-  return (check.otherFailures ?? []).map((failure) => failureLine({ ...check, failure, reason: failure.reason }));
+export function listOtherFailures(check: CheckResult, isWanted = (_: CheckFailure): boolean => true): string[] {
+  return (check.otherFailures ?? [])
+    .filter(isWanted)
+    .map((failure) => failureLine({ ...check, failure, reason: failure.reason }));
 }
 
 /** Returns the lines that show a failure: its bytes, and Kafka's response next to the broker's. */

@@ -7,6 +7,7 @@ import { prose, wrap } from "../../../io/wrap.ts";
 import { formatBytesAround } from "../bytes-around.ts";
 import { formatToCopy } from "../report-parts.ts";
 
+const SERIES_NAME = /kwire-conformance-\w{8}-\w+/g;
 const SHOWN_ENTRIES = 3;
 const LONGEST_MESSAGE = 600;
 /** A longer `kwire send` command is only in the JSON and in the JUnit file. */
@@ -38,6 +39,24 @@ export function listExchangeLines({ obstacle }: BrokerEntry): string[] {
     sent,
     `Response: ${isReadable ? formatBody(response.body) : formatBytesAround(bytes, response?.error?.byteOffset)}`,
   ];
+}
+
+/** Returns the values of a check's request, with its name as the table has it, and the broker's own error message. */
+export function listRequestLines({ request, failure }: BrokerEntry): string[] {
+  if (!request || failure!.step.connection?.kind === "frames") return [];
+  const response =
+    failure!.response && !failure!.fault && decodeResponse(outgoingOf(failure!.request), failure!.response);
+  const message = response && findErrorMessage(response.body);
+  const lines = [
+    `Request: ${formatBody(request.body)}`,
+    ...(message ? [`Your error message: ${formatBody(message)}`] : []),
+  ];
+  return lines.map((line) => line.replaceAll(SERIES_NAME, "<name>"));
+}
+
+function findErrorMessage(value: unknown): unknown {
+  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return undefined;
+  return ("errorMessage" in value && value.errorMessage) || Object.values(value).map(findErrorMessage).find(Boolean);
 }
 
 function formatBody(body: unknown): string {

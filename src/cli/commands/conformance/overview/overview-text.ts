@@ -54,7 +54,10 @@ export function formatOverview(
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
-function formatResult({ checks, scope, error }: SuiteReport, { subject, entries, table, opening }: Overview): string[] {
+function formatResult(
+  { checks, scope, error }: SuiteReport,
+  { subject, entries, table, opening, lostCount = 0 }: Overview,
+): string[] {
   const knownCount = checks.filter((check) => hasFailed(check) && check.isKnown).length;
   const { pass, note, fail, timeout, absent, skipped } = countResults(
     checks.filter((check) => !hasFailed(check) || !check.isKnown),
@@ -73,9 +76,11 @@ function formatResult({ checks, scope, error }: SuiteReport, { subject, entries,
   const problems = checks.filter(({ isProblem }) => isProblem);
   const isPartial = Boolean(error || opening);
   let answer = `has no ${knownCount > 0 ? "new " : ""}failure${isPartial ? " in the checks that ran" : ""}`;
-  if (problems.length > 0) answer = "has failed";
+  if (skipped + absent === checks.length) answer = "wasn't checked";
+  else if (problems.length > 0) answer = problems.some(hasFailed) ? "has failed" : "wasn't checked completely";
+  if (lostCount > 0) answer = `no longer passes ${counted(lostCount, "check")} of its baseline`;
   if (entries.length > 0) answer = `has ${counted(entries.length, "thing")} to fix`;
-  const colour = problems.length > 0 ? "red" : isPartial || entries.length > 0 ? "yellow" : "green";
+  const colour = problems.length + lostCount > 0 ? "red" : isPartial || entries.length > 0 ? "yellow" : "green";
   const strictness = problems.some(({ result }) => result === "skipped")
     ? " With --strict, a skipped check fails the run."
     : "";
@@ -99,7 +104,7 @@ function formatEntry(entry: OverviewEntry, number: number, columns: number | und
 function nameChecks({ example, checks, blockedCount = 0 }: OverviewEntry): string {
   const nameFirst = (count: number): string => `${example.id}${count > 1 ? ` and ${count - 1} more` : ""}`;
   if (checks.length === 0) return `Blocks ${nameFirst(blockedCount)}`;
-  return `${checks.some(hasFailed) ? "Fails" : "Seen in"} ${nameFirst(checks.length)}${blockedCount > 0 ? `; blocks ${blockedCount}` : ""}`;
+  return `${checks.some(hasFailed) ? "Fails" : "Seen in"} ${nameFirst(checks.length)}${blockedCount > 0 ? `; blocks ${counted(blockedCount, "check")}` : ""}`;
 }
 
 /** Makes a text fit into a few lines. */
@@ -111,7 +116,7 @@ function listUnchecked({ checks }: SuiteReport): string[] {
   return Object.entries({ skipped: "skipped", absent: "not applicable" }).flatMap(([kind, words]) => {
     const groups = groupsByKey(
       checks.filter(({ result }) => result === kind),
-      ({ reason, deviation }) => reason ?? deviation?.reason,
+      ({ reason, deviation }) => reason ?? deviation?.reason ?? "The adapter lacks this message or version.",
     );
     return [...groups].map(([reason, { length }]) => oneLine(`${length} ${words}: ${reason}`));
   });

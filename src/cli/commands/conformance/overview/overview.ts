@@ -28,6 +28,8 @@ export interface Overview {
   subject: string;
   /** Comes before the result. */
   opening?: string | undefined;
+  /** How many checks of the baseline no longer pass. Those that couldn't run have no entry. */
+  lostCount?: number;
   table: PlacedCheck[];
   caption?: string | undefined;
   /** The worst comes first. */
