@@ -137,7 +137,7 @@ test("each API has its own activity", () => {
     Clients can't find their coordinator in this case. FindCoordinator
     Clients can't take part in a group in this case. JoinGroup Heartbeat LeaveGroup SyncGroup ConsumerGroupHeartbeat ShareGroupHeartbeat StreamsGroupHeartbeat
     Clients can't manage groups in this case. DescribeGroups ListGroups DeleteGroups OffsetDelete ConsumerGroupDescribe ShareGroupDescribe InitializeShareGroupState ReadShareGroupState WriteShareGroupState DeleteShareGroupState ReadShareGroupStateSummary StreamsGroupDescribe DescribeShareGroupOffsets AlterShareGroupOffsets DeleteShareGroupOffsets StreamsGroupTopologyDescriptionUpdate
-    Clients can't log in in this case. SaslHandshake SaslAuthenticate
+    Clients can't authenticate in this case. SaslHandshake SaslAuthenticate
     Clients can't connect in this case. ApiVersions
     Clients can't manage topics in this case. CreateTopics DeleteTopics DeleteRecords CreatePartitions ElectLeaders AlterPartitionReassignments ListPartitionReassignments AlterPartition DescribeTopicPartitions
     Clients can't get a producer ID in this case. InitProducerId
