@@ -206,3 +206,14 @@ test("Ctrl-C prints the report so far, and says so once", async () => {
   expect([code, stderr.includes("interrupted")]).toEqual([1, false]);
   expect(stdout).toMatch(/^The run ended early: interrupted\n\n\S+ has 1 thing to fix/);
 });
+
+test("an entry names the encoder's mistake", async () => {
+  new MadeUpBroker("ListGroups:1-1").replies.ListGroups = () => new Uint8Array(6);
+  const { stdout } = await testBroker("--skip uses,manners,behaviour");
+  expect(stdout.slice(stdout.indexOf(" 1. "), stdout.indexOf("Fails")).trim()).toMatchInlineSnapshot(`
+    "1. ListGroups returns bytes that don't decode. The request is v1, but the
+        response is v0. The message lacks ThrottleTimeMs, an int32 before ErrorCode
+        (new in v1). The fix makes up a value: 0. Or, about as likely: The message
+        lacks Groups, an array after ErrorCode."
+  `);
+});

@@ -373,3 +373,9 @@ test("Metadata isn't blamed for a replication factor that CreateTopics leaves at
   ]);
   expect(titles).toEqual(["CreateTopics returns the wrong `replicationFactor`."]);
 });
+
+test("a topic too many isn't also a wrong name", async () => {
+  const fault = editResponses("Metadata", "", ({ topics }) => topics.unshift({ name: "", partitions: [] }));
+  const { titles, failed } = await testRoughBroker("bytes/Metadata/v4 topics/metadata", [fault]);
+  expect([titles, failed.length]).toEqual([["Metadata returns the wrong number of `topics`."], 2]);
+});

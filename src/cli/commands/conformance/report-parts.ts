@@ -53,6 +53,11 @@ export function formatCheckMistakes({ mistakes }: MistakeEvidence, paragraph: Pa
   return mistakes ? [paragraph(mistakes.headline, "  "), ...mistakes.lines.map((line) => paragraph(line, "    "))] : [];
 }
 
+/** Returns the mistakes in a failure's bytes as one text, or an empty one. */
+export function joinMistakes({ mistakes }: MistakeEvidence): string {
+  return (mistakes?.lines ?? []).map((line) => line.trim()).join(" ");
+}
+
 /** Lists the first few names, and counts the others. */
 export function listSome(names: readonly string[]): string {
   const more = names.length > SHOWN_NAMES ? ` and ${names.length - SHOWN_NAMES} more` : "";

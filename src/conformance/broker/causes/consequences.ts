@@ -77,6 +77,11 @@ function findOriginElsewhere<Found extends CheckFinding>(
       (other) => other.symptom.field === SHORT_LOG && other.check.id.startsWith("behaviour/records"),
     );
   }
+  // A topic too many also has a name that the request doesn't have.
+  if (failure.relation && symptom.field === "name" && failure.field!.startsWith("topics["))
+    return findings.find(
+      (other) => other.api === api && other.failure.row === "topics.length" && !isTooLow(other.failure),
+    );
   if (!isMisrouted(symptom)) return undefined;
   // kwire has sent the request where a wrong lookup pointed.
   const lookups = isErrorIn(symptom.errors!.got, [errorCodes.NOT_COORDINATOR]) ? COORDINATOR_LOOKUPS : LEADER_LOOKUPS;

@@ -9,6 +9,7 @@ import { ForcedStop } from "../../../io/interruptible.ts";
 import { wrap } from "../../../io/wrap.ts";
 import type { ConformanceFlags } from "../flags.ts";
 import type { FailureNews, Overview, OverviewEntry, PlacedCheck } from "../overview/overview.ts";
+import { joinMistakes } from "../report-parts.ts";
 import { CONTROLLER, describeMissingApis, formatNotes } from "./broker-text.ts";
 import { listHints } from "./cause-text.ts";
 import { describeLeftOut } from "./consent.ts";
@@ -71,7 +72,7 @@ function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined): 
     title,
     explanation: [
       ...listHints(cause),
-      ...(rule && !cause.losesData ? [] : [effect]),
+      ...(rule && !cause.losesData ? [] : [(!cause.hasTrait && joinMistakes(example)) || effect]),
       ...(rule ? [example.failure!.relation ? rule : `Expected: ${rule}`] : []),
     ].join(" "),
     example: { id: example.id, command: example.checkCommand },

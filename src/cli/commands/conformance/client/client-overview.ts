@@ -2,7 +2,7 @@ import { type ClientEntry, type ClientReport, listClientCauses } from "../../../
 import type { Reported } from "../../../../conformance/shared/index.ts";
 import type { Some } from "../../../../core/collections/index.ts";
 import type { FailureNews, Overview, OverviewEntry } from "../overview/overview.ts";
-import { createParagraph } from "../report-parts.ts";
+import { createParagraph, joinMistakes } from "../report-parts.ts";
 import { describeUnreportedFlaws, formatFailure, formatNotes, listRemarks } from "./client-text.ts";
 
 const NEW_NOTE = "The library does something legal that applications may not expect.";
@@ -13,7 +13,7 @@ export function describeClient(report: ClientReport, columns: number | undefined
   const paragraph = createParagraph(columns);
   const toEntry = (title: string, failures: Some<Reported<ClientEntry>>): OverviewEntry => ({
     title,
-    explanation: failures[0].reason!,
+    explanation: joinMistakes(failures[0]) || failures[0].reason!,
     example: failures[0],
     checks: failures,
     formatDetails: () => formatFailure(failures, paragraph),

@@ -1,7 +1,7 @@
 import type { CodecCause, CodecReport } from "../../../../conformance/codec/index.ts";
 import { describeVector } from "../../../../conformance/vectors/index.ts";
 import type { FailureNews, Overview, OverviewEntry } from "../overview/overview.ts";
-import { createParagraph } from "../report-parts.ts";
+import { createParagraph, joinMistakes } from "../report-parts.ts";
 import { formatFailure, formatNote, nameKind } from "./codec-text.ts";
 
 type JudgedVector = CodecCause["checks"][number];
@@ -13,11 +13,11 @@ export function describeCodec(report: CodecReport, columns: number | undefined):
   const blocked = report.checks.filter(({ deviation }) => deviation?.symptom === "plain-failed");
   const toEntry = (cause: CodecCause): OverviewEntry => {
     const { checks, field, command } = cause;
-    const [{ id, vector, mistakes }] = checks;
+    const [{ id, vector }] = checks;
     const failedSets = new Set(checks.flatMap((check) => (check.vector.change === "plain" ? check.set : [])));
     return {
       title: formatTitle(checks[0], field),
-      explanation: mistakes?.lines.map((line) => line.trim()).join(" ") || describeVector(vector),
+      explanation: joinMistakes(checks[0]) || describeVector(vector),
       example: { id, command },
       checks,
       blockedCount: blocked.filter(({ set }) => failedSets.has(set)).length,
