@@ -1,5 +1,6 @@
 // Counts the false alarms of `kwire conformance --suite latest` on real Kafka, and times it. Needs Java 17 and Maven.
-// Each release gets a new cluster of one node, and one of three. Every second run goes through `kwire tap`.
+// Each release gets a new cluster of one node, and one of three. Every second run goes through `kwire tap`,
+// and every third has 8 jobs.
 // Run: node bench/conformance.ts [RELEASES=3.9.2,4.4.0] [NODES=1,3] [RUNS=5]
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -47,8 +48,11 @@ for (const release of releases.split(","))
     await using cluster = new Cluster({ KAFKA_VERSION: release });
     // With two replicas, a partition has a leader, a follower, and a broker that is neither.
     await (nodes === "1" ? cluster.start(1) : cluster.startThree(["default.replication.factor=2"]));
-    for (let i = 1; i <= Number(runs); i++)
-      await (i % 2 ? run : runBehindTap)(`Kafka ${release}, cluster of ${nodes}, run ${i}`, cluster.address());
+    for (let i = 1; i <= Number(runs); i++) {
+      const title = `Kafka ${release}, cluster of ${nodes}, run ${i}`;
+      if (i % 3 === 0) await run(`${title}, 8 jobs`, cluster.address(), "latest", "--jobs", "8");
+      else await (i % 2 ? run : runBehindTap)(title, cluster.address());
+    }
     await run(`Kafka ${release}, cluster of ${nodes}, suite 3 for its time`, cluster.address(), "3");
   }
 

@@ -59,7 +59,9 @@ afterAll(() => {
 describe("every example of the help works", () => {
   test.each(COMMANDS)("kwire %s", async (command) => {
     // The server needs a built site, and doesn't end. test/e2e/package runs it. test/live/client has the commands that need a broker.
-    const examples = (await examplesOf(command)).filter((example) => !/^kwire serve$|--to \S+:\d/.test(example));
+    const examples = (await examplesOf(command)).filter(
+      (example) => !/^kwire serve$|(?:--to|test broker) \S+:\d/.test(example),
+    );
     expect(examples.length).toBeGreaterThan(0);
     for (const example of examples) expect(await runPipeline(example).catch(String), example).not.toMatch(/^Error/);
   });

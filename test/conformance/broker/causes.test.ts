@@ -343,3 +343,15 @@ test("each fact of a check has its own sentence", async () => {
   const facts = new Set(recordings.flatMap(({ rows }) => Object.keys(rows).filter((row) => row.startsWith("("))));
   expect([...facts].sort()).toEqual([...Object.keys(FACT_TEXTS), OUTCOME, SERVED, "(has waited)"].sort());
 });
+
+test("a use that gets no records joins a short log, but not null records", () => {
+  const obstacle = { symptom: { kind: "value", field: "records" }, exchange: undefined } as const;
+  const use: CheckResult = { id: "uses/a", result: "fail", api: "Fetch", reason: "no records", obstacle };
+  const nullRecords = fail("a/b", "Fetch", ["records", "empty records", "null"], NOT_NULL);
+  const shortLog = fail("c/d", "Produce", ["baseOffset", "3", "1"], { surplusRecords: -2 });
+  const causes = findCauses(use, nullRecords, shortLog);
+  expect(causes.map(({ example, uses }) => [example.api, uses.length])).toEqual([
+    ["Produce", 1],
+    ["Fetch", 0],
+  ]);
+});

@@ -379,3 +379,19 @@ test("a topic too many isn't also a wrong name", async () => {
   const { titles, failed } = await testRoughBroker("bytes/Metadata/v4 topics/metadata", [fault]);
   expect([titles, failed.length]).toEqual([["Metadata returns the wrong number of `topics`."], 2]);
 });
+
+test("a broker that fails on any request with several partitions hears that once", async () => {
+  const hasSeveral = (topic: Body) => (topic.partitions ?? topic.partitionData)?.length > 1;
+  const fault: RoughFault = {
+    intercept: ({ body }) => (body.topics ?? body.topicData ?? []).some(hasSeveral) && "closed",
+  };
+  const { titles } = await testRoughBroker("records-oldest offsets own-logs partitions", [fault]);
+  expect(titles).toEqual([expect.stringMatching(/^All \d+ requests with several partitions of a topic fail/)]);
+});
+
+test("the log's end is only asked for the series' own topic", async () => {
+  const { skipped } = await testRoughBroker("two-topics several-topics", [
+    editProduced((partition) => partition.baseOffset++),
+  ]);
+  expect(skipped).toEqual([]);
+});
