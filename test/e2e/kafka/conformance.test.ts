@@ -1,5 +1,5 @@
 // `kwire send` and `kwire conformance` against a real Kafka 4.4.
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { listRecordedChecks } from "../../../scripts/record/evidence/proven-rules.ts";
@@ -134,14 +134,25 @@ test("Kafka passes, and only --write changes it: by its internal topics", async 
   await expect.poll(withoutInternal, { timeout: 30_000 }).toEqual(before);
 }, 300_000);
 
-test("if old versions of InitProducerId fail, the table of uses is that of the manual", async () => {
+test("if old versions of InitProducerId fail, only the uses of kafkajs that need it fail", async () => {
   using proxy = await startWatchingProxy(cluster.address(), ({ api, version, body }) => {
     if (api.name === "InitProducerId" && version < 3) body.errorCode = -1;
   });
-  const flags = ["--suite", "4", "--allow-changes", "--timeout", "30", "--only", "uses"];
-  const { code, stdout } = await kwire(["conformance", proxy.to, ...flags]);
-  const manual = readFileSync(new URL("../../../docs/conformance.md", import.meta.url), "utf8");
-  expect(stdout.replace(proxy.to, "127.0.0.1:9092")).toContain(/```text\n(.*?)```/s.exec(manual)![1]);
+  const flags = ["--allow-changes", "--timeout", "30", "--only", "uses"];
+  const { code, stdout } = await kwire(["test", "broker", proxy.to, ...flags]);
+  expect(stdout).toContain(`has 1 thing to fix (suite 5).
+22 checks passed, 2 failed.
+
+                     Java    librdkafka  kafkajs     franz-go
+write                passed  passed      passed      passed
+read in a group      passed  passed      passed      passed
+two members          passed  passed      passed      passed
+idempotent write     passed  passed      failed (1)  passed
+transaction          passed  passed      failed (1)  passed
+create and describe  passed  passed      passed      passed
+kwire imitated these libraries. Numbers point to the list below.
+
+ 1. InitProducerId v1 returns UNKNOWN_SERVER_ERROR.`);
   expect(code).toBe(3);
 });
 
