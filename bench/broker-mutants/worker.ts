@@ -33,7 +33,7 @@ const switchboard = new Switchboard();
 Object.assign(globalThis, { switchboard });
 await plantHandlerMutants();
 const fixedAtImport = switchboard.turnOn([]);
-const { ScriptedCluster, serveCluster } = await import("../../src/conformance/cluster/index.ts");
+const { createCluster, serveCluster } = await import("./cluster.ts");
 switchboard.turnOn([]);
 const expectations = await recordedExpectations();
 const isUnscripted = compilePatterns(UNSCRIPTED_CHECKS);
@@ -71,14 +71,7 @@ async function run({ suite, series, mutant }: Job): Promise<Outcome> {
 }
 
 async function findFailure(suite: number, series: string, signal: AbortSignal): Promise<string | undefined> {
-  const cluster = new ScriptedCluster({
-    createsTopics: true,
-    hasCreateTopics: true,
-    namesLeaders: true,
-    nodeIds: [0, 1, 2],
-  });
-  // As in a whole run, the series' topic isn't the only one.
-  cluster.createTopic("other", [0n]);
+  const cluster = createCluster();
   const server = await serveCluster(cluster, { onCall() {}, onError() {} });
   const stop = new AbortController();
   let failure: string | undefined;

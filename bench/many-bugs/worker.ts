@@ -36,7 +36,7 @@ Object.assign(globalThis, { switchboard });
 await loadCodecs();
 await plantHandlerMutants();
 const mutantIds = await indexMutants();
-const { ScriptedCluster, serveCluster } = await import("../../src/conformance/cluster/index.ts");
+const { createCluster, serveCluster } = await import("../broker-mutants/cluster.ts");
 
 let stop = new AbortController();
 process.on("disconnect", () => {
@@ -51,13 +51,7 @@ async function run({ command: [program, ...args], faults, stopsOnError }: Job): 
   stop = ownStop;
   const smallFaults = faults.flatMap((name) => SMALL_FAULTS[name] ?? []);
   switchboard.turnOn([]);
-  const cluster = new ScriptedCluster({
-    createsTopics: true,
-    hasCreateTopics: true,
-    namesLeaders: true,
-    nodeIds: [0, 1, 2],
-  });
-  cluster.createTopic("other", [0n]);
+  const cluster = createCluster();
   const reachedIds = switchboard.turnOn(
     faults.flatMap((text) => mutantIds.get(text) ?? []),
     MAX_STEPS,

@@ -43,8 +43,13 @@ export interface BrokerReply {
 
 /** Writes requests at once, and reads their responses until one is missing or has a fault. */
 export async function exchange(channel: Channel, requests: readonly Outgoing[], split?: number): Promise<BrokerReply> {
-  await channel.write(Buffer.concat(requests.map(({ bytes }) => bytes)), split);
+  await writeRequests(channel, requests, split);
   return readReply(channel, requests);
+}
+
+/** Writes requests at once, or in pieces of `split` bytes. */
+export function writeRequests(channel: Channel, requests: readonly Outgoing[], split?: number): Promise<void> {
+  return channel.write(Buffer.concat(requests.map(({ bytes }) => bytes)), split);
 }
 
 /** Returns the body of a response that can be read. */

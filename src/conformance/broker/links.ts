@@ -18,7 +18,7 @@ import { ConnectError, describeSocketError } from "../../live/net/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
 import type { Body } from "./check.ts";
 import { CrashError } from "./crash-error.ts";
-import { type BrokerReply, exchange, findMalformedResponse, readReply } from "./exchange.ts";
+import { type BrokerReply, exchange, findMalformedResponse, readReply, writeRequests } from "./exchange.ts";
 import { requestFrame } from "./request-frame.ts";
 import { SilenceBudget } from "./silences.ts";
 import { UnreadableError } from "./unreadable-error.ts";
@@ -112,7 +112,7 @@ export class Links {
     const idle = this.#idleChannels.get(endpoint.text) ?? [];
     this.#idleChannels.set(endpoint.text, idle);
     const channel = idle.pop() ?? (await this.open(endpoint));
-    await channel.write(Buffer.concat(requests.map(({ bytes }) => bytes)));
+    await writeRequests(channel, requests);
     const reply = await this.read(channel, requests, purpose).catch((error) => {
       channel.close();
       throw error;

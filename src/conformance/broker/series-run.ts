@@ -5,7 +5,7 @@ import type { CheckAttempt } from "./attempt.ts";
 import { type Body, type CheckSeries, type CheckStep, findSplit, type MakeFrame, type SeriesState } from "./check.ts";
 import { createTraces, noteChanges, noteRequest, type Traces } from "./clean-up.ts";
 import { denialIn, isCold, roleOf } from "./cluster.ts";
-import { type BrokerReply, readableBodyOf } from "./exchange.ts";
+import { type BrokerReply, readableBodyOf, writeRequests } from "./exchange.ts";
 import { findSecondMember, isAskingForId, isAskingForSecondId } from "./going-on/direct-joins.ts";
 import { LogEnds } from "./going-on/log-end.ts";
 import { findSubject, isReading, listNeeds, type StatePart } from "./going-on/state-parts.ts";
@@ -317,7 +317,7 @@ export class SeriesRun {
     }
     try {
       const loginFacts = connection.kind === "login" && (await connection.insteadOfLogin(channel, links.target.login!));
-      await channel.write(Buffer.concat(requests.map(({ bytes }) => bytes)), findSplit(step));
+      await writeRequests(channel, requests, findSplit(step));
       return { ...(await links.read(channel, requests)), ...(loginFacts && { loginFacts }) };
     } finally {
       channel.close();

@@ -132,7 +132,7 @@ function isSameFault({ direct, companions, obstacles }: FindingGroup<CheckResult
   const lacksRecords = field === "records" && obstacle.check.result === "fail";
   return [...direct, ...companions, ...obstacles].some(({ api, check, symptom }) => {
     if (["wrong-error", "invalid-request"].includes(symptom.harm)) return false;
-    // Null instead of empty records is another fault than records that never come.
+    // Null instead of empty records is a different fault from records that never come.
     if (lacksRecords && (check.failure?.isNull || symptom.field === SHORT_LOG)) return symptom.field === SHORT_LOG;
     return symptom.key === key || (field !== undefined && symptom.field === field && api === obstacle.api);
   });
@@ -156,7 +156,7 @@ function describeCause<Check extends CheckResult>(
   allChecks: readonly CheckResult[],
   answered: readonly DecodedFrame[],
 ): BrokerCause<Check> {
-  // A longer reason also tells what has followed.
+  // The shortest reason names the fault without its consequences.
   const stop = obstacles
     .toSorted((a, b) => a.check.reason!.length - b.check.reason!.length)
     .find(({ check }) => check.result !== "note");

@@ -1,6 +1,6 @@
 /** Tells the findings that need a fix of their own from those that follow from another. @module */
 
-import { groupsByKey } from "../../../core/collections/index.ts";
+import { groupsByKey, groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { toHex } from "../../../core/wire/index.ts";
 import { isErrorIn, ROUTING_ERRORS } from "../error-names.ts";
@@ -77,7 +77,7 @@ function findOriginElsewhere<Found extends CheckFinding>(
       (other) => other.symptom.field === SHORT_LOG && other.check.id.startsWith("behaviour/records"),
     );
   }
-  // A topic too many also has a name that the request doesn't have.
+  // An extra topic also has a name that the request doesn't have.
   if (failure.relation && symptom.field === "name" && failure.field!.startsWith("topics["))
     return findings.find(
       (other) => other.api === api && other.failure.row === "topics.length" && !isTooLow(other.failure),
@@ -89,13 +89,11 @@ function findOriginElsewhere<Found extends CheckFinding>(
 }
 
 /**
- * Spare bytes can also mean that a field before them is too much, so that the values after it are misread.
+ * Spare bytes can also mean that the response has an extra field, so that the values after it are misread.
  * They are only spare if the same ones follow a response whose errors and lists are right.
  */
 function findMisreadValues<Found extends CheckFinding>(findings: readonly Found[]): Map<Found, Found> {
-  const responses = [...groupsByKey(findings, ({ check }) => check.id).values()].filter(
-    ([first]) => first.failure.spareBytes,
-  );
+  const responses = groupsOf(findings, ({ check }) => check.id).filter(([first]) => first.failure.spareBytes);
   const describeEnd = ({ api, check, failure }: Found): string =>
     `${api} v${check.version} ${toHex(failure.spareBytes!.subarray(0, COMPARED_SPARE_BYTES))}`;
   const isStructural = ({ failure: { row = "" } }: Found): boolean => isErrorRow(row) || row.endsWith(".length");

@@ -185,7 +185,7 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
   }
   if (field === "baseOffset" && step.rule === "store-once" && failure.surplusRecords! > 0)
     return { ...ofApi("wrong-data", "stores a repeated batch again"), field: step.rule };
-  // Produce, ListOffsets and Fetch agree that the log is too short.
+  // The end of the log confirms that the offset isn't just misreported.
   if (field === "baseOffset" && failure.surplusRecords! < 0 && isTooLow(failure))
     return {
       ...ofApi("wrong-data", "accepts more records than it gives offsets to"),

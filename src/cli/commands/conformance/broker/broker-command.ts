@@ -67,7 +67,7 @@ export async function testBroker(
     terminal.note(`This was suite ${suiteChoice.suite}. For more checks, add --suite ${LATEST_BROKER_SUITE}.`);
 }
 
-/** Says what the run has left in the cluster, and what JSON would hide from a person. */
+/** Says what the run has left in the cluster, and with `--json` also which checks needed consent. */
 function warnOfGaps(terminal: Terminal, report: BrokerReport, flags: ConformanceFlags): void {
   const names = `the topics and groups that start with ${report.prefix}`;
   const reason = report.hasApi("DeleteTopics") ? "" : ". The broker lacks DeleteTopics";

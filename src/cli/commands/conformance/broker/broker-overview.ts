@@ -15,7 +15,6 @@ import { listHints } from "./cause-text.ts";
 import { describeLeftOut } from "./consent.ts";
 import { failureText } from "./failure-text.ts";
 
-const CAPTION = "kwire imitated these libraries. Numbers point to the list below.";
 const ROWS: Readonly<Record<string, string>> = {
   bytes: "bytes: responses decode",
   manners: "manners: frames and connections",
@@ -46,16 +45,12 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
     const row = ROWS[check.id.split("/")[0]!];
     return row ? { row, column: "", check } : [];
   });
+  const legend = causes.some((cause) => cause.uses.length > 0) ? " Numbers point to the list below." : "";
   return {
     subject: address,
     opening: leftOut && wrap(leftOut, columns),
     table: uses.length > 0 ? ofUses : ofLevels,
-    caption:
-      uses.length === 0
-        ? undefined
-        : causes.some((cause) => cause.uses.length > 0)
-          ? CAPTION
-          : "kwire imitated these libraries.",
+    caption: uses.length > 0 ? `kwire imitated these libraries.${legend}` : undefined,
     entries: causes.map((cause) => toEntry(cause, columns)),
     caveats: caveats.filter((caveat): caveat is string => Boolean(caveat)),
     formatNotes: () => formatNotes(checks).map((note) => wrap(note, columns)),
@@ -63,23 +58,26 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
 }
 
 function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined): OverviewEntry {
-  const { title, effect, example, checks, uses, blocked, harm } = cause;
-  // What Kafka does says when the fault shows. A broken response or a crash is wrong in any case.
-  const needsSituation = !["crash", "unreadable"].includes(harm) && !example.id.startsWith("bytes/");
-  const rule =
-    (needsSituation || example.failure?.relation) && !cause.hasTrait ? example.failure?.rule.text : undefined;
+  const { title, example, checks, uses, blocked } = cause;
   return {
     title,
-    explanation: [
-      ...listHints(cause),
-      ...(rule && !cause.losesData ? [] : [(!cause.hasTrait && joinMistakes(example)) || effect]),
-      ...(rule ? [example.failure!.relation ? rule : `Expected: ${rule}`] : []),
-    ].join(" "),
+    explanation: [...listHints(cause), explainCause(cause)].join(" "),
     example: { id: example.id, command: example.checkCommand },
     checks: [...checks, ...uses],
     blockedCount: blocked.length,
     formatDetails: () => failureText(cause, "", columns, true),
   };
+}
+
+function explainCause({ effect, example, harm, hasTrait, losesData }: BrokerCause): string {
+  if (hasTrait) return effect;
+  const { id, failure } = example;
+  const consequence = joinMistakes(example) || effect;
+  // The rule describes the situation, which doesn't matter for a crash or a broken response.
+  const needsSituation = !["crash", "unreadable"].includes(harm) && !id.startsWith("bytes/");
+  if (!failure || !(needsSituation || failure.relation)) return consequence;
+  const rule = failure.relation ? failure.rule.text : `Expected: ${failure.rule.text}`;
+  return losesData ? `${consequence} ${rule}` : rule;
 }
 
 /** A cause is new if this check is its example, and no use has shown it before. */

@@ -9,7 +9,7 @@ import { formatToCopy } from "../report-parts.ts";
 
 /** Asks whether kwire may change a broker. Anything but yes means no. */
 export async function askForConsent(terminal: Terminal, address: string): Promise<boolean> {
-  terminal.note(prose("Most checks create and delete topics, groups and ACLs. Some can crash a broker."));
+  terminal.note(prose("The checks create and delete topics, groups and ACLs. Some can crash a broker."));
   const answer = await terminal.ask(`Allow changes to ${oneLine(address)}? [y/N] `);
   return /^y(?:es)?$/i.test(answer.trim());
 }

@@ -2,8 +2,8 @@ import type { BrokerCause, UseEntry } from "../../../../conformance/broker/index
 import { groupsByKey } from "../../../../core/collections/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 import { oneLine, style } from "../../../io/style.ts";
-import { widest } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
+import { padCells } from "../overview/overview-table.ts";
 
 const CELL_COLOURS = { passes: "green", stops: "red", unclear: "yellow", skipped: "gray" } as const;
 const GAP = "  ";
@@ -43,10 +43,6 @@ export function countCells(entries: readonly UseEntry[]): string {
 
 function formatTable(entries: readonly UseEntry[], causes: readonly BrokerCause[]): string[] {
   const uses = [...new Set(entries.map(({ use }) => use))];
-  const formatColumn = (cells: readonly { text: string; colour?: Parameters<typeof style>[0] }[]): string[] => {
-    const width = widest(cells.map(({ text }) => text));
-    return cells.map(({ text, colour }) => (colour ? style(colour, text) : text) + " ".repeat(width - text.length));
-  };
   const clientColumns = [...groupsByKey(entries, ({ profile }) => profile)].map(([{ name, release }, ofClient]) => {
     const cells = uses.map((use) => {
       const entry = ofClient.find((candidate) => candidate.use === use);
@@ -55,8 +51,8 @@ function formatTable(entries: readonly UseEntry[], causes: readonly BrokerCause[
       const remark = number > 0 ? ` (${number})` : entry.cell === "stops" && entry.check.isKnown ? " (known)" : "";
       return { text: entry.cell + remark, colour: CELL_COLOURS[entry.cell] };
     });
-    return formatColumn([{ text: name, colour: "bold" }, { text: release }, ...cells]);
+    return padCells([{ text: name, colour: "bold" }, { text: release }, ...cells]);
   });
-  const titles = formatColumn(["", "", ...uses.map(({ title }) => title)].map((text) => ({ text })));
+  const titles = padCells(["", "", ...uses.map(({ title }) => title)].map((text) => ({ text })));
   return titles.map((title, row) => [title, ...clientColumns.map((column) => column[row])].join(GAP).trimEnd());
 }

@@ -9,7 +9,8 @@ const GAP = "  ";
 const SHOWN_NUMBERS = 2;
 const MAX_ROWS = 8;
 
-interface OverviewCell {
+/** One cell of a table of results. */
+export interface OverviewCell {
   text: string;
   colour?: Parameters<typeof style>[0];
 }
@@ -50,7 +51,8 @@ export function formatOverviewTable(placed: readonly PlacedCheck[], entries: rea
   return lines.filter(Boolean).join("\n");
 }
 
-function padCells(cells: readonly OverviewCell[]): string[] {
+/** Gives the cells of a column their colours and one width. */
+export function padCells(cells: readonly OverviewCell[]): string[] {
   const width = widest(cells.map(({ text }) => text));
   return cells.map(
     ({ text, colour }) => (colour && text ? style(colour, text) : text) + " ".repeat(width - text.length),
