@@ -9,19 +9,12 @@ import type { OfferedApi } from "../../../src/conformance/cluster/bodies.ts";
 import { type ClusterTraits, ScriptedCluster } from "../../../src/conformance/cluster/index.ts";
 import { compilePatterns } from "../../../src/conformance/shared/index.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
-import type { DecodedFrame } from "../../../src/core/protocol/index.ts";
 import { type Channel, ChannelError, type Outgoing, splitRequests, targetOf } from "../../../src/live/client/index.ts";
 import { DirectClient } from "../cluster/direct-client.ts";
 import { inVirtualTime } from "../cluster/virtual-time.ts";
+import { type Reply, type RoughFault, replyWithFaults } from "./rough-fault.ts";
 
-type Reply = Uint8Array | "closed" | "silent";
-
-/** A fault changes the cluster, replaces a reply before the cluster gets the request, or changes a response's bytes. */
-export interface RoughFault {
-  plant?(cluster: ScriptedCluster): void;
-  intercept?(request: DecodedFrame & { body: Body }): Reply | false;
-  rewrite?(bytes: Buffer, request: DecodedFrame): Buffer;
-}
+export type { RoughFault };
 
 const expectations = await recordedExpectations();
 await loadCodecs();
@@ -56,18 +49,11 @@ export function insertBytes(apis: string, count: number, at = Infinity): RoughFa
 function openChannel(cluster: ScriptedCluster, faults: readonly RoughFault[], address: string): Channel {
   const client = new DirectClient(cluster);
   const unread: Promise<Reply>[] = [];
-  const respond = async ({ frame, bytes }: Outgoing): Promise<Reply> => {
-    const replaced = frame && faults.map((fault) => fault.intercept?.(frame)).find(Boolean);
-    if (replaced) return replaced;
-    const { responseBytes } = await client.sendBytes(Buffer.from(bytes), Number(address.split(":")[1]));
-    if (!responseBytes || !frame) return responseBytes ?? "closed";
-    const response = faults.reduce<Buffer>(
-      (sent, fault) => fault.rewrite?.(sent, frame) ?? sent,
-      Buffer.from(responseBytes),
-    );
-    response.writeInt32BE(response.length - 4);
-    return response;
-  };
+  const respond = ({ frame, bytes }: Outgoing): Promise<Reply> =>
+    replyWithFaults(faults, frame, async () => {
+      const { responseBytes } = await client.sendBytes(Buffer.from(bytes), Number(address.split(":")[1]));
+      return responseBytes ?? "closed";
+    });
   const channel: Pick<Channel, "address" | "write" | "read" | "close"> = {
     address,
     // It also responds to Produce with acks=0.
