@@ -2,7 +2,7 @@
 
 import { defaultCatalog } from "../core/catalog/index.ts";
 import { groupsByKey } from "../core/collections/index.ts";
-import { listChecks } from "./broker/index.ts";
+import { DURABILITY_CHECKS, listChecks, STAYS_UP } from "./broker/index.ts";
 import { CLIENT_CHECKS } from "./client/index.ts";
 import { chooseVectorSets, describeVector } from "./vectors/index.ts";
 
@@ -35,8 +35,12 @@ export function groupChecksByRule(): Map<string, RuleChecks[]> {
     const ids = checks.map(({ id }) => id);
     const stories = [...new Set(checks.map(({ rule }) => rule.text))];
     const withoutVersions = [...new Set(ids.map((id) => id.replace(/\/v\d+$/, "")))];
-    const onlyFlags = formatOnlyFlags(ids[0]!.startsWith("bytes/") ? ["bytes"] : withoutVersions);
-    const command = `kwire test broker localhost:9092 --allow-changes ${onlyFlags}`;
+    // The broker must stay up during all other checks.
+    const patterns = ids.includes(STAYS_UP.id) ? [] : withoutVersions;
+    const onlyFlags = formatOnlyFlags(ids[0]!.startsWith("bytes/") ? ["bytes"] : patterns);
+    const needsCommand =
+      ids.includes(STAYS_UP.id) || DURABILITY_CHECKS.some(({ id, signals }) => ids.includes(id) && signals.length > 0);
+    const command = `kwire test broker localhost:9092 --allow-changes ${onlyFlags}${needsCommand ? " -- ./broker" : ""}`;
     return { ruleId, subject: "broker", ids, stories, command, manual: "docs/conformance/" };
   });
   return groupsByKey([...forClients, ...listCodecChecks(), ...forBrokers], ({ ruleId }) => ruleId);

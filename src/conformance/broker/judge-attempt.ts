@@ -204,14 +204,14 @@ async function checkRelations(
   return hasWrongEntries ? [] : contradictions.filter(({ field }) => !wrongNames.has(nameField(field!)));
 }
 
-/** After a missing response, it tries a new connection. If that fails too, the run ends. */
+/** After a missing response, it tries a new connection. If that fails too, the broker is gone. */
 async function hasKilledBroker(context: RunContext, { id, endpoint, reply }: CheckAttempt): Promise<boolean> {
   const death = reply.frame ? undefined : await context.links.deathOf(endpoint);
   if (!death) return false;
   const reason = context.isOverlapping
     ? `the broker stopped responding: ${death}. To find the check that does it, leave out --jobs`
     : `the broker stopped responding after ${id}: ${death}`;
-  context.death = new KwireError(reason, { code: "invalid-value", location: endpoint.text });
+  context.suspectedDeath = new KwireError(reason, { code: "invalid-value", location: endpoint.text });
   return true;
 }
 

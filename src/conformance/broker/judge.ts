@@ -3,9 +3,11 @@ import type { DecodedFrame } from "../../core/protocol/index.ts";
 import type { MistakeEvidence } from "../shared/index.ts";
 import { type ByteFinder, createByteFinder } from "./byte-finder.ts";
 import type { CheckStep, KafkaBehaviour, Rows } from "./check.ts";
+import type { DurabilityStory } from "./durability/fault.ts";
 import type { BrokerReply, ReplyFault } from "./exchange.ts";
 import type { KafkaResponse } from "./expectations.ts";
 import { type Observation, showRows } from "./observe.ts";
+import type { BrokerCrash } from "./process/crash.ts";
 import type { Culprit, Relation } from "./relations/claims.ts";
 import type { UseObstacle } from "./uses/obstacle.ts";
 
@@ -42,6 +44,10 @@ export interface CheckResult extends MistakeEvidence {
   failure?: CheckFailure;
   /** What else is wrong in the same response, once for each field. Older suites only have `failure`. */
   otherFailures?: readonly CheckFailure[];
+  /** How a durability check has failed. */
+  story?: DurabilityStory;
+  /** The crashes that it fails for, if kwire runs the broker. */
+  crashes?: readonly BrokerCrash[];
   /** Why it has no topic. */
   preparation?: FailedPreparation;
   /** Why a use stops, or is unclear. If kwire's time was up, it has none. */

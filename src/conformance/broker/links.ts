@@ -19,6 +19,7 @@ import type { Endpoint } from "../../traffic/capture/index.ts";
 import type { Body } from "./check.ts";
 import { CrashError } from "./crash-error.ts";
 import { type BrokerReply, exchange, findMalformedResponse, readReply, writeRequests } from "./exchange.ts";
+import { RecentRequests, type RequestPurpose } from "./process/recent-requests.ts";
 import { requestFrame } from "./request-frame.ts";
 import { SilenceBudget } from "./silences.ts";
 import { UnreadableError } from "./unreadable-error.ts";
@@ -30,15 +31,13 @@ export interface AskedExchange {
   reply: BrokerReply;
 }
 
-/** Checks and kwire's own requests count their silences apart, so that an API's first check gets the whole timeout. */
-type RequestPurpose = "check" | "preparation";
-
 /** The connections of a run, one for each broker and job. */
 export class Links {
   readonly target: BrokerTarget;
   /** Whether the run goes on wherever a client would. See `FIRST_PERSISTENT_SUITE`. */
   readonly isPersistent: boolean;
   readonly silences: SilenceBudget;
+  readonly recent: RecentRequests = new RecentRequests();
   /** The last request of `ask` that worked, or the first one of a call that failed. */
   lastAsked: AskedExchange | undefined;
   advertised: ApiVersionsBody = { errorCode: 0, apiKeys: [] };
@@ -126,7 +125,14 @@ export class Links {
 
   /** Reads the responses to requests that are already sent. Without a purpose, it waits for the whole timeout. */
   async read(channel: Channel, requests: readonly Outgoing[], purpose?: RequestPurpose): Promise<BrokerReply> {
-    if (!this.isPersistent) return readReply(channel, requests);
+    const reply = await (this.isPersistent
+      ? this.#readInBudget(channel, requests, purpose)
+      : readReply(channel, requests));
+    this.recent.noteExchange(requests[0]!, !reply.missing, purpose);
+    return reply;
+  }
+
+  async #readInBudget(channel: Channel, requests: readonly Outgoing[], purpose?: RequestPurpose): Promise<BrokerReply> {
     const { apiKey, apiVersion } = requests[0]!;
     const subjects = purpose ? [`${purpose} ${apiKey}`, `${purpose} ${apiKey} v${apiVersion}`] : [];
     const waitMs = this.silences.findWaitMs(subjects);
@@ -160,6 +166,7 @@ export class Links {
     for (const version of versions.filter((one) => !this.#broken.has(`${api} ${one}`))) {
       const request = outgoingOf(requestFrame(api, version, this.nextHeader(), body));
       if (!this.target.write) checkReadOnly([request], "add --write");
+      if (this.recent.keepsCrashing(request, "preparation")) continue;
       const reply = await this.send(endpoint, [request], "preparation");
       firstAsked ??= { endpoint, request, reply };
       this.lastAsked = firstAsked;
@@ -207,6 +214,7 @@ export class Links {
 
   close(): void {
     for (const channel of [...this.#idleChannels.values()].flat()) channel.close();
+    this.#idleChannels.clear();
   }
 }
 

@@ -73,7 +73,8 @@ export function canOverlap({ series }: PlannedSeries): boolean {
   return hasDependentSteps(series) && !measuresTime && !series.steps.some(({ api }) => api === "DeleteTopics");
 }
 
-function hasDependentSteps({ id }: CheckSeries): boolean {
+/** Whether each step of a series needs those before it. */
+export function hasDependentSteps({ id }: CheckSeries): boolean {
   return id.startsWith("behaviour");
 }
 

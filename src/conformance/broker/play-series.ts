@@ -1,9 +1,12 @@
 import { KwireError } from "../../core/error/index.ts";
 import type { CheckSeries, CheckStep } from "./check.ts";
 import { listDetours } from "./going-on/detours.ts";
-import type { CheckResult } from "./judge.ts";
+import { isReading } from "./going-on/state-parts.ts";
+import { type CheckResult, CRASHED, OUTCOME } from "./judge.ts";
+import { hasDependentSteps, isInvalidRequest } from "./plan.ts";
+import { type BrokerCrash, describeCrash } from "./process/crash.ts";
 import type { RunContext } from "./run-context.ts";
-import { SeriesRun } from "./series-run.ts";
+import { SeriesRun, skipFor } from "./series-run.ts";
 import type { PausingTask } from "./take-turns.ts";
 
 const AFTER_DEATH = "the broker is gone. If a check crashes it, leave that out with --skip";
@@ -21,52 +24,159 @@ export interface SeriesHooks {
   onResult(result: CheckResult, stepIndex: number, isBlocking: boolean): void;
 }
 
-/** Runs the steps of a series. If one fails that others need, it starts again on a new topic, and takes another way. */
-export async function* playSeries(context: RunContext, planned: CheckSeries, hooks: SeriesHooks): PausingTask {
-  let detourCount = 0;
+/** What a step or a preparation has given. After a crash, the result may only be a consequence. */
+interface Watched<Result> {
+  result: Result;
+  crash: BrokerCrash | undefined;
+}
 
-  /** A broker that can't be reached ends the run. */
-  async function attempt<Result>(work: () => Promise<Result>): Promise<Result | undefined> {
-    try {
-      return hooks.isOver() ? undefined : await work();
-    } catch (error) {
-      if (!(error instanceof KwireError)) throw error;
-      context.death ??= error;
-      return undefined;
+/**
+ * Runs the steps of a series. If one fails that others need, it starts again on a new topic, and takes another way.
+ * After a crash, it starts again too. A step only fails for a crash that happens again when it is repeated.
+ */
+export function playSeries(context: RunContext, planned: CheckSeries, hooks: SeriesHooks): PausingTask {
+  return new SeriesPlayer(context, planned, hooks).play();
+}
+
+class SeriesPlayer {
+  readonly #context: RunContext;
+  readonly #hooks: SeriesHooks;
+  /** It changes with each detour, and loses the steps that crash the broker. */
+  #series: CheckSeries;
+  #runCount = 0;
+  #detourCount = 0;
+  /** How many steps have their result. */
+  #doneCount = 0;
+  /** A crash whose steps are being repeated. */
+  #suspicion: { crash: BrokerCrash; stepIndex: number } | undefined;
+
+  constructor(context: RunContext, series: CheckSeries, hooks: SeriesHooks) {
+    this.#context = context;
+    this.#series = series;
+    this.#hooks = hooks;
+  }
+
+  async *play(): PausingTask {
+    yield* this.#playUntilCrash();
+    while (this.#doneCount < this.#series.steps.length) {
+      // From here on, the series take turns.
+      yield 0;
+      yield* this.#playUntilCrash();
     }
   }
 
-  async function start(series: CheckSeries, name: string): Promise<SeriesRun> {
+  async *#playUntilCrash(): PausingTask {
+    const { supervisor, links } = this.#context;
+    const crashCount = supervisor?.crashes.length;
+    const hasLostState = (): boolean => supervisor?.crashes.length !== crashCount;
+    const { length } = this.#series.steps;
+    let run = await this.#start(this.#series);
+    // A broker may crash just after its response, so the step before the crash is a suspect too.
+    const firstIndex = hasDependentSteps(this.#series) ? 0 : Math.max(0, this.#doneCount - 1);
+    for (let index = firstIndex; index < length; index++) {
+      const step = run.series.steps[index]!;
+      if (!hasLostState()) yield* this.#pauseBefore(run, step);
+      if (hasLostState()) return;
+      const wasStopped = run.hasStopped;
+      const { result, crash } = await this.#runStep(run, step);
+      if (crash) return this.#judgeCrash(crash, result, index);
+      if (index < this.#doneCount) continue;
+      this.#suspicion = undefined;
+      if (links.isPersistent && run.hasStopped && !wasStopped && index < length - 1)
+        run = (yield* this.#takeDetour(run, index, result, hasLostState)) ?? run;
+      this.#series = run.series;
+      this.#doneCount++;
+      this.#hooks.onResult(result, index, run.isBlockedBy(result.id));
+    }
+  }
+
+  #judgeCrash(crash: BrokerCrash, result: CheckResult, stepIndex: number): void {
+    const earlier = this.#suspicion;
+    const isRepeated = earlier !== undefined && [0, 1].includes(earlier.stepIndex - stepIndex);
+    this.#suspicion = isRepeated ? undefined : { crash, stepIndex };
+    if (!isRepeated) return;
+    const { id, failure, api, version } = result;
+    crash.blamedId = id;
+    earlier.crash.blamedId = id;
+    const isOwnRequest = failure?.rows[OUTCOME] === CRASHED;
+    const evidence = isOwnRequest ? result : { id, ...(api && { api, version: version! }) };
+    const step = leaveOutCrash(this.#series, stepIndex, id);
+    this.#series = { ...this.#series, steps: this.#series.steps.with(stepIndex, step) };
+    this.#doneCount = Math.max(this.#doneCount, stepIndex + 1);
+    this.#hooks.onResult(
+      { ...evidence, result: "fail", reason: describeCrash(crash), crashes: [crash] },
+      stepIndex,
+      true,
+    );
+  }
+
+  /** A broker that can't be reached ends the run, unless kwire can start it again. */
+  async #attempt<Result>(id: string, work: () => Promise<Result>): Promise<Watched<Result | undefined>> {
+    const context = this.#context;
+    const tryWork = async (): Promise<Result | undefined> => {
+      try {
+        return this.#hooks.isOver() ? undefined : await work();
+      } catch (error) {
+        if (!(error instanceof KwireError)) throw error;
+        context.suspectedDeath ??= error;
+        return undefined;
+      }
+    };
+    const { supervisor } = context;
+    const isSuspicious = (): boolean => Boolean(context.suspectedDeath ?? this.#suspicion);
+    const watched =
+      supervisor && !this.#hooks.isOver()
+        ? await supervisor.watch(id, tryWork, isSuspicious)
+        : { result: await tryWork(), crash: undefined };
+    if (!watched.crash) context.death ??= context.suspectedDeath;
+    context.suspectedDeath = undefined;
+    return watched;
+  }
+
+  async #start(series: CheckSeries): Promise<SeriesRun> {
+    const name = this.#runCount === 0 ? this.#hooks.name : `${this.#hooks.name}r${this.#runCount}`;
+    this.#runCount++;
     const needsForeignName = series.steps.some(({ sendTo }) => sendTo === "wrong-broker");
-    const foreignName = needsForeignName && (await attempt(() => context.cluster.findForeignName(name)));
-    const run = new SeriesRun(context, series, foreignName || name);
-    hooks.onRun(run);
-    await attempt(() => run.prepare());
+    const findForeignName = (): Promise<string> => this.#context.cluster.findForeignName(name);
+    const foreignName = needsForeignName && (await this.#attempt(series.id, findForeignName)).result;
+    const run = new SeriesRun(this.#context, series, foreignName || name);
+    this.#hooks.onRun(run);
+    const { crash } = await this.#attempt(series.id, () => run.prepare());
+    if (crash) this.#context.noTopics = undefined;
     return run;
   }
 
-  async function* runStep(run: SeriesRun, step: CheckStep): AsyncGenerator<number, CheckResult> {
+  *#pauseBefore(run: SeriesRun, step: CheckStep): Generator<number, void> {
     if (step.wait && !run.findLack(step)) yield step.wait.pauseMs;
     // This series is long, and others may have a heartbeat to send.
-    else if (planned.id === "bytes") yield 0;
-    const id = `${planned.id}/${step.name}`;
-    const reason = context.links.silences.reasonToEnd ?? AFTER_DEATH;
-    return (await attempt(() => run.run(step))) ?? { id, result: "skipped", reason };
+    else if (this.#series.id === "bytes") yield 0;
   }
 
-  async function* takeDetour(
+  async #runStep(run: SeriesRun, step: CheckStep): Promise<Watched<CheckResult>> {
+    const id = `${this.#series.id}/${step.name}`;
+    const reason = this.#context.links.silences.reasonToEnd ?? AFTER_DEATH;
+    const { result, crash } = await this.#attempt(id, () => run.run(step));
+    return { result: result ?? { id, result: "skipped", reason }, crash };
+  }
+
+  async *#takeDetour(
     blocked: SeriesRun,
     failedAt: number,
     result: CheckResult,
+    hasLostState: () => boolean,
   ): AsyncGenerator<number, SeriesRun | undefined> {
     const { failure } = result;
     if (!failure) return undefined;
     const versions = blocked.listVersions(failure.step);
     for (const { series, avoids } of listDetours(blocked.series, failedAt, result, versions)) {
-      if (detourCount === MAX_DETOURS) break;
-      const run = await start(series, `${hooks.name}r${++detourCount}`);
-      for (const step of series.steps.slice(0, failedAt + 1)) yield* runStep(run, step);
-      if (run.hasStopped || hooks.isOver()) continue;
+      if (this.#detourCount === MAX_DETOURS || hasLostState()) break;
+      this.#detourCount++;
+      const run = await this.#start(series);
+      for (const step of series.steps.slice(0, failedAt + 1)) {
+        yield* this.#pauseBefore(run, step);
+        await this.#runStep(run, step);
+      }
+      if (run.hasStopped || this.#hooks.isOver() || hasLostState()) continue;
       for (const fault of [failure, ...(result.otherFailures ?? [])]) fault.wasBypassed = true;
       if (avoids && avoids.api !== failure.step.api)
         failure.culprit = { api: avoids.api, text: "succeeds, but the new partitions don't work" };
@@ -74,13 +184,11 @@ export async function* playSeries(context: RunContext, planned: CheckSeries, hoo
     }
     return undefined;
   }
+}
 
-  let run = await start(planned, hooks.name);
-  for (const index of planned.steps.keys()) {
-    const wasStopped = run.hasStopped;
-    const result = yield* runStep(run, run.series.steps[index]!);
-    if (context.links.isPersistent && run.hasStopped && !wasStopped && index < planned.steps.length - 1)
-      run = (yield* takeDetour(run, index, result)) ?? run;
-    hooks.onResult(result, index, run.isBlockedBy(result.id));
-  }
+/** Returns a step that isn't sent again. The later steps that need its work are skipped. */
+function leaveOutCrash(series: CheckSeries, stepIndex: number, id: string): CheckStep {
+  const step = series.steps[stepIndex]!;
+  const isChange = hasDependentSteps(series) && !isReading(step.api) && !isInvalidRequest(step);
+  return { ...step, outcome: skipFor(id), ...((isChange || step.keep) && { stopsSeries: true }) };
 }

@@ -3,9 +3,12 @@
 import { toHex } from "../../core/wire/index.ts";
 import type { Reported } from "../shared/index.ts";
 import type { BrokerCause } from "./causes/causes.ts";
+import { DURABILITY_CHECKS } from "./durability/checks.ts";
+import type { DurabilityStory } from "./durability/fault.ts";
 import type { BrokerEntry, UseEntry } from "./entries.ts";
 import type { CheckFailure, CheckResult } from "./judge.ts";
 import { FIRST_PERSISTENT_SUITE } from "./plan.ts";
+import { nameSuspects, STAYS_UP } from "./process/crash.ts";
 
 /** Reports have at most this much of a request or response. */
 const SHOWN_BYTES = 4096;
@@ -61,7 +64,30 @@ export function checkToJson(check: Reported<BrokerEntry>): object {
     byteOffset,
   }));
   const evidence = failure && { known: isKnown, ...failureToJson(failure), otherFailures, command };
-  return { id, result, api, version, reason, mistakes, ...evidence };
+  const crashes = check.crashes?.map((crash) => ({
+    requests: nameSuspects(crash),
+    during: crash.during ?? null,
+    exitCode: crash.exitCode,
+    output: crash.output,
+  }));
+  const story = check.story && storyToJson(check.story);
+  const ofProcess = (story || crashes) && {
+    known: isKnown,
+    ...ruleToJson(id),
+    story,
+    crashes,
+    command: check.checkCommand,
+  };
+  return { id, result, api, version, reason, mistakes, ...ofProcess, ...evidence };
+}
+
+function storyToJson({ steps, found, expected, signals, topics, client }: DurabilityStory): object {
+  return { steps, found, expected, signals, topics, client };
+}
+
+function ruleToJson(checkId: string): object | undefined {
+  const rule = [STAYS_UP, ...DURABILITY_CHECKS].find(({ id }) => id === checkId)?.rule;
+  return rule && { rule: rule.text, ruleId: rule.ruleId, page: rule.page };
 }
 
 function failureToJson({ sent, rule, field, byteOffset, kafka, rows, response }: CheckFailure): object {

@@ -4,6 +4,7 @@ import type { Cluster } from "./cluster.ts";
 import type { Expectations } from "./expectations.ts";
 import type { CheckOutcome } from "./judge.ts";
 import type { Links } from "./links.ts";
+import type { Supervisor } from "./process/supervisor.ts";
 import type { RunRelations } from "./relations/run-relations.ts";
 
 /** What the series of a run share. */
@@ -18,13 +19,17 @@ export interface RunContext {
   /** For each API, the checks that got no response. */
   silences: Map<ApiName, string[]>;
   /** The result of the checks that need a topic, if none can be created. */
-  noTopics?: CheckOutcome;
+  noTopics?: CheckOutcome | undefined;
   /** The versions of CreateTopics that last gave a topic. */
   creatingVersions?: readonly number[];
   /** A check in which a member got into its group without asking for an ID first. */
   directJoin?: string;
   /** Whether several series are sending requests at once. */
   isOverlapping?: boolean;
+  /** Is set if kwire runs the broker. */
+  supervisor?: Supervisor;
+  /** Why the broker seems to be gone. Unless the supervisor restarts it, that ends the run. */
+  suspectedDeath?: KwireError | undefined;
   /** Why the run can't go on. */
-  death?: KwireError;
+  death?: KwireError | undefined;
 }

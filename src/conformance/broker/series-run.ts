@@ -12,6 +12,7 @@ import { findSubject, isReading, listNeeds, type StatePart } from "./going-on/st
 import { type CheckOutcome, type CheckResult, type EarlierStep, hasPassed } from "./judge.ts";
 import { judgeAttempt, skipForConsent, skipForSilence } from "./judge-attempt.ts";
 import { FIRST_FAIR_SUITE } from "./plan.ts";
+import { findBlamedId } from "./process/crash.ts";
 import { needsTopicId, requestFrame } from "./request-frame.ts";
 import type { RunContext } from "./run-context.ts";
 import { sentText } from "./sent-text.ts";
@@ -245,7 +246,9 @@ export class SeriesRun {
     if (!maySendAnything && requests.some(effectOf)) return skipForConsent(links);
     if (!links.isPersistent && (silences.get(api) ?? []).length >= MAX_SILENCES && !hasFrames)
       return skipForSilence(api);
-    return undefined;
+    const crashedId =
+      links.recent.keepsCrashing(requests[0]!, "check") && findBlamedId(this.#shared.supervisor!.crashes, requests[0]!);
+    return crashedId ? skipFor(crashedId) : undefined;
   }
 
   /** Repeats the requests while the broker isn't ready for them. A background step has no reply. */
@@ -327,7 +330,8 @@ export class SeriesRun {
 
 const NEEDS_SECOND_BROKER: CheckOutcome = { result: "absent", reason: "needs a second broker" };
 
-function skipFor(failedId: string): CheckOutcome {
+/** Returns the result of a check that needs a failed one. */
+export function skipFor(failedId: string): { result: "skipped"; reason: string; blockedBy: string } {
   return { result: "skipped", reason: `${failedId} failed`, blockedBy: failedId };
 }
 

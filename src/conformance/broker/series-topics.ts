@@ -19,12 +19,17 @@ export interface TopicLacks {
   lacksId?: boolean;
 }
 
-type SeriesTraces = Traces & { state: SeriesState };
+type SeriesTraces = Pick<Traces, "apis" | "created"> & {
+  state: Pick<SeriesState, "name" | "named" | "topicId" | "hasExtraPartitions" | "secondTopic">;
+};
+
+/** Unless `needsOneLeader` is false, one broker leads all partitions. */
+type TopicWishes = Pick<CheckSeries, "settings" | "partitionCount" | "needsSecondTopic"> & { needsOneLeader?: boolean };
 
 /** Creates the topics of a series, and notes them in its state. */
 export async function createSeriesTopics(
   context: RunContext,
-  series: CheckSeries,
+  series: TopicWishes,
   traces: SeriesTraces,
 ): Promise<TopicLacks> {
   if (context.noTopics) return { withoutTopic: context.noTopics };
@@ -65,17 +70,22 @@ function listWays({ links, creatingVersions }: RunContext, isPlain: boolean): (r
 
 async function createTopics(
   { cluster }: RunContext,
-  { settings, partitionCount = 1, needsSecondTopic }: CheckSeries,
+  { settings, partitionCount = 1, needsSecondTopic, needsOneLeader = true }: TopicWishes,
   { state, created }: SeriesTraces,
   versions: readonly number[],
 ): Promise<TopicLacks> {
   const { name } = state;
   const options: NewTopicOptions = { versions, onCreated: (topic) => void created.add(topic) };
-  const topicId = await cluster.createTopic(name, { ...options, settings, partitionCount, hasOneLeader: true });
+  const topicId = await cluster.createTopic(name, {
+    ...options,
+    settings,
+    partitionCount,
+    hasOneLeader: needsOneLeader,
+  });
   const lacks: TopicLacks = { lacksId: topicId === ZERO_UUID };
   if (!lacks.lacksId) state.topicId = topicId;
   state.hasExtraPartitions = cluster.hasExtraPartitions(name);
-  if (partitionCount > 1 && !(await cluster.awaitOneLeader(name, partitionCount)))
+  if (needsOneLeader && partitionCount > 1 && !(await cluster.awaitOneLeader(name, partitionCount)))
     lacks.rest = { result: "absent", reason: `needs ${partitionCount} partitions with the same leader` };
   if (!needsSecondTopic) return lacks;
   const secondTopic = await cluster.createTopicNextTo(name, (end) => state.named(`second${end}`), options);

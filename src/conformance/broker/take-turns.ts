@@ -9,9 +9,13 @@ const POLL_MS = 50;
 /**
  * Runs the first tasks that aren't pausing, until all have ended.
  * @param isOver ends all pauses
- * @param jobs how many work at a time. With one, a crash has one suspect.
+ * @param findJobs says how many work at a time. With one, a crash has one suspect.
  */
-export async function takeTurns(tasks: readonly PausingTask[], isOver: () => boolean, jobs = 1): Promise<void> {
+export async function takeTurns(
+  tasks: readonly PausingTask[],
+  isOver: () => boolean,
+  findJobs: () => number = () => 1,
+): Promise<void> {
   const dueTimes = new Map(tasks.map((task) => [task, 0]));
   const working = new Set<PausingTask>();
   const errors: unknown[] = [];
@@ -19,7 +23,7 @@ export async function takeTurns(tasks: readonly PausingTask[], isOver: () => boo
     !working.has(task) && (dueTime <= performance.now() || isOver());
   const work = async (): Promise<void> => {
     while (dueTimes.size > working.size && errors.length === 0) {
-      const task = [...dueTimes].find(isDue)?.[0];
+      const task = working.size < findJobs() && [...dueTimes].find(isDue)?.[0];
       if (!task) {
         await sleep(POLL_MS);
         continue;
@@ -34,7 +38,7 @@ export async function takeTurns(tasks: readonly PausingTask[], isOver: () => boo
       else dueTimes.set(task, performance.now() + pauseMs);
     }
   };
-  await Promise.all(Array.from({ length: jobs }, work));
+  await Promise.all(Array.from({ length: findJobs() }, work));
   // The clean-up must not begin while another task is still working.
   if (errors.length > 0) throw errors[0];
 }

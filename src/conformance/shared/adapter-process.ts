@@ -1,15 +1,10 @@
-import { finished } from "node:stream/promises";
-import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../core/error/index.ts";
 import { type ProcessGroup, startGroup } from "../../live/process/index.ts";
+import { drainPipes, OutputTail, shortenLine } from "./output-tail.ts";
 
 /** The longest line that an adapter may print. */
 export const MAX_LINE_LENGTH: number = 2 << 20;
 const KEPT_STDERR_LENGTH = 8000;
-const SHOWN_STDERR_LINES = 12;
-const SHOWN_LINE_LENGTH = 200;
-/** A process that has left the group can keep the pipes open. */
-const DRAIN_MS = 1000;
 
 /** Gets each object that an adapter prints, and returns what is wrong with it, if anything. */
 export type LineReader = (line: object, text: string) => string | undefined;
@@ -39,7 +34,7 @@ export class AdapterProcess {
   onStderr: (text: string) => void = () => {};
   readonly #group: ProcessGroup;
   readonly #ended: Promise<void>;
-  #stderr = "";
+  readonly #stderr = new OutputTail(KEPT_STDERR_LENGTH);
 
   /**
    * Starts an adapter.
@@ -56,7 +51,7 @@ export class AdapterProcess {
     stdin!.on("error", () => {});
     stderr!.setEncoding("utf8").on("data", (text: string) => {
       this.onStderr(text);
-      this.#stderr = (this.#stderr + text).slice(-KEPT_STDERR_LENGTH);
+      this.#stderr.add(text);
     });
     let unfinished = "";
     const read = (text: string): void => {
@@ -76,12 +71,7 @@ export class AdapterProcess {
       .on("data", read)
       .on("end", () => read("\n"));
     this.#ended = group.exitCode.then(async (exitCode) => {
-      await Promise.race([
-        Promise.allSettled([finished(stdout!), finished(stderr!)]),
-        sleep(DRAIN_MS, 0, { ref: false }),
-      ]);
-      // On a busy machine, the timer can fire before the pipes have been read once more.
-      await setImmediate();
+      await drainPipes([stdout!, stderr!]);
       for (const pipe of [stdin, stdout, stderr]) pipe!.destroy();
       this.exitCode = exitCode;
       this.onStop();
@@ -98,13 +88,9 @@ export class AdapterProcess {
     this.#group.pipes.stdin!.write(lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
   }
 
-  /** Returns the end of its standard error. A long stack trace keeps the line that names its error. */
+  /** Returns the end of its standard error. */
   readStderr(): string[] {
-    const lines = this.#stderr.split(/\r?\n/).filter((line) => line.trim() !== "");
-    const cause = lines
-      .slice(0, -SHOWN_STDERR_LINES)
-      .findLast((line) => /^(?:panic|Exception|[\w.]*Error)\b/.test(line));
-    return [...(cause ? [cause, "…"] : []), ...lines.slice(-SHOWN_STDERR_LINES)].map(shorten);
+    return this.#stderr.listLines();
   }
 
   /** Kills it with the processes that it has started. */
@@ -120,9 +106,9 @@ export function checkLine(text: string, onLine: LineReader): string | undefined 
   if (text === "") return undefined;
   const line = parseObject(text);
   if (!line)
-    return `expected a line of JSON from the adapter, got ${JSON.stringify(shorten(text))}. Print logs to standard error`;
+    return `expected a line of JSON from the adapter, got ${JSON.stringify(shortenLine(text))}. Print logs to standard error`;
   const problem = onLine(line, text);
-  return problem && `${problem}. The adapter printed ${shorten(text)}`;
+  return problem && `${problem}. The adapter printed ${shortenLine(text)}`;
 }
 
 /** Returns undefined unless the text is a JSON object. */
@@ -132,8 +118,4 @@ export function parseObject(text: string): object | undefined {
   } catch {
     return undefined;
   }
-}
-
-function shorten(line: string): string {
-  return line.length > SHOWN_LINE_LENGTH ? `${line.slice(0, SHOWN_LINE_LENGTH)}…` : line;
 }

@@ -7,5 +7,6 @@ export * from "./baseline.ts";
 export * from "./baseline-format.ts";
 export * from "./key-types.ts";
 export * from "./mistakes.ts";
+export * from "./output-tail.ts";
 export * from "./report.ts";
 export * from "./selection.ts";

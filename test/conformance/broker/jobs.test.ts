@@ -14,7 +14,13 @@ test.each([1, 3])("with %i jobs, that many tasks work at once, and each ends", a
     counts.working--;
     counts.ended++;
   }
-  await withoutWaiting(() => takeTurns(Array.from({ length: 5 }, work), () => false, jobs));
+  await withoutWaiting(() =>
+    takeTurns(
+      Array.from({ length: 5 }, work),
+      () => false,
+      () => jobs,
+    ),
+  );
   expect(counts).toEqual({ working: 0, most: jobs, ended: 5 });
 });
 
@@ -37,6 +43,14 @@ test("after an error, no task starts, and those that work end first", async () =
     if (ms === 1) throw new Error("a bug");
     yield ended.push(ms);
   }
-  await expect(withoutWaiting(() => takeTurns([1, 50, 2].map(work), () => false, 2))).rejects.toThrow("a bug");
+  await expect(
+    withoutWaiting(() =>
+      takeTurns(
+        [1, 50, 2].map(work),
+        () => false,
+        () => 2,
+      ),
+    ),
+  ).rejects.toThrow("a bug");
   expect(ended).toEqual([50]);
 });

@@ -2,6 +2,7 @@ import { type Command, Option } from "commander";
 import type { Terminal } from "../../io/terminal.ts";
 import { ADD_SCHEMAS_OPTION, countProgramWords, RELEASE_OPTION, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { addBrokerFlags } from "../send/broker-flags.ts";
+import { splitBrokerArguments } from "./broker-arguments.ts";
 import { type ConformanceFlags, chooseSubject, type TestSubject } from "./flags.ts";
 import { createOptions } from "./options.ts";
 import { startTest } from "./start-test.ts";
@@ -33,7 +34,7 @@ export function addConformance(program: Command, terminal: Terminal): void {
   const command = program
     .command("conformance")
     .description("Like test, but with suite 1 and the full report by default.")
-    .usage("[options] [host:port | --client|--codec -- command…]")
+    .usage("[options] [host:port|--client|--codec] [-- command…]")
     .argument("[host:port]", "the broker; the same as --to")
     .allowExcessArguments()
     .optionsGroup(ADAPTER_GROUP)
@@ -73,7 +74,10 @@ function rejectForeignFlags(command: Command, subject: TestSubject): void {
 function checkArguments(command: Command, subject: TestSubject): void {
   const { args } = command;
   if (subject === "broker") {
-    if (args.length > 1) throw usage("conformance", "expected one broker. To run an adapter, add --client or --codec");
+    const { addresses, program } = splitBrokerArguments(command);
+    const { to, config } = command.opts();
+    if (addresses.length > 1 || (program.length > 0 && !(addresses[0] || to || config)))
+      throw usage("conformance", "expected one broker. To run an adapter, add --client or --codec");
   } else if (args[0]?.endsWith(".case"))
     throw usage("conformance", "put --case before each file, or give it their folder");
   else if (args.length > (countProgramWords(command) ?? 0))

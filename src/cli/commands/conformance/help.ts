@@ -18,8 +18,12 @@ export const SUBJECT_HELP: Record<TestSubject, { description: string; text: stri
 Use a test broker: kwire sends unusual requests, which can crash it. Without --allow-changes, kwire asks in a terminal, and
 elsewhere changes nothing. For TLS and logins, it takes the connection flags of kwire send, and tries one wrong password.
 
+With a command, kwire starts the broker, goes on after a crash, and checks what survives SIGTERM and SIGKILL. It waits 6 times
+the --timeout for a start, and 3 times for a stop.
+
 Examples:
   kwire test broker localhost:9092
+  kwire test broker localhost:9092 --allow-changes -- ./broker --data dir
   kwire test broker localhost:9092 --allow-changes --only behaviour/idempotence
   kwire test broker localhost:9092 --allow-changes --baseline baseline.txt --update-baseline
   kwire test broker --list --only manners`,

@@ -4,10 +4,11 @@ import { KwireError } from "../../../core/error/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { usage } from "../arguments.ts";
 import { givenBrokerFlags } from "../send/broker-flags.ts";
+import { splitBrokerArguments } from "./broker-arguments.ts";
 import { type ConformanceFlags, chooseSubject, wrongUsage } from "./flags.ts";
 import { printAdapter } from "./print-adapter.ts";
 
-/** Runs `kwire test` or `kwire conformance`, whose arguments are a broker's address or an adapter's command. */
+/** Runs `kwire test` or `kwire conformance`, whose arguments are a broker's address and command, or an adapter's command. */
 export async function startTest(terminal: Terminal, command: Command, flags: ConformanceFlags): Promise<void> {
   try {
     checkBaselineFlags(flags);
@@ -22,7 +23,12 @@ async function runSubject(terminal: Terminal, command: Command, flags: Conforman
   const subject = chooseSubject(flags);
   const { args } = command;
   if (subject === "broker")
-    return (await import("./broker/broker-command.ts")).testBroker(terminal, args[0], flags, givenBrokerFlags(command));
+    return (await import("./broker/broker-command.ts")).testBroker(
+      terminal,
+      splitBrokerArguments(command),
+      flags,
+      givenBrokerFlags(command),
+    );
   if (flags.printAdapter !== undefined) return printAdapter(terminal, subject, flags.printAdapter);
   if (subject === "client") return (await import("./client/client-command.ts")).testClient(terminal, args, flags);
   return (await import("./codec/codec-command.ts")).testCodec(terminal, args, flags);

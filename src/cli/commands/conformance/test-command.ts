@@ -2,6 +2,7 @@ import { type Command, Option } from "commander";
 import type { Terminal } from "../../io/terminal.ts";
 import { ADD_SCHEMAS_OPTION, countProgramWords, RELEASE_OPTION, SCHEMAS_OPTION } from "../arguments.ts";
 import { addBrokerFlags, parseSeconds } from "../send/broker-flags.ts";
+import { splitBrokerArguments } from "./broker-arguments.ts";
 import type { ConformanceFlags, TestSubject } from "./flags.ts";
 import { SUBJECT_HELP, TEST_HELP } from "./help.ts";
 import { createOptions } from "./options.ts";
@@ -44,8 +45,9 @@ export function addTest(program: Command, terminal: Terminal): void {
 
 /** Whether a call names one broker or has its adapter after `--`, unless it needs neither. */
 function isComplete(command: Command, { to, config, list, serve, printAdapter }: ConformanceFlags): boolean {
-  const { length } = command.args;
-  if (command.name() === "broker") return length === 1 || (length === 0 && Boolean(to || config || list));
+  const isBroker = command.name() === "broker";
+  const { length } = isBroker ? splitBrokerArguments(command).addresses : command.args;
+  if (isBroker) return length === 1 || (length === 0 && Boolean(to || config || list));
   return length > 0 ? length === countProgramWords(command.parent!) : Boolean(list || serve || printAdapter);
 }
 
@@ -58,7 +60,7 @@ function createCommand(parent: Command, subject: TestSubject): Command {
     );
   command.option("--verbose", "print every failure, with its details");
   for (const { option } of createOptions(subject)) command.addOption(option);
-  if (subject === "broker") return addConnection(command.usage("<host:port> [options]"));
+  if (subject === "broker") return addConnection(command.usage("<host:port> [options] [-- <command…>]"));
   command.option("--timeout <seconds>", TIMEOUT_HELP[subject], parseSeconds);
   if (subject === "codec")
     for (const option of [SCHEMAS_OPTION, ADD_SCHEMAS_OPTION, RELEASE_OPTION]) command.addOption(Object.create(option));

@@ -94,7 +94,16 @@ function correct(command: Command, words: readonly string[]): string {
   ]);
 }
 
-function correctForBroker({ flags, strays }: SortedWords): string[] {
+function correctForBroker(sorted: SortedWords): string[] {
+  const { strays, program } = sorted;
+  const afterAddress = strays[0] && findKind(strays[0]) === "address" ? strays.slice(1) : [];
+  const isCommand =
+    afterAddress.length > 0 && findKind(afterAddress[0]!) !== "address" && !/^\d+$/.test(afterAddress[0]!);
+  const command = [isCommand ? afterAddress : [], program].flatMap((part) => (part.length > 0 ? ["--", ...part] : []));
+  return [...correctAddress(isCommand ? { ...sorted, strays: strays.slice(0, 1) } : sorted), ...command];
+}
+
+function correctAddress({ flags, strays }: SortedWords): string[] {
   if (flags.some((flag) => /^--to(?:=|$)/.test(flag))) return flags;
   const address = [strays.join(":"), ...strays]
     .flatMap((word) => identify(defaultCatalog(), [word]))

@@ -1,6 +1,7 @@
 import { groupsByKey, groupsOf } from "../../../core/collections/index.ts";
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import { listSenders } from "../census/senders.ts";
+import { groupStories, type StoryGroup } from "../durability/causes.ts";
 import type { CheckResult } from "../judge.ts";
 import { findOrigins, isCompanion } from "./consequences.ts";
 import { describeEffect, findFieldEffect } from "./effects.ts";
@@ -29,7 +30,7 @@ export interface BrokerCause<Check extends CheckResult = CheckResult> {
   shapes: string[];
   /** The clients of the census that send each of these shapes, and a version that failed. Without shapes, it is empty. */
   clients: string[];
-  /** It has a `failure`, or else an `obstacle`. */
+  /** It has a `failure`, an `obstacle`, a `story` or `crashes`. */
   example: Check;
   /** The failed checks, apart from the uses. One with several wrong fields can have several causes. */
   checks: Check[];
@@ -75,7 +76,8 @@ export function listCauses<Check extends CheckResult>(
   for (const cause of causes)
     if (cause.harm === "crash" && cause.example.request && failedTrait?.trait.isIn(cause.example.request))
       cause.effect = `Other requests ${failedTrait.trait.text} fail too. ${failedTrait.trait.advice}`;
-  return causes.sort((a, b) => RANKS.reduce((order, rank) => order || rank(b) - rank(a), 0));
+  const ofStories = groupStories(reported).map((group) => describeStoryCause(group, allChecks));
+  return [...causes, ...ofStories].sort((a, b) => RANKS.reduce((order, rank) => order || rank(b) - rank(a), 0));
 }
 
 const RANKS: readonly ((cause: BrokerCause) => number)[] = [
@@ -171,6 +173,10 @@ function describeCause<Check extends CheckResult>(
   const isUnclear = example.result === "note" && symptom.harm !== "crash";
   const failed = [...(example.failure ? [shown] : []), ...direct, ...companions, ...sequels];
   const unprepared = obstacles.flatMap(({ check }) => (check.preparation ? [check] : []));
+  const stopped = groupsOf(obstacles, ({ check }) => check.id).flatMap(([{ check }]) =>
+    check.preparation ? [] : [check],
+  );
+  const isUse = ({ id }: Check): boolean => id.startsWith("uses/");
   return {
     harm: isUnclear ? "unclear" : symptom.harm,
     title: `${title}.`,
@@ -187,8 +193,36 @@ function describeCause<Check extends CheckResult>(
     shapes,
     clients: listCommonSenders(shapes, results),
     example,
-    checks: groupsOf(failed, ({ check }) => check.id).map(([{ check }]) => check),
-    uses: obstacles.flatMap(({ check }) => (check.preparation ? [] : [check])),
-    blocked: [...new Set(failed)].flatMap((finding) => blockedByFinding.get(finding) ?? []).concat(unprepared),
+    checks: groupsOf(failed, ({ check }) => check.id)
+      .map(([{ check }]) => check)
+      .concat(stopped.filter((check) => !isUse(check))),
+    uses: stopped.filter(isUse),
+    blocked: [...new Set(failed)]
+      .flatMap((finding) => blockedByFinding.get(finding) ?? [])
+      .concat(unprepared, listBlockedBy(stopped, allChecks)),
   };
+}
+
+function describeStoryCause<Check extends CheckResult>(
+  group: StoryGroup<Check>,
+  allChecks: readonly CheckResult[],
+): BrokerCause<Check> {
+  const example = group.checks[0]!;
+  return {
+    ...group,
+    harm: example.story!.isRefusal ? "refused" : "wrong-data",
+    summary: `${group.title.slice(0, -1)}, in ${example.id}.`,
+    hasTrait: false,
+    otherFields: [],
+    versions: null,
+    shapes: [],
+    clients: [],
+    example,
+    uses: [],
+    blocked: listBlockedBy(group.checks, allChecks),
+  };
+}
+
+function listBlockedBy(failed: readonly CheckResult[], allChecks: readonly CheckResult[]): CheckResult[] {
+  return allChecks.filter(({ blockedBy }) => failed.some(({ id }) => id === blockedBy));
 }

@@ -1,5 +1,7 @@
+import { findStoryKey } from "../durability/causes.ts";
 import type { CheckFailure, CheckResult } from "../judge.ts";
-import { type FailureSymptom, findObstacleSymptom, findSymptom } from "./symptom.ts";
+import { type BrokerCrash, listSuspects, nameSuspects } from "../process/crash.ts";
+import { type FailureSymptom, findCrashSymptom, findObstacleSymptom, findSymptom } from "./symptom.ts";
 
 /** One thing that is wrong in a check or a use. */
 export interface BrokerFinding<Check extends CheckResult = CheckResult> {
@@ -30,14 +32,25 @@ export function listCheckFindings<Check extends CheckResult>(result: Check): Che
   });
 }
 
-/** Returns what has stopped a use, or has left a check without its topic. */
+/** Returns what has stopped a use, has left a check without its topic, or has crashed the broker outside a compared request. */
 export function listObstacleFindings<Check extends CheckResult>(result: Check): BrokerFinding<Check>[] {
+  if (result.crashes && !result.failure) return result.crashes.map((crash) => describeCrashFinding(result, crash));
   const check = result.preparation ? { ...result, ...result.preparation } : result;
   const { obstacle, api = "The broker" } = check;
   return obstacle ? [{ check, api, symptom: findObstacleSymptom(api, obstacle.symptom) }] : [];
 }
 
+/** A crash after one API shares its entry with the checks that crash the broker with it. */
+function describeCrashFinding<Check extends CheckResult>(result: Check, crash: BrokerCrash): BrokerFinding<Check> {
+  const apis = [...new Set(listSuspects(crash).map(({ frame }) => frame?.api.name))];
+  const api = (apis.length === 1 && apis[0]) || "The broker";
+  const suspects = nameSuspects(crash);
+  const text = `stopped${suspects.length > 0 ? ` after ${suspects.join(" or ")}` : ""}`;
+  return { check: { ...result, crashes: [crash] }, api, symptom: { ...findCrashSymptom(api), text } };
+}
+
 /** Returns a key for each thing that is wrong in a result. Results with the same keys have no other causes. */
 export function listSymptomKeys(result: CheckResult): string[] {
+  if (result.story && !result.crashes) return [findStoryKey(result.story)];
   return [...listCheckFindings(result), ...listObstacleFindings(result)].map(({ symptom }) => symptom.key);
 }

@@ -104,6 +104,11 @@ export function findObstacleSymptom(api: string, symptom: UseSymptom): FailureSy
   }
 }
 
+/** Describes a crash with one suspect. */
+export function findCrashSymptom(api: string): FailureSymptom {
+  return createSymptom(api, "crash", "was the last request before the broker stopped");
+}
+
 function createSymptom(api: string, harm: BrokerHarm, text: string): FailureSymptom {
   return { harm, key: `${api} ${text}`, text };
 }
@@ -144,7 +149,7 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
   const ofApi = (harm: BrokerHarm, text: string): FailureSymptom => createSymptom(api, harm, text);
   if (failure.hasOtherSuspects)
     return { harm: "crash", key: "crash", text: "was among the last requests before the broker stopped" };
-  if (outcome === CRASHED) return ofApi("crash", "was the last request before the broker stopped");
+  if (outcome === CRASHED) return findCrashSymptom(api);
   if (row === SERVED) return ofApi("open-access", "is served without a valid login");
   if (failure.isUnwanted) return createSymptom("Produce", "unreadable", "responds to a request with acks=0");
   if (fault) return describeFault(api, fault, failure.spareBytes);

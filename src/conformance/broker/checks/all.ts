@@ -2,7 +2,9 @@ import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { listRules } from "../../../core/rules/index.ts";
 import type { ApiVersionsBody } from "../../../live/client/index.ts";
 import { type CheckSeries, type CheckStep, describeCheck, type KafkaBehaviour } from "../check.ts";
+import { DURABILITY_CHECKS } from "../durability/checks.ts";
 import { FIRST_FAIR_SUITE } from "../plan.ts";
+import { STAYS_UP } from "../process/crash.ts";
 import { ACCESS } from "./access.ts";
 import { ADMIN } from "./admin.ts";
 import { BATCHES } from "./batches.ts";
@@ -101,7 +103,7 @@ export function listChecks(): ListedCheck[] {
     minVersion: 0,
     maxVersion: catalog.newestVersion(request.name),
   }));
-  return listSeries({ errorCode: 0, apiKeys }).flatMap((series) =>
+  const ofSeries = listSeries({ errorCode: 0, apiKeys }).flatMap((series) =>
     series.steps
       .filter(({ connection }) => connection?.kind !== "background")
       .map((step) => ({
@@ -110,6 +112,7 @@ export function listChecks(): ListedCheck[] {
         suite: series.suite ?? 1,
       })),
   );
+  return [...ofSeries, STAYS_UP, ...DURABILITY_CHECKS.map(({ id, rule, suite }) => ({ id, rule, suite }))];
 }
 
 /** Says how many of the rules that a broker or controller must follow have no check of their own in a suite. */

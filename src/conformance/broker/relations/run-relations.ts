@@ -38,7 +38,7 @@ export interface UncomparedValue {
 
 /** Checks the values that no recording can have: each must agree with the rest of the run. */
 export class RunRelations {
-  readonly #sightings = new ValueSightings();
+  #sightings = new ValueSightings();
   readonly #links: Links;
   readonly #suite: number;
 
@@ -58,6 +58,13 @@ export class RunRelations {
   listUncompared(): UncomparedValue[] {
     const uncompared = Array.from(this.#sightings.uncompared, ([subject, reason]) => ({ subject, reason }));
     return this.isFull ? [{ subject: "all values", reason: "the broker sent too many" }, ...uncompared] : uncompared;
+  }
+
+  /** Forgets all values, because a restart may change them. */
+  forget(): void {
+    const { uncompared } = this.#sightings;
+    this.#sightings = new ValueSightings();
+    for (const [subject, reason] of uncompared) this.#sightings.uncompared.set(subject, reason);
   }
 
   /** Does some work without learning from its responses, so that they can't excuse a wrong value in a check. */

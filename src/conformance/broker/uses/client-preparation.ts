@@ -46,7 +46,7 @@ export class ClientPreparation implements UsePreparation {
       onCreated();
     };
     const create = async (client: ImitatedClient): Promise<void> => {
-      await client.persist(() => requestTopic(client, partitionCount));
+      await client.persist(async () => (await prepareCreation(client, partitionCount))(name));
       onCreated();
       topic.partitionCount = partitionCount;
       await awaitTopic(client);
@@ -107,11 +107,16 @@ function listProfilesFrom(first: WireProfile): WireProfile[] {
   return [...new Set([first, ...CLIENT_PROFILES])];
 }
 
-async function requestTopic(client: ImitatedClient, numPartitions: number): Promise<void> {
+/** Connects to the controller. Returns a function that sends CreateTopics at once. */
+export async function prepareCreation(
+  client: ImitatedClient,
+  numPartitions: number,
+): Promise<(name: string) => Promise<unknown>> {
   const version = chooseVersion(client.profile, client.stage.links.advertised, "CreateTopics");
   const { length: brokerCount } = (await client.askMetadata([])).body.brokers;
   const inCluster = version >= FIRST_WITH_DEFAULTS ? -1 : Math.min(brokerCount, USUAL_REPLICA_COUNT);
-  const topics = [{ name: client.name, numPartitions, replicationFactor: brokerCount > 1 ? inCluster : 1 }];
+  const size = { numPartitions, replicationFactor: brokerCount > 1 ? inCluster : 1 };
   // A single broker is the controller, whatever it advertises.
-  await client.call(brokerCount > 1 ? await client.findController() : client.bootstrap, "CreateTopics", { topics });
+  const controller = brokerCount > 1 ? await client.findController() : client.bootstrap;
+  return (name) => client.call(controller, "CreateTopics", { topics: [{ name, ...size }] });
 }

@@ -3,7 +3,7 @@ import { KwireError } from "../../../core/error/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
 import { type DecodedFrame, decodeFrame } from "../../../core/protocol/index.ts";
 import { Reader } from "../../../core/wire/index.ts";
-import { type Channel, isFallback, outgoingOf } from "../../../live/client/index.ts";
+import { type Channel, isFallback, type Outgoing, outgoingOf } from "../../../live/client/index.ts";
 import { socketFailureOf } from "../../../live/net/index.ts";
 import type { Body } from "../check.ts";
 import { type BrokerReply, findMalformedResponse, readReply } from "../exchange.ts";
@@ -48,7 +48,7 @@ interface EndedCall {
 export class ImitatedConnection {
   /** Whether it has failed, so that the next request needs another one. */
   isBroken = false;
-  onUnanswered: ((call: UseCall) => void) | undefined;
+  onExchange: ((call: UseCall, request: Outgoing, isAnswered: boolean) => void) | undefined;
   readonly #channel: Channel;
   readonly #profile: WireProfile;
   readonly #clientId: string;
@@ -119,7 +119,7 @@ export class ImitatedConnection {
           throw new UseProblem("unclear", error.reason, { ...call, symptom: { kind: "value", field: "size" } });
         });
         exchange.response = reply.bytes;
-        if (reply.missing && !this.isBroken) this.onUnanswered?.(call);
+        if (!this.isBroken) this.onExchange?.(call, request, !reply.missing);
         const waitedMs = Date.now() - sentAt;
         return { call, reply, waitedMs, hasLasted: hasLasted(), hasGivenUp: waitedMs >= timeoutMs - TIMER_ERROR_MS };
       })

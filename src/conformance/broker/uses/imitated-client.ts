@@ -117,10 +117,15 @@ export class ImitatedClient {
     this.goOn(problem);
   }
 
+  /** Makes the next request look up its leader or coordinator again. */
+  forgetBrokers(): void {
+    this.#known = {};
+  }
+
   /** Repeats a step until it succeeds, or its problem lasts. */
   persist<Result>(step: () => Promise<Result>): Promise<Result> {
     const forget = (error: unknown): never => {
-      this.#known = {};
+      this.forgetBrokers();
       throw error;
     };
     return persist(this.stage.clock, () => step().catch(forget));
@@ -266,7 +271,7 @@ export class ImitatedClient {
         const field = odd.path.split(".").at(-1)!;
         this.doubt ??= new UseProblem("unclear", reason, { ...call, symptom: { kind: "value", field } });
       }
-      this.stage.answered.add(this.profile, call.request);
+      this.stage.answered?.add(this.profile, call.request);
     }
     if (errorCode === 0 || (isMember && hasTrait(errorCode, "joinsAgain"))) return errorCode;
     const { name = `error ${errorCode}`, retriable } = defaultCatalog().findError(errorCode) ?? {};
@@ -304,7 +309,10 @@ export class ImitatedClient {
       });
     });
     const connection = new ImitatedConnection(channel, this.profile, this.#clientId, clock);
-    connection.onUnanswered = (call) => this.stage.answered.addUnanswered(call);
+    connection.onExchange = (call, request, isAnswered) => {
+      links.recent.noteExchange(request, isAnswered);
+      if (!isAnswered) this.stage.answered?.addUnanswered(call);
+    };
     this.#connections.set(key, connection);
     if (this.#isClosed) connection.close();
     if (this.#advertised && this.has("asksVersionsOnce")) return connection;

@@ -8,7 +8,7 @@ import { UseProblem } from "./problem.ts";
 import { chooseVersion, listSharedVersions } from "./versions.ts";
 
 /** From the next versions on, a request belongs to a transaction of `transaction.version` 2 (KIP-890). */
-const BEFORE_TRANSACTION_V2 = { Produce: 11, EndTxn: 4 };
+export const BEFORE_TRANSACTION_V2 = { Produce: 11, EndTxn: 4 } as const;
 const FIRST_WITH_BATCHES = { Produce: 3, Fetch: 4 };
 
 interface ProducerIdentity {

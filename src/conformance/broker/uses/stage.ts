@@ -10,7 +10,8 @@ export interface UseStage {
   links: Links;
   clock: UseClock;
   guard: ClusterGuard;
-  answered: AnsweredRequests;
+  /** Collects the requests that explain a failed use. */
+  answered?: AnsweredRequests;
 }
 
 /** Gives a use its topic and the records to read, so that no use depends on another. Its methods throw `UseProblem`. */
@@ -35,6 +36,6 @@ export interface UseTopic extends PreparedTopic {
 }
 
 /** Makes the stage for some clients. To give one of them its own time, copy the stage with another clock. */
-export function createStage(links: Links, clock: UseClock): UseStage {
+export function createStage(links: Links, clock: UseClock): Required<UseStage> {
   return { links, clock, guard: new ClusterGuard(links), answered: new AnsweredRequests() };
 }

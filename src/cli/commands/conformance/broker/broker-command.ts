@@ -5,6 +5,7 @@ import type { BrokerTarget } from "../../../../live/client/index.ts";
 import { formatMistakes } from "../../../io/mistakes-text.ts";
 import type { Terminal } from "../../../io/terminal.ts";
 import { targetOfFlags } from "../../send/flag-target.ts";
+import type { BrokerArguments } from "../broker-arguments.ts";
 import { chooseSuite } from "../choose-suite.ts";
 import type { ConformanceFlags } from "../flags.ts";
 import { wrongUsage } from "../flags.ts";
@@ -13,12 +14,13 @@ import { runAndReport } from "../run-and-report.ts";
 import { describeBroker, describeBrokerNews } from "./broker-overview.ts";
 import { formatBrokerReport, listLeftovers, toJunitCase } from "./broker-text.ts";
 import { askForConsent, describeLeftOut } from "./consent.ts";
+import { listOutputLines } from "./process-text.ts";
 import { countCells } from "./uses-text.ts";
 
 /** Runs `kwire test broker`. */
 export async function testBroker(
   terminal: Terminal,
-  argument: string | undefined,
+  { addresses: [argument], program }: BrokerArguments,
   givenFlags: ConformanceFlags,
   connectionFlags: readonly string[],
 ): Promise<void> {
@@ -32,12 +34,16 @@ export async function testBroker(
     target ??= targetOfFlags(to, flags, terminal);
     return { ...target, write: flags.write === true };
   };
-  const report = new BrokerReport({ ...flags, ...suiteChoice, to, connectionFlags, readTarget });
+  const report = new BrokerReport({ ...flags, ...suiteChoice, to, command: program, connectionFlags, readTarget });
   if (flags.list) return listChecks(terminal, report, flags);
   if (flags.testWords && !flags.write && terminal.canAsk) {
     const { endpoint } = readTarget();
     flags.write = await askForConsent(terminal, to ?? endpoint.text);
   }
+  report.onWait = (what, seconds) => {
+    const status = `Waiting for your broker to ${what}: ${seconds} s`;
+    if (!terminal.showStatus(status) && seconds % 10 === 5) terminal.note(status);
+  };
   report.onUsesDone = () => {
     const uses = report.listUses();
     terminal.showStatus("");
@@ -52,19 +58,22 @@ export async function testBroker(
       describeJunit: () => ({
         subject: report.address ?? "",
         cases: report.checks.map(toJunitCase),
-        details: report.crashCommand ?? "",
+        details: report.crashCommand ?? report.startOutput?.join("\n") ?? "",
       }),
     });
   } catch (error) {
-    const { crashCommand, startMistakes } = report;
-    const hint = crashCommand
-      ? `Restart it, then repeat the request: ${crashCommand}`
-      : startMistakes && formatMistakes(startMistakes, "  ").trimStart();
+    const hint = findHint(report);
     if (!(error instanceof KwireError && hint)) throw error;
     throw new KwireError(error.reason, { code: error.code, location: error.location, hint });
   }
   if (!flags.suite && !flags.json && !flags.testWords)
     terminal.note(`This was suite ${suiteChoice.suite}. For more checks, add --suite ${LATEST_BROKER_SUITE}.`);
+}
+
+function findHint({ crashCommand, startMistakes, startOutput }: BrokerReport): string | undefined {
+  if (crashCommand) return `Restart it, then repeat the request: ${crashCommand}`;
+  if (startOutput) return listOutputLines(startOutput).join("\n  ");
+  return startMistakes && formatMistakes(startMistakes, "  ").trimStart();
 }
 
 /** Says what the run has left in the cluster, and with `--json` also which checks needed consent. */

@@ -14,11 +14,13 @@ import { CONTROLLER, describeMissingApis, formatNotes } from "./broker-text.ts";
 import { listHints } from "./cause-text.ts";
 import { describeLeftOut } from "./consent.ts";
 import { failureText } from "./failure-text.ts";
+import { describeSurvival, listProcessCaveats, summarizeCrash } from "./process-text.ts";
 
 const ROWS: Readonly<Record<string, string>> = {
   bytes: "bytes: responses decode",
   manners: "manners: frames and connections",
   behaviour: "behaviour: values and errors",
+  durability: "durability: load and restarts",
 };
 
 /** Returns what `kwire test broker` says. */
@@ -32,6 +34,7 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
   );
   const caveats = [
     isController && CONTROLLER,
+    ...listProcessCaveats(report),
     unexplained !== undefined && `${unexplained.id}: ${unexplained.check.reason}.`,
     uncompared.length > 0 &&
       `kwire gave up comparing ${counted(uncompared.length, "value")}, such as ${uncompared[0]!.subject}. So a check may have passed with a wrong one.`,
@@ -51,6 +54,7 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
     opening: leftOut && wrap(leftOut, columns),
     table: uses.length > 0 ? ofUses : ofLevels,
     caption: uses.length > 0 ? `kwire imitated these libraries.${legend}` : undefined,
+    belowTable: describeSurvival(report),
     entries: causes.map((cause) => toEntry(cause, columns)),
     caveats: caveats.filter((caveat): caveat is string => Boolean(caveat)),
     formatNotes: () => formatNotes(checks).map((note) => wrap(note, columns)),
@@ -70,6 +74,7 @@ function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined): 
 }
 
 function explainCause({ effect, example, harm, hasTrait, losesData }: BrokerCause): string {
+  if (example.crashes) return summarizeCrash(example.crashes[0]!);
   if (hasTrait) return effect;
   const { id, failure } = example;
   const consequence = joinMistakes(example) || effect;

@@ -16,6 +16,7 @@ import { listSome } from "../report-parts.ts";
 import { countEffects, listHints } from "./cause-text.ts";
 import { failureDetails, failureLine, failureText, listOtherFailures, ruleLine } from "./failure-text.ts";
 import { listExchangeLines } from "./obstacle-text.ts";
+import { describeSurvival, listCheckOutput, listProcessCaveats, listStoryLines } from "./process-text.ts";
 import { formatUses } from "./uses-text.ts";
 
 const SHOWN_APIS = 12;
@@ -61,6 +62,10 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
   const parts = [
     wrapped(prose(`${address}: ${verdict}${others}${strict}`)),
     formatUses(uses, causes, columns),
+    [describeSurvival(report) ?? [], listProcessCaveats(report)]
+      .flat()
+      .map((line) => wrapped(prose(oneLine(line))))
+      .join("\n"),
     isSinceUses && !isController && wrapped(prose(describeMissingApis(report.listMissingApis()))),
     isController && wrapped(prose(CONTROLLER)),
     describeUncompared(report).map(wrapped).join("\n"),
@@ -130,6 +135,8 @@ function toJunitResult(check: Reported<BrokerEntry>): JunitCase["result"] {
       kind: "failure",
       message: reason!,
       details: [
+        ...listStoryLines(check),
+        ...listCheckOutput(check),
         ...listExchangeLines(check),
         ...listMistakeLines(check),
         ...(command ? [command] : []),
@@ -142,6 +149,7 @@ function toJunitResult(check: Reported<BrokerEntry>): JunitCase["result"] {
     ...lines,
     ...listOtherFailures(check),
     ...failureDetails(failure, 160),
+    ...listCheckOutput(check),
     ...listMistakeLines(check),
     command,
   ].join("\n");

@@ -15,10 +15,14 @@ export async function askForConsent(terminal: Terminal, address: string): Promis
 }
 
 /** Says what a run without consent has left out, and how to include it. */
-export function describeLeftOut({ checks }: BrokerReport, { testWords }: ConformanceFlags): string | undefined {
+export function describeLeftOut(
+  { checks, options: { command = [] } }: BrokerReport,
+  { testWords }: ConformanceFlags,
+): string | undefined {
   const { length } = checks.filter(({ needsConsent }) => needsConsent);
   if (length === 0) return undefined;
   const text = `kwire left out ${counted(length, "check")} of records, groups and topics, because it may not change the broker. To include ${length === 1 ? "it" : "them"}, run:`;
-  const words = [...testWords!.filter((word) => word !== "--"), "--allow-changes"];
+  const ownWords = testWords!.slice(0, testWords!.length - command.length).filter((word) => word !== "--");
+  const words = [...ownWords, "--allow-changes", ...(command.length > 0 ? ["--", ...command] : [])];
   return `${style("yellow", prose(text))}\n${formatToCopy(UNBROKEN + formatCall(words))}`;
 }

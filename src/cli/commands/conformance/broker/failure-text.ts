@@ -13,6 +13,7 @@ import { prose, wrap } from "../../../io/wrap.ts";
 import { formatBytesAround } from "../bytes-around.ts";
 import { formatToCopy, listSome } from "../report-parts.ts";
 import { formatObstacle, LONGEST_COMMAND, listRequestLines } from "./obstacle-text.ts";
+import { formatStory, listCheckOutput } from "./process-text.ts";
 
 const ROWS_AROUND = 4;
 const MAX_EARLIER_STEPS = 6;
@@ -26,6 +27,8 @@ export function failureText(
   showsRequest = false,
 ): string {
   const { example, uses } = cause;
+  if (!example.failure && (example.story || example.crashes))
+    return formatStory(example, [...cause.checks, ...uses], label, columns);
   if (!example.failure) return formatObstacle(example, label, columns);
   const use = uses.find(({ result }) => result === "fail") ?? uses[0];
   return [
@@ -52,6 +55,7 @@ function formatFailure(
     ...listOtherFailures(first, (other) => other !== failure && other.relation !== undefined).map(paragraph),
     ...failureDetails(failure!, (columns ?? PIPE_WIDTH) - 2).map((line) => `  ${line}`),
     ...(mistakes ? [wrap(formatMistakes(mistakes, "  "), columns)] : []),
+    ...listCheckOutput(first).map((line) => `  ${line}`),
     // A behaviour needs the steps before it.
     formatToCopy(command!.length <= LONGEST_COMMAND && !id.startsWith("behaviour") ? command! : checkCommand),
     formatToCopy(`Guide (run kwire serve): ${SERVED_SITE}${failure!.rule.page}`),

@@ -59,7 +59,8 @@ function findErrorMessage(value: unknown): unknown {
   return ("errorMessage" in value && value.errorMessage) || Object.values(value).map(findErrorMessage).find(Boolean);
 }
 
-function formatBody(body: unknown): string {
+/** Returns a message's values on one line. */
+export function formatBody(body: unknown): string {
   const text = formatValue(body);
   return oneLine(text.length > LONGEST_MESSAGE ? `${text.slice(0, LONGEST_MESSAGE)}…` : text);
 }

@@ -20,7 +20,7 @@ export function formatOverview(
   flags: ConformanceFlags,
   columns: number | undefined,
 ): string {
-  const { opening, entries, caption, caveats } = overview;
+  const { opening, entries, caption, belowTable, caveats } = overview;
   const paragraph = (text: string): string => wrap(prose(text), columns);
   const hasDetails = Boolean(flags.verbose || flags.only || flags.case);
   const limit = flags.verbose ? Infinity : SHOWN_ENTRIES;
@@ -42,7 +42,7 @@ export function formatOverview(
   const parts = [
     opening,
     formatResult(report, overview).map(paragraph).join("\n"),
-    table && [table, ...(caption ? [paragraph(caption)] : [])].join("\n"),
+    [table, table && caption && paragraph(caption), belowTable && paragraph(belowTable)].filter(Boolean).join("\n"),
     shown.map((entry, index) => formatEntry(entry, index + 1, columns)).join("\n"),
     ...(hasDetails
       ? shown.map((entry, index) => `${shown.length > 1 ? `${index + 1}. ` : ""}${entry.formatDetails()}`)

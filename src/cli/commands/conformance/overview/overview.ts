@@ -32,6 +32,8 @@ export interface Overview {
   lostCount?: number;
   table: PlacedCheck[];
   caption?: string | undefined;
+  /** A result that the table has no place for. */
+  belowTable?: string | undefined;
   /** The worst comes first. */
   entries: OverviewEntry[];
   /** Sentences that limit what the result means. */

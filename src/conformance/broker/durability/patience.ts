@@ -1,0 +1,114 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { hasTrait } from "../../../core/error-traits/index.ts";
+import { errorCodes } from "../../../core/messages/index.ts";
+import { findObstacleSymptom } from "../causes/symptom.ts";
+import { MISSING_TOPIC_ERRORS } from "../error-names.ts";
+import { PAUSE_MS, startWait, type UseClock } from "../uses/clock.ts";
+import { UseProblem } from "../uses/problem.ts";
+import { DurabilityFault, type FaultFacts, LOST } from "./fault.ts";
+
+/** How long a fault must last, in multiples of `--timeout`. A coordinator that loads or writes markers gets longer. */
+const WAITS = { usual: 1, long: 3 };
+/** Once a fault has lasted, other checks only wait this share of the time for the same one. */
+const REPEATED_SHARE = 0.05;
+/** But they still wait this much longer than the broker has ever needed to catch up. */
+const SLOWEST_FACTOR = 2;
+/** On a machine that is too busy for a wait to count, kwire gives up after this many times the wait. */
+const BUSY_FACTOR = 4;
+const MAX_RECONNECTS = 3;
+
+/** The check has ended without a verdict. */
+export class NoVerdict extends Error {}
+
+/** Gives a broker time to catch up. All checks of a run share it. */
+export class Patience {
+  readonly #timeoutMs: number;
+  readonly #clock: UseClock;
+  readonly #lastingKeys = new Set<string>();
+  /** For each kind of fault, the longest time after which it went away. */
+  readonly #slowestMs = new Map<string, number>();
+
+  constructor(timeoutMs: number, clock: UseClock) {
+    this.#timeoutMs = timeoutMs;
+    this.#clock = clock;
+  }
+
+  /**
+   * Repeats an attempt until it succeeds, or its fault lasts.
+   * @param onRetry forgets what may be outdated
+   * @throws DurabilityFault, UseProblem or NoVerdict
+   */
+  async persist<Result>(attempt: () => Promise<Result>, onRetry?: () => void): Promise<Result> {
+    const waits = new Map<string, { startTime: number; hasLasted: () => boolean }>();
+    for (let pauseMs = 10, reconnectCount = 0; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS)) {
+      if (this.#clock.signal?.aborted) throw new NoVerdict("interrupted");
+      try {
+        const result = await attempt();
+        for (const [key, { startTime }] of waits)
+          this.#slowestMs.set(key, Math.max(this.#slowestMs.get(key) ?? 0, Date.now() - startTime));
+        return result;
+      } catch (error) {
+        const { title, key = title, wait, found } = describeFault(error);
+        const needsReconnect = error instanceof UseProblem && error.details.retry === "reconnect";
+        if (!wait || (needsReconnect && ++reconnectCount === MAX_RECONNECTS)) throw error;
+        const lastingMs = this.#findLastingMs(key, wait);
+        if (!waits.has(key))
+          waits.set(key, { startTime: Date.now(), hasLasted: startWait({ ...this.#clock, lastingMs }) });
+        if (waits.get(key)!.hasLasted()) {
+          this.#lastingKeys.add(key);
+          throw error;
+        }
+        const [firstWait] = waits.values();
+        if (Date.now() > firstWait!.startTime + BUSY_FACTOR * WAITS.long * this.#timeoutMs)
+          throw new NoVerdict(`${found} But the machine was too busy to tell whether that lasts`);
+      }
+      onRetry?.();
+      await sleep(pauseMs);
+    }
+  }
+
+  #findLastingMs(key: string, wait: keyof typeof WAITS): number {
+    const fullMs = WAITS[wait] * this.#timeoutMs;
+    if (!this.#lastingKeys.has(key)) return fullMs;
+    return Math.min(fullMs, Math.max(REPEATED_SHARE * fullMs, SLOWEST_FACTOR * (this.#slowestMs.get(key) ?? 0)));
+  }
+}
+
+/** Returns the error code that has failed a request, if one has. */
+export function findErrorCodeOf(error: unknown): number | undefined {
+  const symptom = error instanceof UseProblem ? error.details.symptom : undefined;
+  return symptom?.kind === "error" ? errorCodes[symptom.error as keyof typeof errorCodes] : undefined;
+}
+
+/** Whether a response says that a topic doesn't exist. */
+export function isMissingTopic(error: unknown): boolean {
+  const symptom = error instanceof UseProblem ? error.details.symptom : undefined;
+  return (
+    MISSING_TOPIC_ERRORS.includes(findErrorCodeOf(error)!) || (symptom?.kind === "value" && symptom.field === "topics")
+  );
+}
+
+/**
+ * Puts a model's fault or a failed request into words.
+ * @throws NoVerdict if the broker isn't to blame, and any other error as it is
+ */
+export function describeFault(error: unknown): FaultFacts {
+  if (error instanceof DurabilityFault) return error.facts;
+  if (!(error instanceof UseProblem)) throw error;
+  const { api = "the broker", symptom, retry } = error.details;
+  if (!symptom) throw new NoVerdict(error.message);
+  const found = `${error.message.charAt(0).toUpperCase()}${error.message.slice(1)}.`;
+  if (isMissingTopic(error) && ["Metadata", "Fetch", "Produce"].includes(api))
+    return { title: "a topic is gone", key: LOST, found, expected: "Kafka still has the topic.", wait: "usual" };
+  const title =
+    api === "Metadata" && symptom.kind === "value" && symptom.field === "partitions"
+      ? LOST_PARTITIONS
+      : `${api} ${findObstacleSymptom(api, symptom).text}`;
+  // Kafka calls that error retriable, but nothing that kwire sends is corrupt.
+  const mayPass = retry !== undefined && findErrorCodeOf(error) !== errorCodes.CORRUPT_MESSAGE;
+  const wait = hasTrait(findErrorCodeOf(error) ?? 0, "starting") ? "long" : "usual";
+  return { title, found, expected: "On Kafka, the request succeeds.", isRefusal: true, ...(mayPass && { wait }) };
+}
+
+/** The title for a topic that has changed its size. */
+export const LOST_PARTITIONS = "a topic has another number of partitions";

@@ -1,0 +1,176 @@
+import { setMaxListeners } from "node:events";
+import type { Traces } from "../clean-up.ts";
+import { type CheckOutcome, type CheckResult, hasPassed } from "../judge.ts";
+import { skipForConsent } from "../judge-attempt.ts";
+import { NEEDS_COMMAND } from "../process/crash.ts";
+import { OpenAddressError } from "../process/managed-broker.ts";
+import type { RunContext } from "../run-context.ts";
+import { skipFor } from "../series-run.ts";
+import { BrokerPulse } from "../uses/clock.ts";
+import { ClusterGuard } from "../uses/cluster-guard.ts";
+import type { WireProfile } from "../uses/profile.ts";
+import { CLIENT_PROFILES } from "../uses/profiles.ts";
+import { TurnQueue } from "../uses/turn-queue.ts";
+import { USE_CHECKS } from "../uses/uses.ts";
+import { listSharedVersions } from "../uses/versions.ts";
+import { fitProfile } from "./client.ts";
+import { KEEPS_NOTHING, LOST } from "./fault.ts";
+import { Patience } from "./patience.ts";
+import type { DurabilityPlay } from "./play.ts";
+import { playTogether } from "./play-together.ts";
+import { ProducerIds } from "./producer-ids.ts";
+import type { DurabilityContext } from "./scene.ts";
+import {
+  type DurabilityPlan,
+  type DurabilityScript,
+  hasPredictableOffsets,
+  listNeededApis,
+  makeControl,
+} from "./steps.ts";
+
+/** Fewer checks than these don't show that a broker keeps nothing. */
+const LEAST_EMPTY_CHECKS = 5;
+
+/** How the durability checks talk to their run. */
+export interface DurabilityOptions {
+  prefix: string;
+  signal?: AbortSignal | undefined;
+  /** Gets what the checks leave, even after an error. */
+  allTraces: Traces[];
+  /** Whether a use has passed. */
+  hasUsePassed(id: string): boolean;
+  onResult(result: CheckResult): void;
+}
+
+/** Runs the controls, then the checks without restarts, and then those with restarts. Each rules out causes for the next. */
+export async function runDurability(
+  run: RunContext,
+  plans: readonly DurabilityPlan[],
+  options: DurabilityOptions,
+): Promise<void> {
+  const { links } = run;
+  const { signal, onResult } = options;
+  const profiles = rankProfiles(options.hasUsePassed);
+  const listProfiles = (script: DurabilityScript): WireProfile[] =>
+    profiles.filter((profile) =>
+      listNeededApis(script).every((api) => listSharedVersions(profile, links.advertised, api).length > 0),
+    );
+  const playable = plans.filter((plan) => {
+    const obstacle = findObstacle(run, plan, listProfiles(plan.script).length > 0);
+    if (obstacle) onResult({ id: plan.id, ...obstacle });
+    return !obstacle;
+  });
+  if (playable.length === 0) return;
+  const { timeoutMs } = links.target;
+  const pulse = new BrokerPulse(links);
+  const clock = { deadline: Infinity, lastingMs: 2 * timeoutMs, pulse, signal };
+  if (signal) setMaxListeners(0, signal);
+  const context: DurabilityContext = {
+    ...options,
+    run,
+    stage: { links, clock, guard: new ClusterGuard(links) },
+    patience: new Patience(timeoutMs, clock),
+    producerIds: new ProducerIds(),
+    topicChanges: new TurnQueue(),
+  };
+  try {
+    const controls = await playControls(context, [...new Set(playable.map(({ script }) => script))], listProfiles);
+    const blockers = new Map(Array.from(controls, ([script, control]) => [script, skipForControl(control)]));
+    for (const hasRestarts of [false, true]) {
+      const due = playable.filter(({ signals }) => signals.length > 0 === hasRestarts);
+      for (const { id, script } of due) if (blockers.get(script)) onResult({ id, ...blockers.get(script)! });
+      const cast = due
+        .filter(({ script }) => !blockers.get(script))
+        .map((plan) => ({ ...controls.get(plan.script)!.plan, ...plan, isControl: false }));
+      const reported = new Set<string>();
+      const reportEnded = (plays: readonly DurabilityPlay[]): void => {
+        noteEmptyStarts(plays);
+        for (const { plan, outcome } of plays) {
+          if (!outcome || reported.has(plan.id)) continue;
+          reported.add(plan.id);
+          if (outcome.result === "fail") blockers.set(plan.script, skipFor(plan.id));
+          onResult({ id: plan.id, ...outcome });
+        }
+      };
+      const plays = await playTogether(context, cast, reportEnded);
+      reportEnded(plays);
+      const failure = run.supervisor?.failure;
+      // If one stop has left the address open, an earlier one may not have reached the broker either.
+      if (hasRestarts && failure instanceof OpenAddressError)
+        for (const { plan, outcome } of plays)
+          if (hasPassed(outcome!)) onResult({ id: plan.id, result: "skipped", reason: failure.reason });
+    }
+  } finally {
+    await pulse.stop();
+  }
+}
+
+/** The client that has passed the most uses comes first. */
+function rankProfiles(hasUsePassed: (id: string) => boolean): WireProfile[] {
+  const countPasses = (profile: WireProfile): number =>
+    USE_CHECKS.filter((use) => use.profile === profile && hasUsePassed(use.id)).length;
+  return CLIENT_PROFILES.toSorted((a, b) => countPasses(b) - countPasses(a)).map(fitProfile);
+}
+
+function findObstacle(
+  { links, supervisor }: RunContext,
+  { script, signals }: DurabilityPlan,
+  hasClient: boolean,
+): CheckOutcome | undefined {
+  if (links.isController) return { result: "absent", reason: "needs a broker, not a controller" };
+  if (signals.length > 0 && !supervisor) return NEEDS_COMMAND;
+  const missingSignal = signals.find((signal) => !supervisor!.broker.signals.includes(signal));
+  if (missingSignal) return { result: "absent", reason: `this system has no ${missingSignal}` };
+  const api = listNeededApis(script).find((needed) => links.versionsOf(needed).length === 0);
+  if (api) return { result: "absent", reason: `the broker doesn't advertise ${api}`, api };
+  if (!hasClient) return { result: "absent", reason: "the broker has none of the versions that the check can send" };
+  return links.target.write ? undefined : skipForConsent(links);
+}
+
+/** Returns each script's control with the client that got furthest. The other clients only try if the first one fails. */
+async function playControls(
+  context: DurabilityContext,
+  scripts: readonly DurabilityScript[],
+  listProfiles: (script: DurabilityScript) => WireProfile[],
+): Promise<Map<DurabilityScript, DurabilityPlay>> {
+  const furthest = new Map<DurabilityScript, DurabilityPlay>();
+  const measure = (play: DurabilityPlay | undefined): number =>
+    play && hasPassed(play.outcome!) ? Infinity : (play?.scene.story.length ?? -1);
+  const tryWith = async (
+    chooseProfile: (script: DurabilityScript) => WireProfile | undefined,
+    countsOffsets: boolean,
+  ): Promise<void> => {
+    const open = scripts.filter((script) => measure(furthest.get(script)) < Infinity && chooseProfile(script));
+    const plans = open.map((script) => ({
+      id: "durability",
+      isControl: true,
+      script: makeControl(script),
+      signals: [],
+      profile: chooseProfile(script)!,
+      countsOffsets,
+    }));
+    for (const [index, play] of (await playTogether(context, plans)).entries())
+      if (measure(play) > measure(furthest.get(open[index]!))) furthest.set(open[index]!, play);
+  };
+  for (const rank of CLIENT_PROFILES.keys()) await tryWith((script) => listProfiles(script)[rank], false);
+  await tryWith((script) => (hasPredictableOffsets(script) ? furthest.get(script)!.plan.profile : undefined), true);
+  return furthest;
+}
+
+function skipForControl({ outcome }: DurabilityPlay): CheckOutcome | undefined {
+  if (hasPassed(outcome!)) return undefined;
+  if (outcome!.result !== "fail") return outcome;
+  return { result: "skipped", reason: `its steps fail even without load or a restart. ${outcome!.reason}` };
+}
+
+/** If no record at all has survived a signal, its failures get one key. Whatever else they show follows from that. */
+function noteEmptyStarts(plays: readonly DurabilityPlay[]): void {
+  for (const signal of ["SIGTERM", "SIGKILL"]) {
+    const restarted = plays.filter(({ plan, scene }) => plan.signals[0] === signal && scene.life > 0);
+    const stories = restarted.flatMap(({ outcome }) => outcome?.story ?? []);
+    const lossCount = stories.filter(({ key }) => key === LOST || key === KEEPS_NOTHING).length;
+    if (lossCount < LEAST_EMPTY_CHECKS || restarted.some(({ scene }) => scene.hasKeptRecord)) continue;
+    for (const story of stories)
+      Object.assign(story, { key: KEEPS_NOTHING, title: "the broker has none of the records that kwire wrote" });
+  }
+}

@@ -1,0 +1,87 @@
+import { createTraces, type Traces } from "../clean-up.ts";
+import type { RunContext } from "../run-context.ts";
+import type { WireProfile } from "../uses/profile.ts";
+import type { UseStage } from "../uses/stage.ts";
+import type { TurnQueue } from "../uses/turn-queue.ts";
+import { DurabilityClient, type PartitionAddress } from "./client.ts";
+import type { LogModel, ModelRecord } from "./model.ts";
+import type { Patience } from "./patience.ts";
+import type { ProducerIds } from "./producer-ids.ts";
+import type { PartitionName } from "./steps.ts";
+
+/** What the durability checks of a run share. */
+export interface DurabilityContext {
+  run: RunContext;
+  stage: UseStage;
+  patience: Patience;
+  producerIds: ProducerIds;
+  /** Checks take turns to create and delete topics, so that a race there only fails the check that looks for it. */
+  topicChanges: TurnQueue;
+  /** Gets what the checks leave in the broker. */
+  allTraces: Traces[];
+  /** Starts the names of the topics and groups. */
+  prefix: string;
+}
+
+/** A partition on the broker, with what it must hold. */
+export interface ScenePartition extends PartitionAddress {
+  log: LogModel;
+}
+
+/** What the steps of one check share. */
+export class Scene {
+  readonly context: DurabilityContext;
+  readonly profile: WireProfile;
+  /** The name of its group. It starts the names of its topics and transactional IDs. */
+  readonly name: string;
+  readonly traces: Traces;
+  readonly partitions: Map<PartitionName, ScenePartition> = new Map();
+  /** All that it has sent, by their keys. */
+  readonly records: Map<string, ModelRecord> = new Map();
+  /** What has happened so far, as sentences. */
+  readonly story: string[] = [];
+  /** How many restarts it has seen. */
+  life = 0;
+  /** Whether the broker may be stopping, so that a failed request is no fault. */
+  isStopping = false;
+  /** Whether the broker has returned a record from before a restart. */
+  hasKeptRecord = false;
+  readonly #clients: DurabilityClient[] = [];
+
+  constructor(context: DurabilityContext, profile: WireProfile) {
+    this.context = context;
+    this.profile = profile;
+    this.name = `${context.prefix}-d${context.allTraces.length}`;
+    this.traces = createTraces(this.name);
+    context.allTraces.push(this.traces);
+  }
+
+  findPartition(name: PartitionName = "a0"): ScenePartition {
+    return this.partitions.get(name)!;
+  }
+
+  /** Clients with different numbers have different connections. */
+  findClient(number = 0): DurabilityClient {
+    this.#clients[number] ??= new DurabilityClient(
+      this.context.stage,
+      this.profile,
+      this.context.run.cluster.hasSeveralBrokers,
+    );
+    return this.#clients[number];
+  }
+
+  /** Repeats an attempt while the broker may still catch up. */
+  persist<Result>(client: DurabilityClient, attempt: () => Promise<Result>): Promise<Result> {
+    return this.isStopping ? attempt() : this.context.patience.persist(attempt, client.forgetBrokers);
+  }
+
+  closeConnections(): void {
+    for (const client of this.#clients) client?.close();
+  }
+}
+
+/** Waits for all tasks, so that none goes on after its check. Then it throws the first error. */
+export async function settleAll<Result>(tasks: readonly Promise<Result>[]): Promise<Result[]> {
+  await Promise.allSettled(tasks);
+  return Promise.all(tasks);
+}

@@ -1,0 +1,33 @@
+import type { CheckResult } from "../judge.ts";
+import { describeCrash } from "../process/crash.ts";
+import type { RunContext } from "../run-context.ts";
+import { type PlayedUses, type PlayOptions, playUses } from "./play-uses.ts";
+import type { UseCheck } from "./uses.ts";
+
+/** Plays the uses side by side. If they crash a broker that kwire runs, the unfinished ones run again, one by one. */
+export async function playUsesPastCrashes(
+  context: RunContext,
+  checks: readonly UseCheck[],
+  options: PlayOptions,
+): Promise<PlayedUses> {
+  const { supervisor } = context;
+  if (!supervisor) return playUses(context, checks, options);
+  const { result: played, crash: firstCrash } = await supervisor.watch("uses", () =>
+    playUses(context, checks, options),
+  );
+  if (!firstCrash) return played;
+  const againOptions = { ...options, prefix: `${options.prefix}-r`, onResult: () => {} };
+  const playAlone = async (check: UseCheck): Promise<CheckResult> => {
+    const { id } = check;
+    const { result, crash } = await supervisor.watch(id, () => playUses(context, [check], againOptions));
+    if (!crash) return result.results[0]!;
+    crash.blamedId = id;
+    return { id, result: "fail", reason: describeCrash(crash), crashes: [crash] };
+  };
+  for (const [index, { obstacle }] of played.results.entries()) {
+    if (obstacle?.symptom.kind !== "crash" || supervisor.failure || options.signal?.aborted) continue;
+    played.results[index] = await playAlone(checks[index]!);
+    options.onResult?.(played.results[index]);
+  }
+  return { ...played, death: undefined };
+}
