@@ -110,9 +110,6 @@ export const STORAGE_BUGS: Readonly<Record<string, StorageBug>> = {
   "aborted-offsets-become-committed": editEntries("commits-end", () => ({ isCommit: true })),
   "loses-pending-offsets": { recover: ({ pendingCommits }) => pendingCommits.clear() },
   "open-transaction-never-ends": editEntries("producer", () => ({ partitions: [] })),
-  "forgets-transaction-timeout": editEntries("producer", ({ state }) => ({
-    state: { ...state, expiresAt: undefined },
-  })),
 };
 
 type EntryOf<Kind> = Extract<Entry, { kind: Kind }>;

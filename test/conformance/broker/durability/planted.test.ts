@@ -1,0 +1,90 @@
+import { expect, test } from "vitest";
+import { DURABILITY_CHECKS } from "../../../../src/conformance/broker/index.ts";
+import { STORAGE_BUGS } from "./storage-bugs.ts";
+import { runVirtually, VirtualProcess } from "./virtual-run.ts";
+
+const UNCOMMITTED = "consumers get uncommitted records of a transaction that";
+
+// biome-ignore format: a table
+/** Each bug, with the cases that show it and the title of its entry. */
+const ENTRIES: readonly [bug: string, cases: string, title: string][] = [
+  ["kill-aborts-without-marker", "next-transaction", "After SIGKILL, consumers miss committed records of a new transaction."],
+  ["aborts-without-fencing", "later-commit", "After a restart, consumers miss committed records of a transaction that was open at the stop."],
+  ["forgets-transactional-ids", "open-transaction later-abort", `After a restart, ${UNCOMMITTED} was open at the stop.`],
+  ["abort-key-lacks-topic", "two-topics", `After a restart, ${UNCOMMITTED} had ended before the stop.`],
+  ["term-then-kill-forgets-transactions", "open-transaction", `After SIGTERM and then SIGKILL, ${UNCOMMITTED} was open at the stop.`],
+  ["loses-writes-during-term", "busy-writers", "After SIGTERM, records that were acknowledged during the shutdown are gone."],
+  ["kill-loses-recent-writes", "records", "After SIGKILL, a topic is gone."],
+  ["emptied-log-restarts-at-zero", "emptied-log", "After a restart, an emptied log gives out its old offsets again."],
+  ["kill-forgets-sequences", "retry", "After SIGKILL, a retry is stored twice."],
+  ["concurrent-creations-fail", "concurrent-topics", "Under load, CreateTopics returns UNKNOWN_SERVER_ERROR."],
+  ["concurrent-commits-fail", "concurrent-commits", "Under load, OffsetCommit returns UNKNOWN_SERVER_ERROR."],
+  ["keeps-nothing", "records batches topic commits retry", "After a restart, the broker has none of the records that kwire wrote."],
+  ["deleted-topic-returns", "deleted-topic", "After a restart, a deleted topic exists."],
+  ["new-topic-id", "topic", "After a restart, a topic has another ID."],
+  ["forgets-partition-count", "topic batches", "After a restart, a topic has another number of partitions."],
+  ["forgets-empty-topics", "topic", "After a restart, a topic is gone."],
+  ["forgets-log-start", "deleted-records", "After SIGTERM, a log starts before its deleted records again."],
+  ["loads-last-megabyte", "segments", "After a restart, Fetch misses records below the high watermark."],
+  ["kill-loses-last-batch", "records next-offset ended-transactions", "After SIGKILL, acknowledged records are gone."],
+  ["loses-headers", "record-fields", "After a restart, records don't keep their headers."],
+  ["loses-timestamps", "record-fields", "After a restart, records don't keep their timestamp."],
+  ["loses-time-index", "offset-at-time", "After a restart, ListOffsets doesn't find a record by its timestamp."],
+  ["next-offset-counts-batches", "batches", "After a restart, Fetch misses records below the high watermark."],
+  ["loses-commits", "commits busy-committer", "After a restart, a group's last commit is lost."],
+  ["first-commit-wins", "commits", "After a restart, a group's last commit is lost."],
+  ["loses-commit-metadata", "commit-metadata", "After a restart, a commit loses its metadata."],
+  ["forgets-sequences", "retry", "After a restart, a retry is stored twice."],
+  ["producer-ids-start-again", "producer-ids", "After a restart, a new producer gets the ID of an earlier one."],
+  ["epochs-start-again", "fenced-producer", "After a restart, two records get the same offset."],
+  ["forgets-aborts", "ended-transactions two-topics", `After a restart, ${UNCOMMITTED} had ended before the stop.`],
+  ["aborted-offsets-become-committed", "transactional-offsets", "After a restart, a group has the offset of a transaction that wasn't committed."],
+  ["loses-pending-offsets", "pending-offsets", "After a restart, the offset of a committed transaction is lost."],
+  ["open-transaction-never-ends", "open-transaction", "After a second restart, consumers with read_committed get no further, although no transaction holds them back."],
+];
+
+/** Runs some cases with all their signals. */
+function runCases(cases: string, ...bugs: string[]) {
+  const ids = DURABILITY_CHECKS.filter(({ script }) => cases.split(" ").includes(script.name)).map(({ id }) => id);
+  return runVirtually(ids.join(" "), new VirtualProcess(bugs), { timeoutMs: 1000 });
+}
+
+test("without bugs, all checks pass, share four restarts and leave no topic", async () => {
+  const broker = new VirtualProcess();
+  const run = await runVirtually("durability", broker);
+  expect(run).toMatchObject({ others: [], error: undefined, restartCount: 4, crashCount: 0 });
+  // The broker has no DeleteGroups.
+  expect(run.leftovers.filter((leftover) => !leftover.startsWith("group "))).toEqual([]);
+  expect(run.passed).toHaveLength(DURABILITY_CHECKS.length);
+  expect(broker.receivedSignals).toEqual(["SIGTERM", "SIGTERM", "SIGKILL", "SIGKILL"]);
+});
+
+test("the table has every bug", () => {
+  expect(ENTRIES.map(([bug]) => bug)).toEqual(Object.keys(STORAGE_BUGS));
+});
+
+test.each(ENTRIES)("the bug %s gets one entry", async (bug, cases, title) => {
+  expect(await runCases(cases, bug)).toMatchObject({ titles: [title], error: undefined });
+});
+
+test("several bugs at once each get their entry", async () => {
+  const bugs = [
+    "kill-forgets-sequences",
+    "concurrent-commits-fail",
+    "new-topic-id",
+    "loses-headers",
+    "first-commit-wins",
+    "forgets-aborts",
+  ];
+  const entries = ENTRIES.filter(([bug]) => bugs.includes(bug));
+  const { titles } = await runCases(entries.map(([, cases]) => cases).join(" "), ...bugs);
+  expect(titles.toSorted()).toEqual(entries.map(([, , title]) => title).toSorted());
+});
+
+test("a broker that keeps nothing gets one entry for all checks, which says how to skip them", async () => {
+  const { causes, passed } = await runVirtually("durability", new VirtualProcess(["keeps-nothing"]), {
+    timeoutMs: 500,
+  });
+  expect(causes).toMatchObject([{ effect: expect.stringContaining("`--skip durability/term,durability/kill`") }]);
+  expect(passed.filter((id) => !id.startsWith("running/"))).toEqual([]);
+});

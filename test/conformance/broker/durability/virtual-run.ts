@@ -1,0 +1,91 @@
+// Runs checks on the stored broker as if kwire had started it, without processes, sockets or waiting.
+import { vi } from "vitest";
+import { listCauses } from "../../../../src/conformance/broker/causes/causes.ts";
+import { recordedExpectations, runConformance } from "../../../../src/conformance/broker/index.ts";
+import { Links } from "../../../../src/conformance/broker/links.ts";
+import type {
+  BrokerEnding,
+  ManagedBroker,
+  StopSignal,
+} from "../../../../src/conformance/broker/process/managed-broker.ts";
+import type { RunOptions } from "../../../../src/conformance/broker/run.ts";
+import { compilePatterns } from "../../../../src/conformance/shared/index.ts";
+import { targetOf } from "../../../../src/live/client/index.ts";
+import { inVirtualTime } from "../../cluster/virtual-time.ts";
+import type { RoughFault } from "../rough-fault.ts";
+import { StoredBroker } from "./stored-broker.ts";
+
+const expectations = await recordedExpectations();
+
+/** The stored broker in the place of a process. */
+export class VirtualProcess implements ManagedBroker {
+  signals: readonly StopSignal[] = ["SIGTERM", "SIGKILL"];
+  readonly receivedSignals: StopSignal[] = [];
+  readonly faults: RoughFault[];
+  readonly stored: StoredBroker;
+  /** While this is set, it responds to nothing. A start resets it. */
+  isHanging = false;
+
+  constructor(bugs: readonly string[] = [], faults: readonly RoughFault[] = []) {
+    this.faults = [{ intercept: () => this.isHanging && "silent" }, ...faults];
+    this.stored = new StoredBroker(bugs, this.faults);
+  }
+
+  get isRunning(): boolean {
+    return this.stored.isRunning;
+  }
+
+  async start(): Promise<void> {
+    this.isHanging = false;
+    this.stored.start();
+  }
+
+  async stop(signal: StopSignal): Promise<boolean> {
+    this.receivedSignals.push(signal);
+    await this.stored.stop(signal);
+    return true;
+  }
+
+  async findEnding(): Promise<BrokerEnding | undefined> {
+    if (!this.isRunning) return { exitCode: 2, output: ["panic: planted"] };
+    return this.isHanging ? { exitCode: null, output: [] } : undefined;
+  }
+}
+
+/** Runs the checks of suite 5 that match some patterns, which may leave out `durability/`. */
+export async function runVirtually(
+  patterns: string,
+  broker: VirtualProcess = new VirtualProcess(),
+  { timeoutMs = 10_000, ...options }: Partial<RunOptions> & { timeoutMs?: number } = {},
+) {
+  using _open = vi
+    .spyOn(Links.prototype, "open")
+    .mockImplementation(async ({ text }) => broker.stored.openChannel(text));
+  using _death = vi.spyOn(Links.prototype, "deathOf").mockImplementation(async () => {
+    if (!broker.isRunning) return "connection refused";
+    return broker.isHanging ? "no response" : undefined;
+  });
+  using _clock = vi.spyOn(performance, "now").mockImplementation(() => Date.now());
+  const isWanted = compilePatterns(patterns.split(" ").flatMap((pattern) => [pattern, `durability/${pattern}`]));
+  const target = targetOf({ to: "127.0.0.1:1", write: true, timeoutMs });
+  const report = await inVirtualTime(async () => {
+    await broker.start();
+    return runConformance(target, { expectations, suite: 5, isWanted, broker, ...options });
+  }, 3_000_000);
+  const causes = listCauses(report.checks, report.checks);
+  const listIds = (isListed: (result: string) => boolean) =>
+    report.checks.filter(({ result }) => isListed(result)).map(({ id }) => id.replace("durability/", ""));
+  return {
+    ...report,
+    causes,
+    titles: causes.map(({ title }) => title),
+    passed: listIds((result) => result === "pass"),
+    failed: listIds((result) => result === "fail"),
+    absent: listIds((result) => result === "absent"),
+    skipped: listIds((result) => result === "skipped"),
+    /** The checks that didn't pass, with their reasons. */
+    others: report.checks
+      .filter(({ result }) => result !== "pass")
+      .map(({ id, result, reason }) => `${result} ${id}: ${reason}`),
+  };
+}
