@@ -148,7 +148,7 @@ const LIVE: Record<string, readonly string[]> = {
   "conformance/cluster": ["conformance/shared", "faults"],
   "conformance/client": ["conformance/shared", "conformance/cluster", "faults", "record"],
   "conformance/codec": ["conformance/shared"],
-  "conformance/broker": ["conformance/shared", "net", "client"],
+  "conformance/broker": ["conformance/shared", "net", "client", "process"],
   "conformance/rule-checks.ts": ["conformance/broker", "conformance/client"],
 };
 for (const [layer, others] of Object.entries(LIVE)) LAYERS[layer] = PORTABLE.concat(others);

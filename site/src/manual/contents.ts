@@ -46,6 +46,7 @@ export const GROUPS: readonly Group[] = [
     about: "Check a broker, a codec or a client, in any language.",
     pages: [
       listPage("conformance", "Test a broker", "Check whether your broker, proxy or mock responds like Kafka."),
+      listPage("durability", "Restarts and crashes", "What a broker must keep after SIGTERM and SIGKILL."),
       listPage("codecs", "Test a codec", "Run test vectors through your encoder and decoder."),
       listPage(
         "clients",

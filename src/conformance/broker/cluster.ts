@@ -179,6 +179,13 @@ export class Cluster {
     return undefined;
   }
 
+  /** Returns the address of another node that responds, if one does. */
+  async findRunningNode(): Promise<Endpoint | undefined> {
+    for (const endpoint of this.hasSeveralBrokers ? this.#brokers.values() : [])
+      if (!(await this.#links.deathOf(endpoint))) return endpoint;
+    return undefined;
+  }
+
   /** Whether the brokers have different addresses, so that a request can reach the wrong one. */
   get hasSeveralBrokers(): boolean {
     return new Set(Array.from(this.#brokers.values(), ({ text }) => text)).size > 1;

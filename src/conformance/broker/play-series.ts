@@ -1,10 +1,11 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../core/error/index.ts";
 import type { CheckSeries, CheckStep } from "./check.ts";
 import { listDetours } from "./going-on/detours.ts";
 import { isReading } from "./going-on/state-parts.ts";
 import { type CheckResult, CRASHED, OUTCOME } from "./judge.ts";
 import { hasDependentSteps, isInvalidRequest } from "./plan.ts";
-import { type BrokerCrash, describeCrash } from "./process/crash.ts";
+import { type BrokerCrash, describeCrash, isFamiliar } from "./process/crash.ts";
 import type { RunContext } from "./run-context.ts";
 import { SeriesRun, skipFor } from "./series-run.ts";
 import type { PausingTask } from "./take-turns.ts";
@@ -12,6 +13,8 @@ import type { PausingTask } from "./take-turns.ts";
 const AFTER_DEATH = "the broker is gone. If a check crashes it, leave that out with --skip";
 /** A transaction has four APIs, which may all need an older version. */
 const MAX_DETOURS = 5;
+/** A crash just after the last response mustn't be laid on the next series. */
+const AFTER_SERIES_MS = 10;
 
 /** How a series talks to its run. */
 export interface SeriesHooks {
@@ -93,11 +96,12 @@ class SeriesPlayer {
   #judgeCrash(crash: BrokerCrash, result: CheckResult, stepIndex: number): void {
     const earlier = this.#suspicion;
     const isRepeated = earlier !== undefined && [0, 1].includes(earlier.stepIndex - stepIndex);
-    this.#suspicion = isRepeated ? undefined : { crash, stepIndex };
-    if (!isRepeated) return;
+    const isToBlame = isRepeated || isFamiliar(crash, this.#context.supervisor!.crashes);
+    this.#suspicion = isToBlame ? undefined : { crash, stepIndex };
+    if (!isToBlame) return;
     const { id, failure, api, version } = result;
     crash.blamedId = id;
-    earlier.crash.blamedId = id;
+    if (isRepeated) earlier.crash.blamedId = id;
     const isOwnRequest = failure?.rows[OUTCOME] === CRASHED;
     const evidence = isOwnRequest ? result : { id, ...(api && { api, version: version! }) };
     const step = leaveOutCrash(this.#series, stepIndex, id);
@@ -155,7 +159,12 @@ class SeriesPlayer {
   async #runStep(run: SeriesRun, step: CheckStep): Promise<Watched<CheckResult>> {
     const id = `${this.#series.id}/${step.name}`;
     const reason = this.#context.links.silences.reasonToEnd ?? AFTER_DEATH;
-    const { result, crash } = await this.#attempt(id, () => run.run(step));
+    const { result, crash } = await this.#attempt(id, async () => {
+      const stepResult = await run.run(step);
+      if (this.#context.supervisor && step === run.series.steps.at(-1) && stepResult.request)
+        await sleep(AFTER_SERIES_MS);
+      return stepResult;
+    });
     return { result: result ?? { id, result: "skipped", reason }, crash };
   }
 

@@ -43,8 +43,9 @@ test("the count of unchecked rules agrees with the rules' pages, whose commands 
   expect(findChecks("valid-acks")!.command).toMatch(/^kwire test broker \S+ --allow-changes \\/);
 });
 
-test("each rule links to a chapter of a guide", async () => {
+test("each rule links to a chapter of a guide, or to its place among the rules of durability", async () => {
   for (const page of new Set((await listed()).map((check) => check.page))) {
+    if (listRules().some((rule) => page === rule.page)) continue;
     const [, slug, chapter] = /^guides\/([\w-]+)\/(?:#(.+))?$/.exec(page)!;
     const guide = readFileSync(new URL(`../../../site/src/guides/texts/${slug}.ts`, import.meta.url), "utf8");
     expect(guide, page).toContain(`chapter("${chapter ?? ""}`);

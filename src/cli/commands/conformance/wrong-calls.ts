@@ -97,8 +97,7 @@ function correct(command: Command, words: readonly string[]): string {
 function correctForBroker(sorted: SortedWords): string[] {
   const { strays, program } = sorted;
   const afterAddress = strays[0] && findKind(strays[0]) === "address" ? strays.slice(1) : [];
-  const isCommand =
-    afterAddress.length > 0 && findKind(afterAddress[0]!) !== "address" && !/^\d+$/.test(afterAddress[0]!);
+  const isCommand = afterAddress.some((word) => findKind(word) === "file" || /^\.{0,2}\//.test(word));
   const command = [isCommand ? afterAddress : [], program].flatMap((part) => (part.length > 0 ? ["--", ...part] : []));
   return [...correctAddress(isCommand ? { ...sorted, strays: strays.slice(0, 1) } : sorted), ...command];
 }

@@ -46,7 +46,7 @@ export function groupStories<Check extends CheckResult>(results: readonly Check[
 function explainStories(stories: readonly DurabilityStory[]): string {
   const { key, found, expected, isRefusal, signals, steps } = stories[0]!;
   // The title already has the error.
-  if (isRefusal && signals.length === 0) return `${steps.at(-1) ?? found} ${expected}`;
+  if (isRefusal && signals.length === 0) return [...steps.slice(-1), expected].join(" ");
   if (key !== KEEPS_NOTHING) return `${found} ${expected}`;
   const skipped = stories.every((story) => story.signals.includes("SIGKILL"))
     ? "durability/kill"

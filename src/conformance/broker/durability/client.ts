@@ -23,7 +23,13 @@ export interface FetchWish {
 }
 
 /** No use sends these APIs, so the profiles lack them. A client gets their first flexible version, or the one before. */
-const FIRST_FLEXIBLE = { DeleteTopics: 4, DeleteRecords: 2, AddOffsetsToTxn: 3, TxnOffsetCommit: 3 };
+const FIRST_FLEXIBLE = {
+  CreatePartitions: 2,
+  DeleteTopics: 4,
+  DeleteRecords: 2,
+  AddOffsetsToTxn: 3,
+  TxnOffsetCommit: 3,
+};
 /** Later versions belong to `transaction.version` 2, or name a group's topics by their IDs. */
 const HIGHEST_VERSIONS: Partial<Record<ApiName, number>> = {
   ...BEFORE_TRANSACTION_V2,

@@ -10,8 +10,8 @@ export interface FaultFacts {
   found: string;
   /** What Kafka returns, as a sentence. */
   expected: string;
-  /** How long a correct broker may need to catch up. Without it, one response proves the fault. */
-  wait?: "usual" | "long";
+  /** How long a correct broker may need to catch up. Without it, one response proves the fault, as it does on one node with `inCluster`. */
+  wait?: "usual" | "long" | "inCluster";
   /** Whether a lost transaction marker would explain it. */
   needsMarker?: boolean;
   /** Whether a request has failed, so that applications hear of it. */
@@ -38,6 +38,8 @@ export interface DurabilityStory extends FaultFacts {
   topics: Readonly<Record<string, string>>;
   /** The client whose versions kwire has sent. */
   client: string;
+  /** Another check whose restarts the failure may need. */
+  repeatWith?: string;
   /** The broker's last lines, if it didn't start again. */
   output?: readonly string[];
 }

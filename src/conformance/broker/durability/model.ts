@@ -1,7 +1,7 @@
 /** The model that judges all durability checks. It knows what the broker has confirmed, and what that obliges it to return. @module */
 
 import { DurabilityFault, type FaultFacts, LOST } from "./fault.ts";
-import type { RecordContent } from "./records.ts";
+import type { WrittenContent } from "./records.ts";
 
 /** A transaction. If a commit fails, its result is unknown until a reader sees it. */
 export interface ModelTransaction {
@@ -13,7 +13,7 @@ export interface ModelTransaction {
 
 /** A record that kwire has sent. Without an offset, it may be in the log or not. */
 export interface ModelRecord {
-  content: RecordContent;
+  content: WrittenContent;
   log: LogModel;
   transaction: ModelTransaction | undefined;
   /** How many restarts came before it. */
@@ -26,6 +26,9 @@ export interface ModelRecord {
 
 /** An offset that kwire has sent for its group. */
 export interface ModelCommit {
+  groupId: string;
+  /** How many restarts came before it. */
+  life: number;
   offset: number;
   metadata: string;
   transaction: ModelTransaction | undefined;
@@ -33,7 +36,7 @@ export interface ModelCommit {
 }
 
 /** What a consumer makes of a Fetch response. */
-export interface FetchedRecords {
+export interface ModelFetch {
   /** `record` is undefined if kwire never sent it. */
   records: { offset: number; record: ModelRecord | undefined; changedField: string | undefined }[];
   nextOffset: number;
@@ -51,9 +54,13 @@ export class LogModel {
   /** The offset after the last record that is known. Markers and unanswered writes may follow. */
   endOffset = 0;
   isDeleted = false;
-  /** The group's commits, in the order in which they were sent. */
+  /** The groups' commits, in the order in which they were sent. */
   readonly commits: ModelCommit[] = [];
   #life = 0;
+  /** The latest offset that ListOffsets has returned. */
+  #listedEnd = 0;
+  /** What Produce has returned for each retry, by the batch's first record. With -1, it only said that it has the batch. */
+  readonly #retries = new Map<ModelRecord, number>();
   /** Kafka only saves the start of a log now and then, so SIGKILL can bring deleted records back. */
   #mayStartEarlier = false;
   readonly #records = new Map<number, ModelRecord>();
@@ -93,7 +100,16 @@ export class LogModel {
   /** @param endBefore the log's end when the batch was first sent */
   judgeWrite(batch: readonly ModelRecord[], baseOffset: number, endBefore: number): void {
     // Only a reader can tell whether a retry with another offset is stored twice.
-    if (batch[0]!.wasRetried && batch[0]!.offset !== undefined) return;
+    if (batch[0]!.wasRetried && (batch[0]!.offset !== undefined || baseOffset === -1)) {
+      this.#retries.set(batch[0]!, baseOffset);
+      return;
+    }
+    if (baseOffset >= endBefore && baseOffset < this.#listedEnd && !batch[0]!.wasRetried)
+      fail({
+        title: "ListOffsets returns a latest offset that is too high",
+        found: `ListOffsets returned ${this.#listedEnd}${this.place}, but the next record gets offset ${baseOffset}.`,
+        expected: "Kafka returns the next record's offset.",
+      });
     if (
       baseOffset < endBefore ||
       batch.some((record, index) => (this.#records.get(baseOffset + index) ?? record) !== record)
@@ -110,7 +126,7 @@ export class LogModel {
   }
 
   /** @param owed the result of `listOwed`, from before the request was sent */
-  judgeFetch(fetchOffset: number, isCommitted: boolean, owed: readonly ModelRecord[], fetched: FetchedRecords): void {
+  judgeFetch(fetchOffset: number, isCommitted: boolean, owed: readonly ModelRecord[], fetched: ModelFetch): void {
     const returned = new Set<ModelRecord>();
     for (const { offset, record, changedField } of fetched.records) {
       if (record?.log !== this) this.#rejectStranger(offset, record);
@@ -120,7 +136,7 @@ export class LogModel {
           found: `Fetch returns offset ${offset}${this.place} twice.`,
           expected: "Kafka returns it once.",
         });
-      this.#place(record, offset, returned.has(record) || record.offset! < fetchOffset);
+      this.#place(record, offset, returned.has(record) || (record.offset ?? offset) < fetchOffset);
       returned.add(record);
       if (changedField)
         fail({
@@ -158,6 +174,25 @@ export class LogModel {
         expected: `Kafka returns at least ${this.endOffset}.`,
         wait: "usual",
       });
+    this.#listedEnd = latest;
+  }
+
+  /** Call it after the whole log was read. */
+  judgeRetries(): void {
+    for (const [{ offset }, returned] of this.#retries) {
+      if (offset === undefined)
+        fail({
+          title: "a retry counts as stored, although the log lacks its batch",
+          found: "Fetch doesn't return that batch.",
+          expected: RETURNS_IT,
+        });
+      if (returned !== -1 && returned !== offset)
+        fail({
+          title: "a retry gets the wrong offset",
+          found: `Produce returns offset ${returned} for the retry.`,
+          expected: `Kafka returns ${offset}, where the batch is.`,
+        });
+    }
   }
 
   /** An earlier offset is right too, if it has a marker or an unanswered write. */
@@ -173,18 +208,21 @@ export class LogModel {
   }
 
   /** The group has its last confirmed commit, or a later one whose result is unknown. */
-  judgeCommit(offset: number, metadata: string): void {
+  judgeCommit(groupId: string, offset: number, metadata: string): void {
+    const commits = this.commits.filter((commit) => commit.groupId === groupId);
     const findState = ({ transaction, isAcknowledged }: ModelCommit): ModelTransaction["state"] =>
       transaction?.state ?? (isAcknowledged ? "committed" : "unknown");
-    const confirmedAt = this.commits.findLastIndex((commit) => findState(commit) === "committed");
-    const confirmed = this.commits[confirmedAt];
-    const returnedAt = this.commits.findLastIndex((commit) => commit.offset === offset);
-    const returned = this.commits[returnedAt];
+    const confirmedAt = commits.findLastIndex((commit) => findState(commit) === "committed");
+    const confirmed = commits[confirmedAt];
+    const returnedAt = commits.findLastIndex((commit) => commit.offset === offset);
+    const returned = commits[returnedAt];
     const found = `OffsetFetch returns ${offset} as the group's offset${this.place}.`;
+    // While Kafka loads its offsets, it returns an error. A consumer would act on any offset at once.
+    const isFromBeforeRestart = confirmed !== undefined && confirmed.life < this.#life;
     const facts = {
       found,
       expected: `Kafka returns ${confirmed?.offset ?? -1}.`,
-      wait: confirmed?.transaction ? "long" : "usual",
+      wait: confirmed?.transaction ? "long" : isFromBeforeRestart ? "inCluster" : "usual",
     } as const;
     if (!returned && offset !== -1)
       fail({ ...facts, title: "a group has an offset that it didn't commit for this topic and partition" });
@@ -266,17 +304,17 @@ export class LogModel {
     });
   }
 
-  #describeMissing(
-    record: ModelRecord,
-    fetchOffset: number,
-    { nextOffset, highWatermark }: FetchedRecords,
-  ): FaultFacts {
+  #describeMissing(record: ModelRecord, fetchOffset: number, { nextOffset, highWatermark }: ModelFetch): FaultFacts {
     const offset = `offset ${record.offset}${this.place}`;
     const isLogShort = highWatermark <= record.offset!;
     // A wrong index can hide a record that the log still has.
     const naming = isLogShort ? this.describeLoss(record) : { title: "Fetch misses records below the high watermark" };
     if (nextOffset > fetchOffset)
-      return { ...naming, found: `Fetch from offset ${fetchOffset} skips ${offset}.`, expected: RETURNS_IT };
+      return {
+        ...naming,
+        found: `Fetch from offset ${fetchOffset} skips ${offset}${describeSize(record)}.`,
+        expected: RETURNS_IT,
+      };
     return {
       ...naming,
       found: `Fetch doesn't return ${offset}, and the high watermark is ${highWatermark}.`,
@@ -285,7 +323,7 @@ export class LogModel {
     };
   }
 
-  #describeHidden({ offset, transaction }: ModelRecord, { nextOffset, lastStableOffset }: FetchedRecords): FaultFacts {
+  #describeHidden({ offset, transaction }: ModelRecord, { nextOffset, lastStableOffset }: ModelFetch): FaultFacts {
     if (nextOffset > offset!) {
       const title = `consumers miss ${transaction ? `committed records of ${this.#nameTransaction(transaction)}` : "records outside transactions"}`;
       return {
@@ -313,4 +351,9 @@ export class LogModel {
 
 function fail(facts: FaultFacts): never {
   throw new DurabilityFault(facts);
+}
+
+/** A record that doesn't fit into a response must end it. */
+function describeSize({ content: { value } }: ModelRecord): string {
+  return value && value.length >= 10_000 ? `, which has ${Math.round(value.length / 1000)} kB` : "";
 }

@@ -3,12 +3,13 @@ import { hasTrait } from "../../../core/error-traits/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { findObstacleSymptom } from "../causes/symptom.ts";
 import { MISSING_TOPIC_ERRORS } from "../error-names.ts";
+import type { RunContext } from "../run-context.ts";
 import { PAUSE_MS, startWait, type UseClock } from "../uses/clock.ts";
 import { UseProblem } from "../uses/problem.ts";
 import { DurabilityFault, type FaultFacts, LOST } from "./fault.ts";
 
 /** How long a fault must last, in multiples of `--timeout`. A coordinator that loads or writes markers gets longer. */
-const WAITS = { usual: 1, long: 3 };
+const WAITS = { usual: 1, long: 3, inCluster: 1 };
 /** Once a fault has lasted, other checks only wait this share of the time for the same one. */
 const REPEATED_SHARE = 0.05;
 /** But they still wait this much longer than the broker has ever needed to catch up. */
@@ -16,20 +17,28 @@ const SLOWEST_FACTOR = 2;
 /** On a machine that is too busy for a wait to count, kwire gives up after this many times the wait. */
 const BUSY_FACTOR = 4;
 const MAX_RECONNECTS = 3;
+/** A broker may be set up with lower limits than the checks need. */
+const LIMIT_ERRORS: readonly number[] = [
+  errorCodes.MESSAGE_TOO_LARGE,
+  errorCodes.RECORD_LIST_TOO_LARGE,
+  errorCodes.POLICY_VIOLATION,
+];
 
 /** The check has ended without a verdict. */
 export class NoVerdict extends Error {}
 
 /** Gives a broker time to catch up. All checks of a run share it. */
-export class Patience {
+export class FaultPatience {
+  readonly #run: Pick<RunContext, "links" | "cluster">;
   readonly #timeoutMs: number;
   readonly #clock: UseClock;
   readonly #lastingKeys = new Set<string>();
   /** For each kind of fault, the longest time after which it went away. */
   readonly #slowestMs = new Map<string, number>();
 
-  constructor(timeoutMs: number, clock: UseClock) {
-    this.#timeoutMs = timeoutMs;
+  constructor(run: Pick<RunContext, "links" | "cluster">, clock: UseClock) {
+    this.#run = run;
+    this.#timeoutMs = run.links.target.timeoutMs;
     this.#clock = clock;
   }
 
@@ -49,8 +58,13 @@ export class Patience {
         return result;
       } catch (error) {
         const { title, key = title, wait, found } = describeFault(error);
-        const needsReconnect = error instanceof UseProblem && error.details.retry === "reconnect";
-        if (!wait || (needsReconnect && ++reconnectCount === MAX_RECONNECTS)) throw error;
+        const { api, version, symptom, retry } = error instanceof UseProblem ? error.details : {};
+        const { links, cluster } = this.#run;
+        if (symptom?.kind === "silent") links.recent.giveUp(`${api} v${version}`, "silent");
+        // The other nodes of a cluster may open their ports later than the first.
+        const mayBeStarting = symptom?.kind === "unreachable" && api !== undefined;
+        const hasLostConnection = retry === "reconnect" && !mayBeStarting && ++reconnectCount === MAX_RECONNECTS;
+        if (!wait || hasLostConnection || (wait === "inCluster" && !cluster.hasSeveralBrokers)) throw error;
         const lastingMs = this.#findLastingMs(key, wait);
         if (!waits.has(key))
           waits.set(key, { startTime: Date.now(), hasLasted: startWait({ ...this.#clock, lastingMs }) });
@@ -96,7 +110,7 @@ export function describeFault(error: unknown): FaultFacts {
   if (error instanceof DurabilityFault) return error.facts;
   if (!(error instanceof UseProblem)) throw error;
   const { api = "the broker", symptom, retry } = error.details;
-  if (!symptom) throw new NoVerdict(error.message);
+  if (!symptom || LIMIT_ERRORS.includes(findErrorCodeOf(error)!)) throw new NoVerdict(error.message);
   const found = `${error.message.charAt(0).toUpperCase()}${error.message.slice(1)}.`;
   if (isMissingTopic(error) && ["Metadata", "Fetch", "Produce"].includes(api))
     return { title: "a topic is gone", key: LOST, found, expected: "Kafka still has the topic.", wait: "usual" };
@@ -106,7 +120,7 @@ export function describeFault(error: unknown): FaultFacts {
       : `${api} ${findObstacleSymptom(api, symptom).text}`;
   // Kafka calls that error retriable, but nothing that kwire sends is corrupt.
   const mayPass = retry !== undefined && findErrorCodeOf(error) !== errorCodes.CORRUPT_MESSAGE;
-  const wait = hasTrait(findErrorCodeOf(error) ?? 0, "starting") ? "long" : "usual";
+  const wait = symptom.kind === "unreachable" || hasTrait(findErrorCodeOf(error) ?? 0, "starting") ? "long" : "usual";
   return { title, found, expected: "On Kafka, the request succeeds.", isRefusal: true, ...(mayPass && { wait }) };
 }
 

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../../core/error/index.ts";
 import type { CheckOutcome } from "../judge.ts";
-import { type BrokerCrash, describeCrash, describeEnding, nameSuspects } from "../process/crash.ts";
+import { type BrokerCrash, describeCrash, describeEnding, isFamiliar, nameSuspects } from "../process/crash.ts";
 import { BrokerStartError, PROCESS_TIMEOUTS, type StopSignal } from "../process/managed-broker.ts";
 import { type FaultFacts, IGNORES_SIGTERM } from "./fault.ts";
 import { type CastPlan, DurabilityPlay } from "./play.ts";
@@ -13,7 +13,7 @@ import type { DurabilityContext } from "./scene.ts";
 /** How long the busy checks work before the signal. */
 const BUSY_MS = 20;
 /** Each crash makes the other checks start again. After this many, they are skipped. */
-const MAX_CRASHES = 6;
+const MAX_CRASHES = 8;
 /** More checks at once would need more connections than a process may have. */
 const MAX_AT_ONCE = 16;
 
@@ -35,7 +35,7 @@ export function scheduleRestarts(lists: readonly (readonly StopSignal[])[]): {
 
 /**
  * Returns a play with an outcome for each plan.
- * After a crash, the unfinished checks start again, and take turns. Only one that crashes the broker then is blamed.
+ * After a crash, the unfinished checks start again, and take turns. Only one that then crashes the broker twice is blamed.
  * @param onRound is called before each restart
  */
 export async function playTogether(
@@ -45,31 +45,39 @@ export async function playTogether(
 ): Promise<DurabilityPlay[]> {
   const { run, stage } = context;
   let plays = plans.map((plan) => new DurabilityPlay(context, plan));
-  let crash: BrokerCrash | undefined;
+  const suspects = new Set<CastPlan>();
   for (let crashCount = 0; crashCount < MAX_CRASHES; crashCount++) {
     context.producerIds = new ProducerIds();
-    crash = await new Performance(
+    const performance = new Performance(
       context,
       plays.filter(({ outcome }) => !outcome),
       crashCount > 0,
-    ).play(() => onRound(plays));
+    );
+    await performance.play(() => onRound(plays));
+    const { crash, suspect } = performance;
     if (!crash) break;
+    if (suspect && (suspects.has(suspect.plan) || isFamiliar(crash, run.supervisor!.crashes)))
+      blameForCrash(suspect, crash);
+    else if (suspect) suspects.add(suspect.plan);
     plays = plays.map((play) => (play.outcome ? play : new DurabilityPlay(context, play.plan)));
   }
   const reason = stage.clock.signal?.aborted
     ? "interrupted"
     : ((run.supervisor?.failure ?? run.death)?.reason ?? "the broker keeps crashing");
-  const unfinished: CheckOutcome = { result: "skipped", reason, ...(crash?.blamedId && { blockedBy: crash.blamedId }) };
+  const blockedBy = plays.flatMap(({ outcome }) => outcome?.crashes ?? []).at(-1)?.blamedId;
+  const unfinished: CheckOutcome = { result: "skipped", reason, ...(blockedBy && { blockedBy }) };
   for (const play of plays) play.outcome ??= unfinished;
   return plays;
 }
 
 /** One attempt to play some checks to their end. */
 class Performance {
+  /** The crash that has ended it early, and the only check that was sending requests then. */
+  crash: BrokerCrash | undefined;
+  suspect: DurabilityPlay | undefined;
   readonly #context: DurabilityContext;
   readonly #plays: readonly DurabilityPlay[];
   readonly #takesTurns: boolean;
-  #crash: BrokerCrash | undefined;
 
   constructor(context: DurabilityContext, plays: readonly DurabilityPlay[], takesTurns: boolean) {
     this.#context = context;
@@ -77,23 +85,26 @@ class Performance {
     this.#takesTurns = takesTurns;
   }
 
-  /** Returns the crash that has ended it early, if one has. */
-  async play(onRound: () => void): Promise<BrokerCrash | undefined> {
+  async play(onRound: () => void): Promise<void> {
     const { signals, starts } = scheduleRestarts(this.#plays.map(({ plan }) => plan.signals));
+    let lastRestart: DurabilityPlay["earlierRestart"];
     for (let round = 0; round <= signals.length; round++) {
       const listActive = (): DurabilityPlay[] =>
         this.#plays.filter(({ outcome }, index) => !outcome && starts[index]! <= round);
+      for (const play of listActive()) if (play.scene.life === 0) play.earlierRestart = lastRestart;
       await this.#runAll(listActive(), (play) => play.beginPhase());
       await this.#runAll(listActive(), (play) => play.endPhase());
       onRound();
-      if (listActive().length > 0 && !this.#isOver) await this.#restart(listActive(), signals[round]!);
+      const [first] = listActive();
+      if (!first || this.#isOver) continue;
+      lastRestart = { signal: signals[round]!, checkId: first.plan.id };
+      await this.#restart(listActive(), lastRestart.signal);
     }
-    return this.#crash;
   }
 
   get #isOver(): boolean {
     const { run, stage } = this.#context;
-    return Boolean(this.#crash ?? run.death ?? run.supervisor?.failure ?? stage.clock.signal?.aborted);
+    return Boolean(this.crash ?? run.death ?? run.supervisor?.failure ?? stage.clock.signal?.aborted);
   }
 
   async #runAll(plays: readonly DurabilityPlay[], work: (play: DurabilityPlay) => Promise<void>): Promise<void> {
@@ -112,7 +123,7 @@ class Performance {
     const { run } = this.#context;
     const listUnsure = (): DurabilityPlay[] => plays.filter(({ outcome }) => outcome && outcome.result !== "pass");
     if (run.supervisor)
-      this.#crash = (await run.supervisor.watch("durability", work, () => listUnsure().length > 0)).crash;
+      this.crash = (await run.supervisor.watch("durability", work, () => listUnsure().length > 0)).crash;
     else {
       await work();
       const death = listUnsure().length > 0 && (await run.links.deathOf(run.links.target.endpoint));
@@ -121,7 +132,7 @@ class Performance {
         run.death = new KwireError(reason, { code: "invalid-value", location: run.links.target.endpoint.text });
     }
     if (this.#isOver) for (const play of listUnsure()) play.outcome = undefined;
-    if (this.#crash && this.#takesTurns) blameForCrash(plays[0]!, this.#crash);
+    if (this.crash && plays.length === 1) this.suspect = plays[0];
   }
 
   async #restart(plays: readonly DurabilityPlay[], signal: StopSignal): Promise<void> {
@@ -134,10 +145,19 @@ class Performance {
       plays.map((play) => new Promise<void>((onBusy) => workers.push(play.workDuringStop(onBusy, isShuttingDown)))),
     );
     await sleep(BUSY_MS);
-    if (!supervisor.broker.isRunning)
-      return this.#watch(plays.filter(({ plan }) => plan.script.duringStop).concat(plays), () => Promise.all(workers));
+    if (!supervisor.broker.isRunning || plays.some(({ outcome }) => outcome))
+      await this.#watch(plays, () => Promise.all(workers));
+    if (this.#isOver) return void (await Promise.all(workers));
     hasSignalled = true;
-    const wasEnough = await supervisor.restart(signal, Promise.all(workers));
+    const wasEnough = await supervisor.restart(signal, async () => {
+      await Promise.all(workers);
+      const node = await run.cluster.findRunningNode();
+      for (const play of node ? this.#plays : [])
+        play.outcome ??= {
+          result: "skipped",
+          reason: `${node!.text} still responds after the stop. The command must run all nodes`,
+        };
+    });
     producerIds.noteRestart();
     for (const play of plays.filter(({ outcome }) => !outcome)) {
       const { failure } = supervisor;
@@ -167,8 +187,8 @@ function describeIgnoredSignal(timeoutMs: number): FaultFacts {
   return {
     title: "the broker doesn't exit",
     key: IGNORES_SIGTERM,
-    found: `It still ran ${(PROCESS_TIMEOUTS.stop * timeoutMs) / 1000} s after SIGTERM, so kwire had to send SIGKILL. If it needs longer, raise --timeout.`,
-    expected: "Kafka shuts down.",
+    found: `It still ran ${(PROCESS_TIMEOUTS.stop * timeoutMs) / 1000} s after SIGTERM, so kwire had to send SIGKILL.`,
+    expected: "Kafka exits by itself. If your broker needs longer, raise --timeout.",
     isRefusal: true,
   };
 }
@@ -181,6 +201,7 @@ function blameForCrash(play: DurabilityPlay, crash: BrokerCrash): void {
     expected: "Kafka responds.",
   });
   play.outcome!.crashes = [crash];
-  // A control has no result of its own.
-  if (!play.plan.isControl) crash.blamedId = play.plan.id;
+  // After a control, another client may still get through.
+  if (play.plan.isControl) play.scene.context.run.links.recent.giveUp(after, "closed");
+  else crash.blamedId = play.plan.id;
 }

@@ -11,7 +11,7 @@ import { describeReuse } from "./producer-ids.ts";
 import { fetchFrom, findTime, listOffsets, readCommits, readRecords } from "./reading-steps.ts";
 import { type DurabilityContext, Scene, settleAll } from "./scene.ts";
 import { type DurabilityPlan, type DurabilityStep, isTransactional, listSteps } from "./steps.ts";
-import { tellCommit, tellTogether, tellWrite } from "./story-text.ts";
+import { tellCommit, tellRestart, tellTogether, tellWrite } from "./story-text.ts";
 import { TopicSteps } from "./topic-steps.ts";
 import { WritingSteps } from "./writing-steps.ts";
 
@@ -32,6 +32,8 @@ export class DurabilityPlay {
   readonly scene: Scene;
   /** Is set when it has ended. */
   outcome: CheckOutcome | undefined;
+  /** The last restart before it began, which another check had asked for. */
+  earlierRestart: { signal: StopSignal; checkId: string } | undefined;
   readonly #topics: TopicSteps;
   readonly #writing: WritingSteps;
   readonly #phases: readonly (readonly DurabilityStep[])[];
@@ -105,19 +107,25 @@ export class DurabilityPlay {
     const { scene } = this;
     scene.life++;
     scene.isStopping = false;
-    scene.story.push(`kwire sent ${signal}${wasEnough ? ", and started your broker again" : ""}.`);
+    scene.story.push(wasEnough ? tellRestart(signal) : `kwire sent ${signal}.`);
     for (const { log } of scene.partitions.values()) log.noteRestart(signal === "SIGKILL");
   }
 
   /** Ends the check with a failure. */
   fail(facts: FaultFacts & Pick<DurabilityStory, "output">): void {
     const { story, life, profile } = this.scene;
+    const earlier = life === 0 && this.earlierRestart;
     const told = {
       ...facts,
       steps: [...story],
       signals: this.plan.signals.slice(0, life),
       topics: this.#topics.names,
       client: profile.name,
+      ...(earlier && {
+        steps: [tellRestart(earlier.signal), ...story],
+        signals: [earlier.signal],
+        repeatWith: earlier.checkId,
+      }),
     };
     this.outcome = { result: "fail", reason: `${facts.found} ${facts.expected}`, story: told };
   }
@@ -165,15 +173,12 @@ export class DurabilityPlay {
     const { scene } = this;
     const writing = this.#writing;
     const partition = scene.findPartition(step.at);
-    const { log } = partition;
     switch (step.do) {
       case "write":
         return tellWrite(await this.#write(step, client), step.by);
       case "commit-offset": {
-        const offsets = await repeatStep(step, () =>
-          writing.commitOffset(client, partition, step.hasMetadata ? "kwire" : "", step.by),
-        );
-        return offsets.at(-1) !== undefined && tellCommit(offsets.at(-1)!, log.place, step.by);
+        const offsets = await repeatStep(step, () => writing.commitOffset(client, partition, step));
+        return offsets.at(-1) !== undefined && tellCommit(offsets.at(-1)!, partition.log.place, step);
       }
       case "start": {
         const subject = writing.has(step.by)
@@ -192,6 +197,10 @@ export class DurabilityPlay {
         return (await writing.endTransaction(client, step.by, false)) && `Producer ${step.by} aborted its transaction.`;
       case "commit-fenced":
         return writing.commitFenced(client, step.by);
+      case "write-fenced":
+        return writing.writeFenced(client, partition, step.by);
+      case "add-partition":
+        return this.#topics.addPartition(partition);
       case "compare-producer-ids":
         return void scene.context.producerIds.compare();
       case "fetch":
@@ -201,6 +210,7 @@ export class DurabilityPlay {
       case "find-time":
         return findTime(scene, client, partition, step.percent);
       case "delete-records": {
+        const { log } = partition;
         const offset = log.findOffset(step.percent);
         await scene.persist(client, () => client.deleteRecords(partition, offset));
         log.startOffset = offset;
@@ -213,7 +223,7 @@ export class DurabilityPlay {
         await readCommits(scene);
         return this.#topics.delete(partition);
       case "create-topic":
-        scene.story.push(await this.#topics.createAgain(partition));
+        scene.story.push(await this.#topics.createLater(partition));
         // Kafka serves the old log for a moment, and deletes the old commits later.
         return void (await this.#readBack());
       case "create-topics":

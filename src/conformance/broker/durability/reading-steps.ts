@@ -26,6 +26,7 @@ export async function readRecords(scene: Scene): Promise<void> {
           isCommitted,
           maxBytes: MAX_BYTES,
         });
+      partition.log.judgeRetries();
     }
 }
 
@@ -63,7 +64,7 @@ function fetchOnce(
         ...log.describeLoss(owed[0]),
         found,
         expected: "Kafka returns the records from there on.",
-        wait: "usual",
+        wait: owed[0].life < scene.life ? "inCluster" : "usual",
       });
     });
     if (!response) return undefined;
@@ -88,18 +89,19 @@ function fetchOnce(
   });
 }
 
-/** Reads the group's offset for each partition, if the check commits any. */
+/** Reads each group's offset for each partition. */
 export async function readCommits(scene: Scene): Promise<void> {
   const client = scene.findClient();
-  for (const partition of scene.traces.groups.size > 0 ? scene.partitions.values() : [])
-    await scene.persist(client, async () => {
-      if (partition.log.isDeleted) return;
-      const { offset, metadata } = await client.fetchCommit(scene.name, partition).catch((error) => {
-        if (findErrorCodeOf(error) !== errorCodes.GROUP_ID_NOT_FOUND) throw error;
-        return { offset: -1, metadata: "" };
+  for (const groupId of scene.traces.groups)
+    for (const partition of scene.partitions.values())
+      await scene.persist(client, async () => {
+        if (partition.log.isDeleted) return;
+        const { offset, metadata } = await client.fetchCommit(groupId, partition).catch((error) => {
+          if (findErrorCodeOf(error) !== errorCodes.GROUP_ID_NOT_FOUND) throw error;
+          return { offset: -1, metadata: "" };
+        });
+        partition.log.judgeCommit(groupId, offset, metadata);
       });
-      partition.log.judgeCommit(offset, metadata);
-    });
 }
 
 /** Asks for the earliest and the latest offset. */

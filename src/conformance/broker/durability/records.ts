@@ -5,7 +5,7 @@ import type { IteratedRecord } from "../../../core/records/index.ts";
 import type { BatchShape } from "./steps.ts";
 
 /** What kwire has written into a record. The key is unique in a run. */
-export interface RecordContent {
+export interface WrittenContent {
   key: Buffer;
   value: Buffer | null;
   timestamp: number;
@@ -26,7 +26,7 @@ export function makeContent(
   number: number,
   firstTime: number,
   { valueBytes = 10, isVaried }: BatchShape,
-): RecordContent {
+): WrittenContent {
   const start = number % (NOISE.length - valueBytes);
   const value = NOISE.subarray(start, start + valueBytes);
   return {
@@ -39,7 +39,7 @@ export function makeContent(
 
 /** Names the first field that differs. Only varied records compare their timestamps, so that one fault blocks one check. */
 export function findChangedField(
-  written: RecordContent,
+  written: WrittenContent,
   { value, timestamp, headers }: IteratedRecord,
 ): string | undefined {
   const isSame = (sent: Buffer | null, got: Uint8Array | null): boolean =>

@@ -15,7 +15,7 @@ import { USE_CHECKS } from "../uses/uses.ts";
 import { listSharedVersions } from "../uses/versions.ts";
 import { fitProfile } from "./client.ts";
 import { KEEPS_NOTHING, LOST } from "./fault.ts";
-import { Patience } from "./patience.ts";
+import { FaultPatience } from "./patience.ts";
 import type { DurabilityPlay } from "./play.ts";
 import { playTogether } from "./play-together.ts";
 import { ProducerIds } from "./producer-ids.ts";
@@ -69,40 +69,51 @@ export async function runDurability(
     ...options,
     run,
     stage: { links, clock, guard: new ClusterGuard(links) },
-    patience: new Patience(timeoutMs, clock),
+    patience: new FaultPatience(run, clock),
     producerIds: new ProducerIds(),
     topicChanges: new TurnQueue(),
   };
   try {
     const controls = await playControls(context, [...new Set(playable.map(({ script }) => script))], listProfiles);
-    const blockers = new Map(Array.from(controls, ([script, control]) => [script, skipForControl(control)]));
-    for (const hasRestarts of [false, true]) {
-      const due = playable.filter(({ signals }) => signals.length > 0 === hasRestarts);
-      for (const { id, script } of due) if (blockers.get(script)) onResult({ id, ...blockers.get(script)! });
-      const cast = due
-        .filter(({ script }) => !blockers.get(script))
-        .map((plan) => ({ ...controls.get(plan.script)!.plan, ...plan, isControl: false }));
-      const reported = new Set<string>();
-      const reportEnded = (plays: readonly DurabilityPlay[]): void => {
-        noteEmptyStarts(plays);
-        for (const { plan, outcome } of plays) {
-          if (!outcome || reported.has(plan.id)) continue;
-          reported.add(plan.id);
-          if (outcome.result === "fail") blockers.set(plan.script, skipFor(plan.id));
-          onResult({ id: plan.id, ...outcome });
-        }
-      };
-      const plays = await playTogether(context, cast, reportEnded);
-      reportEnded(plays);
-      const failure = run.supervisor?.failure;
-      // If one stop has left the address open, an earlier one may not have reached the broker either.
-      if (hasRestarts && failure instanceof OpenAddressError)
-        for (const { plan, outcome } of plays)
-          if (hasPassed(outcome!)) onResult({ id: plan.id, result: "skipped", reason: failure.reason });
-    }
+    await playChecks(context, playable, controls, onResult);
   } finally {
     await pulse.stop();
   }
+}
+
+async function playChecks(
+  context: DurabilityContext,
+  plans: readonly DurabilityPlan[],
+  controls: ReadonlyMap<DurabilityScript, DurabilityPlay>,
+  onResult: DurabilityOptions["onResult"],
+): Promise<void> {
+  const blockers = new Map(Array.from(controls, ([script, control]) => [script, judgeControl(control)]));
+  const outcomes = new Map<DurabilityPlan["id"], CheckOutcome>();
+  const report = ({ id, script }: DurabilityPlan, outcome: CheckOutcome | undefined): void => {
+    if (!outcome || outcomes.has(id)) return;
+    outcomes.set(id, outcome);
+    for (const crash of outcome.crashes ?? []) crash.blamedId = id;
+    if (outcome.result === "fail") blockers.set(script, skipFor(id));
+    onResult({ id, ...outcome });
+  };
+  const reportEnded = (plays: readonly DurabilityPlay[]): void => {
+    noteEmptyStarts(plays);
+    noteSharedRestarts(plays);
+    for (const { plan, outcome } of plays) report(plan, outcome);
+  };
+  const withRestarts = plans.filter(({ signals }) => signals.length > 0);
+  for (const due of [plans.filter((plan) => !withRestarts.includes(plan)), withRestarts]) {
+    for (const plan of due) report(plan, blockers.get(plan.script));
+    const cast = due
+      .filter(({ id }) => !outcomes.has(id))
+      .map((plan) => ({ ...controls.get(plan.script)!.plan, ...plan, isControl: false }));
+    reportEnded(await playTogether(context, cast, reportEnded));
+  }
+  const failure = context.run.supervisor?.failure;
+  // If one stop has left the address open, an earlier one may not have reached the broker either.
+  if (failure instanceof OpenAddressError)
+    for (const { id } of withRestarts)
+      if (hasPassed(outcomes.get(id)!)) onResult({ id, result: "skipped", reason: failure.reason });
 }
 
 /** The client that has passed the most uses comes first. */
@@ -150,16 +161,18 @@ async function playControls(
       countsOffsets,
     }));
     for (const [index, play] of (await playTogether(context, plans)).entries())
-      if (measure(play) > measure(furthest.get(open[index]!))) furthest.set(open[index]!, play);
+      if (countsOffsets ? hasPassed(play.outcome!) : measure(play) > measure(furthest.get(open[index]!)))
+        furthest.set(open[index]!, play);
   };
   for (const rank of CLIENT_PROFILES.keys()) await tryWith((script) => listProfiles(script)[rank], false);
   await tryWith((script) => (hasPredictableOffsets(script) ? furthest.get(script)!.plan.profile : undefined), true);
   return furthest;
 }
 
-function skipForControl({ outcome }: DurabilityPlay): CheckOutcome | undefined {
+/** Returns the result of a script's checks, if they can't run. A crash is a failure, whatever its cause. */
+function judgeControl({ outcome }: DurabilityPlay): CheckOutcome | undefined {
   if (hasPassed(outcome!)) return undefined;
-  if (outcome!.result !== "fail") return outcome;
+  if (outcome!.result !== "fail" || outcome!.crashes) return outcome;
   return { result: "skipped", reason: `its steps fail even without load or a restart. ${outcome!.reason}` };
 }
 
@@ -172,5 +185,18 @@ function noteEmptyStarts(plays: readonly DurabilityPlay[]): void {
     if (lossCount < LEAST_EMPTY_CHECKS || restarted.some(({ scene }) => scene.hasKeptRecord)) continue;
     for (const story of stories)
       Object.assign(story, { key: KEEPS_NOTHING, title: "the broker has none of the records that kwire wrote" });
+  }
+}
+
+/** A check's SIGKILL comes after the SIGTERM of others. If its variant with both signals fails alike, it may need both. */
+function noteSharedRestarts(plays: readonly DurabilityPlay[]): void {
+  for (const { plan, outcome, earlierRestart } of plays) {
+    const story = outcome?.story;
+    if (!story || !earlierRestart) continue;
+    const allSignals = [earlierRestart.signal, ...story.signals].join();
+    const variant = plays.find(
+      (other) => other.plan.script === plan.script && other.outcome?.story?.signals.join() === allSignals,
+    );
+    if (variant?.outcome?.story?.title === story.title) story.repeatWith ??= variant.plan.id;
   }
 }

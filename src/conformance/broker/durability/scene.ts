@@ -5,7 +5,7 @@ import type { UseStage } from "../uses/stage.ts";
 import type { TurnQueue } from "../uses/turn-queue.ts";
 import { DurabilityClient, type PartitionAddress } from "./client.ts";
 import type { LogModel, ModelRecord } from "./model.ts";
-import type { Patience } from "./patience.ts";
+import type { FaultPatience } from "./patience.ts";
 import type { ProducerIds } from "./producer-ids.ts";
 import type { PartitionName } from "./steps.ts";
 
@@ -13,7 +13,7 @@ import type { PartitionName } from "./steps.ts";
 export interface DurabilityContext {
   run: RunContext;
   stage: UseStage;
-  patience: Patience;
+  patience: FaultPatience;
   producerIds: ProducerIds;
   /** Checks take turns to create and delete topics, so that a race there only fails the check that looks for it. */
   topicChanges: TurnQueue;
@@ -25,6 +25,8 @@ export interface DurabilityContext {
 
 /** A partition on the broker, with what it must hold. */
 export interface ScenePartition extends PartitionAddress {
+  /** Its topic's name in the story. */
+  letter: string;
   log: LogModel;
 }
 

@@ -17,15 +17,31 @@ export interface BatchShape {
   isVaried?: boolean;
 }
 
+/** Commits an offset for the check's group, or for a second one. With a producer, that is part of its transaction. */
+export interface CommitStep {
+  do: "commit-offset";
+  by?: ProducerName;
+  group?: "second";
+  hasMetadata?: boolean;
+}
+
 /** One thing that a check does. */
 export type DurabilityStep = { at?: PartitionName; times?: number } & (
   | ({ do: "write"; by?: ProducerName } & BatchShape)
-  | { do: "commit-offset"; by?: ProducerName; hasMetadata?: boolean }
-  /** `start` gets a producer ID, and `retry` sends the last batch again. `commit-fenced` comes from the producer before the last `start`. */
-  | { do: "start" | "retry" | "commit" | "abort" | "commit-fenced"; by: ProducerName }
+  | CommitStep
+  /** `start` gets a producer ID, and `retry` sends the last batch again. The fenced producer is the one before the last `start`. */
+  | { do: "start" | "retry" | "commit" | "abort" | "commit-fenced" | "write-fenced"; by: ProducerName }
   /** `percent` is a place in the log. */
   | { do: "fetch" | "delete-records" | "find-time"; percent: number }
-  | { do: "list-offsets" | "describe-topic" | "delete-topic" | "create-topic" | "compare-producer-ids" }
+  | {
+      do:
+        | "list-offsets"
+        | "describe-topic"
+        | "add-partition"
+        | "delete-topic"
+        | "create-topic"
+        | "compare-producer-ids";
+    }
   /** It creates `times` more topics at once. */
   | { do: "create-topics" }
   /** Each step has its own connection. */
@@ -55,6 +71,7 @@ const APIS_OF_STEPS: Partial<Record<DurabilityStep["do"], readonly ApiName[]>> =
   "find-time": ["ListOffsets"],
   "list-offsets": ["ListOffsets"],
   "delete-topic": ["DeleteTopics"],
+  "add-partition": ["CreatePartitions"],
   "create-topics": ["CreateTopics"],
 };
 

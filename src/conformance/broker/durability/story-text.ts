@@ -1,7 +1,7 @@
 /** The sentences that tell what a check has done. @module */
 
 import type { ModelRecord } from "./model.ts";
-import { type DurabilityStep, isTransactional, type ProducerName } from "./steps.ts";
+import { type CommitStep, type DurabilityStep, isTransactional, type ProducerName } from "./steps.ts";
 
 /** Above this size, the size of a write may be what matters. */
 const NOTABLE_BYTES = 100_000;
@@ -22,10 +22,10 @@ export function tellWrite(records: readonly ModelRecord[], producer: ProducerNam
 }
 
 /** Tells of an acknowledged commit. */
-export function tellCommit(offset: number, place: string, producer: ProducerName | undefined): string {
+export function tellCommit(offset: number, place: string, { by: producer, group }: CommitStep): string {
   return producer
     ? `Producer ${producer} added a group's offset ${offset}${place} to its transaction.`
-    : `A group committed offset ${offset}${place}.`;
+    : `${group ? "A second group" : "A group"} committed offset ${offset}${place}.`;
 }
 
 /** Tells of steps that run at the same time. */
@@ -36,4 +36,9 @@ export function tellTogether(steps: readonly DurabilityStep[]): string {
     "commit-offset": "committed a group's offsets",
   };
   return `${steps.length > 1 ? "Several connections" : "A connection"} ${[...new Set(steps.map((step) => verbs[step.do] ?? "sent requests"))].join(" and ")}`;
+}
+
+/** Tells of a restart. */
+export function tellRestart(signal: string): string {
+  return `kwire sent ${signal}, and started your broker again.`;
 }

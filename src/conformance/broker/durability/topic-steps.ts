@@ -1,3 +1,4 @@
+import { errorCodes } from "../../../core/messages/index.ts";
 import { counted } from "../../../core/text/index.ts";
 import { ZERO_UUID } from "../../../core/wire/index.ts";
 import { deleteTopics } from "../checks/bodies.ts";
@@ -6,7 +7,7 @@ import { prepareCreation } from "../uses/client-preparation.ts";
 import { ImitatedClient } from "../uses/imitated-client.ts";
 import { DurabilityFault } from "./fault.ts";
 import { LogModel } from "./model.ts";
-import { isMissingTopic, LOST_PARTITIONS, NoVerdict } from "./patience.ts";
+import { findErrorCodeOf, isMissingTopic, LOST_PARTITIONS, NoVerdict } from "./patience.ts";
 import { type Scene, type ScenePartition, settleAll } from "./scene.ts";
 import type { DurabilityStep, PartitionName } from "./steps.ts";
 
@@ -50,25 +51,33 @@ export class TopicSteps {
       .map((place) => (place.index < partitionCount ? place : { ...place, letter: "c", index: 0 }));
     const hasSeveralTopics = places.some(({ letter }) => letter !== "a");
     for (const { name, letter, index } of places) {
-      if (letter !== "a") await this.#create(letter, 1, false);
+      const comesLater = letter !== "a" && steps.find(({ at }) => at === name)?.do === "create-topic";
+      if (letter !== "a" && !comesLater) await this.#create(letter, 1, false);
       const place = [
         places.some((other) => other.index > 0) && ` of partition ${index}`,
         hasSeveralTopics && ` of topic \`${letter}\``,
       ];
-      this.#scene.partitions.set(name, {
-        topic: this.#nameTopic(letter),
-        index,
-        log: new LogModel(place.filter(Boolean).join(""), 0),
-      });
+      const log = new LogModel(place.filter(Boolean).join(""), 0);
+      log.isDeleted = comesLater;
+      this.#scene.partitions.set(name, { topic: this.#nameTopic(letter), letter, index, log });
     }
   }
 
-  async createAgain({ topic }: ScenePartition): Promise<string> {
-    const { letter, partitionCount } = this.#topics.get(topic)!;
-    await this.#create(letter, partitionCount, false);
+  /** Creates a topic that was deleted, or that `prepare` has left out. */
+  async createLater({ topic, letter }: ScenePartition): Promise<string> {
+    const deleted = this.#topics.get(topic);
+    await this.#create(letter, deleted?.partitionCount ?? 1, false);
     for (const partition of this.#listPartitions(topic))
       partition.log = new LogModel(partition.log.place, this.#scene.life);
-    return `kwire created topic \`${letter}\` again.`;
+    return `kwire created topic \`${letter}\`${deleted ? " again" : ""}.`;
+  }
+
+  async addPartition({ topic: name, letter }: ScenePartition): Promise<string> {
+    const count = ++this.#topics.get(name)!.partitionCount;
+    const request = { topics: [{ name, count, assignments: null }], timeoutMs: 30_000 };
+    const send = (): Promise<unknown> => this.#scene.findClient().callController(name, "CreatePartitions", request);
+    await this.#scene.context.topicChanges.run(() => this.#changeOnce(send, errorCodes.INVALID_PARTITIONS));
+    return `kwire added a partition to topic \`${letter}\`.`;
   }
 
   /** Several connections create some topics. They all connect first, so that their requests arrive together. */
@@ -87,7 +96,7 @@ export class TopicSteps {
     const createInTurn = async (create: (name: string) => Promise<unknown>): Promise<void> => {
       for (const name of names) {
         traces.topics.add(name);
-        await context.patience.persist(() => create(name));
+        await this.#changeOnce(() => create(name), errorCodes.TOPIC_ALREADY_EXISTS);
         traces.created.add(name);
         this.#emptyTopics.push(name);
       }
@@ -105,7 +114,10 @@ export class TopicSteps {
     const client = scene.findClient();
     const { topic } = partition;
     await scene.context.topicChanges.run(() =>
-      scene.persist(client, () => client.callController(topic, "DeleteTopics", deleteTopics([topic]))),
+      this.#changeOnce(
+        () => client.callController(topic, "DeleteTopics", deleteTopics([topic])),
+        errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
+      ),
     );
     scene.traces.created.delete(topic);
     this.#topics.get(topic)!.isDeleted = true;
@@ -117,14 +129,19 @@ export class TopicSteps {
   }
 
   /** Compares a topic's ID and size with those that it had at first. */
-  async describe({ topic }: ScenePartition): Promise<undefined> {
+  describe({ topic }: ScenePartition): Promise<undefined> {
+    return this.#scene.persist(this.#scene.findClient(), () => this.#compare(topic));
+  }
+
+  async #compare(topic: string): Promise<undefined> {
     const known = this.#topics.get(topic)!;
     const { topicId, partitionCount } = await this.#ask(topic);
     if (partitionCount !== known.partitionCount)
       throw new DurabilityFault({
         title: LOST_PARTITIONS,
-        found: `Metadata lists ${partitionCount} for topic \`${known.letter}\`.`,
-        expected: `Kafka lists ${known.partitionCount} partitions, as before.`,
+        found: `Metadata lists ${counted(partitionCount, "partition")} for topic \`${known.letter}\`.`,
+        expected: `Kafka lists ${known.partitionCount}.`,
+        wait: "usual",
       });
     if (topicId !== known.topicId)
       throw new DurabilityFault({
@@ -138,6 +155,18 @@ export class TopicSteps {
   async readBack(): Promise<void> {
     for (const [name, { isDeleted }] of this.#topics) if (isDeleted) await this.#judgeDeletion(name);
     for (const name of this.#emptyTopics) await this.#ask(name).finally(() => this.#scene.closeConnections());
+  }
+
+  /** A request that has timed out may still take effect. Then its retry gets an error that says so. */
+  async #changeOnce(send: () => Promise<unknown>, errorIfDone: number): Promise<void> {
+    let mayBeDone = false;
+    await this.#scene.persist(this.#scene.findClient(), () =>
+      send().catch((error) => {
+        if (mayBeDone && findErrorCodeOf(error) === errorIfDone) return;
+        mayBeDone ||= findErrorCodeOf(error) === errorCodes.REQUEST_TIMED_OUT;
+        throw error;
+      }),
+    );
   }
 
   #judgeDeletion(topic: string): Promise<void> {

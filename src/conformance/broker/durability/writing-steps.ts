@@ -8,7 +8,7 @@ import type { LogModel, ModelCommit, ModelRecord, ModelTransaction } from "./mod
 import { findErrorCodeOf } from "./patience.ts";
 import { makeContent } from "./records.ts";
 import type { Scene, ScenePartition } from "./scene.ts";
-import { type BatchShape, isTransactional, type ProducerName } from "./steps.ts";
+import { type BatchShape, type CommitStep, isTransactional, type ProducerName } from "./steps.ts";
 
 /** Kafka's default limit. No transaction may expire while its check waits for a restart. */
 const TRANSACTION_TIMEOUT_MS = 900_000;
@@ -27,8 +27,8 @@ interface SceneProducer {
   life: number;
   lastBatches: Map<LogModel, SentBatch>;
   transaction?: (ModelTransaction & { logs: Set<LogModel> }) | undefined;
-  /** The IDs of the producer that it has replaced. */
-  fencedIds: SceneProducer["ids"] | undefined;
+  /** The producer that it has replaced. */
+  fenced: SceneProducer | undefined;
 }
 
 /** Writes the records and offsets of a check, and notes them in the model. */
@@ -76,10 +76,16 @@ export class WritingSteps {
       });
     if (!scene.context.producerIds.add(producerId, transactionalId) && scene.life > 0) this.reusedId = producerId;
     const earlier = this.#producers.get(name);
+    if (transactionalId && producerId === earlier?.ids.producerId && producerEpoch <= earlier!.ids.producerEpoch)
+      throw new DurabilityFault({
+        title: "a new producer gets an old epoch of its transactional ID",
+        found: `InitProducerId returns ID ${producerId} and epoch ${producerEpoch} for a new producer ${name}.`,
+        expected: `Kafka returns an epoch above ${earlier!.ids.producerEpoch}, which fences the earlier producer.`,
+      });
     if (earlier?.transaction?.state === "open")
       Object.assign(earlier.transaction, { state: "aborted", endLife: scene.life });
     const ids = { transactionalId, producerId, producerEpoch };
-    this.#producers.set(name, { ids, life: scene.life, lastBatches: new Map(), fencedIds: earlier?.ids });
+    this.#producers.set(name, { ids, life: scene.life, lastBatches: new Map(), fenced: earlier });
     return ids;
   }
 
@@ -105,13 +111,14 @@ export class WritingSteps {
   /** Sends a producer's last batch again, and returns whether it did. Kafka can forget a producer whose batches are deleted. */
   async retry(client: DurabilityClient, partition: ScenePartition, name: ProducerName): Promise<boolean | undefined> {
     const batch = this.#producers.get(name)?.lastBatches.get(partition.log);
-    if (!batch || batch.records[0]!.offset! < partition.log.startOffset) return false;
+    if (!batch || (batch.records[0]!.offset ?? Infinity) < partition.log.startOffset) return false;
     for (const record of batch.records) record.wasRetried = true;
     return this.#actAs(client, name, async (producer) => {
       await this.#scene
         .persist(client, () => this.#send(client, partition, batch, producer))
         .catch((error) => {
           if (findErrorCodeOf(error) !== errorCodes.DUPLICATE_SEQUENCE_NUMBER) throw error;
+          partition.log.judgeWrite(batch.records, -1, batch.endBefore);
         });
       return true;
     });
@@ -131,18 +138,36 @@ export class WritingSteps {
   }
 
   /** Lets the producer that was replaced commit, which must fail. */
-  async commitFenced(client: DurabilityClient, name: ProducerName): Promise<undefined> {
-    const fencedIds = this.#producers.get(name)?.fencedIds;
-    if (!fencedIds) return;
+  commitFenced(client: DurabilityClient, name: ProducerName): Promise<undefined> {
+    return this.#actFenced(name, "EndTxn", ({ ids }) =>
+      this.#callCoordinator(client, ids, "EndTxn", { committed: true }),
+    );
+  }
+
+  /** Lets the producer that was replaced write, which must fail. */
+  writeFenced(client: DurabilityClient, partition: ScenePartition, name: ProducerName): Promise<undefined> {
+    return this.#actFenced(name, "Produce", (fenced) => {
+      const { bytes } = this.#makeBatch(partition.log, {}, fenced);
+      return this.#scene.persist(client, () => client.produce(partition, bytes, fenced.ids.transactionalId));
+    });
+  }
+
+  async #actFenced(
+    name: ProducerName,
+    api: ApiName,
+    act: (fenced: SceneProducer) => Promise<unknown>,
+  ): Promise<undefined> {
+    const fenced = this.#producers.get(name)?.fenced;
+    if (!fenced) return;
     try {
-      await this.#callCoordinator(client, fencedIds, "EndTxn", { committed: true });
+      await act(fenced);
     } catch (error) {
       if (isRefusal(error)) return;
       throw error;
     }
     throw new DurabilityFault({
-      title: "a fenced producer can commit",
-      found: `EndTxn succeeds for the earlier producer ${name}, with ID ${fencedIds.producerId} and epoch ${fencedIds.producerEpoch}.`,
+      title: "an earlier producer of a transactional ID isn't fenced",
+      found: `${api} succeeds for the earlier producer ${name}, with ID ${fenced.ids.producerId} and epoch ${fenced.ids.producerEpoch}.`,
       expected: "Kafka refuses it, because the new producer has a higher epoch.",
     });
   }
@@ -151,13 +176,16 @@ export class WritingSteps {
   async commitOffset(
     client: DurabilityClient,
     { topic, index, log }: ScenePartition,
-    metadata: string,
-    name?: ProducerName,
+    { by: name, group, hasMetadata }: CommitStep,
   ): Promise<number | undefined> {
     const scene = this.#scene;
-    const groupId = scene.name;
+    const groupId = group ? `${scene.name}-${group}` : scene.name;
+    const metadata = hasMetadata ? "kwire" : "";
+    const number = ++this.#commitCount;
     const commit: ModelCommit = {
-      offset: (this.#commitCount++ ^ 1) + 1,
+      groupId,
+      life: scene.life,
+      offset: number % 2 === 1 ? number + 1 : number - 1,
       metadata,
       transaction: undefined,
       isAcknowledged: false,

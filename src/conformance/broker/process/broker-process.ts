@@ -23,6 +23,9 @@ const KEPT_OUTPUT_LENGTH = 256_000;
 const SHOWN_TRACE_LINES = 8;
 /** A process closes its sockets before its parent learns of its exit. */
 const EXIT_DELAY_MS = 1000;
+const PROBES_BEFORE_HANG = 2;
+/** After Ctrl-C, SIGKILL follows within this time. */
+const HURRIED_STOP_MS = 2000;
 /** An unfinished broker may only respond to one of these versions of ApiVersions. */
 const PROBE_VERSIONS = [0, 3, 4, 2];
 
@@ -40,6 +43,7 @@ export class BrokerProcess implements ManagedBroker {
   /** Is called each second while kwire waits for the broker. */
   onWait: ((what: "start" | "stop", seconds: number) => void) | undefined;
   ignoresSigterm = false;
+  leavesAddressOpen = false;
   readonly #command: readonly string[];
   readonly #target: BrokerTarget;
   readonly #signal: AbortSignal;
@@ -58,6 +62,7 @@ export class BrokerProcess implements ManagedBroker {
   }
 
   async start(): Promise<void> {
+    this.#throwIfInterrupted();
     if (await this.#isAddressOpen())
       throw this.#createError(
         "the address is already taken, so kwire didn't run your command. Stop the program that listens there, or choose another port",
@@ -77,42 +82,52 @@ export class BrokerProcess implements ManagedBroker {
 
   async stop(signal: StopSignal): Promise<boolean> {
     const wasEnough = await this.#terminate(signal);
-    const deadline = Date.now() + this.#target.timeoutMs;
-    for (; await this.#isAddressOpen(); await sleep(POLL_MS))
-      if (Date.now() > deadline)
-        throw this.#createError(
-          `the address is still open after ${signal} has ended your command, so kwire can't restart the broker. It may run in a container: stop it yourself. Then give kwire the broker's own program, or add --skip durability`,
-        );
-    return wasEnough;
+    this.#throwIfInterrupted();
+    this.leavesAddressOpen = await this.#staysOpen();
+    if (!this.leavesAddressOpen) return wasEnough;
+    throw this.#createError(
+      `the address is still open after ${signal} has ended your command, so kwire can't restart the broker. If it runs in a container, stop that yourself. Then give kwire the broker's own program, or add --skip durability`,
+    );
   }
 
   /** Stops the broker at the end of a run. */
   async end(): Promise<void> {
-    // A command that never responded has nothing to save.
-    await this.#terminate(
-      this.ignoresSigterm ? "SIGKILL" : "SIGTERM",
-      this.#probeVersion === undefined || this.#signal.aborted,
-    );
+    if (!this.#launch) return;
+    await this.#terminate(this.ignoresSigterm ? "SIGKILL" : "SIGTERM");
+    this.leavesAddressOpen ||= await this.#staysOpen();
   }
 
   async findEnding(): Promise<BrokerEnding | undefined> {
-    if (this.isRunning && !(await this.#probe(this.#probeVersion!, this.#target.timeoutMs))) return undefined;
     const { ended } = this.#launch!;
-    await Promise.race([ended, sleep(EXIT_DELAY_MS, 0, { ref: false })]);
+    for (let probeCount = 0; probeCount < PROBES_BEFORE_HANG && this.isRunning; probeCount++) {
+      if (!(await this.#probe(this.#probeVersion!, this.#target.timeoutMs))) return undefined;
+      await Promise.race([ended, sleep(EXIT_DELAY_MS, 0, { ref: false })]);
+    }
     return { exitCode: this.isRunning ? null : await ended, output: this.#listOutput() };
   }
 
-  async #terminate(signal: StopSignal, isUrgent = false): Promise<boolean> {
-    if (!this.#launch) return true;
-    const { group, ended } = this.#launch;
-    let wasEnough = true;
+  async #terminate(signal: StopSignal): Promise<boolean> {
+    const { group, ended } = this.#launch!;
     const endWait = this.#showWait("stop");
+    // A command that has never responded has nothing to save.
+    const hurry = setInterval(() => {
+      if (this.#signal.aborted || this.#probeVersion === undefined) group.signal("SIGKILL");
+    }, HURRIED_STOP_MS);
     if (this.isRunning && signal === "SIGKILL") group.signal(signal);
-    else if (this.isRunning)
-      wasEnough = await group.end(isUrgent ? undefined : PROCESS_TIMEOUTS.stop * this.#target.timeoutMs);
-    await ended.finally(endWait);
-    this.ignoresSigterm ||= !wasEnough && !isUrgent;
+    const needsSigterm = this.isRunning && signal === "SIGTERM";
+    const wasEnough = !needsSigterm || (await group.end(PROCESS_TIMEOUTS.stop * this.#target.timeoutMs));
+    await ended;
+    clearInterval(hurry);
+    endWait();
+    this.ignoresSigterm ||= !wasEnough;
     return wasEnough;
+  }
+
+  async #staysOpen(): Promise<boolean> {
+    const deadline = Date.now() + this.#target.timeoutMs;
+    for (; await this.#isAddressOpen(); await sleep(POLL_MS))
+      if (Date.now() > deadline || this.#signal.aborted) return true;
+    return false;
   }
 
   async #awaitResponse(): Promise<void> {
@@ -122,7 +137,7 @@ export class BrokerProcess implements ManagedBroker {
     let unansweredCount = 0;
     let lastProblem = "";
     for (; this.isRunning && Date.now() < deadline; await sleep(POLL_MS)) {
-      if (this.#signal.aborted) throw new KwireError("interrupted", { code: "invalid-value" });
+      this.#throwIfInterrupted();
       const version = this.#probeVersion ?? PROBE_VERSIONS[unansweredCount % PROBE_VERSIONS.length]!;
       const error = await this.#probe(version, Math.max(POLL_MS, Math.min(timeoutMs, deadline - Date.now())));
       if (!error) {
@@ -165,6 +180,10 @@ export class BrokerProcess implements ManagedBroker {
     let seconds = 0;
     const timer = setInterval(() => this.onWait?.(what, ++seconds), 1000);
     return () => clearInterval(timer);
+  }
+
+  #throwIfInterrupted(): void {
+    if (this.#signal.aborted) throw new KwireError("interrupted", { code: "invalid-value" });
   }
 
   #listOutput(): string[] {

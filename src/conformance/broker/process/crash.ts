@@ -51,7 +51,10 @@ export function describeCrash(crash: BrokerCrash): string {
 }
 
 /** Returns the result of `manners/stays-up`. If other checks fail for all crashes, it waits for those. */
-export function judgeStayingUp(crashes: readonly BrokerCrash[] | undefined): {
+export function judgeStayingUp(
+  crashes: readonly BrokerCrash[] | undefined,
+  hasEndedEarly: boolean,
+): {
   blockedBy?: string;
   result: "pass" | "fail" | "absent" | "skipped";
   reason?: string;
@@ -60,17 +63,29 @@ export function judgeStayingUp(crashes: readonly BrokerCrash[] | undefined): {
   if (!crashes) return NEEDS_COMMAND;
   const unexplained = listUnexplained(crashes);
   if (unexplained[0]) return { result: "fail", reason: describeCrash(unexplained[0]), crashes: unexplained };
+  if (hasEndedEarly) return { result: "skipped", reason: "the run ended early" };
   const blockedBy = crashes.find(({ blamedId }) => blamedId)?.blamedId;
   return blockedBy ? { result: "skipped", reason: `${blockedBy} failed`, blockedBy } : { result: "pass" };
 }
 
-/** Returns the crashes that came after none of the APIs that a check has failed for. */
+/** Leaves out each crash that shares a suspect with a check's crash, or with one that has fewer suspects. */
 function listUnexplained(crashes: readonly BrokerCrash[]): BrokerCrash[] {
-  const blamed = crashes.filter(({ blamedId }) => blamedId !== undefined);
-  const blamedApis = new Set(blamed.flatMap(listSuspects).map(({ apiKey }) => apiKey));
-  return crashes.filter(
-    (crash) => !crash.blamedId && !listSuspects(crash).some(({ apiKey }) => blamedApis.has(apiKey)),
+  const explains = (other: BrokerCrash, crash: BrokerCrash): boolean =>
+    (other.blamedId !== undefined || listSuspects(other).length < listSuspects(crash).length) &&
+    shareSuspect(other, crash);
+  return crashes.filter((crash) => !crash.blamedId && !crashes.some((other) => explains(other, crash)));
+}
+
+/** Whether a check has already failed for a crash after the same API. Then this one needn't be repeated. */
+export function isFamiliar(crash: BrokerCrash, crashes: readonly BrokerCrash[]): boolean {
+  return (
+    crash.unanswered.length === 1 &&
+    crashes.some((other) => other.blamedId && other.unanswered.length > 0 && shareSuspect(other, crash))
   );
+}
+
+function shareSuspect(first: BrokerCrash, second: BrokerCrash): boolean {
+  return listSuspects(first).some(({ apiKey }) => listSuspects(second).some((request) => request.apiKey === apiKey));
 }
 
 /** Returns the last check that has crashed the broker with this version of the API. */

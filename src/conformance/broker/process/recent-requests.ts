@@ -3,8 +3,8 @@ import { type Outgoing, requestName } from "../../../live/client/index.ts";
 /** Checks and kwire's own requests count their silences and crashes apart, so that an API's first check gets its turn. */
 export type RequestPurpose = "check" | "preparation";
 
-/** After this many crashes in a row, kwire stops sending a version of an API. Each failed check has two. */
-const MAX_CRASHES: Readonly<Record<RequestPurpose, number>> = { check: 6, preparation: 2 };
+/** After this many crashes in a row, kwire stops sending a version of an API. */
+const MAX_CRASHES: Readonly<Record<RequestPurpose, number>> = { check: 4, preparation: 2 };
 const MAX_SUSPECTS = 20;
 
 /** Remembers the requests that may have crashed the broker. */
@@ -12,6 +12,8 @@ export class RecentRequests {
   /** The first request of each version without a response, since the broker was last seen running. */
   readonly #unanswered = new Map<string, Outgoing>();
   readonly #crashesInRow = new Map<string, number>();
+  readonly #answeredNames = new Set<string>();
+  readonly #givenUp = new Map<string, "closed" | "silent">();
   #lastAnswered: Outgoing | undefined;
 
   get hasUnanswered(): boolean {
@@ -22,6 +24,7 @@ export class RecentRequests {
     const key = `${purpose} ${requestName(request)}`;
     if (isAnswered) {
       this.#lastAnswered = request;
+      this.#answeredNames.add(requestName(request));
       this.#crashesInRow.delete(key);
     } else if (!this.#unanswered.has(key) && this.#unanswered.size < MAX_SUSPECTS) this.#unanswered.set(key, request);
   }
@@ -39,6 +42,15 @@ export class RecentRequests {
     this.#unanswered.clear();
     this.#lastAnswered = undefined;
     return suspects;
+  }
+
+  /** Keeps the imitated clients from sending a version of an API again, if it has never got a response. */
+  giveUp(name: string, reaction: "closed" | "silent"): void {
+    if (!this.#answeredNames.has(name)) this.#givenUp.set(name, reaction);
+  }
+
+  findGivenUp(name: string): "closed" | "silent" | undefined {
+    return this.#givenUp.get(name);
   }
 
   /** Whether this version of the API has crashed the broker each time, of late. */

@@ -50,15 +50,15 @@ export class Supervisor {
 
   /**
    * Stops the broker, and starts it again. If that doesn't work, it sets `failure`.
-   * @param lastRequests end before the new broker starts
+   * @param whileStopped runs before the new broker starts
    * @returns whether the signal was enough to stop it
    */
-  async restart(signal: StopSignal, lastRequests?: Promise<unknown>): Promise<boolean> {
+  async restart(signal: StopSignal, whileStopped?: () => Promise<void>): Promise<boolean> {
     let wasEnough = true;
     try {
       // Some brokers wait until their clients have left.
       this.#links.close();
-      wasEnough = await this.broker.stop(signal).finally(() => lastRequests);
+      wasEnough = await this.broker.stop(signal).finally(whileStopped);
       await this.broker.start();
       this.restartCount++;
       this.#links.close();

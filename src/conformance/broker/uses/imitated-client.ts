@@ -141,6 +141,8 @@ export class ImitatedClient {
     const isUsable = (version: number): boolean =>
       version <= highestVersion && (this.topicId !== ZERO_UUID || !needsTopicId(api, version));
     const version = chooseVersion(this.profile, this.#advertised!, api, isUsable);
+    const kind = this.stage.links.recent.findGivenUp(`${api} v${version}`);
+    if (kind) throw new UseProblem("stops", `${api} v${version} gets no response`, { api, version, symptom: { kind } });
     const { call, body: response } = await connection.send(api, version, request);
     // A client only looks at its own topic, even if the broker lists others.
     const body = api === "Metadata" ? { ...response, topics: response.topics.filter(this.isOwnTopic) } : response;

@@ -1,5 +1,5 @@
 import type { CheckResult } from "../judge.ts";
-import { describeCrash } from "../process/crash.ts";
+import { describeCrash, isFamiliar } from "../process/crash.ts";
 import type { RunContext } from "../run-context.ts";
 import { type PlayedUses, type PlayOptions, playUses } from "./play-uses.ts";
 import type { UseCheck } from "./uses.ts";
@@ -16,11 +16,12 @@ export async function playUsesPastCrashes(
     playUses(context, checks, options),
   );
   if (!firstCrash) return played;
-  const againOptions = { ...options, prefix: `${options.prefix}-r`, onResult: () => {} };
-  const playAlone = async (check: UseCheck): Promise<CheckResult> => {
+  const playAlone = async (check: UseCheck, attempt = 1): Promise<CheckResult> => {
     const { id } = check;
+    const againOptions = { ...options, prefix: `${options.prefix}-r${attempt}`, onResult: () => {} };
     const { result, crash } = await supervisor.watch(id, () => playUses(context, [check], againOptions));
     if (!crash) return result.results[0]!;
+    if (attempt === 1 && !supervisor.failure && !isFamiliar(crash, supervisor.crashes)) return playAlone(check, 2);
     crash.blamedId = id;
     return { id, result: "fail", reason: describeCrash(crash), crashes: [crash] };
   };

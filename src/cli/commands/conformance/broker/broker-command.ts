@@ -78,6 +78,8 @@ function findHint({ crashCommand, startMistakes, startOutput }: BrokerReport): s
 
 /** Says what the run has left in the cluster, and with `--json` also which checks needed consent. */
 function warnOfGaps(terminal: Terminal, report: BrokerReport, flags: ConformanceFlags): void {
+  if (report.leavesAddressOpen && !report.error)
+    terminal.warn(`${report.address} is still open, although your command has ended. Stop that broker yourself`);
   const names = `the topics and groups that start with ${report.prefix}`;
   const reason = report.hasApi("DeleteTopics") ? "" : ". The broker lacks DeleteTopics";
   if (report.leftovers.length > 0) terminal.warn(`could not remove ${report.leftovers.length} of ${names}${reason}`);

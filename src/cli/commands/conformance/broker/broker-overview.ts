@@ -14,7 +14,8 @@ import { CONTROLLER, describeMissingApis, formatNotes } from "./broker-text.ts";
 import { listHints } from "./cause-text.ts";
 import { describeLeftOut } from "./consent.ts";
 import { failureText } from "./failure-text.ts";
-import { describeSurvival, listProcessCaveats, summarizeCrash } from "./process-text.ts";
+import { listProcessCaveats, summarizeCrash } from "./process-text.ts";
+import { describeSurvival } from "./survival-text.ts";
 
 const ROWS: Readonly<Record<string, string>> = {
   bytes: "bytes: responses decode",

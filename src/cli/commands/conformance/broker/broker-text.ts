@@ -16,7 +16,8 @@ import { listSome } from "../report-parts.ts";
 import { countEffects, listHints } from "./cause-text.ts";
 import { failureDetails, failureLine, failureText, listOtherFailures, ruleLine } from "./failure-text.ts";
 import { listExchangeLines } from "./obstacle-text.ts";
-import { describeSurvival, listCheckOutput, listProcessCaveats, listStoryLines } from "./process-text.ts";
+import { listCheckOutput, listProcessCaveats, listStoryLines } from "./process-text.ts";
+import { describeSurvival } from "./survival-text.ts";
 import { formatUses } from "./uses-text.ts";
 
 const SHOWN_APIS = 12;

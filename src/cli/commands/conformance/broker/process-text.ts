@@ -7,11 +7,9 @@ import {
   DURABILITY_CHECKS,
   describeCrash,
   describeEnding,
-  IGNORES_SIGTERM,
   listSuspects,
 } from "../../../../conformance/broker/index.ts";
 import { isErrorLine } from "../../../../conformance/shared/index.ts";
-import { groupsByKey } from "../../../../core/collections/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 import { requestName } from "../../../../live/client/index.ts";
 import { SERVED_SITE } from "../../../io/served-site.ts";
@@ -20,41 +18,9 @@ import { createParagraph, formatToCopy, listSome } from "../report-parts.ts";
 import { formatBody } from "./obstacle-text.ts";
 
 const SHOWN_REQUESTS = 3;
-const joinWords = (words: readonly string[]): string => new Intl.ListFormat("en-GB").format(words);
 
-/** Says what survived which signal, or else how to find that out. */
-export function describeSurvival({ checks, options }: BrokerReport): string | undefined {
-  const results = new Map(checks.map((check) => [check.id, check]));
-  const chosen = DURABILITY_CHECKS.flatMap(({ id, signals, script: { data } }) => {
-    const check = results.get(id);
-    // A check with two signals can fail after the first.
-    return check && signals.length > 0
-      ? { data, check, signal: (check.story?.signals.length ? check.story.signals : signals).at(-1)! }
-      : [];
-  });
-  if (chosen.length === 0 || checks.some(({ needsConsent }) => needsConsent)) return undefined;
-  if (!options.command?.length) return "To test restarts too, add -- and the command that starts your broker.";
-  const judged = chosen.filter(
-    ({ check }) => check.result !== "skipped" && check.result !== "absent" && check.story?.key !== IGNORES_SIGTERM,
-  );
-  const verdicts = [...groupsByKey(judged, ({ signal }) => signal)].map(([signal, ofSignal]) => {
-    const lost = [...new Set(ofSignal.filter(({ check }) => check.result !== "pass").map(({ data }) => data))];
-    const kept = [...new Set(ofSignal.map(({ data }) => data))].filter((data) => !lost.includes(data));
-    return { signal, text: describeKept(kept, lost) };
-  });
-  const sentences = [...groupsByKey(verdicts, ({ text }) => text)].map(
-    ([text, sharing]) => `${joinWords(sharing.map(({ signal }) => signal))}: ${text}.`,
-  );
-  return sentences.length > 0 ? `${sentences.join(" ")} This tests neither fsync nor replication.` : undefined;
-}
-
-function describeKept(kept: readonly string[], lost: readonly string[]): string {
-  if (lost.length === 0) return `${joinWords(kept)} survived`;
-  if (kept.length === 0) return "no kind of data survived whole";
-  return lost.length < kept.length
-    ? `all survived, apart from ${joinWords(lost)}`
-    : `only ${joinWords(kept)} survived whole`;
-}
+/** Joins words with commas and "and". */
+export const joinWords = (words: readonly string[]): string => new Intl.ListFormat("en-GB").format(words);
 
 /** Returns the sentences on restarts, and on durability checks that couldn't run. */
 export function listProcessCaveats({ checks, crashCount, ignoresSigterm, error }: BrokerReport): string[] {
@@ -64,14 +30,17 @@ export function listProcessCaveats({ checks, crashCount, ignoresSigterm, error }
       result === "skipped" &&
       !(isIntended || needsConsent || blockedBy || preparation || error),
   );
-  const noted = checks.find(({ id, result }) => id.startsWith("durability/") && result === "note");
+  const hasNote = checks.some(({ id, result }) => id.startsWith("durability/") && result === "note");
+  // Without an entry, nothing else shows the fault that is in their way.
+  const example = checks.some(({ result }) => result === "fail")
+    ? ", whose steps it couldn't play."
+    : `, such as ${unplayed[0]?.id}: ${unplayed[0]?.reason}`;
   const caveats = [
-    noted !== undefined && `Unlike Kafka, your broker refuses some producers after a restart, as in ${noted.id}.`,
+    hasNote && "Unlike Kafka, your broker refuses some producers after a restart.",
     crashCount > 0 &&
       `Your broker crashed ${crashCount === 1 ? "once" : `${crashCount} times`}. kwire repeated the checks that a crash interrupted.`,
     ignoresSigterm && "Your broker didn't exit after SIGTERM, so kwire sent SIGKILL.",
-    unplayed.length > 0 &&
-      `kwire skipped ${counted(unplayed.length, "durability check")}, such as ${unplayed[0]!.id}: ${unplayed[0]!.reason}`,
+    unplayed.length > 0 && `kwire skipped ${counted(unplayed.length, "durability check")}${example}`,
   ];
   return caveats.filter((caveat) => caveat !== false);
 }
@@ -79,8 +48,7 @@ export function listProcessCaveats({ checks, crashCount, ignoresSigterm, error }
 /** Says how a broker has ended, with the line of its output that most likely says why. */
 export function summarizeCrash(crash: BrokerCrash): string {
   const line = crash.output.findLast(isErrorLine) ?? crash.output.at(-1);
-  const repeats = crash.blamedId ? "" : " No single check repeats that.";
-  return `It ${describeEnding(crash)}.${repeats}${line ? ` From its output: ${line.trim()}` : ""}`;
+  return `It ${describeEnding(crash)}.${line ? ` From its output: ${line.trim()}` : ""}`;
 }
 
 /** Returns the lines that show the end of a broker's output. */
@@ -94,10 +62,14 @@ export function listStoryLines({ story, crashes: [crash] = [] }: BrokerEntry): s
   if (story) return [...story.steps.map((step, index) => `${index + 1}. ${step}`), `${story.found} ${story.expected}`];
   if (!crash) return [];
   const requests = listSuspects(crash).slice(0, SHOWN_REQUESTS);
+  const { lastAnswered } = crash;
   const during = crash.during ?? "kwire's preparation or clean-up";
   return [
     `During ${during}, ${describeCrash(crash)}.`,
     ...requests.map((request) => `Request: ${requestName(request)} ${formatBody(request.frame?.body)}`),
+    ...(lastAnswered && !requests.includes(lastAnswered)
+      ? [`Its last response was to ${requestName(lastAnswered)}.`]
+      : []),
   ];
 }
 

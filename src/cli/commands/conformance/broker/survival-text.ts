@@ -1,0 +1,58 @@
+import {
+  type BrokerEntry,
+  type BrokerReport,
+  DURABILITY_CHECKS,
+  IGNORES_SIGTERM,
+} from "../../../../conformance/broker/index.ts";
+import { groupsByKey } from "../../../../core/collections/index.ts";
+import { joinWords } from "./process-text.ts";
+
+/** What a check shows of one kind of data after one signal. */
+interface Sighting {
+  data: string;
+  signal: string;
+  finding: "kept" | "failed" | "untested";
+}
+
+/** Says what survived which signal, or else how to find that out. */
+export function describeSurvival({ checks, options }: BrokerReport): string | undefined {
+  const results = new Map(checks.map((check) => [check.id, check]));
+  const withRestarts = DURABILITY_CHECKS.filter(({ signals }) => signals.length > 0);
+  if (!withRestarts.some(({ id }) => results.has(id)) || checks.some(({ needsConsent }) => needsConsent))
+    return undefined;
+  if (!options.command?.length) return "To test restarts too, add -- and the command that starts your broker.";
+  const sightings = withRestarts.flatMap(({ id, signals, script: { data } }): Sighting | [] => {
+    const check = results.get(id);
+    // A check with two signals can fail after the first.
+    const signal = check?.story?.signals.at(-1) ?? signals.at(-1)!;
+    return check?.result === "absent" ? [] : { data, signal, finding: readFinding(check) };
+  });
+  const verdicts = [...groupsByKey(sightings, ({ signal }) => signal)].map(([signal, ofSignal]) => ({
+    signal,
+    text: describeKinds(ofSignal),
+  }));
+  const sentences = [...groupsByKey(verdicts, ({ text }) => text)].flatMap(([text, sharing]) =>
+    text ? `${joinWords(sharing.map(({ signal }) => signal))}: ${text}.` : [],
+  );
+  return sentences.length > 0 ? `${sentences.join(" ")} This tests neither fsync nor replication.` : undefined;
+}
+
+/** After a note, a new producer has done the rest of the steps. */
+function readFinding(check: BrokerEntry | undefined): Sighting["finding"] {
+  if (check?.result === "pass") return "kept";
+  return check?.story?.signals.length && check.story.key !== IGNORES_SIGTERM ? "failed" : "untested";
+}
+
+function describeKinds(sightings: readonly Sighting[]): string {
+  const listKinds = (wanted: Sighting["finding"]): string[] => [
+    ...new Set(sightings.filter(({ finding }) => finding === wanted).map(({ data }) => data)),
+  ];
+  const failed = listKinds("failed");
+  const kept = listKinds("kept").filter((data) => !failed.includes(data));
+  const isPartial = kept.some((data) => listKinds("untested").includes(data));
+  const parts = [
+    kept.length > 0 && `${joinWords(kept)} survived${isPartial ? " as far as tested" : ""}`,
+    failed.length > 0 && `${joinWords(failed)} failed`,
+  ];
+  return parts.filter(Boolean).join("; ");
+}
