@@ -261,7 +261,10 @@ posixDescribe("the command line:", () => {
     const program = track(await makeRelay());
     const flags = "--suite 5 --allow-changes --only durability/kill/after-term/records";
     const run = await kwire(["conformance", ...listArguments(program, flags)]);
-    expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining("SIGKILL: records survived.") });
+    expect(run).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining("SIGKILL: records survived as far as tested."),
+    });
     await program.expectEnded();
   });
 

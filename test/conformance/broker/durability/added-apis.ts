@@ -12,6 +12,7 @@ interface AddedApi {
 }
 
 const ADDED_APIS: Record<string, AddedApi> = {
+  CreatePartitions: { maxVersion: 3, handle: createPartitions },
   DeleteTopics: { maxVersion: 5, handle: deleteTopics },
   DeleteRecords: { maxVersion: 2, handle: deleteRecords },
   AddOffsetsToTxn: { maxVersion: 3, handle: addOffsets },
@@ -45,6 +46,17 @@ export function respondToAddedApi(cluster: StoredCluster, request: DecodedFrame)
   const body = fitToVersion(struct, added.handle(cluster, request.body, version), false);
   const header = { correlationId: request.header.correlationId! };
   return encodeFrame(defaultCatalog(), { api, direction: "response", version, header, body });
+}
+
+function createPartitions(cluster: StoredCluster, { topics, validateOnly }: Body): Body {
+  const results = topics.map(({ name, count }: Body) => {
+    const topic = cluster.topics.get(name);
+    if (!topic) return { name, errorCode: errorCodes.UNKNOWN_TOPIC_OR_PARTITION };
+    if (count <= topic.partitions.length) return { name, errorCode: errorCodes.INVALID_PARTITIONS };
+    if (!validateOnly) cluster.change({ kind: "topic-growth", name, partitionCount: count });
+    return { name };
+  });
+  return { results };
 }
 
 function deleteTopics(cluster: StoredCluster, { topicNames }: Body): Body {

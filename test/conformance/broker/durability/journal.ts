@@ -14,6 +14,7 @@ export type Change =
   | { kind: "start"; wasKilled: boolean }
   | { kind: "stopping" | "stopped" }
   | { kind: "topic"; name: string; topicId: string; partitionCount: number }
+  | { kind: "topic-growth"; name: string; partitionCount: number }
   | { kind: "topic-deletion"; name: string }
   | { kind: "batch"; partition: string; bytes: Uint8Array }
   | { kind: "log-start"; partition: string; startOffset: bigint }

@@ -148,6 +148,8 @@ describe("read_committed", () => {
 
 describe("commits", () => {
   const makeCommit = (offset: number, kind: State | "acknowledged" | "unanswered"): ModelCommit => ({
+    groupId: "g",
+    life: 0,
     offset,
     metadata: "m",
     isAcknowledged: kind !== "unanswered",
@@ -164,13 +166,13 @@ describe("commits", () => {
   ] as const)("if the commit of 3 after 5 is %s, the group may have %j", (kind, allowed) => {
     const { log } = makeLog();
     log.commits.push(makeCommit(5, "acknowledged"), makeCommit(3, kind));
-    expect([-1, 3, 4, 5].filter((offset) => judge(() => log.judgeCommit(offset, "m")) === "ok")).toEqual(allowed);
+    expect([-1, 3, 4, 5].filter((offset) => judge(() => log.judgeCommit("g", offset, "m")) === "ok")).toEqual(allowed);
   });
 
   test("a group begins without an offset, and a commit keeps its metadata", () => {
     const { log } = makeLog();
-    expect(judge(() => log.judgeCommit(-1, ""))).toBe("ok");
+    expect(judge(() => log.judgeCommit("g", -1, ""))).toBe("ok");
     log.commits.push(makeCommit(5, "acknowledged"));
-    expect(judge(() => log.judgeCommit(5, ""))).toBe("a commit loses its metadata");
+    expect(judge(() => log.judgeCommit("g", 5, ""))).toBe("a commit loses its metadata");
   });
 });

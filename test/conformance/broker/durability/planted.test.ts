@@ -12,7 +12,7 @@ const ENTRIES: readonly [bug: string, cases: string, title: string][] = [
   ["aborts-without-fencing", "later-commit", "After a restart, consumers miss committed records of a transaction that was open at the stop."],
   ["forgets-transactional-ids", "open-transaction later-abort", `After a restart, ${UNCOMMITTED} was open at the stop.`],
   ["abort-key-lacks-topic", "two-topics", `After a restart, ${UNCOMMITTED} had ended before the stop.`],
-  ["term-then-kill-forgets-transactions", "open-transaction", `After SIGTERM and then SIGKILL, ${UNCOMMITTED} was open at the stop.`],
+  ["term-then-kill-forgets-transactions", "open-transaction", `After SIGKILL, ${UNCOMMITTED} was open at the stop.`],
   ["loses-writes-during-term", "busy-writers", "After SIGTERM, records that were acknowledged during the shutdown are gone."],
   ["kill-loses-recent-writes", "records", "After SIGKILL, a topic is gone."],
   ["emptied-log-restarts-at-zero", "emptied-log", "After a restart, an emptied log gives out its old offsets again."],
@@ -24,6 +24,8 @@ const ENTRIES: readonly [bug: string, cases: string, title: string][] = [
   ["new-topic-id", "topic", "After a restart, a topic has another ID."],
   ["forgets-partition-count", "topic batches", "After a restart, a topic has another number of partitions."],
   ["forgets-empty-topics", "topic", "After a restart, a topic is gone."],
+  ["forgets-added-partitions", "added-partition", "After a restart, a topic has another number of partitions."],
+  ["new-topic-gets-old-log", "new-topic", "After a restart, a partition has a record that wasn't written there."],
   ["forgets-log-start", "deleted-records", "After SIGTERM, a log starts before its deleted records again."],
   ["loads-last-megabyte", "segments", "After a restart, Fetch misses records below the high watermark."],
   ["kill-loses-last-batch", "records next-offset ended-transactions", "After SIGKILL, acknowledged records are gone."],
@@ -31,10 +33,14 @@ const ENTRIES: readonly [bug: string, cases: string, title: string][] = [
   ["loses-timestamps", "record-fields", "After a restart, records don't keep their timestamp."],
   ["loses-time-index", "offset-at-time", "After a restart, ListOffsets doesn't find a record by its timestamp."],
   ["next-offset-counts-batches", "batches", "After a restart, Fetch misses records below the high watermark."],
+  ["latest-offset-is-too-high", "log-end", "After a restart, ListOffsets returns a latest offset that is too high."],
+  ["commit-key-lacks-group", "two-groups", "After a restart, a group's last commit is lost."],
   ["loses-commits", "commits busy-committer", "After a restart, a group's last commit is lost."],
   ["first-commit-wins", "commits", "After a restart, a group's last commit is lost."],
   ["loses-commit-metadata", "commit-metadata", "After a restart, a commit loses its metadata."],
   ["forgets-sequences", "retry", "After a restart, a retry is stored twice."],
+  ["retry-gets-last-offset", "retry", "After a restart, a retry gets the wrong offset."],
+  ["log-forgets-epochs", "fenced-write", "After a restart, an earlier producer of a transactional ID isn't fenced."],
   ["producer-ids-start-again", "producer-ids", "After a restart, a new producer gets the ID of an earlier one."],
   ["epochs-start-again", "fenced-producer", "After a restart, two records get the same offset."],
   ["forgets-aborts", "ended-transactions two-topics", `After a restart, ${UNCOMMITTED} had ended before the stop.`],
@@ -65,6 +71,14 @@ test("the table has every bug", () => {
 
 test.each(ENTRIES)("the bug %s gets one entry", async (bug, cases, title) => {
   expect(await runCases(cases, bug)).toMatchObject({ titles: [title], error: undefined });
+});
+
+test.each([
+  ["term-then-kill-forgets-transactions", "durability/kill/after-term/open-transaction"],
+  ["forgets-transactional-ids", undefined],
+])("with the bug %s, the check with SIGKILL is repeated with: %s", async (bug, repeatWith) => {
+  const { checks } = await runCases("open-transaction", bug);
+  expect(checks.find(({ id }) => id === "durability/kill/open-transaction")!.story!.repeatWith).toBe(repeatWith);
 });
 
 test("several bugs at once each get their entry", async () => {

@@ -78,6 +78,13 @@ export const STORAGE_BUGS: Readonly<Record<string, StorageBug>> = {
         if (partitions.every(({ endOffset }) => endOffset === 0n)) topics.delete(name);
     },
   },
+  "forgets-added-partitions": dropEntries("topic-growth"),
+  "new-topic-gets-old-log": {
+    plant({ logs, script }) {
+      const oldLog = logs.findLast(({ batches }) => batches.length > 0);
+      if (oldLog) script.after("CreateTopics", 1, () => logs.at(-1)!.store(oldLog.batches[0]!.bytes));
+    },
+  },
 
   "forgets-log-start": dropEntries("log-start"),
   "loads-last-megabyte": editLogs(({ batches }) => {
@@ -93,7 +100,21 @@ export const STORAGE_BUGS: Readonly<Record<string, StorageBug>> = {
   "next-offset-counts-batches": editLogs(({ batches }) => {
     if (batches.length > 0) batches.at(-1)!.nextOffset = batches[0]!.baseOffset + BigInt(batches.length);
   }),
+  "latest-offset-is-too-high": {
+    plant({ topics, script }) {
+      const oldNames = new Set(topics.keys());
+      script.after("ListOffsets", "each", ({ topics: [{ name, partitions }] }: Body) => {
+        if (oldNames.has(name) && partitions[0].offset > 0n) partitions[0].offset++;
+      });
+    },
+  },
 
+  "commit-key-lacks-group": {
+    load: (entries) =>
+      groupsOf(entries, (entry) => (entry.kind === "commit" ? entry.partition : entry)).map(
+        (sameKey) => sameKey.at(-1)!,
+      ),
+  },
   "loses-commits": dropEntries("commit"),
   "first-commit-wins": {
     load: (entries) =>
@@ -104,6 +125,32 @@ export const STORAGE_BUGS: Readonly<Record<string, StorageBug>> = {
   "loses-commit-metadata": editEntries("commit", ({ commit }) => ({ commit: { ...commit, metadata: "" } })),
 
   "forgets-sequences": editLogs(forgetSequences),
+  "retry-gets-last-offset": editLogs((log) => {
+    const findOriginal = log.findOriginal.bind(log);
+    log.findOriginal = (batch) => {
+      const original = findOriginal(batch);
+      return original && { ...original, baseOffset: original.lastOffset };
+    };
+  }),
+  "log-forgets-epochs": {
+    plant({ topics, script }) {
+      const oldNames = new Set(topics.keys());
+      script.after(
+        "Produce",
+        "each",
+        ({
+          responses: [
+            {
+              name,
+              partitionResponses: [result],
+            },
+          ],
+        }: Body) => {
+          if (oldNames.has(name) && result.errorCode === errorCodes.INVALID_PRODUCER_EPOCH) result.errorCode = 0;
+        },
+      );
+    },
+  },
   "producer-ids-start-again": dropEntries("next-producer-id"),
   "epochs-start-again": editEntries("producer", ({ state }) => ({ state: { ...state, producerEpoch: -1 } })),
   "forgets-aborts": editLogs(({ aborted }) => aborted.splice(0)),

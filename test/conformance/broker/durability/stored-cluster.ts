@@ -43,13 +43,7 @@ export class StoredCluster extends ScriptedCluster {
   override createTopic(name: string, startOffsets: readonly bigint[]): ReturnType<ScriptedCluster["createTopic"]> {
     const topic = super.createTopic(name, startOffsets);
     this.unsaved.push({ kind: "topic", name, topicId: topic.topicId, partitionCount: startOffsets.length });
-    for (const log of topic.partitions) {
-      log.leaderEpoch = 0;
-      log.store = (bytes) => {
-        ScriptedLog.prototype.store.call(log, bytes);
-        this.unsaved.push({ kind: "batch", partition: log.name, bytes });
-      };
-    }
+    this.#noteBatchesOf(topic.partitions);
     return topic;
   }
 
@@ -89,6 +83,9 @@ export class StoredCluster extends ScriptedCluster {
       case "topic":
         this.createTopic(change.name, Array(change.partitionCount).fill(0n)).topicId = change.topicId;
         break;
+      case "topic-growth":
+        if (this.topics.has(change.name)) this.#noteBatchesOf(this.growTopic(change.name, change.partitionCount));
+        break;
       case "topic-deletion":
         for (const log of this.topics.get(change.name)?.partitions ?? [])
           for (const { partitions } of this.producers.values()) partitions.delete(log);
@@ -121,6 +118,16 @@ export class StoredCluster extends ScriptedCluster {
         const partitions = new Set(change.partitions.flatMap((name) => this.getPartition(name) ?? []));
         this.producers.set(change.transactionalId, { ...change.state, partitions });
       }
+    }
+  }
+
+  #noteBatchesOf(newLogs: readonly ScriptedLog[]): void {
+    for (const log of newLogs) {
+      log.leaderEpoch = 0;
+      log.store = (bytes) => {
+        ScriptedLog.prototype.store.call(log, bytes);
+        this.unsaved.push({ kind: "batch", partition: log.name, bytes });
+      };
     }
   }
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { describeSurvival } from "../../../src/cli/commands/conformance/broker/process-text.ts";
-import { type BrokerReport, IGNORES_SIGTERM } from "../../../src/conformance/broker/index.ts";
+import { describeSurvival } from "../../../src/cli/commands/conformance/broker/survival-text.ts";
+import { type BrokerReport, DURABILITY_CHECKS, IGNORES_SIGTERM } from "../../../src/conformance/broker/index.ts";
 
 const PASS = { result: "pass" };
 const failAfter = (...signals: string[]) => ({ result: "fail", story: { signals } });
@@ -11,28 +11,34 @@ function describeResults(results: Record<string, object>, command = ["./broker"]
 }
 
 test.each<[string, Record<string, object>]>([
-  ["SIGTERM and SIGKILL: records survived.", { "term/records": PASS, "kill/records": PASS }],
+  ["SIGTERM and SIGKILL: records survived as far as tested.", { "term/records": PASS, "kill/records": PASS }],
   [
-    "SIGTERM: records survived. SIGKILL: no kind of data survived whole.",
+    "SIGTERM: records survived as far as tested. SIGKILL: records failed.",
     { "term/records": PASS, "kill/records": PASS, "kill/batches": failAfter("SIGKILL") },
   ],
-  ["SIGKILL: only records survived whole.", { "kill/records": PASS, "kill/retry": failAfter("SIGKILL") }],
   [
-    "SIGKILL: records survived.",
+    "SIGKILL: records survived as far as tested; producers failed.",
+    { "kill/records": PASS, "kill/retry": failAfter("SIGKILL") },
+  ],
+  [
+    "SIGKILL: records survived as far as tested.",
     { "kill/records": PASS, "kill/retry": { result: "absent" }, "kill/commits": { result: "skipped" } },
   ],
-  ["SIGTERM: no kind of data survived whole.", { "kill/after-term/records": failAfter("SIGTERM") }],
-  ["SIGKILL: no kind of data survived whole.", { "kill/after-term/records": failAfter("SIGTERM", "SIGKILL") }],
+  ["SIGTERM: records failed.", { "kill/after-term/records": failAfter("SIGTERM") }],
+  ["SIGKILL: records failed.", { "kill/after-term/records": failAfter("SIGTERM", "SIGKILL") }],
 ])("the line on what survived can be '%s'", (text, results) => {
   expect(describeResults(results)).toBe(`${text} This tests neither fsync nor replication.`);
 });
 
-test("the line only says that all survived if all kinds of data were judged", () => {
-  const some = { "kill/records": PASS, "kill/topic": PASS, "kill/retry": failAfter("SIGKILL") };
-  const describeWith = (rest: object) =>
-    describeResults({ ...some, "kill/commits": rest, "kill/deleted-topic": rest, "kill/open-transaction": rest });
-  expect(describeWith(PASS)).toContain("SIGKILL: all survived, apart from producers.");
-  expect(describeWith({ result: "skipped" })).not.toContain("all survived");
+test.each([
+  ["pass", "commits survived."],
+  ["absent", "commits survived."],
+  ["skipped", "commits survived as far as tested."],
+  ["note", "commits survived as far as tested."],
+])("if all checks of a kind pass, and the last has the result %s: %s", (result, text) => {
+  const ofCommits = DURABILITY_CHECKS.filter(({ script }) => script.data === "commits");
+  const passes = Object.fromEntries(ofCommits.map(({ id }) => [id.replace("durability/", ""), PASS]));
+  expect(describeResults({ ...passes, "kill/commits": { result } })).toContain(`SIGKILL: ${text}`);
 });
 
 test.each<[string, Record<string, object>]>([
