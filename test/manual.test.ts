@@ -14,6 +14,7 @@ import { elided } from "./elided.ts";
 import { startExample, type TestBroker } from "./live/client/brokers.ts";
 import { posixTest } from "./posix.ts";
 import { TIER } from "./tiers.ts";
+import { freePort } from "./troubleshoot/tap/sockets.ts";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
 const read = (file: string): string => readFileSync(ROOT + file, "utf8");
@@ -111,6 +112,20 @@ test("a run without consent really begins with what it left out", async () => {
   expect(elided((await runOnBroker(TEST_COMMANDS.broker, broker)).stdout, shown!)).toBe(shown);
 });
 
+posixTest("a durability check really tells its story", async () => {
+  const shown = `…\n${blocks("text", read("docs/durability.md"))[0]}`;
+  const port = await freePort();
+  const broker = [
+    `${ROOT}test/conformance/broker/durability/serve.ts`,
+    `${port}`,
+    join(directory, "data"),
+    "kill-aborts-without-marker",
+  ];
+  const words = `test broker 127.0.0.1:${port} --allow-changes --only durability/kill/next-transaction --`.split(" ");
+  const { stdout } = await kwire([...words, process.execPath, ...broker]);
+  expect(elided(stdout, shown)).toBe(shown);
+});
+
 test("the tap really prints its verdict, and reads its scenario", async () => {
   using broker = await startExample();
   const [verdict] = blocks("text", read("docs/verdict.md"));
@@ -175,7 +190,7 @@ test("the manual's case with calls gives an adapter the calls of the contract", 
 });
 
 test("the manual has no other blocks", () => {
-  expect(blocks("text")).toHaveLength(10);
+  expect(blocks("text")).toHaveLength(11);
   expect(blocks("json")).toHaveLength(3);
   expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
     new Set(["console", "java", "json", "properties", "sh", "shell", "text", "ts"]),

@@ -129,6 +129,16 @@ posixDescribe("a lost record", () => {
   });
 });
 
+posixDescribe("a failure that needs SIGTERM and then SIGKILL", () => {
+  test("has a command with both", async () => {
+    const [port, data] = [await freePort(), mkdtempSync(`${folder}/data`)];
+    const command = [process.execPath, SERVE, `${port}`, data, "term-then-kill-forgets-transactions"];
+    const ids = "durability/kill/open-transaction,durability/kill/after-term/open-transaction";
+    const { stdout } = await testBroker({ port, command }, `--only ${ids} --json`);
+    expect(JSON.parse(stdout).checks[0]).toMatchObject({ result: "fail", command: expect.stringContaining(ids) });
+  });
+});
+
 posixDescribe("a crash", () => {
   test("shows the request, the broker's output as text, and a command that starts the broker", async () => {
     const junit = file("");
@@ -220,19 +230,52 @@ posixDescribe("bad input:", () => {
     expect(code).toBe(1);
   });
 
-  test("if the address responds after the stop, no restart check passes, and its process gets no signal", async () => {
+  /** The command only waits, and the broker runs elsewhere. kwire must end the first, and leave the second alone. */
+  async function testContainer(flags: string): Promise<Run> {
     const { port, command } = await makeRelay();
     const wrapper = track({ port, command: ["sleep", "200"] });
-    const running = testBroker(wrapper, "--only durability/term/records,durability/kill/records --timeout 1 --json");
+    const running = testBroker(wrapper, `${flags} --timeout 1 --json`);
     await expect.poll(wrapper.listPids, PATIENT).not.toEqual([]);
     const container = spawn(command[0]!, command.slice(1), { stdio: "ignore" });
     onTestFinished(() => void container.kill());
     const run = await running;
-    expect(run).toMatchObject({ code: 1, stdout: expect.stringContaining("the address is still open after SIGTERM") });
-    expect(listResults(run)).toEqual(["skipped", "skipped"]);
     expect(isAlive(`${container.pid}`)).toBe(true);
     await wrapper.expectEnded();
+    return run;
+  }
+
+  test("if the address responds after the stop, no restart check passes, and its process gets no signal", async () => {
+    const run = await testContainer("--only manners/stays-up,durability/term/records,durability/kill/records");
+    expect(run).toMatchObject({ code: 1, stdout: expect.stringContaining("the address is still open after SIGTERM") });
+    expect(listResults(run)).toEqual(["skipped", "skipped", "skipped"]);
   });
+
+  test("an address that stays open at the end gets a warning", async () => {
+    const run = await testContainer("--only bytes/Metadata/v1");
+    expect(run).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining("is still open, although your command has ended"),
+    });
+  });
+
+  async function expectCleanInterrupt(
+    program: ReturnType<typeof track>,
+    flags: string,
+    isDue: () => boolean,
+  ): Promise<void> {
+    const words = listArguments(program, `--allow-changes ${flags}`);
+    const child = spawn(process.execPath, ["src/cli/main.ts", "test", "broker", ...words], {
+      stdio: ["ignore", "pipe", "ignore"],
+    });
+    onTestFinished(() => void child.kill());
+    const output = child.stdout.toArray();
+    await expect.poll(isDue, PATIENT).toBe(true);
+    child.kill("SIGINT");
+    const [code] = await once(child, "exit");
+    expect(code).not.toBe(0);
+    expect((await output).join("")).not.toMatch(/FAIL|didn't exit after SIGTERM/);
+    await program.expectEnded();
+  }
 
   test.each([
     ["the start", 1],
@@ -241,18 +284,18 @@ posixDescribe("bad input:", () => {
     const marker = `${folder}/start-${startCount}`;
     const script = startCount === 1 ? "trap '' TERM INT; sleep 200" : `mkdir "${marker}" || sleep 200`;
     const program = track(runAfter(script, await makeRelay()));
-    const words = listArguments(program, "--allow-changes --only durability/kill/records");
-    const child = spawn(process.execPath, ["src/cli/main.ts", "test", "broker", ...words], {
-      stdio: ["ignore", "pipe", "ignore"],
-    });
-    onTestFinished(() => void child.kill());
-    const output = child.stdout.toArray();
-    await expect.poll(program.listPids, PATIENT).toHaveLength(2 * startCount);
-    child.kill("SIGINT");
-    const [code] = await once(child, "exit");
-    expect(code).not.toBe(0);
-    expect((await output).join("")).not.toContain("FAIL");
-    await program.expectEnded();
+    await expectCleanInterrupt(
+      program,
+      "--only durability/kill/records",
+      () => program.listPids().length === 2 * startCount,
+    );
+  });
+
+  test("Ctrl-C during a stop ends the wait, and doesn't start the broker again", async () => {
+    const signalFile = `${folder}/signal`;
+    const program = track(await makeRelay([], "ignores-sigterm", signalFile));
+    await expectCleanInterrupt(program, "--only durability/term/records --timeout 600", () => existsSync(signalFile));
+    expect(program.listPids()).toHaveLength(2);
   });
 });
 
@@ -265,6 +308,7 @@ posixDescribe("the command line:", () => {
       code: 0,
       stdout: expect.stringContaining("SIGKILL: records survived as far as tested."),
     });
+    expect(run.stderr).not.toContain("still open");
     await program.expectEnded();
   });
 

@@ -210,3 +210,47 @@ test("a check is skipped if its steps fail without a restart too", async () => {
     restartCount: 0,
   });
 });
+
+test.each([
+  ["MESSAGE_TOO_LARGE", "skipped"],
+  ["RECORD_LIST_TOO_LARGE", "skipped"],
+  ["POLICY_VIOLATION", "skipped"],
+  ["UNKNOWN_SERVER_ERROR", "fail"],
+] as const)("if a large batch gets %s, the result is %s", async (error, result) => {
+  const fault = editRequests("Produce", ({ topicData: [{ name, partitionData }] }, { script }) => {
+    if (partitionData[0].records.length > 100_000) script.refuse(`Produce ${name}-0`, 1, errorCodes[error]);
+  });
+  const { checks } = await runVirtually("running/segments", new VirtualProcess([], [fault]));
+  expect(checks).toMatchObject([{ result, reason: expect.stringContaining(error) }]);
+});
+
+test.each([
+  ["REQUEST_TIMED_OUT", "pass"],
+  ["NOT_CONTROLLER", "fail"],
+  ["TOPIC_ALREADY_EXISTS", "fail"],
+] as const)("if CreateTopics creates a topic but returns %s, the result is %s", async (error, result) => {
+  const fault = editResponses("CreateTopics", "topics", (topic) => {
+    if (topic.name.endsWith("-n5")) topic.errorCode ||= errorCodes[error];
+  });
+  const { checks } = await runVirtually("running/concurrent-topics", new VirtualProcess([], [fault]));
+  expect(checks).toMatchObject([{ result }]);
+});
+
+test("a version of an API that never gets a response is only sent once", async () => {
+  const versions: number[] = [];
+  const fault: RoughFault = {
+    intercept: ({ api, version }) => api.name === "DeleteRecords" && versions.push(version) > 0 && "silent",
+  };
+  const run = await runVirtually("kill/records kill/emptied-log", new VirtualProcess([], [fault]), { timeoutMs: 1000 });
+  expect(run).toMatchObject({ passed: ["kill/records"], skipped: ["kill/emptied-log"] });
+  expect(versions).toEqual([2, 1]);
+});
+
+test("a version that has got a response isn't given up after one silence", async () => {
+  let count = 0;
+  const fault: RoughFault = { intercept: ({ api }) => api.name === "Fetch" && ++count === 2 && "silent" };
+  expect(await runVirtually("term/records kill/records", new VirtualProcess([], [fault]))).toMatchObject({
+    failed: ["term/records"],
+    passed: ["kill/records"],
+  });
+});

@@ -110,6 +110,44 @@ describe("offsets", () => {
     expect(judge(() => log.judgeOffsets(earliest, latest))).toBe(verdict);
   });
 
+  test.each([
+    [4, "ok"],
+    [3, "ListOffsets returns a latest offset that is too high"],
+    [2, "ListOffsets returns a latest offset that is too high"],
+    [1, "two records get the same offset"],
+  ])("after the latest offset 4, a third record gets offset %i: %s", (offset, verdict) => {
+    const { log } = makeLog();
+    log.judgeOffsets(0, 4);
+    expect(judge(() => log.judgeWrite([makeRecord(log)], offset, 2))).toBe(verdict);
+  });
+
+  test.each([
+    [1, "ok"],
+    [-1, "ok"],
+    [2, "a retry gets the wrong offset"],
+  ])("the retry of offset 1 gets offset %i: %s", (offset, verdict) => {
+    const { log, second } = makeLog();
+    second.wasRetried = true;
+    log.judgeWrite([second], offset, 1);
+    expect(judge(() => log.judgeRetries())).toBe(verdict);
+  });
+
+  test("if the retry of a write without a response counts as a duplicate, a reader must find it", () => {
+    const { log, first, second } = makeLog();
+    const retried = { ...makeRecord(log), wasRetried: true };
+    log.judgeWrite([retried], -1, 2);
+    expect(judge(() => log.judgeRetries())).toBe("a retry counts as stored, although the log lacks its batch");
+    fetchAll(log, [first, second, retried]);
+    expect(judge(() => log.judgeRetries())).toBe("ok");
+  });
+
+  test("the retry of a write without a response may be below the latest offset", () => {
+    const { log } = makeLog();
+    log.judgeOffsets(0, 3);
+    log.judgeWrite([{ ...makeRecord(log), wasRetried: true }], 2, 2);
+    expect(log.endOffset).toBe(3);
+  });
+
   test("a lookup by time returns the record, or a gap before it", () => {
     const { log } = makeLog();
     log.judgeWrite([makeRecord(log)], 3, 2);
@@ -167,6 +205,13 @@ describe("commits", () => {
     const { log } = makeLog();
     log.commits.push(makeCommit(5, "acknowledged"), makeCommit(3, kind));
     expect([-1, 3, 4, 5].filter((offset) => judge(() => log.judgeCommit("g", offset, "m")) === "ok")).toEqual(allowed);
+  });
+
+  test("a group doesn't have the offset of another", () => {
+    const { log } = makeLog();
+    log.commits.push(makeCommit(5, "acknowledged"), { ...makeCommit(3, "acknowledged"), groupId: "other" });
+    expect(judge(() => log.judgeCommit("g", 5, "m"))).toBe("ok");
+    expect(judge(() => log.judgeCommit("g", 3, "m"))).toContain("an offset that it didn't commit");
   });
 
   test("a group begins without an offset, and a commit keeps its metadata", () => {

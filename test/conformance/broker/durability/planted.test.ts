@@ -42,7 +42,7 @@ const ENTRIES: readonly [bug: string, cases: string, title: string][] = [
   ["retry-gets-last-offset", "retry", "After a restart, a retry gets the wrong offset."],
   ["log-forgets-epochs", "fenced-write", "After a restart, an earlier producer of a transactional ID isn't fenced."],
   ["producer-ids-start-again", "producer-ids", "After a restart, a new producer gets the ID of an earlier one."],
-  ["epochs-start-again", "fenced-producer", "After a restart, two records get the same offset."],
+  ["epochs-start-again", "fenced-producer", "After a restart, a new producer gets an old epoch of its transactional ID."],
   ["forgets-aborts", "ended-transactions two-topics", `After a restart, ${UNCOMMITTED} had ended before the stop.`],
   ["aborted-offsets-become-committed", "transactional-offsets", "After a restart, a group has the offset of a transaction that wasn't committed."],
   ["loses-pending-offsets", "pending-offsets", "After a restart, the offset of a committed transaction is lost."],

@@ -10,7 +10,7 @@ import type {
 } from "../../../../src/conformance/broker/process/managed-broker.ts";
 import type { RunOptions } from "../../../../src/conformance/broker/run.ts";
 import { compilePatterns } from "../../../../src/conformance/shared/index.ts";
-import { targetOf } from "../../../../src/live/client/index.ts";
+import { type Channel, targetOf } from "../../../../src/live/client/index.ts";
 import { inVirtualTime } from "../../cluster/virtual-time.ts";
 import type { RoughFault } from "../rough-fault.ts";
 import { StoredBroker } from "./stored-broker.ts";
@@ -25,6 +25,7 @@ export class VirtualProcess implements ManagedBroker {
   readonly stored: StoredBroker;
   /** While this is set, it responds to nothing. A start resets it. */
   isHanging = false;
+  #restartTime = -Infinity;
 
   constructor(bugs: readonly string[] = [], faults: readonly RoughFault[] = []) {
     this.faults = [{ intercept: () => this.isHanging && "silent" }, ...faults];
@@ -37,7 +38,22 @@ export class VirtualProcess implements ManagedBroker {
 
   async start(): Promise<void> {
     this.isHanging = false;
+    if (this.receivedSignals.length > 0) this.#restartTime = Date.now();
     this.stored.start();
+  }
+
+  hasRestartedWithin(ms: number): boolean {
+    return Date.now() - this.#restartTime < ms;
+  }
+
+  openChannel(address: string): Channel {
+    return this.stored.openChannel(address);
+  }
+
+  /** Says why an address doesn't respond, unless it does. */
+  findDeath(_address: string): string | undefined {
+    if (!this.isRunning) return "connection refused";
+    return this.isHanging ? "no response" : undefined;
   }
 
   async stop(signal: StopSignal): Promise<boolean> {
@@ -58,13 +74,8 @@ export async function runVirtually(
   broker: VirtualProcess = new VirtualProcess(),
   { timeoutMs = 10_000, ...options }: Partial<RunOptions> & { timeoutMs?: number } = {},
 ) {
-  using _open = vi
-    .spyOn(Links.prototype, "open")
-    .mockImplementation(async ({ text }) => broker.stored.openChannel(text));
-  using _death = vi.spyOn(Links.prototype, "deathOf").mockImplementation(async () => {
-    if (!broker.isRunning) return "connection refused";
-    return broker.isHanging ? "no response" : undefined;
-  });
+  using _open = vi.spyOn(Links.prototype, "open").mockImplementation(async ({ text }) => broker.openChannel(text));
+  using _death = vi.spyOn(Links.prototype, "deathOf").mockImplementation(async ({ text }) => broker.findDeath(text));
   using _clock = vi.spyOn(performance, "now").mockImplementation(() => Date.now());
   const isWanted = compilePatterns(patterns.split(" ").flatMap((pattern) => [pattern, `durability/${pattern}`]));
   const target = targetOf({ to: "127.0.0.1:1", write: true, timeoutMs });

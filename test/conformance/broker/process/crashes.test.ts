@@ -138,6 +138,46 @@ describe("between restarts,", () => {
   });
 });
 
+describe("in a control,", () => {
+  const IDS = `term/records term/emptied-log kill/emptied-log term/deleted-records ${STAYS_UP}`;
+
+  test("a crash that repeats gets one entry, and the other checks go on", async () => {
+    const run = await runVirtually(IDS, crashAt(isApi("DeleteRecords")));
+    expect(run).toMatchObject({
+      titles: [expect.stringContaining("DeleteRecords")],
+      passed: ["term/records"],
+      error: undefined,
+    });
+    expect(run.failed).toEqual(["term/deleted-records"]);
+  });
+
+  test("a crash with one version lets another client play the checks", async () => {
+    const broker = crashAt(({ api, version }) => api.name === "DeleteRecords" && version === 2);
+    expectOnlyFailure(await runVirtually(IDS, broker), STAYS_UP, "DeleteRecords v2");
+  });
+});
+
+test.each([
+  ["term/log-end term/commits", "OffsetCommit", "ListOffsets"],
+  ["uses/java", "Produce", "EndTxn"],
+])("in %s, a crash while the checks take turns must repeat before one is blamed", async (ids, firstApi, secondApi) => {
+  const first = onlyAt(1, isApi(firstApi));
+  const second = onlyAt(1, ({ api }, { receivedSignals }) => api.name === secondApi && receivedSignals.length > 0);
+  const run = await runVirtually(
+    ids,
+    crashAt((request, broker) => first(request, broker) || second(request, broker)),
+  );
+  expect(run).toMatchObject({ failed: [STAYS_UP], skipped: [], crashCount: 2 });
+});
+
+test("a crash with an API that a check has failed for isn't repeated", async () => {
+  const { failed, crashCount } = await runVirtually("bytes/DeleteRecords", crashAt(isApi("DeleteRecords")), {
+    jobs: 1,
+  });
+  expect(failed).toEqual([0, 1, 2].map((version) => `bytes/DeleteRecords/v${version}`));
+  expect(crashCount).toBe(4);
+});
+
 test("the run ends when the broker has used up its restarts", async () => {
   const broker = crashAt(({ api }) => !["ApiVersions", "Metadata"].includes(api.name));
   const { error, restartCount } = await runVirtually("bytes", broker);
