@@ -43,14 +43,18 @@ interface Finding extends RandomCase {
   story: DurabilityStory;
 }
 
-async function createContext(links: Links, broker: ManagedBroker, signal: AbortSignal): Promise<DurabilityContext> {
-  await links.start();
+async function createContext(
+  links: Links,
+  pulse: BrokerPulse,
+  broker: ManagedBroker,
+  signal: AbortSignal,
+): Promise<DurabilityContext> {
   const cluster = new Cluster(links, signal);
   await cluster.describe();
   const relations = new RunRelations(links, DURABILITY_SUITE);
   const supervisor = new Supervisor(broker, links, () => relations.forget());
   const { timeoutMs } = links.target;
-  const clock = { deadline: Infinity, lastingMs: 2 * timeoutMs, pulse: new BrokerPulse(links), signal };
+  const clock = { deadline: Infinity, lastingMs: 2 * timeoutMs, pulse, signal };
   setMaxListeners(0, signal);
   const run = {
     links,
@@ -157,7 +161,9 @@ await loadCodecs();
 const target = targetOf({ to, write: true, timeoutMs: 1000 * Number(values.timeout) });
 await withBroker(command, target, async (broker, signal) => {
   const links = new Links(target, true);
-  const context = await createContext(links, broker, signal);
+  await links.start();
+  const pulse = new BrokerPulse(links);
+  const context = await createContext(links, pulse, broker, signal);
   try {
     await context.run.relations.withoutLearning(async () => {
       const findings = await search(context, new Dice(seed), Number(seconds));
@@ -166,7 +172,7 @@ await withBroker(command, target, async (broker, signal) => {
       if (findings.size > 0 || context.run.supervisor!.failure) process.exitCode = 1;
     });
   } finally {
-    await context.stage.clock.pulse.stop();
+    await pulse.stop();
     links.close();
   }
 });
