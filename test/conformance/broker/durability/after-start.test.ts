@@ -124,3 +124,25 @@ test("a retry may get DUPLICATE_SEQUENCE_NUMBER", async () => {
   );
   expect((await runVirtually("kill/retry", broker)).passed).toEqual(["kill/retry"]);
 });
+
+test("a lookup by time may find nothing at first", async () => {
+  const broker = new VirtualProcess();
+  broker.faults.push(
+    editResponses("ListOffsets", "topics.partitions", (entry) => {
+      if (broker.hasRestartedWithin(500)) entry.offset = -1n;
+    }),
+  );
+  expect((await runVirtually("kill/offset-at-time", broker)).passed).toEqual(["kill/offset-at-time"]);
+});
+
+test.each([
+  [2, "pass"],
+  [3, "fail"],
+])("if a request loses its connection %i times, the result is %s", async (times, result) => {
+  const broker = new VirtualProcess();
+  let count = 0;
+  broker.faults.push({
+    intercept: ({ api }) => api.name === "Fetch" && broker.receivedSignals.length > 0 && ++count <= times && "closed",
+  });
+  expect((await runVirtually("kill/records", broker)).checks).toMatchObject([{ result }]);
+});

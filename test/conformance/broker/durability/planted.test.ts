@@ -29,6 +29,7 @@ const ENTRIES: readonly [bug: string, cases: string, title: string][] = [
   ["forgets-log-start", "deleted-records", "After SIGTERM, a log starts before its deleted records again."],
   ["loads-last-megabyte", "segments", "After a restart, Fetch misses records below the high watermark."],
   ["kill-loses-last-batch", "records next-offset ended-transactions", "After SIGKILL, acknowledged records are gone."],
+  ["loses-values", "records", "After a restart, records don't keep their value."],
   ["loses-headers", "record-fields", "After a restart, records don't keep their headers."],
   ["loses-timestamps", "record-fields", "After a restart, records don't keep their timestamp."],
   ["loses-time-index", "offset-at-time", "After a restart, ListOffsets doesn't find a record by its timestamp."],
@@ -54,16 +55,6 @@ function runCases(cases: string, ...bugs: string[]) {
   const ids = DURABILITY_CHECKS.filter(({ script }) => cases.split(" ").includes(script.name)).map(({ id }) => id);
   return runVirtually(ids.join(" "), new VirtualProcess(bugs), { timeoutMs: 1000 });
 }
-
-test("without bugs, all checks pass, share four restarts and leave no topic", async () => {
-  const broker = new VirtualProcess();
-  const run = await runVirtually("durability", broker);
-  expect(run).toMatchObject({ others: [], error: undefined, restartCount: 4, crashCount: 0 });
-  // The broker has no DeleteGroups.
-  expect(run.leftovers.filter((leftover) => !leftover.startsWith("group "))).toEqual([]);
-  expect(run.passed).toHaveLength(DURABILITY_CHECKS.length);
-  expect(broker.receivedSignals).toEqual(["SIGTERM", "SIGTERM", "SIGKILL", "SIGKILL"]);
-});
 
 test("the table has every bug", () => {
   expect(ENTRIES.map(([bug]) => bug)).toEqual(Object.keys(STORAGE_BUGS));
@@ -95,10 +86,12 @@ test("several bugs at once each get their entry", async () => {
   expect(titles.toSorted()).toEqual(entries.map(([, , title]) => title).toSorted());
 });
 
-test("a broker that keeps nothing gets one entry for all checks, which says how to skip them", async () => {
-  const { causes, passed } = await runVirtually("durability", new VirtualProcess(["keeps-nothing"]), {
-    timeoutMs: 500,
-  });
-  expect(causes).toMatchObject([{ effect: expect.stringContaining("`--skip durability/term,durability/kill`") }]);
-  expect(passed.filter((id) => !id.startsWith("running/"))).toEqual([]);
+test.each([
+  ["deleted-topic-returns", "kill/deleted-topic", "Metadata lists topic `b`."],
+  ["loads-last-megabyte", "kill/segments", "Fetch from offset 0 skips offset 0."],
+  ["loses-commits", "kill/busy-committer", "A connection committed a group's offsets, also while the broker stopped."],
+])("with the bug %s, the story of %s says: %s", async (bug, id, sentence) => {
+  const { checks } = await runVirtually(id, new VirtualProcess([bug]), { timeoutMs: 500 });
+  const { steps, found } = checks[0]!.story!;
+  expect([...steps, found]).toContain(sentence);
 });

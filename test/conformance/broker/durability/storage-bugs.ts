@@ -92,6 +92,7 @@ export const STORAGE_BUGS: Readonly<Record<string, StorageBug>> = {
     while (size > 1 << 20) size -= batches.shift()!.bytes.length;
   }),
   "kill-loses-last-batch": editLogs((log, wasKilled) => wasKilled && log.batches.pop()),
+  "loses-values": editRecords({ value: null }),
   "loses-headers": editRecords({ headers: [] }),
   "loses-timestamps": editRecords({ timestamp: 0 }),
   "loses-time-index": editLogs(({ batches }) => {

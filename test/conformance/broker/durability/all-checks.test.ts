@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { DURABILITY_CHECKS } from "../../../../src/conformance/broker/index.ts";
+import { runVirtually, VirtualProcess } from "./virtual-run.ts";
+
+test("without bugs, all checks pass, share four restarts and leave no topic", async () => {
+  const broker = new VirtualProcess();
+  const run = await runVirtually("durability", broker);
+  expect(run).toMatchObject({ others: [], error: undefined, restartCount: 4, crashCount: 0 });
+  // The broker has no DeleteGroups.
+  expect(run.leftovers.filter((leftover) => !leftover.startsWith("group "))).toEqual([]);
+  expect(run.passed).toHaveLength(DURABILITY_CHECKS.length);
+  expect(broker.receivedSignals).toEqual(["SIGTERM", "SIGTERM", "SIGKILL", "SIGKILL"]);
+});
+
+test("a broker that keeps nothing gets one entry for all checks, which says how to skip them", async () => {
+  const { causes, passed } = await runVirtually("durability", new VirtualProcess(["keeps-nothing"]), {
+    timeoutMs: 500,
+  });
+  expect(causes).toMatchObject([{ effect: expect.stringContaining("`--skip durability/term,durability/kill`") }]);
+  expect(passed.filter((id) => !id.startsWith("running/"))).toEqual([]);
+});
