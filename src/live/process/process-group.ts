@@ -1,6 +1,7 @@
 import type { ChildProcess } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { constants } from "node:os";
 import { spawn } from "cross-spawn";
 import { KwireError } from "../../core/error/index.ts";
@@ -59,6 +60,8 @@ function reasonOf(command: string, cause: unknown): string {
   const { code, message } = cause as NodeJS.ErrnoException;
   if (code === "EACCES") return "the file isn't a program that you may run";
   if (code !== "ENOENT") return `the program can't be started: ${message}`;
+  if (!/[/\\]/.test(command) && existsSync(command))
+    return "no such program in PATH. For a file in this folder, put ./ in front";
   const isShellText = /[\s=|&;]/.test(command);
   return `no such program${isShellText ? ". kwire uses no shell: put sh -c in front, or env for a variable" : ""}`;
 }

@@ -34,7 +34,6 @@ test.each([
   ["pass", "commits survived."],
   ["absent", "commits survived."],
   ["skipped", "commits survived as far as tested."],
-  ["note", "commits survived as far as tested."],
 ])("if all checks of a kind pass, and the last has the result %s: %s", (result, text) => {
   const ofCommits = DURABILITY_CHECKS.filter(({ script }) => script.data === "commits");
   const passes = Object.fromEntries(ofCommits.map(({ id }) => [id.replace("durability/", ""), PASS]));

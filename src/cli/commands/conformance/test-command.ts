@@ -46,8 +46,9 @@ export function addTest(program: Command, terminal: Terminal): void {
 /** Whether a call names one broker or has its adapter after `--`, unless it needs neither. */
 function isComplete(command: Command, { to, config, list, serve, printAdapter }: ConformanceFlags): boolean {
   const isBroker = command.name() === "broker";
-  const { length } = isBroker ? splitBrokerArguments(command).addresses : command.args;
-  if (isBroker) return length === 1 || (length === 0 && Boolean(to || config || list));
+  const words = isBroker ? splitBrokerArguments(command).addresses : command.args;
+  const { length } = words;
+  if (isBroker) return (length === 1 && !words[0]!.startsWith("-")) || (length === 0 && Boolean(to || config || list));
   return length > 0 ? length === countProgramWords(command.parent!) : Boolean(list || serve || printAdapter);
 }
 
@@ -58,14 +59,15 @@ function createCommand(parent: Command, subject: TestSubject): Command {
     command.addOption(
       new Option("--allow-changes", "let kwire create and delete topics and groups").implies({ write: true }),
     );
+  // Without `--`, an unknown option may be that of the user's program.
+  command.allowUnknownOption();
   command.option("--verbose", "print every failure, with its details");
   for (const { option } of createOptions(subject)) command.addOption(option);
   if (subject === "broker") return addConnection(command.usage("<host:port> [options] [-- <command…>]"));
   command.option("--timeout <seconds>", TIMEOUT_HELP[subject], parseSeconds);
   if (subject === "codec")
     for (const option of [SCHEMAS_OPTION, ADD_SCHEMAS_OPTION, RELEASE_OPTION]) command.addOption(Object.create(option));
-  // Without `--`, an unknown option may be the adapter's.
-  return command.usage("[options] -- <command…>").allowUnknownOption();
+  return command.usage("[options] -- <command…>");
 }
 
 /** The help leaves out the flags for TLS and logins, but a shell completes them. */

@@ -65,16 +65,23 @@ export function rejectUnknownSubject({ commands }: Command, words: readonly stri
 /** @param words those after the command's name, which lack an address or an adapter, or have too much */
 export function rejectWrongCall(command: Command, words: readonly string[]): never {
   const subject = command.name() as TestSubject;
-  if (subject === "broker") reject("expected one address of a broker:", [correct(command, words)]);
   const { strays, program } = sortWords(command, words);
+  if (subject === "broker") {
+    if (findBrokerCommand(strays).length > 0)
+      reject("expected -- before the broker's command:", [correct(command, words)]);
+    rejectUnknownOption(
+      command,
+      strays.find((word) => word.startsWith("-")),
+    );
+    reject("expected one address of a broker:", [correct(command, words)]);
+  }
   const [first] = strays;
   if (first === undefined)
     reject("expected an adapter, a small program that uses your library:", [
       correct(command, words),
       `To list the adapters that kwire has: kwire test ${subject} --print-adapter`,
     ]);
-  if (first.startsWith("-"))
-    (command.allowUnknownOption(false) as Command & { unknownOption(flag: string): never }).unknownOption(first);
+  rejectUnknownOption(command, first);
   const file =
     strays.length === 1 && program.length === 0 && findKind(first) !== "file" && findAdapterFile(subject, first);
   if (file)
@@ -82,6 +89,17 @@ export function rejectWrongCall(command: Command, words: readonly string[]): nev
       `${formatCall(["test", subject, "--print-adapter", first])} > adapter${extname(file)}`,
     ]);
   return reject("expected only flags, then --, and then the adapter's command:", [correct(command, words)]);
+}
+
+function rejectUnknownOption(command: Command, word: string | undefined): void {
+  if (word?.startsWith("-"))
+    (command.allowUnknownOption(false) as Command & { unknownOption(flag: string): never }).unknownOption(word);
+}
+
+/** Returns the words after the address, if they look like a command. */
+function findBrokerCommand([address, ...rest]: readonly string[]): string[] {
+  const hasPath = rest.some((word) => findKind(word) === "file" || /^\.{0,2}\//.test(word));
+  return hasPath && findKind(address!) === "address" && !rest[0]!.startsWith("-") ? rest : [];
 }
 
 function correct(command: Command, words: readonly string[]): string {
@@ -96,10 +114,9 @@ function correct(command: Command, words: readonly string[]): string {
 
 function correctForBroker(sorted: SortedWords): string[] {
   const { strays, program } = sorted;
-  const afterAddress = strays[0] && findKind(strays[0]) === "address" ? strays.slice(1) : [];
-  const isCommand = afterAddress.some((word) => findKind(word) === "file" || /^\.{0,2}\//.test(word));
-  const command = [isCommand ? afterAddress : [], program].flatMap((part) => (part.length > 0 ? ["--", ...part] : []));
-  return [...correctAddress(isCommand ? { ...sorted, strays: strays.slice(0, 1) } : sorted), ...command];
+  const strayCommand = findBrokerCommand(strays);
+  const command = [strayCommand, program].flatMap((part) => (part.length > 0 ? ["--", ...part] : []));
+  return [...correctAddress({ ...sorted, strays: strays.slice(0, strays.length - strayCommand.length) }), ...command];
 }
 
 function correctAddress({ flags, strays }: SortedWords): string[] {

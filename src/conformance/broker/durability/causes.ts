@@ -44,9 +44,8 @@ export function groupStories<Check extends CheckResult>(results: readonly Check[
 }
 
 function explainStories(stories: readonly DurabilityStory[]): string {
-  const { key, found, expected, isRefusal, signals, steps } = stories[0]!;
-  // The title already has the error.
-  if (isRefusal && signals.length === 0) return [...steps.slice(-1), expected].join(" ");
+  const { key, found, expected, repeatsTitle, signals, steps } = stories[0]!;
+  if (repeatsTitle) return [...(signals.length === 0 ? steps.slice(-1) : []), expected].join(" ");
   if (key !== KEEPS_NOTHING) return `${found} ${expected}`;
   const skipped = stories.every((story) => story.signals.includes("SIGKILL"))
     ? "durability/kill"
@@ -56,8 +55,8 @@ function explainStories(stories: readonly DurabilityStory[]): string {
 
 /** @param stories those with the fewest restarts first */
 function describeOccasion(stories: readonly DurabilityStory[]): string {
-  const { signals } = stories[0]!;
-  if (signals.length === 0) return "Under load";
+  const { signals, occasion = "With several connections" } = stories[0]!;
+  if (signals.length === 0) return occasion;
   const lists = new Set(
     stories.filter((story) => story.signals.length === signals.length).map((story) => story.signals.join()),
   );

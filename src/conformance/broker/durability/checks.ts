@@ -11,8 +11,6 @@ export interface DurabilityCase extends DurabilityScript {
   data: DurableData;
   rule: string;
   text: string;
-  /** If its volume or concurrency also makes a check without restarts: the rule and the text of that. */
-  running?: { rule: string; text: string };
 }
 
 /** A case with its signals. */
@@ -88,6 +86,11 @@ const CASES: readonly DurabilityCase[] = [
   { name: "recreated-topic", data: "deletions", rule: "keep-topics-deleted",
     text: "A topic that is deleted and created again only has its new records.",
     phases: [[{ do: "write", times: 3 }, { do: "delete-topic" }, { do: "create-topic" }, WRITE], [WRITE], []] },
+  { name: "deleted-sequences", data: "deletions", rule: "keep-topics-deleted",
+    text: "A topic that is deleted and created again only knows a producer's new batches.",
+    running: { rule: "keep-topics-deleted", occasion: "After a topic is created again", text: "A topic that is deleted and created again stores an earlier producer's first batch." },
+    control: [{ do: "write", by: "A" }, { do: "delete-topic" }, { do: "create-topic" }, { do: "write", by: "B" }],
+    phases: [[{ do: "write", by: "A" }, { do: "delete-topic" }, { do: "create-topic" }, { do: "write", by: "A" }], [{ do: "write", by: "A" }], []] },
   { name: "deleted-commits", data: "deletions", rule: "keep-topics-deleted",
     text: "A topic that is deleted and created again has no committed offsets.",
     phases: [[WRITE, COMMIT_OFFSET, { do: "delete-topic" }, { do: "create-topic" }, WRITE], [], []] },
@@ -141,7 +144,7 @@ const CASES: readonly DurabilityCase[] = [
     duringStop: [COMMIT_OFFSET], phases: [[WRITE, COMMIT_OFFSET], [], []] },
   { name: "segments", data: "records", rule: "keep-records",
     text: "A log with several segments keeps all its records, and can be read from any offset.",
-    running: { rule: "read-whole-log", text: "A log with several segments can be read from any offset." },
+    running: { rule: "read-whole-log", occasion: "In a log with large batches", text: "A log with several segments can be read from any offset." },
     phases: [[{ do: "write", times: 60, records: 3, valueBytes: 200 }, { do: "write", times: 12, records: 3, valueBytes: 100_000 }],
       [...FETCH_IN_PLACES, WRITE], FETCH_IN_PLACES] },
   { name: "concurrent-writes", data: "records", rule: "keep-records",

@@ -12,6 +12,8 @@ export interface FaultFacts {
   expected: string;
   /** How long a correct broker may need to catch up. Without it, one response proves the fault, as it does on one node with `inCluster`. */
   wait?: "usual" | "long" | "inCluster";
+  /** Whether `found` only adds the version to the title. */
+  repeatsTitle?: boolean;
   /** Whether a lost transaction marker would explain it. */
   needsMarker?: boolean;
   /** Whether a request has failed, so that applications hear of it. */
@@ -38,6 +40,8 @@ export interface DurabilityStory extends FaultFacts {
   topics: Readonly<Record<string, string>>;
   /** The client whose versions kwire has sent. */
   client: string;
+  /** Begins the title if there was no restart. */
+  occasion?: string | undefined;
   /** Another check whose restarts the failure may need. */
   repeatWith?: string;
   /** The broker's last lines, if it didn't start again. */

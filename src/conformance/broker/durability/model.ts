@@ -294,7 +294,7 @@ export class LogModel {
     if (transaction?.state === "unknown") transaction.state = "committed";
     if (!transaction || transaction.state === "committed") return;
     fail({
-      title: `consumers get uncommitted records of ${this.#nameTransaction(transaction)}`,
+      title: `consumers get ${transaction.startLife === transaction.endLife ? "aborted" : "uncommitted"} records of ${this.#nameTransaction(transaction)}`,
       needsMarker: true,
       found: `Fetch with read_committed delivers offset ${offset}${this.place}.`,
       expected:

@@ -110,7 +110,8 @@ export function describeFault(error: unknown): FaultFacts {
   if (error instanceof DurabilityFault) return error.facts;
   if (!(error instanceof UseProblem)) throw error;
   const { api = "the broker", symptom, retry } = error.details;
-  if (!symptom || LIMIT_ERRORS.includes(findErrorCodeOf(error)!)) throw new NoVerdict(error.message);
+  if (!symptom || LIMIT_ERRORS.includes(findErrorCodeOf(error)!))
+    throw new NoVerdict(error.details.deniedCall ?? error.message);
   const found = `${error.message.charAt(0).toUpperCase()}${error.message.slice(1)}.`;
   if (isMissingTopic(error) && ["Metadata", "Fetch", "Produce"].includes(api))
     return { title: "a topic is gone", key: LOST, found, expected: "Kafka still has the topic.", wait: "usual" };
@@ -121,7 +122,14 @@ export function describeFault(error: unknown): FaultFacts {
   // Kafka calls that error retriable, but nothing that kwire sends is corrupt.
   const mayPass = retry !== undefined && findErrorCodeOf(error) !== errorCodes.CORRUPT_MESSAGE;
   const wait = symptom.kind === "unreachable" || hasTrait(findErrorCodeOf(error) ?? 0, "starting") ? "long" : "usual";
-  return { title, found, expected: "On Kafka, the request succeeds.", isRefusal: true, ...(mayPass && { wait }) };
+  return {
+    title,
+    found,
+    expected: "On Kafka, the request succeeds.",
+    isRefusal: true,
+    repeatsTitle: symptom.kind === "error" || symptom.kind === "closed",
+    ...(mayPass && { wait }),
+  };
 }
 
 /** The title for a topic that has changed its size. */

@@ -58,8 +58,8 @@ export class DurabilityPlay {
       if (steps.length > 0) await this.#readBack();
       if (life < this.#phases.length - 1) return;
       const { refusal } = this.#writing;
-      const reason = `After a restart, the broker refuses a producer that Kafka accepts: ${refusal}. Applications get an error, and must start a new producer`;
-      this.outcome = refusal ? { result: "note", reason } : { result: "pass" };
+      const reason = `Unlike Kafka, your broker refuses an earlier producer after a restart: ${refusal}`;
+      this.outcome = { result: "pass", ...(refusal && { reason }) };
     });
   }
 
@@ -121,6 +121,7 @@ export class DurabilityPlay {
       signals: this.plan.signals.slice(0, life),
       topics: this.#topics.names,
       client: profile.name,
+      occasion: this.plan.script.running?.occasion,
       ...(earlier && {
         steps: [tellRestart(earlier.signal), ...story],
         signals: [earlier.signal],

@@ -173,7 +173,10 @@ async function playControls(
 function judgeControl({ outcome }: DurabilityPlay): CheckOutcome | undefined {
   if (hasPassed(outcome!)) return undefined;
   if (outcome!.result !== "fail" || outcome!.crashes) return outcome;
-  return { result: "skipped", reason: `its steps fail even without load or a restart. ${outcome!.reason}` };
+  return {
+    result: "skipped",
+    reason: ["the steps fail even without load or a restart.", ...outcome!.story!.steps, outcome!.reason].join(" "),
+  };
 }
 
 /** If no record at all has survived a signal, its failures get one key. Whatever else they show follows from that. */

@@ -56,6 +56,10 @@ export interface DurabilityScript {
   duringStop?: readonly DurabilityStep[];
   /** Whether the steps after a restart come before any reading, as with a log that is only loaded on demand. */
   readsLast?: boolean;
+  /** If it also makes a check without restarts: its rule, its text, and how its failure's title begins. */
+  running?: { rule: string; text: string; occasion?: string };
+  /** Steps that lack what such a check is about, if that is neither volume nor concurrency. */
+  control?: readonly DurabilityStep[];
 }
 
 /** A script with a signal for each of its restarts. Without signals, its phases follow each other. */
@@ -105,7 +109,7 @@ export function makeControl(script: DurabilityScript): DurabilityScript {
     times: step.do === "create-topics" ? 1 : Math.min(step.times ?? 1, 2),
     ...("valueBytes" in step && { valueBytes: 10 }),
   });
-  return { phases: [listSteps(script).map(shrink)] };
+  return { phases: [script.control ?? listSteps(script).map(shrink)] };
 }
 
 /** Whether each record gets the offset after the one before: no marker and no other connection comes between. */

@@ -277,7 +277,10 @@ export class ImitatedClient {
     }
     if (errorCode === 0 || (isMember && hasTrait(errorCode, "joinsAgain"))) return errorCode;
     const { name = `error ${errorCode}`, retriable } = defaultCatalog().findError(errorCode) ?? {};
-    if (hasTrait(errorCode, "notAuthorized")) throw new UseProblem("skipped", `no permission: ${name}`);
+    if (hasTrait(errorCode, "notAuthorized"))
+      throw new UseProblem("skipped", `no permission: ${name}`, {
+        deniedCall: `${api} v${version} returns ${name} (${errorCode})`,
+      });
     const symptom = { kind: "error", error: name } as const;
     const isForgiven = !retriable && FORGIVEN_APIS.includes(api);
     if (isForgiven) this.doubt ??= blame(call, "unclear", `returns ${name} for a while`, { symptom });

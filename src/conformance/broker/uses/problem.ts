@@ -25,6 +25,8 @@ interface ProblemDetails extends Partial<UseCall> {
   symptom?: UseSymptom | undefined;
   /** The response that the client couldn't read, or has misread. */
   malformed?: MalformedBytes | undefined;
+  /** The request and its error, if that says that a permission is missing. */
+  deniedCall?: string;
   /** Suite 4 lacks this reason to stop, so there the use is unclear. */
   isNewStop?: boolean;
   /** Why a client would try again: it waits for the broker to get ready, or opens another connection. */

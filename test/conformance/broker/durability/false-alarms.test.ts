@@ -206,7 +206,7 @@ test("a check is skipped if its steps fail without a restart too", async () => {
     Object.assign(entry, { abortedTransactions: [] }),
   );
   expect(await runVirtually("kill/later-abort", new VirtualProcess([], [fault]))).toMatchObject({
-    others: [expect.stringMatching(/^skipped .* its steps fail even without load or a restart/)],
+    others: [expect.stringMatching(/^skipped .* the steps fail even without load or a restart/)],
     restartCount: 0,
   });
 });

@@ -165,7 +165,7 @@ describe("read_committed", () => {
     ["committed", "skipped", "consumers miss committed records"],
     ["committed", "held back", "get no further"],
     ["aborted", "skipped", "ok"],
-    ["aborted", "delivered", "uncommitted records of a transaction that had ended"],
+    ["aborted", "delivered", "aborted records of a transaction that had ended"],
     ["aborted", "held back", "get no further"],
     ["open", "held back", "ok"],
     ["open", "delivered", "uncommitted records of a transaction that was open"],

@@ -17,6 +17,9 @@ import { askForConsent, describeLeftOut } from "./consent.ts";
 import { listOutputLines } from "./process-text.ts";
 import { countCells } from "./uses-text.ts";
 
+/** A broker is unlikely to have these. */
+const OWN_FLAGS = ["--allow-changes", "--suite", "--skip", "--baseline", "--update-baseline", "--junit"];
+
 /** Runs `kwire test broker`. */
 export async function testBroker(
   terminal: Terminal,
@@ -26,6 +29,10 @@ export async function testBroker(
 ): Promise<void> {
   const flags = { ...givenFlags };
   const suiteChoice = chooseSuite(flags, LATEST_BROKER_SUITE);
+  if (flags.testWords?.at(-1) === "--" && program.length === 0)
+    throw wrongUsage("expected the broker's command after --");
+  const misplacedFlag = program.find((word) => OWN_FLAGS.includes(word));
+  if (misplacedFlag) terminal.warn(`your broker gets ${misplacedFlag}. If that is for kwire, put it before --`);
   const to = flags.to ?? argument;
   let target: BrokerTarget | undefined;
   const readTarget = (): BrokerTarget => {
@@ -41,7 +48,7 @@ export async function testBroker(
     flags.write = await askForConsent(terminal, to ?? endpoint.text);
   }
   report.onWait = (what, seconds) => {
-    const status = `Waiting for your broker to ${what}: ${seconds} s`;
+    const status = `Waiting for your broker at ${report.address} to ${what}: ${seconds} s`;
     if (!terminal.showStatus(status) && seconds % 10 === 5) terminal.note(status);
   };
   report.onUsesDone = () => {

@@ -14,7 +14,7 @@ import { CONTROLLER, describeMissingApis, formatNotes } from "./broker-text.ts";
 import { listHints } from "./cause-text.ts";
 import { describeLeftOut } from "./consent.ts";
 import { failureText } from "./failure-text.ts";
-import { listProcessCaveats, summarizeCrash } from "./process-text.ts";
+import { listProcessCaveats, listUnplayed, summarizeCrash } from "./process-text.ts";
 import { describeSurvival } from "./survival-text.ts";
 
 const ROWS: Readonly<Record<string, string>> = {
@@ -55,6 +55,7 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
     opening: leftOut && wrap(leftOut, columns),
     table: uses.length > 0 ? ofUses : ofLevels,
     caption: uses.length > 0 ? `kwire imitated these libraries.${legend}` : undefined,
+    hasGaps: listUnplayed(report).length > 0,
     belowTable: describeSurvival(report),
     entries: causes.map((cause) => toEntry(cause, columns)),
     caveats: caveats.filter((caveat): caveat is string => Boolean(caveat)),

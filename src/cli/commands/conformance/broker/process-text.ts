@@ -22,25 +22,27 @@ const SHOWN_REQUESTS = 3;
 /** Joins words with commas and "and". */
 export const joinWords = (words: readonly string[]): string => new Intl.ListFormat("en-GB").format(words);
 
-/** Returns the sentences on restarts, and on durability checks that couldn't run. */
-export function listProcessCaveats({ checks, crashCount, ignoresSigterm, error }: BrokerReport): string[] {
-  const unplayed = checks.filter(
-    ({ id, result, isIntended, needsConsent, blockedBy, preparation }) =>
-      id.startsWith("durability/") &&
-      result === "skipped" &&
-      !(isIntended || needsConsent || blockedBy || preparation || error),
+/** Returns the skipped durability checks that no entry accounts for. */
+export function listUnplayed({ checks, error }: BrokerReport): BrokerEntry[] {
+  const isAccountedFor = ({ isIntended, needsConsent, blockedBy, preparation }: BrokerEntry): boolean =>
+    Boolean(isIntended || needsConsent || blockedBy || preparation || error);
+  return checks.filter(
+    (check) => check.id.startsWith("durability/") && check.result === "skipped" && !isAccountedFor(check),
   );
-  const hasNote = checks.some(({ id, result }) => id.startsWith("durability/") && result === "note");
-  // Without an entry, nothing else shows the fault that is in their way.
-  const example = checks.some(({ result }) => result === "fail")
-    ? ", whose steps it couldn't play."
-    : `, such as ${unplayed[0]?.id}: ${unplayed[0]?.reason}`;
+}
+
+/** Returns the sentences on restarts, and on durability checks that couldn't run. */
+export function listProcessCaveats(report: BrokerReport): string[] {
+  const { checks, crashCount, ignoresSigterm } = report;
+  const unplayed = listUnplayed(report);
+  const refusal = checks.find(({ id, result, reason }) => id.startsWith("durability/") && result === "pass" && reason);
   const caveats = [
-    hasNote && "Unlike Kafka, your broker refuses some producers after a restart.",
+    refusal !== undefined && `${refusal.reason}.`,
     crashCount > 0 &&
-      `Your broker crashed ${crashCount === 1 ? "once" : `${crashCount} times`}. kwire repeated the checks that a crash interrupted.`,
+      `Your broker crashed ${crashCount === 1 ? "once" : `${crashCount} times`}. After each crash, kwire repeated the checks to find its cause.`,
     ignoresSigterm && "Your broker didn't exit after SIGTERM, so kwire sent SIGKILL.",
-    unplayed.length > 0 && `kwire skipped ${counted(unplayed.length, "durability check")}${example}`,
+    unplayed.length > 0 &&
+      `kwire had to skip ${counted(unplayed.length, "durability check")}, such as ${unplayed[0]!.id}.`,
   ];
   return caveats.filter((caveat) => caveat !== false);
 }

@@ -37,7 +37,6 @@ export function describeSurvival({ checks, options }: BrokerReport): string | un
   return sentences.length > 0 ? `${sentences.join(" ")} This tests neither fsync nor replication.` : undefined;
 }
 
-/** After a note, a new producer has done the rest of the steps. */
 function readFinding(check: BrokerEntry | undefined): Sighting["finding"] {
   if (check?.result === "pass") return "kept";
   return check?.story?.signals.length && check.story.key !== IGNORES_SIGTERM ? "failed" : "untested";

@@ -56,7 +56,7 @@ export function formatOverview(
 
 function formatResult(
   { checks, scope, error }: SuiteReport,
-  { subject, entries, table, opening, lostCount = 0 }: Overview,
+  { subject, entries, table, opening, hasGaps, lostCount = 0 }: Overview,
 ): string[] {
   const knownCount = checks.filter((check) => hasFailed(check) && check.isKnown).length;
   const { pass, note, fail, timeout, absent, skipped } = countResults(
@@ -74,7 +74,7 @@ function formatResult(
     absent > 0 && `${absent} not applicable`,
   ];
   const problems = checks.filter(({ isProblem }) => isProblem);
-  const isPartial = Boolean(error || opening);
+  const isPartial = Boolean(error || opening || hasGaps);
   let answer = `has no ${knownCount > 0 ? "new " : ""}failure${isPartial ? " in the checks that ran" : ""}`;
   if (skipped + absent === checks.length) answer = "wasn't checked";
   else if (problems.length > 0) answer = problems.some(hasFailed) ? "has failed" : "wasn't checked completely";

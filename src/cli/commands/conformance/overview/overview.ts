@@ -30,6 +30,8 @@ export interface Overview {
   opening?: string | undefined;
   /** How many checks of the baseline no longer pass. Those that couldn't run have no entry. */
   lostCount?: number;
+  /** Whether faults that have no entry kept checks from running. */
+  hasGaps?: boolean;
   table: PlacedCheck[];
   caption?: string | undefined;
   /** A result that the table has no place for. */
