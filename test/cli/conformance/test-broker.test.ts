@@ -217,3 +217,15 @@ test("an entry names the encoder's mistake", async () => {
         lacks Groups, an array after ErrorCode."
   `);
 });
+
+test.each([
+  [
+    "./broker --data d",
+    "expected -- before the broker's command:\n  kwire test broker 127.0.0.1:19092 -- ./broker --data d",
+  ],
+  ["--", "expected the broker's command after --"],
+  ["--alow-changes -- ./broker", "Did you mean --allow-changes?"],
+])("the words %j after a broker's address are a wrong call", async (words, message) => {
+  const { stderr } = await kwire(["test", "broker", "127.0.0.1:19092", ...words.split(" ")]);
+  expect(stderr).toContain(message);
+});

@@ -29,7 +29,11 @@ const WRITE_BY_T = { do: "write", by: "T" } as const;
 const COMMIT = { do: "commit", by: "T" } as const;
 const ABORT = { do: "abort", by: "T" } as const;
 const LIST_OFFSETS = { do: "list-offsets" } as const;
-const FETCH_IN_PLACES = [30, 88, 95].map((percent): DurabilityStep => ({ do: "fetch", percent }));
+const RETRY_BOTH = [
+  { do: "retry", by: "A" },
+  { do: "retry", by: "B" },
+] as const;
+const FETCH_IN_PLACES = [30, 77, 90].map((percent): DurabilityStep => ({ do: "fetch", percent }));
 
 // biome-ignore format: a table
 /** The simplest come first, because a report shows the first check that fails in a way. */
@@ -90,7 +94,7 @@ const CASES: readonly DurabilityCase[] = [
     text: "A topic that is deleted and created again only knows a producer's new batches.",
     running: { rule: "keep-topics-deleted", occasion: "After a topic is created again", text: "A topic that is deleted and created again stores an earlier producer's first batch." },
     control: [{ do: "write", by: "A" }, { do: "delete-topic" }, { do: "create-topic" }, { do: "write", by: "B" }],
-    phases: [[{ do: "write", by: "A" }, { do: "delete-topic" }, { do: "create-topic" }, { do: "write", by: "A" }], [{ do: "write", by: "A" }], []] },
+    phases: [[{ do: "write", by: "A" }, { do: "delete-topic" }, { do: "create-topic" }, { do: "write", by: "A" }], [{ do: "fetch", percent: 0 }, { do: "write", by: "A" }], []] },
   { name: "deleted-commits", data: "deletions", rule: "keep-topics-deleted",
     text: "A topic that is deleted and created again has no committed offsets.",
     phases: [[WRITE, COMMIT_OFFSET, { do: "delete-topic" }, { do: "create-topic" }, WRITE], [], []] },
@@ -102,7 +106,7 @@ const CASES: readonly DurabilityCase[] = [
     phases: [[WRITE, WRITE, { do: "delete-records", percent: 100 }], [WRITE], []] },
   { name: "ended-transactions", data: "transactions", rule: "keep-transaction-results",
     text: "With read_committed, committed records stay visible, and aborted ones stay hidden.",
-    phases: [[WRITE_BY_T, ABORT, WRITE_BY_T, COMMIT], [WRITE, WRITE_BY_T, ABORT], [WRITE]] },
+    phases: [[{ ...WRITE_BY_T, times: 2 }, ABORT, { ...WRITE_BY_T, times: 2 }, COMMIT], [WRITE, WRITE_BY_T, ABORT], [WRITE]] },
   { name: "two-topics", data: "transactions", rule: "keep-transaction-results",
     text: "A transaction on two topics keeps its result in both.",
     phases: [[WRITE, WRITE_BY_T, { ...WRITE_BY_T, at: "b0" }, ABORT], [WRITE_BY_T, { ...WRITE_BY_T, at: "b0" }, COMMIT], []] },
@@ -127,6 +131,9 @@ const CASES: readonly DurabilityCase[] = [
   { name: "pending-offsets", data: "transactions", rule: "keep-open-transactions",
     text: "The offsets of an open transaction only count once it is committed.",
     phases: [[WRITE_BY_T, { do: "write", by: "S" }, { do: "commit-offset", by: "T" }], [COMMIT, { do: "start", by: "S" }], []] },
+  { name: "epochs", data: "transactions", rule: "keep-fencing",
+    text: "Each new producer of a transactional ID gets a higher epoch, even if none has written.",
+    phases: [[WRITE, { do: "start", by: "T" }, { do: "start", by: "T" }], [{ do: "start", by: "T" }], [{ do: "start", by: "T" }]] },
   { name: "fenced-producer", data: "transactions", rule: "keep-fencing",
     text: "A new producer fences the earlier one with its transactional ID.",
     phases: [[WRITE_BY_T, COMMIT], [{ do: "start", by: "T" }, WRITE_BY_T, { do: "commit-fenced", by: "T" }], [{ do: "commit-fenced", by: "T" }, ABORT]] },
@@ -138,14 +145,17 @@ const CASES: readonly DurabilityCase[] = [
     duringStop: [{ do: "write", valueBytes: 2000 }, WRITE], phases: [[WRITE], [WRITE], [WRITE]] },
   { name: "busy-producer", data: "producers", rule: "keep-sequences",
     text: "If the stop interrupts an idempotent producer, its retry leaves the batch in the log once.",
-    duringStop: [{ do: "write", by: "A" }], phases: [[{ do: "write", by: "A" }], [{ do: "retry", by: "A" }], [{ do: "retry", by: "A" }]] },
+    duringStop: [{ do: "write", by: "A" }],
+    // Whether A's last batch is stored depends on the timing. With B, a broker that forgets sequences fails each time.
+    phases: [[{ do: "write", by: "B" }, { do: "write", by: "A" }], RETRY_BOTH, RETRY_BOTH] },
   { name: "busy-committer", data: "commits", rule: "keep-commits",
     text: "Offsets that are committed while the broker stops are kept too.",
     duringStop: [COMMIT_OFFSET], phases: [[WRITE, COMMIT_OFFSET], [], []] },
   { name: "segments", data: "records", rule: "keep-records",
     text: "A log with several segments keeps all its records, and can be read from any offset.",
     running: { rule: "read-whole-log", occasion: "In a log with large batches", text: "A log with several segments can be read from any offset." },
-    phases: [[{ do: "write", times: 60, records: 3, valueBytes: 200 }, { do: "write", times: 12, records: 3, valueBytes: 100_000 }],
+    // The segments begin below and above offset 100, so their order as text is wrong.
+    phases: [[{ do: "write", times: 25, records: 3, valueBytes: 200 }, { do: "write", times: 12, records: 3, valueBytes: 100_000 }],
       [...FETCH_IN_PLACES, WRITE], FETCH_IN_PLACES] },
   { name: "concurrent-writes", data: "records", rule: "keep-records",
     text: "Records from several connections keep their offsets.",

@@ -54,3 +54,5 @@ export const LOST = "lost";
 export const KEEPS_NOTHING = "keeps nothing";
 /** The key of a broker that SIGTERM doesn't end. That says nothing about its data. */
 export const IGNORES_SIGTERM = "ignores SIGTERM";
+/** The title and the key for a log that goes on at an offset that is taken. */
+export const REUSED_OFFSET = "two records get the same offset";

@@ -1,6 +1,6 @@
 /** The model that judges all durability checks. It knows what the broker has confirmed, and what that obliges it to return. @module */
 
-import { DurabilityFault, type FaultFacts, LOST } from "./fault.ts";
+import { DurabilityFault, type FaultFacts, LOST, REUSED_OFFSET } from "./fault.ts";
 import type { WrittenContent } from "./records.ts";
 
 /** A transaction. If a commit fails, its result is unknown until a reader sees it. */
@@ -118,8 +118,8 @@ export class LogModel {
         title:
           this.startOffset === endBefore && endBefore > 0
             ? "an emptied log gives out its old offsets again"
-            : "two records get the same offset",
-        found: `Produce returns offset ${baseOffset}${this.place} for a new record, but the log had reached offset ${this.endOffset - 1}.`,
+            : REUSED_OFFSET,
+        found: `Produce returns offset ${baseOffset}${this.place} for a new record, but the offsets up to ${this.endOffset - 1} are taken.`,
         expected: "Kafka never gives out an offset twice.",
       });
     for (const [index, record] of batch.entries()) this.#place(record, baseOffset + index);

@@ -2,7 +2,7 @@
 
 import { errorCodes } from "../../../core/messages/index.ts";
 import type { DurabilityClient, FetchWish } from "./client.ts";
-import { DurabilityFault } from "./fault.ts";
+import { DurabilityFault, REUSED_OFFSET } from "./fault.ts";
 import { findErrorCodeOf } from "./patience.ts";
 import { findChangedField } from "./records.ts";
 import type { Scene, ScenePartition } from "./scene.ts";
@@ -85,7 +85,22 @@ function fetchOnce(
       highWatermark,
       lastStableOffset: Number(entry.lastStableOffset),
     });
+    if (records.length > 0 && highWatermark < nextOffset)
+      rejectLowWatermark(scene, `offset ${nextOffset - 1}${log.place}`, highWatermark);
     return nextOffset > fetchOffset && nextOffset < Math.max(highWatermark, log.endOffset) ? nextOffset : undefined;
+  });
+}
+
+/** A wrong end of the log would also show in Produce, ListOffsets and the last stable offset. This names it once. */
+function rejectLowWatermark({ context, life }: Scene, lastOffset: string, highWatermark: number): void {
+  context.hasLowWatermarks ||= life === 0;
+  if (context.hasLowWatermarks) return;
+  throw new DurabilityFault({
+    title: "a log ends before its last records",
+    key: REUSED_OFFSET,
+    found: `Fetch returns ${lastOffset}, but the high watermark is ${highWatermark}.`,
+    expected: "Kafka's is after the last record.",
+    wait: "usual",
   });
 }
 

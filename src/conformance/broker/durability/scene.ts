@@ -19,6 +19,8 @@ export interface DurabilityContext {
   topicChanges: TurnQueue;
   /** Gets what the checks leave in the broker. */
   allTraces: Traces[];
+  /** Whether a high watermark was too low even without a restart. Other checks report that. */
+  hasLowWatermarks?: boolean;
   /** Starts the names of the topics and groups. */
   prefix: string;
 }

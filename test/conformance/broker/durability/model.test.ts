@@ -179,7 +179,7 @@ describe("read_committed", () => {
     const { log, first, second } = makeLog("unknown");
     expect(fetchAll(log, [isVisible ? first : null, second], OPTIONS)).toBe("ok");
     expect(fetchAll(log, [isVisible ? null : first, second], OPTIONS)).toContain(
-      isVisible ? "miss committed" : "get uncommitted",
+      isVisible ? "miss committed" : "get aborted",
     );
   });
 });

@@ -68,6 +68,23 @@ export const STORAGE_BUGS: Readonly<Record<string, StorageBug>> = {
   "concurrent-creations-fail": failOverlaps("CreateTopics"),
   "concurrent-commits-fail": failOverlaps("OffsetCommit"),
 
+  "sequences-outlive-topic": {
+    plant({ topics, script }) {
+      const firstLogs = new Map<string, ScriptedLog>();
+      script.before("Produce", "each", () => {
+        for (const [
+          name,
+          {
+            partitions: [log],
+          },
+        ] of topics) {
+          const firstLog = firstLogs.get(name) ?? log!;
+          firstLogs.set(name, firstLog);
+          if (firstLog !== log) log!.findOriginal = (batch) => firstLog.findOriginal(batch);
+        }
+      });
+    },
+  },
   "keeps-nothing": { load: () => [] },
   "deleted-topic-returns": dropEntries("topic-deletion"),
   "new-topic-id": editEntries("topic", () => ({ topicId: newTopicId() })),
