@@ -53,7 +53,7 @@ export function describeCrash(crash: BrokerCrash): string {
 /** Returns the result of `manners/stays-up`. If other checks fail for all crashes, it waits for those. */
 export function judgeStayingUp(
   crashes: readonly BrokerCrash[] | undefined,
-  hasEndedEarly: boolean,
+  isIncomplete: boolean,
 ): {
   blockedBy?: string;
   result: "pass" | "fail" | "absent" | "skipped";
@@ -63,7 +63,7 @@ export function judgeStayingUp(
   if (!crashes) return NEEDS_COMMAND;
   const unexplained = listUnexplained(crashes);
   if (unexplained[0]) return { result: "fail", reason: describeCrash(unexplained[0]), crashes: unexplained };
-  if (hasEndedEarly) return { result: "skipped", reason: "the run ended early" };
+  if (isIncomplete) return { result: "skipped", reason: "it needs other checks that run to their end" };
   const blockedBy = crashes.find(({ blamedId }) => blamedId)?.blamedId;
   return blockedBy ? { result: "skipped", reason: `${blockedBy} failed`, blockedBy } : { result: "pass" };
 }
