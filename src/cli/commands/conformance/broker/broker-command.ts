@@ -2,6 +2,7 @@ import { BrokerReport, describeUncheckedRules, LATEST_BROKER_SUITE } from "../..
 import { requireMatches, selectChecks, splitPatterns } from "../../../../conformance/shared/index.ts";
 import { KwireError } from "../../../../core/error/index.ts";
 import type { BrokerTarget } from "../../../../live/client/index.ts";
+import { limitHeap } from "../../../io/limit-heap.ts";
 import { formatMistakes } from "../../../io/mistakes-text.ts";
 import type { Terminal } from "../../../io/terminal.ts";
 import { targetOfFlags } from "../../send/flag-target.ts";
@@ -47,6 +48,7 @@ export async function testBroker(
     const { endpoint } = readTarget();
     flags.write = await askForConsent(terminal, to ?? endpoint.text);
   }
+  limitHeap();
   report.onWait = (what, seconds) => {
     const status = `Waiting for your broker at ${report.address} to ${what}: ${seconds} s`;
     if (!terminal.showStatus(status) && seconds % 10 === 5) terminal.note(status);
