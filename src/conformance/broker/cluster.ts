@@ -73,6 +73,7 @@ export class Cluster {
   readonly #signal: AbortSignal | undefined;
   #brokers = new Map<number, Endpoint>();
   #controllerId = -1;
+  #expectsController = true;
   /** The replicas of partition 0 of each topic, with the leader first. */
   readonly #replicas = new Map<string, number[]>();
   readonly #topicsWithExtraPartitions = new Set<string>();
@@ -177,6 +178,18 @@ export class Cluster {
       }
     }
     return undefined;
+  }
+
+  /** A broker that has just started may respond before it has elected a controller. Once a wait is in vain, kwire waits no more. */
+  async awaitController(): Promise<void> {
+    const endTime = Date.now() + this.#links.target.timeoutMs;
+    while (this.#expectsController && !this.#signal?.aborted) {
+      const metadata = await this.#links.ask("Metadata", { topics: [] }).catch(() => undefined);
+      const { brokers = [], controllerId = brokers[0]?.nodeId } = metadata ?? {};
+      if (brokers.some(({ nodeId }: Body) => nodeId === controllerId)) return;
+      this.#expectsController = metadata !== undefined && Date.now() < endTime;
+      await sleep(100);
+    }
   }
 
   /** Returns the address of another node that responds, if one does. */

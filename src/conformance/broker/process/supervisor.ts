@@ -17,11 +17,11 @@ export class Supervisor {
   /** Why the broker can't be started again. */
   failure: KwireError | undefined;
   readonly #links: Links;
-  readonly #onRestart: () => void;
+  readonly #onRestart: () => Promise<void>;
   #inspection: Promise<void> | undefined;
 
   /** @param onRestart forgets what the run knows of the broker */
-  constructor(broker: ManagedBroker, links: Links, onRestart: () => void) {
+  constructor(broker: ManagedBroker, links: Links, onRestart: () => Promise<void>) {
     this.broker = broker;
     this.#links = links;
     this.#onRestart = onRestart;
@@ -63,7 +63,7 @@ export class Supervisor {
       this.restartCount++;
       this.#links.close();
       this.#links.recent.noteSurvival();
-      this.#onRestart();
+      await this.#onRestart();
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;
       this.failure = error;

@@ -146,3 +146,19 @@ test.each([
   });
   expect((await runVirtually("kill/records", broker)).checks).toMatchObject([{ result }]);
 });
+
+test("a broker may respond before it has elected a controller", async () => {
+  const isElecting = () => broker.hasRestartedWithin(3000);
+  const broker: VirtualProcess = new VirtualProcess(
+    [],
+    [
+      editResponses("Metadata", "", (response) => isElecting() && Object.assign(response, { controllerId: -1 })),
+      editResponses(
+        "CreateTopics",
+        "topics",
+        (topic) => isElecting() && Object.assign(topic, { errorCode: errorCodes.NOT_CONTROLLER }),
+      ),
+    ],
+  );
+  expect((await runVirtually("kill/new-topic", broker)).passed).toEqual(["kill/new-topic"]);
+});
