@@ -19,8 +19,12 @@ function project(name: string, options: object) {
       // A busy machine takes its time.
       testTimeout: 180_000,
       hookTimeout: 180_000,
-      // This saves compiling the source again for each process.
-      env: { NODE_COMPILE_CACHE: `${import.meta.dirname}/.cache/compiled` },
+      env: {
+        // This saves compiling the source again for each process.
+        NODE_COMPILE_CACHE: `${import.meta.dirname}/.cache/compiled`,
+        // Expected texts link to `kwire serve`, whether or not package.json has a home page.
+        KWIRE_URL: "",
+      },
       ...options,
     },
   };

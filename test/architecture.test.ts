@@ -134,7 +134,8 @@ const PORTABLE = Object.keys(LAYERS);
 /** The folders that need Node, and the others of them that each may import. All may import the folders above. */
 const LIVE: Record<string, readonly string[]> = {
   net: [],
-  faults: [],
+  package: [],
+  faults: ["package"],
   client: ["net"],
   cluster: ["net", "client"],
   verdict: ["net", "faults", "cluster"],
@@ -146,7 +147,7 @@ const LIVE: Record<string, readonly string[]> = {
   registry: ["net", "client"],
   "conformance/shared": ["process"],
   "conformance/cluster": ["conformance/shared", "faults"],
-  "conformance/client": ["conformance/shared", "conformance/cluster", "faults", "record"],
+  "conformance/client": ["conformance/shared", "conformance/cluster", "faults", "record", "package"],
   "conformance/codec": ["conformance/shared"],
   "conformance/broker": ["conformance/shared", "net", "client", "process"],
   "conformance/rule-checks.ts": ["conformance/broker", "conformance/client"],

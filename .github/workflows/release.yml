@@ -33,17 +33,19 @@ jobs:
             echo "::error::expected the tag v$version, got $GITHUB_REF_NAME"
             exit 1
           fi
-      - run: npm ci
-      - name: Name this repository in package.json, as provenance requires
-        run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
-      - name: Make the links of README.md absolute, because the package doesn't have the files
+      - name: Check that package.json has both addresses
         run: |
-          repository="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
-          sed -i -E \
-            -e "s#(!\[[^]]*\]\()([^):]+\))#\1$repository/raw/$GITHUB_REF_NAME/\2#g" \
-            -e "s#(\]\()([^):]+\))#\1$repository/blob/$GITHUB_REF_NAME/\2#g" README.md
-      - name: Build the package, then remove the fields that only development needs
+          if ! jq -e '.repository and .homepage' package.json; then
+            echo "::error::expected repository and homepage in package.json. See CONTRIBUTING.md."
+            exit 1
+          fi
+      - run: npm run package
+      # The first version is published by hand.
+      - name: Publish the tarball, unless npm has this version
         run: |
-          npm run prepack
-          npm pkg delete workspaces scripts allowScripts devDependencies overrides
-      - run: npm publish --provenance --access public
+          version=${GITHUB_REF_NAME#v}
+          if [ "$(npm view "kafka-wire@$version" version 2>/dev/null)" = "$version" ]; then
+            echo "::notice::npm already has kafka-wire@$version"
+          else
+            npm publish "./kafka-wire-$version.tgz" --provenance --access public
+          fi

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { Command } from "commander";
 import { expandStars } from "./io/expand-stars.ts";
+import { usePackagedExamples } from "./io/packaged-examples.ts";
 import type { Terminal } from "./io/terminal.ts";
 import { wrapHelp } from "./io/wrap-help.ts";
 
@@ -75,6 +76,7 @@ export async function createProgram(terminal: Terminal, name: string | undefined
     .addHelpText("after", EXAMPLES)
     .exitOverride()
     .hook("preAction", (_program, command) => expandStars(command))
+    .hook("preAction", (_program, command) => usePackagedExamples(command, terminal))
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .configureOutput({
       // Commander wraps its own part, and writes the added text separately.

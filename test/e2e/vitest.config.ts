@@ -52,8 +52,12 @@ function project(name: string, options: object) {
       hookTimeout: 10 * MINUTE_MS,
       // The default of one second would test how busy the machine is.
       expect: { poll: { timeout: MINUTE_MS / 2 } },
-      // This saves compiling the source again for each process.
-      env: { NODE_COMPILE_CACHE: `${ROOT}.cache/compiled` },
+      env: {
+        // This saves compiling the source again for each process.
+        NODE_COMPILE_CACHE: `${ROOT}.cache/compiled`,
+        // Expected texts link to `kwire serve`, whether or not package.json has a home page.
+        KWIRE_URL: "",
+      },
       ...NATIVE_SOURCE,
       ...options,
     },

@@ -1,7 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../lib/library/module.ts";
+import { project } from "../lib/project.ts";
 import { type ListedPage, PAGES } from "./contents.ts";
+import { fillAddresses } from "./fill-addresses.ts";
 import { type RenderedPage, renderPage } from "./render-page.ts";
 
 /** A page of the manual, with its content. */
@@ -11,6 +13,6 @@ export interface ManualPage extends ListedPage, RenderedPage {
 
 /** The pages of the manual, in the order of its contents. */
 export const manual: readonly ManualPage[] = PAGES.map((page) => {
-  const markdown = readFileSync(join(ROOT, page.file), "utf8");
+  const markdown = fillAddresses(readFileSync(join(ROOT, page.file), "utf8"), project);
   return { ...page, markdown, ...renderPage(markdown, page.file, "../../") };
 });

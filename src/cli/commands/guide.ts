@@ -7,7 +7,7 @@ import {
   type ProtocolRule,
 } from "../../core/rules/index.ts";
 import { guideFacts, limitsText } from "../../inspect/render/index.ts";
-import { SERVED_SITE } from "../io/served-site.ts";
+import { findLinkedSite } from "../io/served-site.ts";
 import { style, UNBROKEN } from "../io/style.ts";
 import { table } from "../io/table.ts";
 import { prose } from "../io/wrap.ts";
@@ -37,10 +37,11 @@ function statesText({ columns, rows }: NonNullable<ApiGuide["states"]>): string 
 /** Writes rules under the side that must follow them. With details, each has its effect and its sources. */
 export function formatRules(rules: readonly ProtocolRule[], hasDetails: boolean, api = ""): string {
   const guides = new Set(rules.flatMap(({ guide }) => guide?.split("#")[0] ?? []));
-  const links = [...guides].map((guide) => `  ${SERVED_SITE}${guide}\n`).join("");
+  const { root, hint } = findLinkedSite();
+  const links = [...guides].map((guide) => `  ${root}${guide}\n`).join("");
   return groupByReader(api, rules)
     .map((group) => `${style("bold", group.label)}\n\n${formatRuleList(group.rules, hasDetails)}`)
-    .concat(links ? `${style("bold", "Guides")} (run kwire serve)\n${links}` : [])
+    .concat(links ? `${style("bold", "Guides")}${hint}\n${links}` : [])
     .concat(hasDetails && rules.length > 0 ? formatSourceLinks(rules) : [])
     .join("\n");
 }

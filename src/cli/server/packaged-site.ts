@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import type { RequestListener } from "node:http";
-import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
+import { findPackagePath } from "../../live/package/index.ts";
 import { readSiteArchive } from "./site-archive.ts";
 import { readSiteFolder } from "./site-folder.ts";
 import { siteListener } from "./site-listener.ts";
@@ -18,15 +18,11 @@ export function packagedSite(): RequestListener {
  * Returns the files of the package's site by their paths. In a checkout, `npm start` leaves them in a folder.
  * @throws KwireError if its archive is missing or damaged
  */
-export function readPackagedSite(root: string = findPackage()): Map<string, Uint8Array> {
+export function readPackagedSite(root: string = findPackagePath()): Map<string, Uint8Array> {
   const archive = join(root, "dist/site.bin");
   const folder = join(root, "site/dist");
   // A build writes the service worker last.
   return !existsSync(archive) && existsSync(join(folder, "sw.js")) ? readSiteFolder(folder) : readSiteArchive(archive);
-}
-
-function findPackage(): string {
-  return dirname(createRequire(import.meta.url).resolve("kafka-wire/package.json"));
 }
 
 /** Opens a page. A machine without a browser isn't an error: the link is on the screen. */

@@ -1,5 +1,6 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { getRule } from "../../core/rules/index.ts";
+import { readManifest } from "../../live/package/index.ts";
 import {
   AdapterReport,
   addMistakes,
@@ -109,6 +110,7 @@ export class ClientReport extends AdapterReport<ClientEntry> {
     return save?.(
       `${entry.id}.md`,
       formatBugReport(entry, {
+        manifest: readManifest(),
         library: run.library,
         adapterCommand,
         timeoutMs,

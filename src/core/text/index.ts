@@ -4,4 +4,5 @@ export { delay, duration, formatMs } from "./durations.ts";
 export { escapeCharacter, escapeHidden, HIDDEN_CHARACTER } from "./hidden-characters.ts";
 export { capital, describeHits, listed, named, quoted } from "./names.ts";
 export { amount, amountOf, counted, grouped, rate, times } from "./numbers.ts";
+export { type AddressKeys, formatInstallCommand, type ProjectAddresses, parseAddresses } from "./project-addresses.ts";
 export { compileWildcard } from "./wildcard.ts";

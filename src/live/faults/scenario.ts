@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { didYouMean, KwireError } from "../../core/error/index.ts";
+import { findPackagePath } from "../package/index.ts";
 import { parseRule } from "./parse-rule.ts";
 
 const EXTENSION = ".rules";
@@ -59,7 +59,7 @@ function isOwnFile(name: string): boolean {
 }
 
 function shippedFolder(): string {
-  return join(dirname(createRequire(import.meta.url).resolve("kafka-wire/package.json")), "scenarios");
+  return findPackagePath("scenarios");
 }
 
 function readText(path: string): string {

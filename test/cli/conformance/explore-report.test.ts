@@ -14,9 +14,13 @@ test("a loss is shrunk, and saved as a case file and a bug report", async () => 
     .filter((name) => /\.(?:md|case)$/.test(name))
     .map((name) => readFileSync(`${saved}/${name}`, "utf8"));
   const output = [formatRun(run), ...texts, ...names, ""].join("\n");
-  await expect(
-    output.replaceAll(saved, "FOLDER").replace(/kwire \d\S+ found/, "kwire VERSION found"),
-  ).toMatchFileSnapshot("golden/explore-loss.txt");
+  // bug-report.test.ts checks the parts that depend on package.json.
+  const stable = output
+    .replaceAll(saved, "FOLDER")
+    .replace(/kwire \d\S+ found/, "kwire VERSION found")
+    .replace(/^The rule \[(\S+)\]\(\S+\)/m, "The rule $1")
+    .replace(/^\S+ needs Node .*?(?=\n\nIn an empty folder)/ms, "INSTALLATION");
+  await expect(stable).toMatchFileSnapshot("golden/explore-loss.txt");
 });
 
 test("a known loss and a note don't fail the run", async () => {

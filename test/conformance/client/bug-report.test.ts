@@ -38,7 +38,14 @@ const printLibrary = (changes: object = {}): Step => print({ event: "library", .
 
 function format(entry: Partial<ClientEntry>, facts: Partial<RunFacts> = {}): string {
   const whole = { check: makeCheck({}), result: "fail", ruleId: "resume-after-fault", ...entry } as ClientEntry;
-  return formatBugReport(whole, { library: LIBRARY, adapterCommand: [], timeoutMs: 30_000, steps: [], ...facts });
+  return formatBugReport(whole, {
+    manifest: { version: "1.2.3" },
+    library: LIBRARY,
+    adapterCommand: [],
+    timeoutMs: 30_000,
+    steps: [],
+    ...facts,
+  });
 }
 
 /** Returns the reason, and the steps of the diagram with their marks. */
@@ -162,6 +169,31 @@ test("a changed adapter must be attached, and another version must be installed"
   expect(format({}, { adapterCommand, library: { ...LIBRARY, version: "2.2" } })).toContain(
     "Install `kafkajs 2.2` instead",
   );
+});
+
+test.each([
+  [["python3", "tools/adapter.py", "--acks=1"], "python3 tools/adapter.py --acks=1"],
+  [["/srv/jo/My Projects/adapter"], "./adapter"],
+  [[join(process.env.PATH!.split(delimiter)[0]!, "node"), join(process.cwd(), "a.mjs")], "node ./a.mjs"],
+  [
+    ["./adapter", "--config=/srv/jo/a.json", "it's $HOME", ""],
+    String.raw`./adapter --config=./a.json 'it'\''s $HOME' ''`,
+  ],
+])("the report has the command of your own adapter, without your folders: %j", (adapterCommand, shown) => {
+  expect(format({}, { adapterCommand })).toContain(`--case bug.case -- ${shown}\n`);
+});
+
+test("the report says where to get kwire, as far as package.json knows", () => {
+  const adapterCommand = [join(ADAPTERS, "kafkajs.mjs")];
+  const manifest = { version: "1.2.3", repository: "https://example.com/jo/kwire" };
+  expect(format({})).toMatch(/--install-links git\+URL\n.*replace `URL`/s);
+  const fromGit = format({}, { adapterCommand, manifest });
+  expect(fromGit).toContain("\nnpm install -g --install-links git+https://example.com/jo/kwire.git\n");
+  const fromNpm = format({}, { adapterCommand, manifest: { ...manifest, homepage: "https://example.org/kwire" } });
+  expect(fromNpm).toContain("\nnpm install -g kafka-wire\n");
+  expect(fromNpm).toContain("[`resume-after-fault`](https://example.org/kwire/");
+  expect(fromNpm).not.toContain("isn't on npm");
+  expect(fromGit + fromNpm).not.toMatch(/URL|Before you send/);
 });
 
 test("the diagram has both writes of a duplicate, and marks the second", async () => {

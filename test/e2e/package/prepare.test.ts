@@ -26,7 +26,7 @@ async function buildCount(args: string[], cwd = mkdtempSync(join(directory, "pro
 
 beforeAll(async () => {
   const { name, version, scripts, workspaces } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
-  for (const path of ["scripts/prepare.mjs", "scripts/lib/repository.mjs"])
+  for (const path of ["scripts/prepare.mjs", "scripts/check-packing.mjs", "scripts/lib/repository.mjs"])
     cpSync(join(ROOT, path), join(checkout, path));
   mkdirSync(join(checkout, "site"));
   writeFileSync(join(checkout, "scripts/prepack.mjs"), BUILD);

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { dirname, join, parse } from "node:path";
+import { join, parse } from "node:path";
+import { findPackagePath } from "../../../live/package/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { wrongUsage } from "./flags.ts";
 
@@ -12,7 +12,7 @@ const ALIASES: ReadonlyMap<string, string> = new Map([
 
 /** Returns the path of each shipped adapter, by its library. */
 export function listAdapterFiles(kind: "client" | "codec"): Map<string, string> {
-  const folder = join(dirname(createRequire(import.meta.url).resolve("kafka-wire/package.json")), "adapters", kind);
+  const folder = findPackagePath(`adapters/${kind}`);
   return new Map(
     readdirSync(folder)
       .sort()

@@ -9,6 +9,7 @@ import {
   type Status,
 } from "../../../troubleshoot/diagnosis/index.ts";
 import { flowRowsOf, legendOf, type TopicFlow } from "../../../troubleshoot/ledger/index.ts";
+import { findHostedSite } from "../../io/served-site.ts";
 import { toPrintable } from "../../io/style.ts";
 import { recordFlags, WHOLE_TIME } from "./diagnose-text.ts";
 import { EVIDENCE_COLUMNS, type EvidenceRows } from "./evidence-rows.ts";
@@ -103,8 +104,16 @@ ${paragraphs(details)}
 ${[...settings, ...commands].map((line) => `<pre>${escapeMarkup(line)}</pre>`).join("\n")}
 ${picture.lines.length > 0 ? plotHtml(plotOf(picture, report)) : ""}
 ${evidence.length > 0 ? tableHtml("evidence", `Evidence: exchanges ${evidence.join(", ")}`, EVIDENCE_COLUMNS, table) : ""}
-<p class="soft">${lead}${evidence.length > 0 ? proof : ""}To read more, run <code>kwire serve</code> and open <code>/${escapeMarkup(page)}</code>.</p>
+<p class="soft">${lead}${evidence.length > 0 ? proof : ""}To read more, ${pointToPage(page)}.</p>
 </section>`;
+}
+
+function pointToPage(page: string): string {
+  const site = findHostedSite();
+  const address = escapeMarkup((site ?? "/") + page);
+  return site
+    ? `open <a href="${address}">${address}</a>`
+    : `run <code>kwire serve</code> and open <code>${address}</code>`;
 }
 
 function adviceHtml({ text, command }: ClusterAdvice): string {

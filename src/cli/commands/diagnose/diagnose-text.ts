@@ -7,7 +7,7 @@ import {
   type WrittenFinding,
 } from "../../../troubleshoot/diagnosis/index.ts";
 import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
-import { SERVED_SITE } from "../../io/served-site.ts";
+import { formatSiteLink } from "../../io/served-site.ts";
 import { shellFlag, shellWord } from "../../io/shell-word.ts";
 import { oneLine, style, UNBROKEN } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
@@ -75,7 +75,7 @@ export function findingText(
   const [first, ...others] = evidence;
   if (first !== undefined) lines.push(`${UNBROKEN}Evidence: ${command ? `${command} --tree` : "exchange"} ${first}`);
   if (others.length > 0) lines.push(`  Also ${others.length > 1 ? "exchanges" : "exchange"} ${others.join(", ")}`);
-  lines.push(style("gray", `More (run kwire serve): ${SERVED_SITE}${page}`));
+  lines.push(style("gray", formatSiteLink("More", page)));
   return lines.map(oneLine).join("\n  ");
 }
 

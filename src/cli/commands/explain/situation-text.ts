@@ -2,7 +2,7 @@ import { grouped } from "../../../core/text/index.ts";
 import { formatHeadline, type Verdict } from "../../../inspect/explanation/index.ts";
 import { isSettingLine, loginNote, placeholderNote } from "../../../troubleshoot/advice/index.ts";
 import { CLIENT_FILE } from "../../../troubleshoot/situations/index.ts";
-import { SERVED_SITE } from "../../io/served-site.ts";
+import { formatSiteLink } from "../../io/served-site.ts";
 import { style, UNBROKEN } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
 import { prose } from "../../io/wrap.ts";
@@ -28,7 +28,7 @@ export function situationLines(
     ...checkLines(steps),
     ...section(style("bold", causes.length > 1 ? "Likely causes" : "Likely cause"), causeLines),
     ...stepLines(steps, hasSettings ? names : ""),
-    style("gray", `${UNBROKEN}More (run kwire serve): ${SERVED_SITE}troubleshoot/${variant}/`),
+    style("gray", UNBROKEN + formatSiteLink("More", `troubleshoot/${variant}/`)),
   ];
 }
 

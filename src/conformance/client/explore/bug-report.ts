@@ -1,14 +1,22 @@
-import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
+import { basename, delimiter, dirname, isAbsolute, sep } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { getRule } from "../../../core/rules/index.ts";
-import { escapeCharacter, escapeHidden, HIDDEN_CHARACTER } from "../../../core/text/index.ts";
+import {
+  escapeCharacter,
+  escapeHidden,
+  formatInstallCommand,
+  HIDDEN_CHARACTER,
+  type ProjectAddresses,
+  parseAddresses,
+} from "../../../core/text/index.ts";
+import type { PackageManifest } from "../../../live/package/index.ts";
 import { HARM_TITLES } from "../causes.ts";
 import { type ClientResult, nameRole } from "../check.ts";
 import type { AdapterLibrary } from "../contract.ts";
 import { JUDGED_PROPERTIES } from "../properties.ts";
 import { describeCount, type ShownExchange, type TranscriptStep } from "../transcript.ts";
-import { findPackageFile, findShippedAdapter } from "./shipped-adapter.ts";
+import { findShippedAdapter } from "./shipped-adapter.ts";
 
 /** A failed check, with what `--explore` has found out about it. */
 interface Failure extends ClientResult {
@@ -17,6 +25,8 @@ interface Failure extends ClientResult {
 
 /** What a bug report needs from the run that failed. */
 export interface RunFacts {
+  /** kwire's own version and addresses. */
+  manifest: PackageManifest;
   library: AdapterLibrary | undefined;
   adapterCommand: readonly string[];
   timeoutMs: number;
@@ -33,13 +43,16 @@ export function formatBugReport(entry: Failure, facts: RunFacts): string {
   const client = `${library ? `${nameLibrary(library)}: the` : "The"} ${nameRole(check)}`;
   const isAfterFault = (harm === "stalled" || harm === "stopped") && check.faults?.length;
   const symptom = judgement?.flaw ? JUDGED_PROPERTIES[judgement.flaw.property].title : HARM_TITLES[harm];
+  const { homepage } = parseAddresses(facts.manifest);
+  const rule = getRule(ruleId);
+  const ruleName = homepage ? `[\`${ruleId}\`](${homepage}${rule.page})` : `\`${ruleId}\``;
   const parts = [
     `# ${client} ${symptom}${isAfterFault ? " after a temporary fault" : ""}`,
     fence("text", [hideFolders(reason)]),
     harm === "stalled" &&
       judgement?.hasLibraryError &&
       "That error wasn't fatal, as far as the application could tell: it kept running, and waited for the client.",
-    `The rule \`${ruleId}\`: ${getRule(ruleId).text}`,
+    `The rule ${ruleName}: ${rule.text}`,
     result === "timeout" && !explored?.replays && "This is a single timeout, which a slow machine can also cause.",
     "## Settings",
     library
@@ -56,25 +69,22 @@ export function formatBugReport(entry: Failure, facts: RunFacts): string {
 
 function explainRepeat(
   { check, result, explored }: Failure,
-  { adapterCommand, library, timeoutMs }: RunFacts,
+  { adapterCommand, library, manifest, timeoutMs }: RunFacts,
 ): string[] {
   const adapter = findShippedAdapter(adapterCommand);
   const timeout = result === "timeout" ? ` --timeout ${timeoutMs / 1000}` : "";
   const { replays, tapRules = [] } = explored ?? {};
-  const { version } = JSON.parse(readFileSync(findPackageFile(), "utf8"));
   const parts = [
-    `kwire ${version} found this on its scripted cluster, so you need no broker.${replays ? ` The case failed again in ${replays.failed} of ${replays.total} runs.` : " A failure can depend on timing, so run the case a few times."}`,
-    "kwire needs Node 22.12 or later. Its package `kafka-wire` isn't on npm yet, and the npm package `kwire` is a different project. Install it from git:",
-    fence("sh", ["npm install -g --install-links git+URL"]),
-    "**Before you send this, replace `URL` with the address of kwire's repository.**",
+    `kwire ${manifest.version} found this on its scripted cluster, so you need no broker.${replays ? ` The case failed again in ${replays.failed} of ${replays.total} runs.` : " A failure can depend on timing, so run the case a few times."}`,
+    ...explainInstall(parseAddresses(manifest)),
     "In an empty folder, save this as `bug.case`:",
     fence("text", [check.caseFile!.trim()]),
     adapter
       ? "Then get the adapter, a small program that uses the library, and run the case:"
-      : "**Before you send this, attach the adapter, and replace `ADAPTER` with the command that starts it.** Then this runs the case:",
+      : "**Before you send this, attach the adapter.** With the adapter in the same folder, this runs the case:",
     fence("sh", [
       ...(adapter?.setup ?? []),
-      `kwire test client --case bug.case${timeout} -- ${adapter?.command ?? "ADAPTER"}`,
+      `kwire test client --case bug.case${timeout} -- ${adapter?.command ?? formatOwnCommand(adapterCommand)}`,
     ]),
   ];
   if (adapter?.command.includes("KAFKA_HOME")) parts.push("`KAFKA_HOME` is the folder of Kafka's download.");
@@ -86,6 +96,35 @@ function explainRepeat(
       fence("text", tapRules),
     );
   return parts;
+}
+
+function explainInstall(addresses: ProjectAddresses): string[] {
+  const { repository, isPublished } = addresses;
+  const needs = `${repository ? `[kwire](${repository})` : "kwire"} needs Node 22.12 or later.`;
+  return [
+    isPublished
+      ? `${needs} Its package is \`kafka-wire\`:`
+      : `${needs} Its package \`kafka-wire\` isn't on npm yet, and the npm package \`kwire\` is a different project. Install it from git:`,
+    fence("sh", [formatInstallCommand(addresses)]),
+    ...(repository ? [] : ["**Before you send this, replace `URL` with the address of kwire's repository.**"]),
+  ];
+}
+
+/** Writes the command of the user's adapter for `sh`, as if its files were in the reader's folder. */
+function formatOwnCommand(command: readonly string[]): string {
+  const programFolders = process.env.PATH?.split(delimiter) ?? [];
+  const words = command.map((word, i) => {
+    if (i === 0 && isAbsolute(word) && programFolders.includes(dirname(word))) return basename(word);
+    return word.split(delimiter).every(isAbsolute)
+      ? word.split(delimiter).map(toLocalPath).join(delimiter)
+      : hideFolders(word).replaceAll("…/", "./");
+  });
+  return words.map((word) => (/^[\w./:@+=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(" ");
+}
+
+function toLocalPath(path: string): string {
+  const folder = process.cwd() + sep;
+  return `./${(path + sep).startsWith(folder) ? path.slice(folder.length) : basename(path)}`;
 }
 
 /** A code span keeps the adapter's text from becoming a link or a mention. */

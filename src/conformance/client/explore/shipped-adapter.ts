@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { createRequire } from "node:module";
-import { delimiter, dirname, join, parse } from "node:path";
+import { delimiter, join, parse } from "node:path";
+import { findPackagePath } from "../../../live/package/index.ts";
 
 /** An adapter of `--print-adapter`. */
 interface ShippedAdapter {
@@ -18,14 +18,9 @@ const COMMANDS = /(?<=^(?:#|\/\/)(?:\t| {3})).+/gm;
 /** How that line calls kwire, which differs between releases. */
 const KWIRE_CALL = /(?<=^(?:#|\/\/)(?:\t| {3}))kwire .+? -- /m;
 
-/** Returns the path of kwire's own `package.json`. */
-export function findPackageFile(): string {
-  return createRequire(import.meta.url).resolve("kafka-wire/package.json");
-}
-
 /** Finds the shipped adapter that a command runs unchanged. A compiled one needs its source next to it. */
 export function findShippedAdapter(command: readonly string[]): ShippedAdapter | undefined {
-  const folder = join(dirname(findPackageFile()), "adapters", "client");
+  const folder = findPackagePath("adapters/client");
   const paths = command.flatMap((word) => word.split(delimiter));
   for (const file of readdirSync(folder)) {
     const { ext } = parse(file);

@@ -6,7 +6,7 @@ import {
   listVersionSenders,
 } from "../../../../conformance/broker/index.ts";
 import { formatMistakes } from "../../../io/mistakes-text.ts";
-import { SERVED_SITE } from "../../../io/served-site.ts";
+import { formatSiteLink } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { widest } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
@@ -58,7 +58,7 @@ function formatFailure(
     ...listCheckOutput(first).map((line) => `  ${line}`),
     // A behaviour needs the steps before it.
     formatToCopy(command!.length <= LONGEST_COMMAND && !id.startsWith("behaviour") ? command! : checkCommand),
-    formatToCopy(`Guide (run kwire serve): ${SERVED_SITE}${failure!.rule.page}`),
+    formatToCopy(formatSiteLink("Guide", failure!.rule.page)),
   ];
   const { row, field, kafka, step } = failure!;
   if (kafka && field && field !== row)

@@ -12,7 +12,7 @@ import {
 import { isErrorLine } from "../../../../conformance/shared/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 import { requestName } from "../../../../live/client/index.ts";
-import { SERVED_SITE } from "../../../io/served-site.ts";
+import { formatSiteLink } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { createParagraph, formatToCopy, listSome } from "../report-parts.ts";
 import { formatBody } from "./obstacle-text.ts";
@@ -106,7 +106,7 @@ export function formatStory(
         ]
       : []),
     formatToCopy(checkCommand),
-    ...(rule ? [formatToCopy(`Rule (run kwire serve): ${SERVED_SITE}${rule.page}`)] : []),
+    ...(rule ? [formatToCopy(formatSiteLink("Rule", rule.page))] : []),
     ...(similarIds.length > 0 ? [paragraph(`Similar failures: ${listSome(similarIds)}`, "  ")] : []),
   ].join("\n");
 }

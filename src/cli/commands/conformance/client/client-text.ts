@@ -9,7 +9,7 @@ import {
 import { groupsByKey, groupsOf, type Some } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
 import type { JunitCase } from "../../../io/junit-xml.ts";
-import { SERVED_SITE } from "../../../io/served-site.ts";
+import { formatSiteLink } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { table } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
@@ -113,7 +113,7 @@ export function formatFailure([first, ...others]: Some<Reported<ClientEntry>>, p
     ...formatStderr(stderr),
     tapRules.length > 0 && "  For kwire tap, on a real Kafka with the same release and leaders:",
     ...tapRules.map((tapRule) => `    --fault '${tapRule}'`),
-    formatToCopy(`Rule (run kwire serve): ${SERVED_SITE}${rule.page}`),
+    formatToCopy(formatSiteLink("Rule", rule.page)),
     command && formatToCopy(command),
     report && formatToCopy(`Bug report: ${report}`),
     capture && formatToCopy(commandLine(["serve", capture])),

@@ -4,7 +4,7 @@ import { describeVector, type VectorSet } from "../../../../conformance/vectors/
 import { groupsByKey, groupsOf } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
 import { counted } from "../../../../core/text/index.ts";
-import { SERVED_SITE } from "../../../io/served-site.ts";
+import { formatSiteLink } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
 import { table } from "../../../io/table.ts";
 import { prose, wrap } from "../../../io/wrap.ts";
@@ -63,7 +63,7 @@ export function formatCodecReport(report: CodecReport, columns: number | undefin
 
 /** Returns the row of the table that a set of vectors counts in. */
 export function nameKind({ type, schema }: VectorSet): string {
-  return KINDS[type] ?? (schema.startsWith("ConsumerProtocol") ? "group data" : "stored data");
+  return KINDS[type] ?? (schema.startsWith("ConsumerProtocol") ? "consumer protocol" : "internal topics");
 }
 
 /** Returns the evidence for a cause. */
@@ -85,7 +85,7 @@ export function formatFailure(
     written && `    written  ${formatBytesAround(written.bytes, written.byteOffset)}`,
     ...formatStderr(stderr),
     checks.length > 1 && paragraph(`${checks.length} vectors fail like this, in ${listSome(messages)}.`, "  "),
-    formatToCopy(`Rule (run kwire serve): ${SERVED_SITE}${rule.page}`),
+    formatToCopy(formatSiteLink("Rule", rule.page)),
     ...patterns.slice(0, SHOWN_PATTERNS).map((pattern) => formatToCopy(`For --known-failures: ${pattern}`)),
     patterns.length > SHOWN_PATTERNS && formatToCopy(`--json has all ${patterns.length} patterns.`),
     formatToCopy(command),
