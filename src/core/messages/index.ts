@@ -5,6 +5,7 @@
 
 export type { EncodedBytes, FrameCodec, FrameHeader, Input, MessageCodec, UnknownTag } from "../wire/index.ts";
 export * as apiKeys from "./api-keys.ts";
+export { type AnyFrameCodec, type BodyField, codecForFrame } from "./codec-for-frame.ts";
 export {
   type CodecOptions,
   message,

@@ -89,7 +89,7 @@ function sourceOf(catalog: Catalog, int64: Int64As | undefined): FrameSource {
   };
 }
 
-/** @deprecated Use `requests` and `responses`. */
+/** @deprecated Use `requests` and `responses`, or `codecForFrame` if the API is only known at run time. */
 export function frameCodec(
   catalog: Catalog,
   api: Api,
