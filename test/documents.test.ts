@@ -49,6 +49,11 @@ test("on the site, a link with a page in its title leads to that page", () => {
   expect(page.files).toEqual([]);
 });
 
+test.each(documents)("in %s, a link that opens the Install page on GitHub promises nothing else", (document) => {
+  const links = readText(document).matchAll(/\[([^\][]*)\]\([^()\s]*install\.md[^()]*\)/g);
+  expect(Array.from(links, ([, text]) => text!).filter((text) => !/install|kwire serve/i.test(text))).toEqual([]);
+});
+
 test("the manual links to no source of a page, which wouldn't help on GitHub", () => {
   const targets = manual.flatMap(({ file }) => listLinks(file).map((link) => link.file));
   expect(targets.filter((file) => file.startsWith("site/"))).toEqual([]);
@@ -58,7 +63,7 @@ test("the examples teach kwire test, and the manual names kwire conformance once
   const pages = manual.map(({ file }) => file).filter((file) => !["CHANGELOG.md", "docs/upgrading.md"].includes(file));
   const files = ["README.md", ...pages, ...filesBelow("adapters", /\.\w+$/), ...filesBelow("examples", /\.ts$/)];
   const mentions = files.flatMap((file) => Array.from(readText(file).matchAll(/kwire conformance/g), () => file));
-  expect(mentions).toEqual(["docs/conformance.md"]);
+  expect(mentions).toEqual(["docs/conformance-reference.md"]);
   const outdated = /kwire conformance [^`"<\n]*(?: -- |localhost:|--print-adapter)|kwire test [^`"<\n]*--suite latest/;
   const siteFiles = filesBelow("site/src", /\.(?:ts|astro|txt)$/);
   expect([...files, ...siteFiles].filter((file) => outdated.test(readText(file)))).toEqual([]);

@@ -1,15 +1,17 @@
 // Runs the `sh` and `console` blocks of the manual. Commands that need a network, root or a browser are in `shell` blocks.
+
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { GROUPS, PAGES } from "../site/src/manual/contents.ts";
+import { GROUPS, type ListedPage, PAGES } from "../site/src/manual/contents.ts";
 import { TEST_COMMANDS } from "../site/src/testing/commands.ts";
 import { readScenario } from "../src/live/faults/index.ts";
 import { runPipeline } from "./cli/pipeline.ts";
 import { kwire, type Run } from "./cli/run.ts";
+import { FOLLOWED_GUIDES } from "./e2e/package/guides/followed-guides.ts";
 import { elided } from "./elided.ts";
 import { startExample, type TestBroker } from "./live/client/brokers.ts";
 import { posixTest } from "./posix.ts";
@@ -19,7 +21,7 @@ import { freePort } from "./troubleshoot/tap/sockets.ts";
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
 const read = (file: string): string => readFileSync(ROOT + file, "utf8");
 const files = PAGES.map(({ file }) => file).filter((file) => file !== "CHANGELOG.md");
-const manual = ["README.md", ...files].map(read).join("\n");
+const manual = ["README.md", ...files.filter((file) => !FOLLOWED_GUIDES.includes(file))].map(read).join("\n");
 const directory = mkdtempSync(join(tmpdir(), "kwire-manual-"));
 
 function blocks(language: string, text = manual): string[] {
@@ -48,14 +50,13 @@ test("the site has every page of docs/", () => {
 });
 
 test("the README's table has the groups of the manual, with their pages", () => {
-  const rows = GROUPS.map(
-    ({ title, pages }) => `| ${title} | ${pages.map(({ name, file }) => `[${name}](${file})`).join(", ")} |`,
-  );
+  const link = (pages: readonly ListedPage[]) => pages.map(({ name, file }) => `[${name}](${file})`).join(", ");
+  const rows = GROUPS.map(({ title, guides, reference }) => `| ${title} | ${link(guides)} | ${link(reference)} |`);
   expect(read("README.md")).toContain(rows.join("\n"));
 });
 
 test("the README and the command's help start with the groups of the manual", async () => {
-  const titles = GROUPS.slice(0, -1).map(({ title }) => title);
+  const titles = GROUPS.slice(0, 4).map(({ title }) => title);
   expect(
     read("README.md")
       .match(/(?<=^## ).*/gm)!
@@ -99,7 +100,7 @@ posixTest("the first command works in a shell", () => {
 
 test("kwire test broker really names a failure, and prints its details", async () => {
   using broker = await startExample("mock-broker", (source) => source.replace("producerId !== -1n", "false"));
-  const [, , named, details] = blocks("text", read("docs/conformance.md"));
+  const [, named, details] = blocks("text", read("docs/conformance-reference.md"));
   const [, command, shown] = /^\$ (.*)\n([\s\S]*)$/.exec(details!)!;
   const { stdout, stderr } = await runOnBroker(command!, broker);
   expect(stderr).toContain(named);
@@ -108,7 +109,7 @@ test("kwire test broker really names a failure, and prints its details", async (
 
 test("a run without consent really begins with what it left out", async () => {
   using broker = await startExample();
-  const [shown] = blocks("text", read("docs/conformance.md"));
+  const [shown] = blocks("text", read("docs/conformance-reference.md"));
   expect(elided((await runOnBroker(TEST_COMMANDS.broker, broker)).stdout, shown!)).toBe(shown);
 });
 
@@ -128,7 +129,7 @@ posixTest("a durability check really tells its story", async () => {
 
 test("the tap really prints its verdict, and reads its scenario", async () => {
   using broker = await startExample();
-  const [verdict] = blocks("text", read("docs/verdict.md"));
+  const [verdict] = blocks("text", read("docs/verdict-reference.md"));
   const [scenario] = blocks("text", read("docs/scenarios.md"));
   const producer = [process.execPath, `${ROOT}test/troubleshoot/tap/producer.ts`];
   const args = ["tap", "--to", broker.to, "--scenario", "lost-responses", "--quiet", "--", ...producer];
@@ -143,12 +144,11 @@ test("the lines of Java are those of the JUnit example, which CI runs", () => {
   for (const line of blocks("java").join("").split("\n")) expect(example).toContain(line);
 });
 
-test("the README, the manual and the page Test show the real report for the mock broker", async () => {
+test("the README and the page Test show the real report for the mock broker", async () => {
   using broker = await startExample();
   const [, command, readmeOutput] = /^\$ (.*)\n([\s\S]*)$/.exec(blocks("text", read("README.md"))[0]!)!;
   const report = read("site/src/testing/broker.txt");
   expect(command).toBe(TEST_COMMANDS.broker);
-  expect(blocks("text", read("docs/conformance.md"))[1]).toBe(report);
   expect(elided(report, readmeOutput!)).toBe(readmeOutput);
   // The counts need a whole run, which waits for the mock's timeouts.
   const [flags, shown] = TIER === "all" ? ["", report] : [" --only uses", `…\n${report.split("\n\n")[1]}\n…\n`];
@@ -157,7 +157,7 @@ test("the README, the manual and the page Test show the real report for the mock
 }, 600_000);
 
 test("the cases in the manual are valid case files", async () => {
-  const explored = blocks("text", read("docs/clients.md"))[0]!.split("runs:\n")[1]!;
+  const explored = blocks("text", read("docs/clients-reference.md"))[0]!.split("runs:\n")[1]!;
   for (const text of [`kwire-case 1\n${explored}`, blocks("text", read("docs/cases.md"))[0]!]) {
     writeFileSync("shown.case", text);
     const run = await kwire(["test", "client", "--case", "shown.case", "--list", "--json"]);
@@ -190,7 +190,7 @@ test("the manual's case with calls gives an adapter the calls of the contract", 
 });
 
 test("the manual has no other blocks", () => {
-  expect(blocks("text")).toHaveLength(11);
+  expect(blocks("text")).toHaveLength(10);
   expect(blocks("json")).toHaveLength(3);
   expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
     new Set(["console", "java", "json", "properties", "sh", "shell", "text", "ts"]),
@@ -215,8 +215,9 @@ test("the benchmarks that the manual names exist", () => {
 test.each([
   { module: "kafka-wire", source: "../src/public/index.ts", output: "demo undefined\nApiVersionsRequest message v0" },
   { module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "orders\n" },
-])("the example of $module runs", ({ module, source, output }) => {
-  const example = blocks("ts", read("docs/library.md")).find((block) => block.includes(`"${module}"`))!;
+  { module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "orders\n", page: "README.md" },
+])("the example of $module runs", ({ module, source, output, page = "docs/library-reference.md" }) => {
+  const example = blocks("ts", read(page)).find((block) => block.includes(`"${module}"`))!;
   writeFileSync("example.mts", example.replace(`"${module}"`, `"${new URL(source, import.meta.url)}"`));
   expect(execFileSync(process.execPath, ["example.mts"], { encoding: "utf8" })).toContain(output);
 });

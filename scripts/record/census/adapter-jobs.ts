@@ -1,4 +1,4 @@
-// The jobs that each library's adapter does for the census. docs/adapters.md describes their keys.
+// The jobs that each library's adapter does for the census. docs/adapters-reference.md describes their keys.
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { COMPRESSION_TYPES } from "../../../src/core/compression/index.ts";

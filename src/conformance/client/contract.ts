@@ -1,7 +1,7 @@
 /** The compression types of a job. Each is also a feature. */
 export const COMPRESSIONS = ["gzip", "snappy", "lz4", "zstd"] as const;
 
-/** Something that a library may lack. `docs/adapters.md` defines each. */
+/** Something that a library may lack. `docs/adapters-reference.md` defines each. */
 export type Feature =
   | "produce"
   | "consume"
@@ -105,7 +105,7 @@ export type AdapterEvent =
   | { event: "closed" }
   | { event: "error"; message: string };
 
-/** The version of `docs/adapters.md`. */
+/** The version of `docs/adapters-reference.md`. */
 export const CONTRACT = 1;
 
 type ValueType = readonly [name: string, accepts: (value: unknown) => boolean];

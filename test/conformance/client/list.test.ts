@@ -26,7 +26,7 @@ test("suite 1 keeps its checks and their strictness, so a new or harsher one nee
 });
 
 test("the contract's page has each feature that a check needs", () => {
-  const page = readText("docs/adapters.md");
+  const page = readText("docs/adapters-reference.md");
   expect(CLIENT_CHECKS.flatMap(({ needs }) => needs!).filter((feature) => !page.includes(`\`${feature}\``))).toEqual(
     [],
   );

@@ -11,9 +11,9 @@ declare module "vitest" {
   }
 }
 
-/** Packs the package before the first test file of this folder, and deletes it after the last. */
+/** Packs the package before the first test file of this folder, and deletes it after the last. `KWIRE_TARBALL` names another. */
 export default async function packOnce(project: TestProject): Promise<() => void> {
   const folder = mkdtempSync(join(tmpdir(), "kwire-tarball-"));
-  project.provide("tarball", await packPackage(folder));
+  project.provide("tarball", process.env.KWIRE_TARBALL ?? (await packPackage(folder)));
   return () => rmSync(folder, { recursive: true });
 }

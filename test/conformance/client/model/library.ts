@@ -7,7 +7,7 @@ import type { ScriptedCluster } from "../../../../src/conformance/cluster/cluste
 import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { DirectClient } from "../../cluster/direct-client.ts";
 
-/** A job of `docs/adapters.md`. */
+/** A job of `docs/adapters-reference.md`. */
 export interface Job {
   action: "produce" | "consume";
   needs: Feature[];

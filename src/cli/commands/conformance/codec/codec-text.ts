@@ -63,7 +63,7 @@ export function formatCodecReport(report: CodecReport, columns: number | undefin
 
 /** Returns the row of the table that a set of vectors counts in. */
 export function nameKind({ type, schema }: VectorSet): string {
-  return KINDS[type] ?? (schema.startsWith("ConsumerProtocol") ? "consumer protocol" : "internal topics");
+  return KINDS[type] ?? (schema.startsWith("ConsumerProtocol") ? "consumer protocol" : "internal records");
 }
 
 /** Returns the evidence for a cause. */

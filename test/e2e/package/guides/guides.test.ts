@@ -1,0 +1,16 @@
+import { rmSync } from "node:fs";
+import { expect, inject, onTestFinished, test } from "vitest";
+import { installPackage } from "../packed.ts";
+import { GuideReader } from "./follow-guide.ts";
+import { FOLLOWED_GUIDES } from "./followed-guides.ts";
+
+test.skipIf(process.platform === "win32").each(FOLLOWED_GUIDES)(
+  "%s works as written, in an empty project",
+  async (page) => {
+    const folder = await installPackage([], inject("tarball"));
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    const reader = await GuideReader.create(folder);
+    expect(await reader.follow(page)).toBeGreaterThan(2);
+  },
+  600_000,
+);
