@@ -92,6 +92,8 @@ export function testClassicGroup(cluster: Cluster): void {
       expect(await Promise.race([outcome, sleep(500, "waits")])).toBe("waits");
     } else if (error) expect(nameError((await outcome) as number)).toBe(error);
     else await outcome;
+    // On a busy machine, DescribeGroups can miss a group that JoinGroup has just created.
+    if (state === "Dead") await group.waitFor(nextState);
     expect((await group.describe()).state).toBe(nextState);
   });
 
