@@ -127,10 +127,10 @@ function summarizeChecks(checks: TestedCheck[], causes: Confirmation[] = []): Su
 const describeCard = (rows: SummaryRow[]): string[] => listCardLines(rows).map(({ text }) => text);
 
 test.each([
-  ["idempotence", ["none found", "no idempotent producer", "none found", "none found"]],
-  ["transactions", ["none found", "no transactions", "none found", "none found"]],
-  ["read-committed", ["none found", "none found", "none found", "no `read_committed`"]],
-  ["zstd", ["none found", "none found", "none found", "none found"]],
+  ["idempotence", ["None found.", "The library has no idempotent producer.", "None found.", "None found."]],
+  ["transactions", ["None found.", "The library has no transactions.", "None found.", "None found."]],
+  ["read-committed", ["None found.", "None found.", "None found.", "The library has no `read_committed`."]],
+  ["zstd", ["None found.", "None found.", "None found.", "None found."]],
 ])("a summary only says that nothing was found where a lack of %s hides no harm", (feature, lines) => {
   const check = makeCheck("a", "rule", { result: "absent", reason: `The adapter lacks \`${feature}\`.` });
   expect(describeCard(summarizeChecks([check]))).toEqual(lines);
@@ -158,10 +158,10 @@ test("a summary counts a cause for each of its harms, and only as repeated if re
     { title: "C", place: "", cause: "", checks: ["stop"], releases: "Only Kafka 3." },
   ]);
   expect(describeCard(rows)).toEqual([
-    "2 causes, 1 on real Kafka",
-    "1 cause, 1 on real Kafka",
-    "none found",
-    "1 cause, scripted only, not on every cluster",
+    "2 problems, 1 of them reproduced on real Kafka.",
+    "1 problem, reproduced on real Kafka.",
+    "None found.",
+    "1 problem, found in a simulation. Only some clusters are affected.",
   ]);
   expect(rows.at(-1)).toMatchObject({ id: "latent", problems: [{ isRepeated: false }] });
   const unrepeated = summarizeChecks([checks[0]!], [{ title: "A", place: "", cause: "", checks: ["loss"] }]);

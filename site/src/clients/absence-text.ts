@@ -1,7 +1,7 @@
 // Says why a check didn't test a library, for readers who don't know the adapter contract.
 import type { Outcome, TestedCheck } from "./results.ts";
 
-/** The features of `docs/adapters.md` that a tested adapter lacks. */
+/** The features of `docs/adapters-reference.md` that a tested adapter lacks. */
 const FEATURE_PHRASES: Readonly<Record<string, string>> = {
   snappy: "snappy compression",
   lz4: "lz4 compression",

@@ -7,7 +7,7 @@ import { listOutcomes } from "./table.ts";
 
 /** A feature without which a library can't prevent some harm, so that no check looks for that harm. */
 export interface Protection {
-  /** Its name in `docs/adapters.md`. */
+  /** Its name in `docs/adapters-reference.md`. */
   feature: string;
   sectionId: ProblemSection["id"];
   lack: string;
@@ -75,16 +75,24 @@ export function listCardLines(rows: readonly SummaryRow[]): { heading: string; t
     lacked: otherRows.flatMap(({ lacked }) => lacked),
   };
   return [...mainRows, otherRow].map(({ heading, problems, lacked }) => {
-    const findings = [...(problems.length > 0 ? [countCauses(problems)] : []), ...lacked.map(({ lack }) => lack)];
-    return { heading, text: findings.join("; ") || "none found", isClear: findings.length === 0 };
+    const sentences = [...describeProblems(problems), ...lacked.map(({ lack }) => `The library has ${lack}.`)];
+    return { heading, text: sentences.join(" ") || "None found.", isClear: sentences.length === 0 };
   });
 }
 
-function countCauses(problems: readonly ClientProblem[]): string {
-  const repeatedCount = problems.filter(({ isRepeated }) => isRepeated).length;
-  const evidence = repeatedCount > 0 ? `${repeatedCount} on real Kafka` : "scripted only";
+function describeProblems(problems: readonly ClientProblem[]): string[] {
+  if (problems.length === 0) return [];
   const isLimited = problems.every(({ causes }) => causes.every(({ releases }) => releases));
-  return `${counted(problems.length, "cause")}, ${evidence}${isLimited ? ", not on every cluster" : ""}`;
+  return [
+    `${counted(problems.length, "problem")}, ${describeEvidence(problems)}.`,
+    ...(isLimited ? ["Only some clusters are affected."] : []),
+  ];
+}
+
+function describeEvidence(problems: readonly ClientProblem[]): string {
+  const repeatedCount = problems.filter(({ isRepeated }) => isRepeated).length;
+  if (repeatedCount === 0) return "found in a simulation";
+  return `${repeatedCount < problems.length ? `${repeatedCount} of them ` : ""}reproduced on real Kafka`;
 }
 
 /** Says in how many libraries the checks found each main harm, and in how many real Kafka showed it too. */

@@ -1,13 +1,18 @@
 // The site's index for language models, llms.txt.
 import { allGotchas } from "kafka-wire/internal/gotchas";
 import { listRuleAreas } from "kafka-wire/internal/rules";
-import { manual } from "../manual/pages.ts";
+import { BACKGROUND, PARTS, type PageLink } from "../manual/contents.ts";
 import { apis, otherMessages } from "./catalog.ts";
 import { formats } from "./formats.ts";
 import { guideList } from "./guides.ts";
 import { entries } from "./library/entries.ts";
 import { examples } from "./library/examples.ts";
 import { overviewPages } from "./reference-markdown.ts";
+
+function renderManualPart(title: string, pages: readonly PageLink[]): string {
+  const links = pages.map(({ name, slug, about }) => `- [${name}](docs/${slug}/index.md): ${about}`);
+  return `## The manual: ${title.toLowerCase()}\n\n${links.join("\n")}`;
+}
 
 /** Writes llms.txt. */
 export function renderLlmsText(): string {
@@ -44,9 +49,14 @@ ${areas.map(({ id, title, about }) => `- [${title}](rules/${id}/index.md): ${abo
 
 ${formats.map(({ slug, title, about }) => `- [${title}](formats/${slug}/index.md): ${about}`).join("\n")}
 
-## The manual
+${PARTS.map(({ title, groups }) =>
+  renderManualPart(
+    title,
+    groups.flatMap(({ pages }) => pages),
+  ),
+).join("\n\n")}
 
-${manual.map(({ name, slug, about }) => `- [${name}](docs/${slug}/index.md): ${about}`).join("\n")}
+${renderManualPart("Background", BACKGROUND)}
 - [Troubleshoot](troubleshoot/): A page for each known problem, with its causes and fixes.
 
 ## The library, a page for each module with every export, signature and docstring

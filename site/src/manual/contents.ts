@@ -1,11 +1,17 @@
 // The manual's table of contents. A test checks that the README has the same groups and pages, and `kwire --help` the same groups.
 
-/** A Markdown file of the repository that the site shows at `docs/SLUG/`. */
-export interface ListedPage {
+/** A page that the site shows at `docs/SLUG/`. */
+export interface PageLink {
   slug: string;
   name: string;
   /** Code is in backticks. */
   about: string;
+  /** Searches that find this page first. */
+  aliases?: readonly string[];
+}
+
+/** A page that is a Markdown file of the repository. */
+export interface ListedPage extends PageLink {
   file: string;
 }
 
@@ -13,60 +19,60 @@ function listPage(slug: string, name: string, about: string, file = `docs/${slug
   return { slug, name, about, file };
 }
 
-/** The pages for one purpose. */
+/** The pages for one purpose. A guide shows a task, and a reference page is for looking something up. */
 interface Group {
   title: string;
   about: string;
-  pages: readonly ListedPage[];
+  guides: readonly ListedPage[];
+  reference: readonly ListedPage[];
 }
 
+// biome-ignore format: a table
 /** The groups of the index and the navigation. */
 export const GROUPS: readonly Group[] = [
   {
     title: "Look up a message",
-    about: "See what each byte means, and use the messages in your code.",
-    pages: [
-      listPage("install", "Install", "Install the package, and open the site with `kwire serve`."),
-      listPage("learn", "Where to start", "Your first steps with the protocol."),
-      listPage("library", "Use TypeScript", "Encode and decode typed messages, or generate codecs."),
+    about: "See what each byte means.",
+    guides: [listPage("learn", "Where to start", "Your first steps with the protocol.")],
+    reference: [
+      listPage("command-reference", "Looking up, decoding and encoding", "What `show`, `explain`, `decode`, `encode` and `diff` take and find."),
       listPage("schemas", "Forks and custom schemas", "Use your own messages with `--add-schemas` or `--schemas`."),
     ],
   },
   {
     title: "Find the wrong byte",
     about: "Decode your own bytes, or a broker's response.",
-    pages: [
-      listPage("command", "Decode and encode", "Look up, compare and explain messages with the `kwire` CLI."),
+    guides: [
+      listPage("command", "Fix an encoder", "Find two mistakes in a request's bytes, and keep them fixed."),
       listPage("send", "Ask a broker", "Send a request with `kwire send`, and see what a broker supports."),
       listPage("wireshark", "Wireshark", "Set up the plugin, and filter Kafka traffic."),
     ],
+    reference: [],
   },
   {
     title: "Test your implementation",
     about: "Check a broker, a codec or a client, in any language.",
-    pages: [
+    guides: [
       listPage("conformance", "Test a broker", "Check whether your broker, proxy or mock responds like Kafka."),
-      listPage("durability", "Restarts and crashes", "What a broker must keep after SIGTERM and SIGKILL."),
       listPage("codecs", "Test a codec", "Run test vectors through your encoder and decoder."),
-      listPage(
-        "clients",
-        "Test a client",
-        "Check whether your producer and consumer keep their records when Kafka fails.",
-      ),
+      listPage("clients", "Test a client", "Check whether your producer and consumer keep their records when Kafka fails."),
       listPage("adapters", "Write an adapter", "Connect a client library to the checks."),
-      listPage("cases", "Write a case", "Describe faults for a client in a few lines."),
       listPage("write", "Write a client or a broker", "What to read, build and check in each step."),
-      listPage(
-        "implement",
-        "Test as you build",
-        "Compare your codec with kwire's, find mistakes in your traffic, and catch regressions.",
-      ),
+    ],
+    reference: [
+      listPage("conformance-reference", "Broker checks", "Results, suites, time limits, and what isn't checked."),
+      listPage("durability", "Restarts and crashes", "What a broker must keep after SIGTERM and SIGKILL."),
+      listPage("codecs-reference", "Codec checks", "A codec adapter's replies, and the format of test vectors."),
+      listPage("clients-reference", "Client checks", "Results, random faults with `--explore`, and limits."),
+      listPage("adapters-reference", "The adapter contract", "What a client's adapter reads and prints."),
+      listPage("cases", "Case files", "Describe faults for a client in a few lines."),
+      listPage("implement", "Checks in CI", "Baselines, known failures and suites, for all three kinds of test."),
     ],
   },
   {
     title: "Troubleshoot",
     about: "Start from an error, a cluster or a capture, or run your application under faults.",
-    pages: [
+    guides: [
       listPage("errors", "Explain an error", "Get the cause of a pasted error or a whole log with `kwire explain`."),
       listPage("cluster", "Diagnose a cluster", "Find out why you can't connect, or why a group lags."),
       listPage("diagnose", "Diagnose a capture", "Find what is wrong, who causes it, and how to fix it."),
@@ -74,39 +80,67 @@ export const GROUPS: readonly Group[] = [
       listPage("records", "Follow a record", "Find a record by its key, and decode JSON, Avro and Protobuf."),
       listPage("tls", "Read TLS traffic", "Decrypt TLS with a key log."),
       listPage("log-files", "Read a broker's files", "Check segments and indexes with `kwire log`."),
-      listPage("verdict", "Get a verdict", "Run your service under faults, and say what you expect."),
+      listPage("verdict", "Run an application under faults", "See whether your service loses or repeats records when Kafka fails."),
+      listPage("tap-in-tests", "The tap in your tests", "Give each test its own faults, in vitest, JUnit or pytest."),
+    ],
+    reference: [
+      listPage("verdict-reference", "Verdicts of the tap", "Expectations, and when a verdict is unknown."),
       listPage("scenarios", "Scenarios", "Choose the failures: outages, rebalances, crashes or many at once."),
       listPage("tap", "Inject faults", "Watch traffic with `kwire tap`, and inject errors, latency or outages."),
-      listPage("tap-in-tests", "The tap in your tests", "Give each test its own faults, in vitest, JUnit or pytest."),
-      listPage(
-        "client-faults",
-        "What clients do",
-        "Four producers under ten faults, measured.",
-        "bench/client-faults.md",
-      ),
+      listPage("client-faults", "What clients do", "Four producers under ten faults, measured.", "bench/client-faults.md"),
     ],
   },
   {
-    title: "Appendix",
+    title: "Use TypeScript",
+    about: "Read and write the protocol in your own programs.",
+    guides: [{ ...listPage("library", "Use the library", "Send a typed request, and write a proxy that renames topics."), aliases: ["write a proxy"] }],
+    reference: [listPage("library-reference", "Library details", "Types, records, memory, other runtimes and generated codecs.")],
+  },
+  {
+    title: "General",
     about: "What all commands share.",
-    pages: [
+    guides: [listPage("install", "Install", "Install the package, and open the site with `kwire serve`.")],
+    reference: [
       listPage("terms", "Terms and exit codes", "What kwire's words and exit codes mean."),
       listPage("connect", "Connect to a cluster", "Set addresses, certificates and logins with `--config`."),
       listPage("tables", "Output formats", "The keys of `--json`, and the columns of `--ndjson` and `--parquet`."),
       listPage("security", "Security", "What kwire sends, what it hides, and its limits.", "SECURITY.md"),
-      listPage(
-        "performance",
-        "Benchmarks",
-        "Figures for performance and accuracy, with their methods.",
-        "bench/README.md",
-      ),
-      listPage("upgrading", "Upgrading", "What you must change for a new release."),
+      listPage("performance", "Benchmarks", "Figures for performance and accuracy, with their methods.", "bench/README.md"),
     ],
   },
 ];
 
+/** The page that lists the commands. It is generated from their help. */
+export const COMMAND_INDEX: PageLink = {
+  slug: "commands",
+  name: "Commands and flags",
+  about: "The usage, flags and examples of each command.",
+  aliases: ["CLI", "commands", "command line"],
+};
+
+/** One half of the manual. */
+interface Part {
+  title: string;
+  about: string;
+  groups: { title: string; pages: readonly PageLink[] }[];
+}
+
+/** The guides, then the reference, as the index, the menu and llms.txt list them. */
+export const PARTS: readonly Part[] = [
+  { title: "Guides", about: "Follow a guide to get a job done.", groups: listGroups("guides") },
+  {
+    title: "Reference",
+    about: "Look up a flag, a result, a format or a limit.",
+    groups: [{ title: "Command line", pages: [COMMAND_INDEX] }, ...listGroups("reference")],
+  },
+];
+
+function listGroups(kind: "guides" | "reference"): Part["groups"] {
+  return GROUPS.map((group) => ({ title: group.title, pages: group[kind] })).filter(({ pages }) => pages.length > 0);
+}
+
 /** Readers reach these pages through links and the search. */
-const BACKGROUND: readonly ListedPage[] = [
+export const BACKGROUND: readonly ListedPage[] = [
   listPage(
     "writes",
     "How kwire follows a write",
@@ -132,8 +166,12 @@ const BACKGROUND: readonly ListedPage[] = [
     "The formats of Java and kcat, and config providers.",
     "src/live/client/config/README.md",
   ),
+  listPage("upgrading", "Upgrading", "What you must change for a new release."),
   listPage("changelog", "Changelog", "What each release adds and corrects.", "CHANGELOG.md"),
 ];
 
-/** Every page of the manual. */
-export const PAGES: readonly ListedPage[] = [...GROUPS.flatMap(({ pages }) => pages), ...BACKGROUND];
+/** Every page of the manual that has a Markdown file. */
+export const PAGES: readonly ListedPage[] = [
+  ...GROUPS.flatMap(({ guides, reference }) => [...guides, ...reference]),
+  ...BACKGROUND,
+];

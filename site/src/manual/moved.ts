@@ -1,17 +1,18 @@
 // Keeps the addresses of released manuals working.
+import type { ManualPage } from "./pages.ts";
 
 /** The address from the site's root of each section that has moved, by its old page and ID. */
-export const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   captures: {
     "export-exchanges": "docs/tables/#exchanges",
-    "mistakes-of-a-client-or-a-broker": "docs/implement/#find-mistakes-in-your-traffic",
+    "mistakes-of-a-client-or-a-broker": "docs/captures/#find-mistakes-in-your-traffic",
   },
   cluster: {
     "scripts-and-programs": "docs/tables/#findings",
   },
   command: {
     "flags-that-several-commands-have": "docs/connect/#flags-that-depend-on-the-command",
-    "use-kwire-from-a-program": "docs/implement/#compare-your-codec-with-kwires",
+    "use-kwire-from-a-program": "docs/codecs-reference/#compare-your-codec-with-kwires",
     "use-other-schemas": "docs/schemas/",
   },
   conformance: {
@@ -26,6 +27,10 @@ export const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, str
   errors: {
     "in-scripts": "docs/tables/#explanations",
     secrets: "docs/security/#secrets-in-explained-errors",
+  },
+  implement: {
+    "compare-your-codec-with-kwires": "docs/codecs-reference/#compare-your-codec-with-kwires",
+    "find-mistakes-in-your-traffic": "docs/captures/#find-mistakes-in-your-traffic",
   },
   install: {
     "access-to-your-file": "docs/security/#the-local-server",
@@ -50,6 +55,9 @@ export const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, str
     "tls-and-login": "docs/connect/#tls-and-login",
     "truststores-and-keystores": "docs/connect/#truststores-and-keystores",
   },
+  tables: {
+    "folders-with-older-tables": "docs/upgrading/#folders-with-older-tables",
+  },
   tap: {
     "start-the-tap-from-a-script": "docs/tap-in-tests/#over-http",
   },
@@ -69,6 +77,22 @@ export const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, str
     "the-report": "docs/tables/#the-taps-report",
   },
 };
+
+/** Returns the IDs of a page that lead elsewhere. A guide `X` also forwards each heading that only `X-reference` has. */
+export function listMovedSections(page: ManualPage, pages: readonly ManualPage[]): [id: string, address: string][] {
+  const reference = pages.find(({ slug }) => slug === `${page.slug}-reference`);
+  const inReference = reference
+    ? listHeadingIds(reference).map((id) => [id, `docs/${reference.slug}/#${id}`] as const)
+    : [];
+  const ownIds = listHeadingIds(page);
+  return Object.entries({ ...Object.fromEntries(inReference), ...MOVED_SECTIONS[page.slug] }).filter(
+    ([id]) => !ownIds.includes(id),
+  );
+}
+
+function listHeadingIds({ html }: ManualPage): string[] {
+  return html.match(/(?<=<h\d id=")[^"]+/g) ?? [];
+}
 
 /** Files that stay below `docs/files/`, although no page links to them there: today's path, by the released one. */
 export const FORMERLY_LINKED_FILES: Readonly<Record<string, string>> = {

@@ -2,9 +2,9 @@ import { posix } from "node:path";
 import { Marked, type Parser, type Tokens } from "marked";
 import { gfmHeadingId } from "marked-gfm-heading-id";
 import { escapeHtml } from "../lib/html.ts";
-import { codeHtml } from "../lib/library/code-html.ts";
 import { examples } from "../lib/library/examples.ts";
 import { PAGES } from "./contents.ts";
+import { renderCode } from "./render-code.ts";
 
 /** A Markdown file as a page. */
 export interface RenderedPage {
@@ -67,14 +67,6 @@ export function renderPage(markdown: string, source: string, root: string): Rend
   });
   const linkedMarkdown = markdown.replace(/(?<=\]\()[^()\n]+/g, (written) => addresses.get(written) ?? written);
   return { html: html.replace(/^<h1.*/, ""), linkedMarkdown, sections, files };
-}
-
-/** The Copy button takes the `code` element. So in a `console` block, that has the command without its output. */
-function renderCode({ text, lang }: Tokens.Code): string {
-  const html = lang === "ts" ? codeHtml(text) : escapeHtml(text);
-  const session = lang === "console" && /^\$ (.*)(\n[\s\S]*)$/.exec(html);
-  const content = session ? `$ <code>${session[1]}</code><samp>${session[2]}</samp>` : `<code>${html}</code>`;
-  return `<div class="snippet"><pre class="code ts" tabindex="0">${content}</pre></div>\n`;
 }
 
 /** The characters of a table's row that fit on a phone. */

@@ -10,6 +10,7 @@ import { formats } from "../lib/formats.ts";
 import { guideGroups, guideList } from "../lib/guides.ts";
 import { entries as entryPoints } from "../lib/library/entries.ts";
 import { summaryOf } from "../lib/library/export-html.ts";
+import { commandPages } from "../manual/command-pages.ts";
 import { type ManualPage, manual } from "../manual/pages.ts";
 import { findIncident } from "../troubleshoot/incidents.ts";
 import { searchedText } from "../troubleshoot/settings.ts";
@@ -59,6 +60,7 @@ export const searchEntries: readonly Entry[] = [
   ...names.kips.map(toEntry),
   ...pageEntries(),
   ...manual.flatMap(manualEntries),
+  ...commandPages.map(commandEntry),
   ...releases.map(
     (release): Entry => ({
       kind: "Releases",
@@ -178,12 +180,12 @@ function pageEntries(): Entry[] {
 }
 
 /** A page of the manual, and each of its sections. Code and acronyms in its description are other names of the page. */
-function manualEntries({ slug, name, about, sections }: ManualPage): Entry[] {
+function manualEntries({ slug, name, about, aliases: listedAliases = [], sections }: ManualPage): Entry[] {
   const url = `docs/${slug}/`;
-  const aliases = about.match(/`[^`]+`|\b[A-Z]{3,}\b/g) ?? [];
+  const aliases = [...listedAliases, ...(about.match(/`[^`]+`|\b[A-Z]{3,}\b/g) ?? [])];
   if (HISTORY_PAGES.has(slug)) return [{ kind: "Pages", title: name, about: "", fact: "", url }];
   return sections.map(({ id, title, text, firstParagraph }, i) => {
-    const words = [...new Set(text.match(/\w{2,}/g))].join(" ");
+    const words = joinDistinctWords(text);
     return i === 0
       ? { kind: "Manual", title: name, about: firstSentence(about), fact: "", url, aliases, words }
       : {
@@ -195,6 +197,16 @@ function manualEntries({ slug, name, about, sections }: ManualPage): Entry[] {
           words,
         };
   });
+}
+
+/** The page of a command is one result, because all those pages have the same headings. */
+function commandEntry({ slug, name, about, aliases = [], sections }: ManualPage): Entry {
+  const words = joinDistinctWords(sections.map(({ text }) => text).join(" "));
+  return { kind: "Commands", title: name, about, fact: "", url: `docs/${slug}/`, aliases, words };
+}
+
+function joinDistinctWords(text: string): string {
+  return [...new Set(text.match(/\w{2,}/g))].join(" ");
 }
 
 /** Each chapter of a guide, with all text up to the next one. */

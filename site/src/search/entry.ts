@@ -15,6 +15,7 @@ export const KINDS = [
   "KIPs",
   "Releases",
   "Manual",
+  "Commands",
   "Library",
 ] as const;
 

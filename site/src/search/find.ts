@@ -229,7 +229,7 @@ function singular(term: string): string {
 /** Ranks fields, exports and chapters low, because they match often and are rarely what people want. */
 function weightOf(entry: Entry): number {
   const { kind, isPast } = entry;
-  if (kind === "Manual") return 0.2;
+  if (kind === "Manual" || kind === "Commands") return 0.2;
   if (isChapter(entry)) return 0.4;
   if (kind === "Fields" || kind === "Library") return 0.25;
   if (kind === "APIs") return isPast ? 0.6 : 2;

@@ -2,15 +2,15 @@ import { button } from "../workbench/dom.ts";
 
 const SAID_MS = 2000;
 
-/** Adds a button to the block of a command. If the browser doesn't allow copying, the button selects the command. */
+/** Adds a button that copies the commands of a block. If the browser doesn't allow copying, it selects the first one. */
 export function withCopyButton(block: HTMLElement): HTMLElement {
-  const line = block.querySelector("code")!;
+  const commands = [...block.querySelectorAll("code")];
   const copy = async (): Promise<void> => {
     try {
-      await navigator.clipboard.writeText(line.textContent!);
+      await navigator.clipboard.writeText(commands.map(({ textContent }) => textContent).join("\n"));
       control.textContent = "Copied";
     } catch {
-      getSelection()?.selectAllChildren(line);
+      getSelection()?.selectAllChildren(commands[0]!);
       control.textContent = "Selected";
     }
     setTimeout(() => control.replaceChildren("Copy"), SAID_MS);

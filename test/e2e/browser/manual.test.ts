@@ -10,6 +10,10 @@ test.each([
   ["docs/", "light", 320],
   ["docs/", "dark", 601],
   ["docs/command/", "light", 1440],
+  ["docs/conformance/", "light", 390],
+  ["docs/conformance/", "dark", 1440],
+  ["docs/commands/", "dark", 390],
+  ["docs/commands/tap/", "light", 320],
   ["docs/tables/", "dark", 390],
   ["docs/writes/", "light", 320],
   ["docs/tap/", "light", 390],
@@ -25,10 +29,44 @@ test.each([
   },
 );
 
-test("the index and the navigation have the four groups", async () => {
-  const groups = ["Look up a message", "Find the wrong byte", "Test your implementation", "Troubleshoot", "Appendix"];
-  expect(await (await open("docs/")).locator("main h2").allTextContents()).toEqual(groups);
-  expect(await (await open("docs/tap/")).locator(".side h2").allTextContents()).toEqual(groups);
+test("the index and the menu keep guides and reference apart", async () => {
+  const page = await open("docs/", { viewport: { width: 1440, height: 900 } });
+  expect(await page.locator("main h2").allTextContents()).toEqual(["Guides", "Reference"]);
+  await page.click('section:has(h2:text-is("Guides")) a:text-is("Test a broker")');
+  expect(await page.textContent(".side [open] summary")).toBe("Guides");
+  await page.click('.side summary:text-is("Reference")');
+  await page.click('.side a:text-is("Commands and flags")');
+  await page.click('.manual a:has-text("kwire test broker")');
+  await page.waitForURL("**/docs/commands/test-broker/");
+  expect(await page.locator(".side [open] summary").allTextContents()).toEqual(["Reference"]);
+});
+
+test.each([
+  ["test/", 320],
+  ["test/", 390],
+  ["docs/conformance/", 320],
+  ["docs/conformance/", 390],
+])("%s shows all four clients at %i px, each above its results", async (path, width) => {
+  const page = await open(path, { viewport: { width, height: 800 } });
+  const block = page.locator("pre:has(.output-row)").first();
+  const cells = block.locator(".output-cells > span");
+  const names = (await cells.allTextContents()).slice(0, 4).map((name) => name.trim());
+  expect(names).toEqual(["Java", "librdkafka", "kafkajs", "franz-go"]);
+  const edges = await cells.evaluateAll((all) => all.map((cell) => cell.getBoundingClientRect().right));
+  const box = (await block.boundingBox())!;
+  expect(Math.max(...edges)).toBeLessThanOrEqual(box.x + box.width);
+  expect(new Set(edges.map(Math.round)).size).toBe(4);
+});
+
+test("bold and italic terms look different from their text", async () => {
+  const page = await open("docs/terms/");
+  const styles = await page.$eval(".manual", (manual) =>
+    ["strong", "em"].map((tag) => {
+      const { fontWeight, fontStyle } = getComputedStyle(manual.appendChild(document.createElement(tag)));
+      return `${fontWeight} ${fontStyle}`;
+    }),
+  );
+  expect(styles).toEqual(["600 normal", "400 italic"]);
 });
 
 test("on a phone, a narrow table shows its headings, and a wide one shows them in each cell", async () => {
@@ -53,6 +91,15 @@ test("each block has a Copy button, which leaves out the prompt and the output",
   );
 });
 
+test("Copy takes every command of a block", async () => {
+  const page = await open("docs/conformance/", { permissions: ["clipboard-read", "clipboard-write"] });
+  const block = page.locator(".snippet:has(code ~ code)").first();
+  await block.locator("button").click();
+  await page.waitForSelector('button:text-is("Copied")');
+  const commands = await block.locator("code").allTextContents();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(commands.join("\n"));
+});
+
 // A line has a page of release 0.4.0 and its anchors. The guides are there because the command prints links to them.
 const releasedPages = readFileSync(new URL("released-anchors.txt", import.meta.url), "utf8")
   .trim()
@@ -67,6 +114,12 @@ test("the address of a moved section leads to its new place", async () => {
   const page = await open("docs/send/#oauth");
   await page.waitForURL("**/docs/connect/#oauth");
   expect(await page.textContent(":target")).toBe("OAuth");
+});
+
+test("a guide forwards a heading of its reference page", async () => {
+  const page = await open("docs/command/#text-encodings");
+  await page.waitForURL("**/docs/command-reference/#text-encodings");
+  expect(await page.textContent(":target")).toBe("Text encodings");
 });
 
 test("without scripts, that address shows a link", async () => {

@@ -1,0 +1,35 @@
+import type { Tokens } from "marked";
+import { escapeHtml } from "../lib/html.ts";
+import { codeHtml } from "../lib/library/code-html.ts";
+import { outputHtml } from "../lib/output-html.ts";
+
+/** A command after its prompt. A backslash continues it in the next line. */
+const COMMAND = /^\$ ((?:\\\n|.)*)/m;
+
+/** Renders a fenced block, below its `title="…"` if it has one. The Copy button takes the `code` elements. */
+export function renderCode({ text, lang: info = "" }: Tokens.Code): string {
+  const title = / title="(.*)"$/.exec(info)?.[1];
+  const titleHtml = title ? `<div class="snippet-title">${escapeHtml(title)}</div>\n` : "";
+  const content = renderContent(text, info.split(" ")[0]!);
+  return `<div class="snippet">${titleHtml}<pre class="code ts" tabindex="0">${content}</pre></div>\n`;
+}
+
+function renderContent(text: string, language: string): string {
+  if (language === "console" && COMMAND.test(text)) return renderCommands(text);
+  if (language === "diff") return `<code>${renderDiff(text)}</code>`;
+  return `<code>${language === "ts" || language === "js" ? codeHtml(text) : escapeHtml(text)}</code>`;
+}
+
+function renderCommands(text: string): string {
+  return text
+    .split(COMMAND)
+    .map((part, i) => (i % 2 === 1 ? `$ <code>${escapeHtml(part)}</code>` : part && `<samp>${outputHtml(part)}</samp>`))
+    .join("");
+}
+
+function renderDiff(text: string): string {
+  return escapeHtml(text)
+    .replace(/^\+.*/gm, "<ins>$&</ins>")
+    .replace(/^-.*/gm, "<del>$&</del>")
+    .replace(/^@@.*/gm, "<i>$&</i>");
+}
