@@ -52,7 +52,7 @@ async function createContext(
   const cluster = new Cluster(links, signal);
   await cluster.describe();
   const relations = new RunRelations(links, DURABILITY_SUITE);
-  const supervisor = new Supervisor(broker, links, () => relations.forget());
+  const supervisor = new Supervisor(broker, links, async () => relations.forget());
   const { timeoutMs } = links.target;
   const clock = { deadline: Infinity, lastingMs: 2 * timeoutMs, pulse, signal };
   setMaxListeners(0, signal);

@@ -35,8 +35,7 @@ async function runOnBroker(command: string, { to }: TestBroker): Promise<Run> {
 }
 
 beforeAll(() => {
-  for (const folder of ["examples", "test/cli/logdir"])
-    cpSync(ROOT + folder, join(directory, folder), { recursive: true });
+  cpSync(`${ROOT}examples`, join(directory, "examples"), { recursive: true });
   process.chdir(directory);
 });
 afterAll(() => {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { codecForFrame, createFrameReader, type RequestFrame } from "../../../src/core/messages/index.ts";
-import { fromHex, toHex } from "../../../src/core/wire/index.ts";
+import { toHex } from "../../../src/core/wire/index.ts";
 
-const readRequest = (hex: string) => [...createFrameReader("server").push(fromHex(hex))][0] as RequestFrame;
+const readRequest = (hex: string) => [...createFrameReader("server").push(Buffer.from(hex, "hex"))][0] as RequestFrame;
 /** OffsetFetch v1 of group `g`, for partition 0 of a topic with one letter. */
 const writeOffsetFetch = (letter: string) => `0000001c0009000100000007ffff000167000000010001${letter}0000000100000000`;
 
