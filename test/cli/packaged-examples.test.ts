@@ -44,3 +44,10 @@ test("a file to write and the words of a program never lead into the package", (
   usePackagedExamples(command.parse(["--write", path, path], { from: "user" }), {} as Terminal);
   expect([command.opts().write, command.processedArgs]).toEqual([path, [[path]]]);
 });
+
+test("the examples' schemas only go with an example's file", async () => {
+  writeFileSync("mine.pcap.gz", readFileSync(join(ROOT, "examples/orders.pcap.gz")));
+  const read = (file: string) => kwire(["capture", file, "--records", "--registry", "examples/schemas"]);
+  expect((await read("examples/orders.pcap.gz")).code).toBe(0);
+  expect(await read("mine.pcap.gz")).toMatchObject({ code: 1, stderr: expect.not.stringContaining(NOTE) });
+});

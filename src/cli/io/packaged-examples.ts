@@ -16,8 +16,13 @@ export function usePackagedExamples(command: Command, terminal: Terminal): void 
     terminal.note(`Reading the example that comes with kwire, because this folder has no ${value}.`);
     return packaged;
   };
-  for (const [i, argument] of command.registeredArguments.entries())
-    if (["file", "path"].includes(argument.name())) command.processedArgs[i] = replace(command.processedArgs[i]);
+  const positions = command.registeredArguments.flatMap((argument, index) =>
+    ["file", "path"].includes(argument.name()) ? index : [],
+  );
+  const paths = positions.flatMap((index) => command.processedArgs[index] ?? "-");
+  for (const index of positions) command.processedArgs[index] = replace(command.processedArgs[index]);
+  // The examples' schemas have common IDs, and would misread the user's own records.
+  if (command.name() === "tap" || !paths.every(findPackagedExample)) return;
   for (const name of READING_OPTIONS) {
     const value: unknown = command.getOptionValue(name);
     if (value !== undefined) command.setOptionValue(name, replace(value));

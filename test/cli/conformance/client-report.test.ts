@@ -72,7 +72,7 @@ test.each([
 test.each([
   ["green", `${PLAIN} -- model`, "\x1b[32m1 check passed"],
   ["red", `${SKIP} ${BUGS}`, "\x1b[31m1 check failed"],
-  ["yellow", "producer/records/lz4 -- model", "\x1b[33mThe run has no verdict.\x1b[39m\n\n\x1b[33m0 checks passed"],
+  ["yellow", "producer/records/lz4 -- model", "\x1b[33mThe run has no result.\x1b[39m\n\n\x1b[33m0 checks passed"],
 ])("a terminal shows the verdict in %s", async (_, words, start) => {
   const { stdout } = await checkModel(`--only ${words}`, { isTTY: true, columns: 80 });
   expect(stdout.slice(0, start.length)).toBe(start);

@@ -216,7 +216,7 @@ describe("the text", () => {
     const { code, stdout, stderr } = await check("bytes/Produce");
     expect([code, stdout.split("\n")[0], stderr]).toEqual([
       1,
-      "The run has no verdict.",
+      "The run has no result.",
       `${ADDRESS}: no check could run, so there is no verdict. bytes/Produce: the broker doesn't advertise Produce\n`,
     ]);
   });

@@ -95,7 +95,7 @@ function formatEarlyEnd(
   if (!error) return "";
   const reason = error instanceof KwireError ? error.reason : error.message;
   const lines = [
-    hasReachedEnd ? "The run has no verdict." : `The run ended early: ${reason}`,
+    hasReachedEnd ? "The run has no result." : `The run ended early: ${reason}`,
     ...describeUnusedBaseline(flags),
   ];
   return `${lines.map((line) => style("yellow", wrap(prose(oneLine(line)), columns))).join("\n")}\n\n`;

@@ -75,13 +75,13 @@ function explainRepeat(
   const timeout = result === "timeout" ? ` --timeout ${timeoutMs / 1000}` : "";
   const { replays, tapRules = [] } = explored ?? {};
   const parts = [
-    `kwire ${manifest.version} found this on its scripted cluster, so you need no broker.${replays ? ` The case failed again in ${replays.failed} of ${replays.total} runs.` : " A failure can depend on timing, so run the case a few times."}`,
+    `kwire ${manifest.version} found this on a simulated cluster, so you need no broker.${replays ? ` The case failed again in ${replays.failed} of ${replays.total} runs.` : " A failure can depend on timing, so run the case a few times."}`,
     ...explainInstall(parseAddresses(manifest)),
     "In an empty folder, save this as `bug.case`:",
     fence("text", [check.caseFile!.trim()]),
     adapter
       ? "Then get the adapter, a small program that uses the library, and run the case:"
-      : "**Before you send this, attach the adapter.** With the adapter in the same folder, this runs the case:",
+      : "**Before you send this, attach the adapter, and remove any secret from its command.** With the adapter in the same folder, this runs the case:",
     fence("sh", [
       ...(adapter?.setup ?? []),
       `kwire test client --case bug.case${timeout} -- ${adapter?.command ?? formatOwnCommand(adapterCommand)}`,
