@@ -150,7 +150,8 @@ test("the README and the page Test show the real report for the mock broker", as
   expect(command).toBe(TEST_COMMANDS.broker);
   expect(elided(report, readmeOutput!)).toBe(readmeOutput);
   // The counts need a whole run, which waits for the mock's timeouts.
-  const [flags, shown] = TIER === "all" ? ["", report] : [" --only uses", `…\n${report.split("\n\n")[1]}\n…\n`];
+  const [flags, shown] =
+    TIER === "all" ? ["", report] : [" --only uses,durability/term", `…\n${report.split("\n\n")[1]}\n…\n`];
   const { stdout } = await runOnBroker(`${command} --allow-changes${flags}`, broker);
   expect(elided(stdout, shown)).toBe(shown);
 }, 600_000);
