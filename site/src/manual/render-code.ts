@@ -8,7 +8,7 @@ const COMMAND = /^\$ ((?:\\\n|.)*)/m;
 
 /** Renders a fenced block, below its `title="…"` if it has one. The Copy button takes the `code` elements. */
 export function renderCode({ text, lang: info = "" }: Tokens.Code): string {
-  const title = /^\w+ title="([^"]*)"/.exec(info)?.[1];
+  const title = /^\w+ title="(.*)"$/.exec(info)?.[1];
   const titleHtml = title ? `<div class="snippet-title">${escapeHtml(title)}</div>\n` : "";
   const content = renderContent(text, info.split(" ")[0]!);
   return `<div class="snippet">${titleHtml}<pre class="code ts" tabindex="0">${content}</pre></div>\n`;
