@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { hasTrait } from "../../../core/error-traits/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
+import { capital } from "../../../core/text/index.ts";
 import { findObstacleSymptom } from "../causes/symptom.ts";
 import { MISSING_TOPIC_ERRORS } from "../error-names.ts";
 import type { RunContext } from "../run-context.ts";
@@ -110,9 +111,9 @@ export function describeFault(error: unknown): FaultFacts {
   if (error instanceof DurabilityFault) return error.facts;
   if (!(error instanceof UseProblem)) throw error;
   const { api = "the broker", symptom, retry } = error.details;
-  if (!symptom || LIMIT_ERRORS.includes(findErrorCodeOf(error)!))
-    throw new NoVerdict(error.details.deniedCall ?? error.message);
-  const found = `${error.message.charAt(0).toUpperCase()}${error.message.slice(1)}.`;
+  const errorCode = findErrorCodeOf(error) ?? errorCodes.NONE;
+  if (!symptom || LIMIT_ERRORS.includes(errorCode)) throw new NoVerdict(error.details.deniedCall ?? error.message);
+  const found = `${capital(error.message)}.`;
   if (isMissingTopic(error) && ["Metadata", "Fetch", "Produce"].includes(api))
     return { title: "a topic is gone", key: LOST, found, expected: "Kafka still has the topic.", wait: "usual" };
   const title =
@@ -120,8 +121,8 @@ export function describeFault(error: unknown): FaultFacts {
       ? LOST_PARTITIONS
       : `${api} ${findObstacleSymptom(api, symptom).text}`;
   // Kafka calls that error retriable, but nothing that kwire sends is corrupt.
-  const mayPass = retry !== undefined && findErrorCodeOf(error) !== errorCodes.CORRUPT_MESSAGE;
-  const wait = symptom.kind === "unreachable" || hasTrait(findErrorCodeOf(error) ?? 0, "starting") ? "long" : "usual";
+  const mayPass = retry !== undefined && errorCode !== errorCodes.CORRUPT_MESSAGE;
+  const wait = symptom.kind === "unreachable" || hasTrait(errorCode, "starting") ? "long" : "usual";
   return {
     title,
     found,

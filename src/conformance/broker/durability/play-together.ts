@@ -17,7 +17,7 @@ const MAX_CRASHES = 8;
 /** More checks at once would need more connections than a process may have. */
 const MAX_AT_ONCE = 16;
 
-/** Returns few restarts that have each list of signals in a row, and where each list begins. */
+/** Merges the checks' signals into one short sequence, and says where each check begins in it. */
 export function scheduleRestarts(lists: readonly (readonly StopSignal[])[]): {
   signals: StopSignal[];
   starts: number[];
@@ -48,13 +48,13 @@ export async function playTogether(
   const suspects = new Set<CastPlan>();
   for (let crashCount = 0; crashCount < MAX_CRASHES; crashCount++) {
     context.producerIds = new ProducerIds();
-    const performance = new Performance(
+    const attempt = new SharedAttempt(
       context,
       plays.filter(({ outcome }) => !outcome),
       crashCount > 0,
     );
-    await performance.play(() => onRound(plays));
-    const { crash, suspect } = performance;
+    await attempt.play(() => onRound(plays));
+    const { crash, suspect } = attempt;
     if (!crash) break;
     if (suspect && (suspects.has(suspect.plan) || isFamiliar(crash, run.supervisor!.crashes)))
       blameForCrash(suspect, crash);
@@ -71,7 +71,7 @@ export async function playTogether(
 }
 
 /** One attempt to play some checks to their end. */
-class Performance {
+class SharedAttempt {
   /** The crash that has ended it early, and the only check that was sending requests then. */
   crash: BrokerCrash | undefined;
   suspect: DurabilityPlay | undefined;
@@ -172,14 +172,14 @@ class Performance {
           isRefusal: true,
         });
     }
-    // kwire doesn't wait for that a second time.
+    if (wasEnough) return;
+    // kwire doesn't wait for an ignored SIGTERM a second time.
     const blocked: CheckOutcome = {
       result: "skipped",
       reason: "the broker ignores SIGTERM",
       blockedBy: plays[0]!.plan.id,
     };
-    for (const play of wasEnough ? [] : this.#plays)
-      if (play.plan.signals.includes("SIGTERM")) play.outcome ??= blocked;
+    for (const play of this.#plays) if (play.plan.signals.includes("SIGTERM")) play.outcome ??= blocked;
   }
 }
 

@@ -1,5 +1,6 @@
 /** The sentences that tell what a check has done. @module */
 
+import { sumOf } from "../../../core/collections/index.ts";
 import type { ModelRecord } from "./model.ts";
 import { type CommitStep, type DurabilityStep, isTransactional, type ProducerName } from "./steps.ts";
 
@@ -11,7 +12,7 @@ export function tellWrite(records: readonly ModelRecord[], producer: ProducerNam
   const [first, last] = [records[0], records.at(-1)];
   if (!first || !last) return undefined;
   const offsets = first === last ? `offset ${first.offset}` : `offsets ${first.offset} to ${last.offset}`;
-  const bytes = records.reduce((sum, { content }) => sum + (content.value?.length ?? 0), 0);
+  const bytes = sumOf(records, ({ content }) => content.value?.length ?? 0);
   const traits = [
     isTransactional(producer) && " in a transaction",
     producer && !isTransactional(producer) && " with idempotence",
