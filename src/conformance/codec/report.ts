@@ -88,11 +88,11 @@ export class CodecReport extends AdapterReport<CodecResult & { isIntended: boole
   }
 }
 
-function findMalformed({ id, set, deviation }: CodecResult): CodecResult["malformed"] {
+function findMalformed({ id, set, vector, deviation }: CodecResult): CodecResult["malformed"] {
   if (!deviation?.written || deviation.symptom === "tag-order") return undefined;
   const { type, schema: name, version, startsWithVersion: stored = false } = set;
   const reading: Reading = type === "records" ? { kind: "records" } : { kind: "message", name, version, stored };
-  return { reading, bytes: deviation.written.bytes, source: "user", cause: id };
+  return { reading, bytes: deviation.written.bytes, intended: vector.makeSample().bytes, source: "user", cause: id };
 }
 
 function causeToJson({ checks, bytes, field, byteOffset, messages, patterns, command }: CodecCause): object {

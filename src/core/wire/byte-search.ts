@@ -6,10 +6,16 @@ export function isSameBytes(one: Uint8Array | null, other: Uint8Array | null): b
 
 /** Whether bytes contain others, which aren't empty. */
 export function includesBytes(bytes: Uint8Array, part: Uint8Array): boolean {
+  return indexOfBytes(bytes, part) >= 0;
+}
+
+/** Returns the first position from `start` on at which bytes contain others, or -1. */
+export function indexOfBytes(bytes: Uint8Array, part: Uint8Array, start = 0): number {
+  if (part.length === 0) return start;
   const first = part[0]!;
-  for (let at = 0, last = bytes.length - part.length; at <= last; at++)
-    if (bytes[at] === first && startsAt(bytes, part, at)) return true;
-  return false;
+  for (let at = start, last = bytes.length - part.length; at <= last; at++)
+    if (bytes[at] === first && startsAt(bytes, part, at)) return at;
+  return -1;
 }
 
 /** Keys often begin alike, so it compares from the end. */

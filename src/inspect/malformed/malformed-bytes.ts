@@ -9,6 +9,8 @@ export interface MalformedBytes {
   reading: Reading;
   /** Who says so. */
   source: "header" | "request" | "user";
+  /** The right bytes, if kwire has given the encoder its values. */
+  intended?: Uint8Array;
   /** It is the same for bytes that fail in the same way, at the same field of the same version. */
   cause: string;
 }

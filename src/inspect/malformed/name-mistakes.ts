@@ -10,11 +10,11 @@ const MAX_SEARCHED_BYTES = 16 << 20;
 /** Names the mistakes of the encoder that wrote some bytes. Undefined if nothing simple explains them. */
 export async function nameMistakes(
   catalog: Catalog,
-  { reading, bytes, source }: Omit<MalformedBytes, "cause">,
+  { reading, bytes, source, intended }: Omit<MalformedBytes, "cause">,
 ): Promise<MistakeAnswer | undefined> {
   if (bytes.length > MAX_SEARCHED_BYTES) return undefined;
   const { findMistakes, toMistakeAnswer } = await import("../recognize/index.ts");
-  const report = findMistakes(catalog, reading, bytes, { source });
+  const report = findMistakes(catalog, reading, bytes, { source, intended });
   return report && toMistakeAnswer(reading, bytes, report);
 }
 

@@ -5,7 +5,7 @@ import { Reader } from "../../core/wire/index.ts";
 import type { DecodedBytes, EncoderMistake, Fix, Reading } from "../explanation/index.ts";
 import { correctBatches } from "./batches/correct-batches.ts";
 import { decodeReading, decodingFaults } from "./decode-reading.ts";
-import { applyChanges, type ByteChange, listMistakes } from "./encoder/change.ts";
+import { applyChanges, type ByteChange, canLeadTo, listMistakes } from "./encoder/change.ts";
 import { Corrector } from "./encoder/corrector.ts";
 import { expectMessage } from "./encoder/expected-message.ts";
 import { explainFields, type FieldsAnswer, type VersionSource } from "./encoder/explain-fields.ts";
@@ -48,6 +48,8 @@ export interface SearchBudget extends StepBudget {
 export interface MistakeOptions {
   /** Undefined if the reading is a guess. The answer then names no other version or API. */
   source: VersionSource | undefined;
+  /** The bytes that the encoder should have written. They decide between explanations. */
+  intended?: Uint8Array | undefined;
   /** A budget that several searches share. */
   budget?: SearchBudget | undefined;
   /** The tree of the bytes with their right size, and their prices, if the caller has those already. */
@@ -126,7 +128,7 @@ function findChanges(
   options: MistakeOptions,
 ): FieldsAnswer | undefined {
   const { bytes, root, error, findings } = decoded;
-  const { source, budget = { steps: MAX_SEARCH_STEPS } } = options;
+  const { source, intended, budget = { steps: MAX_SEARCH_STEPS } } = options;
   const inBatches = (changes: ByteChange[]): FieldsAnswer => ({ bits: Infinity, lead: [], changes, ties: [] });
   if (reading.kind === "records")
     return inBatches(correctBatches(bytes, { start: 0, end: bytes.length, isProduced: false }, budget));
@@ -148,7 +150,7 @@ function findChanges(
   budget.waysByCause.set(cause, knownWays);
   return explainFields(
     { parts, bytes: priced, start, end: bytes.length, budget, isGuess: !source, knownWays },
-    { catalog, reading, corrector, source },
+    { catalog, reading, corrector, source, isIntended: intended && ((changes) => canLeadTo(bytes, changes, intended)) },
   );
 }
 

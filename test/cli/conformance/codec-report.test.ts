@@ -129,3 +129,16 @@ test("kwire test codec lists each bug once, and counts what a broken version blo
     "golden/test-codec.txt",
   );
 });
+
+// The body is an int32 and an int16.
+test.each<[string, (hex: string) => string]>([
+  ["ThrottleTimeMs is an int64. It must be an int32.", (hex) => `00000000${hex}`],
+  [
+    "The message lacks ErrorCode, an int16 after ThrottleTimeMs. The fix makes up a value: 0.",
+    (hex) => hex.slice(0, 8),
+  ],
+  ["ThrottleTimeMs is an int16. It must be an int32.", (hex) => hex.slice(4)],
+])("the vector's values rule out other mistakes than this: %s", async (mistake, miswrite) => {
+  const { stdout } = await checkCodec(`${ONLY}/plain --json`, ({ hex }) => ({ hex: miswrite(hex!) }));
+  expect(JSON.parse(stdout).causes[0].mistakes.lines).toEqual([mistake]);
+});

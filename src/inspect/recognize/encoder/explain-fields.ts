@@ -32,6 +32,8 @@ export interface FieldsContext {
   reading: MessageReading;
   corrector: Corrector;
   source: VersionSource | undefined;
+  /** Whether a correction agrees with what the encoder was asked to write, if that is known. */
+  isIntended?: ((changes: readonly ByteChange[]) => boolean) | undefined;
 }
 
 /** Prices of another version, and of another API's response. */
@@ -47,13 +49,14 @@ const MAX_CORRECTED = 3;
 
 /** Weighs the simplest wrong encoder against truncated bytes and other messages. Undefined if nothing simple fits. */
 export function explainFields(task: SearchTask, context: FieldsContext): FieldsAnswer | undefined {
-  const { catalog, reading, source } = context;
+  const { catalog, reading, source, corrector, isIntended } = context;
   const fits = source && findExactFits(catalog, reading, task);
   const rawBits = task.bytes.rawBits(task.start);
   const countsItself = readSize(task, context) === task.end;
   const found = findSimplest(
     task,
     (start) => !countsItself && start.bits < rawBits && isWithinSize(task, context, start),
+    isIntended && ((attempt) => isIntended(corrector.correct(task, attempt))),
   );
   const isPlausible = (attempt: Attempt): boolean =>
     attempt.encoder.price === 0 ||
@@ -62,6 +65,10 @@ export function explainFields(task: SearchTask, context: FieldsContext): FieldsA
   const byEncoder = fits?.version
     ? blameVersion(task, context, fits.version, attempts)
     : blameEncoder(task, context, attempts);
+  const confirmed =
+    isIntended &&
+    [byEncoder, blameEncoder(task, context, attempts)].find((answer) => answer && isIntended(answer.changes));
+  if (confirmed) return confirmed;
   const byApi =
     fits?.api && priceSize(task, context, 0) === 0 && fits.api.bits < rawBits + MAX_VALUE_EXCESS
       ? blameApi(fits.api)

@@ -21,9 +21,16 @@ const MAX_EXTRA_BITS = 40;
 /**
  * Returns the simplest encoder of some bytes, followed by those that tie with it.
  * @param isTruncated says whether the valid start of a message explains the bytes. Then only single mistakes compete with that
+ * @param isPreferred chooses the attempts that other facts support. The rest only count if it chooses none
  */
-export function findSimplest(task: SearchTask, isTruncated?: (start: TruncatedStart) => boolean): SearchResult {
-  const { attempts: found, truncated } = searchKnownWays(task) ?? searchAllWays(task, isTruncated);
+export function findSimplest(
+  task: SearchTask,
+  isTruncated?: (start: TruncatedStart) => boolean,
+  isPreferred?: (attempt: Attempt) => boolean,
+): SearchResult {
+  const { attempts: credible, truncated } = searchKnownWays(task) ?? searchAllWays(task, isTruncated);
+  const preferred = isPreferred ? credible.filter(isPreferred) : [];
+  const found = preferred.length > 0 ? preferred : credible;
   if (found.length === 0 || task.budget.steps <= 0) return { attempts: [], truncated };
   const attempts = [dropNeedlessMistakes(task, found[0]!)];
   for (const attempt of found.filter(
