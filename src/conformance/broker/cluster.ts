@@ -5,6 +5,7 @@ import { hasTrait } from "../../core/error-traits/index.ts";
 import { type ApiName, errorCodes } from "../../core/messages/index.ts";
 import { ZERO_UUID } from "../../core/wire/index.ts";
 import { SOFTWARE } from "../../live/client/index.ts";
+import { isLoopback, isWildcard } from "../../live/net/index.ts";
 import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
 import type { Body } from "./check.ts";
 import type { Links } from "./links.ts";
@@ -46,6 +47,11 @@ export function roleOf(api: ApiName, body: Body): BrokerRole {
   if (api === "InitProducerId") return body.transactionalId ? "transaction" : "leader";
   if (/^(?:Create|Delete)(?:Topics|Partitions)$|^ElectLeaders|Reassignments$/.test(api)) return "controller";
   return /Group(?!State)|^Heartbeat|Offset(?:Commit|Fetch|Delete)/.test(api) ? "group" : "leader";
+}
+
+function isSameAddress(first: Endpoint, second: Endpoint): boolean {
+  const isLocal = ({ address }: Endpoint): boolean => isLoopback(address) || isWildcard(address);
+  return first.port === second.port && (first.address === second.address || (isLocal(first) && isLocal(second)));
 }
 
 const MAX_NEIGHBOUR_ATTEMPTS = 200;
@@ -197,6 +203,12 @@ export class Cluster {
     for (const endpoint of this.hasSeveralBrokers ? this.#brokers.values() : [])
       if (!(await this.#links.deathOf(endpoint))) return endpoint;
     return undefined;
+  }
+
+  /** Returns an advertised address, if the address that the user gave isn't one. */
+  findDetour(): Endpoint | undefined {
+    const advertised = [...this.#brokers.values()];
+    return advertised.some((broker) => isSameAddress(broker, this.#links.target.endpoint)) ? undefined : advertised[0];
   }
 
   /** Whether the brokers have different addresses, so that a request can reach the wrong one. */

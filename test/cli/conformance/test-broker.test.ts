@@ -58,6 +58,23 @@ describe("the report", () => {
     expect(causes[0].command).toMatch(/^kwire test broker \S+ --suite 2 --only bytes\//);
   });
 
+  test.each([
+    ["127.0.0.1:2", "127.0.0.1:2"],
+    ["broker.invalid:1", "broker.invalid:1"],
+    ["localhost:1", undefined],
+    ["0.0.0.0:1", undefined],
+    ["127.0.0.1:2 127.0.0.1:1", undefined],
+  ])("of a broker that advertises %s says that clients go to %s", async (addresses, detour) => {
+    const brokers = addresses.split(" ").map((address, nodeId) => {
+      const [host, port] = address.split(":");
+      return { nodeId, host, port: Number(port) };
+    });
+    new MadeUpBroker("Metadata").replies.Metadata = () => ({ brokers });
+    const flags = "--only bytes/ApiVersions/v0";
+    expect(/advertises (\S+), so clients/.exec((await testBroker(flags)).stdout)?.[1]).toBe(detour);
+    expect(JSON.parse((await testBroker(`${flags} --json`)).stdout).advertised).toBe(detour);
+  });
+
   test("of a crash with several jobs blames no single check", async () => {
     const broker = new MadeUpBroker("JoinGroup:0-3");
     broker.replies.JoinGroup = () => {

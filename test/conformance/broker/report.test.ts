@@ -217,7 +217,7 @@ describe("the text", () => {
     expect([code, stdout.split("\n")[0], stderr]).toEqual([
       1,
       "The run has no result.",
-      `${ADDRESS}: no check could run, so there is no verdict. bytes/Produce: the broker doesn't advertise Produce\n`,
+      `${ADDRESS}: no check could run, so there is no result. bytes/Produce: the broker doesn't advertise Produce\n`,
     ]);
   });
 
@@ -479,6 +479,11 @@ describe("the table of a failure", () => {
   test("has four rows on each side of the wrong one", () => {
     const keys = format({}, 80).flatMap((line) => /([> ] \w) +1 /.exec(line)?.[1]?.trim() ?? []);
     expect(keys).toEqual([..."bcde", "> f", ..."ghij"]);
+  });
+
+  test("counts the differences that it has no room for", () => {
+    expect(format({ differingRows: [..."fgk"] }, 80).at(-1)).toBe("  … and 1 more difference, which --json has");
+    expect(format({ differingRows: [..."fg"] }, 80).at(-1)).toMatch(/^ {2}j /);
   });
 
   test.each([

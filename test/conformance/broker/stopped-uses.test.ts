@@ -241,6 +241,7 @@ describe("the preparation", () => {
     ["franz-go/write", "only Metadata creates topics", "pass", [refuseTopics(-1), autoCreates]],
     ["java/write", "only the controller creates topics", "pass", [secondNodeControls]],
     ["java/write", "CreateTopics hangs", "pass", [respond("CreateTopics", "silent"), autoCreates]],
+    ["java/write", "Produce misses an auto-created topic", "fail Produce error UNKNOWN_TOPIC_OR_PARTITION", [refuseTopics(-1), autoCreates, edit("Produce", ({ responses }) => void Object.assign(responses[0].partitionResponses[0], { errorCode: 3 }))]],
     ["java/write", "nothing creates topics", "fail CreateTopics error UNKNOWN_SERVER_ERROR", [refuseTopics(-1)]],
     ["java/write", "a policy forbids the topic", "note CreateTopics error POLICY_VIOLATION", [refuseTopics(errorCodes.POLICY_VIOLATION)]],
     ["java/write", "a permission is missing", "skipped", [refuseTopics(errorCodes.TOPIC_AUTHORIZATION_FAILED), autoCreates]],

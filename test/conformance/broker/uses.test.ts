@@ -212,7 +212,10 @@ describe("a write", () => {
     const { code, stdout, stderr } = await play("uses/*/write");
     expect(stdout).toMatch(/^The run ended early: .*\n0 of 4 uses pass, 4 are unclear\./s);
     expect(stdout).toMatch(/ 1\. crash: The broker stopped after Produce v/);
-    expect([code, stderr]).toEqual([1, expect.stringContaining("the broker stopped responding during the uses")]);
+    expect([code, stderr]).toEqual([
+      1,
+      expect.stringContaining("the broker stopped responding to the imitated clients"),
+    ]);
   });
 });
 

@@ -62,7 +62,7 @@ export class ClientPreparation implements UsePreparation {
     const shortClock = { ...clock, lastingMs: FALLBACK_PATIENCE * clock.lastingMs };
     const autoFailure = await this.#tryInTurn("auto-create the topic", name, shortClock, autoCreations);
     // With more time, the broker might have created it.
-    return { ...topic, failure: autoFailure?.cell === "unclear" ? autoFailure : failure };
+    return { ...topic, failure: autoFailure?.cell === "unclear" ? autoFailure : failure, isListed: !autoFailure };
   }
 
   async append(name: string, index: number, values: readonly string[], clock: UseClock): Promise<void> {

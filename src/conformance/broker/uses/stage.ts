@@ -27,6 +27,8 @@ export interface PreparedTopic {
   partitionCount?: number;
   /** Why CreateTopics has failed. The broker may still auto-create the topic. */
   failure?: UseProblem;
+  /** Whether Metadata lists the topic despite that failure, which then can't explain a missing topic. */
+  isListed?: boolean;
 }
 
 /** What a script can do with its topic, apart from the requests of its clients. */

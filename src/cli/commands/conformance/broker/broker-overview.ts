@@ -26,7 +26,7 @@ const ROWS: Readonly<Record<string, string>> = {
 
 /** Returns what `kwire test broker` says. */
 export function describeBroker(report: BrokerReport, flags: ConformanceFlags, columns: number | undefined): Overview {
-  const { address = "The broker", checks, uncompared, isController, error, prefix } = report;
+  const { address = "The broker", checks, uncompared, isController, error, prefix, detour } = report;
   const leftOut = describeLeftOut(report, flags);
   const uses = report.listUses();
   const causes = report.listCauses();
@@ -35,6 +35,8 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
   );
   const caveats = [
     isController && CONTROLLER,
+    detour !== undefined &&
+      `${address} advertises ${detour}, so clients send most requests there. If you are testing a proxy, that address must lead to the proxy too.`,
     ...listProcessCaveats(report),
     unexplained !== undefined && `${unexplained.id}: ${unexplained.check.reason}.`,
     uncompared.length > 0 &&

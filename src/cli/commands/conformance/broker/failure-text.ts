@@ -5,6 +5,7 @@ import {
   type CheckResult,
   listVersionSenders,
 } from "../../../../conformance/broker/index.ts";
+import { counted } from "../../../../core/text/index.ts";
 import { formatMistakes } from "../../../io/mistakes-text.ts";
 import { formatSiteLink } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
@@ -129,10 +130,14 @@ function sideBySide({ kafka, rows, row, differingRows = [], fault }: CheckFailur
   ];
   const [keyWidth = 0, left = 0, right = 0] = [0, 1, 2].map((i) => widest(lines.map((line) => line[i]!)));
   const room = Math.max(12, Math.min(keyWidth, width - left - right - 6));
-  return lines.map(([key = "", theirs = "", ours], i) => {
+  const table = lines.map(([key = "", theirs = "", ours], i) => {
     const isIt = i > 0 && (key === row || differingRows.includes(key));
     const name = key.length > room ? `…${key.slice(1 - room)}` : key;
     const text = `${isIt ? ">" : " "} ${name.padEnd(room)}  ${theirs.padEnd(left)}  ${ours}`;
     return isIt ? style("red", text) : i === 0 ? style("bold", text) : text;
   });
+  const hidden = differingRows.filter((key) => !shown.includes(key));
+  return hidden.length > 0
+    ? [...table, `  … and ${counted(hidden.length, "more difference")}, which --json has`]
+    : table;
 }
