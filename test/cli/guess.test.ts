@@ -242,3 +242,18 @@ test("a guess connects to nothing", async () => {
   server.close();
   expect(connections).toBe(0);
 });
+
+test.each([
+  [["ApiVersions 0 response"], "kwire decode ApiVersions 0 --response"],
+  [["ApiVersions 0", HEX], `kwire decode ApiVersions 0 ${HEX}`],
+])("decode --as %j suggests %s", async (words, command) => {
+  expect(listSuggestions((await kwire(["decode", "--as", ...words])).stderr)).toEqual([command]);
+});
+
+test.each(["ApiVersions 99", "18 99", "ApiVersionsResponse 99", "apiversionsresponse 0"])(
+  "decode %s suggests no other spelling of itself for wrong bytes",
+  async (words) => {
+    const { code, stderr } = await kwire(["decode", ...words.split(" ")], "00");
+    expect([code, listSuggestions(stderr)]).toEqual([1, []]);
+  },
+);

@@ -9,6 +9,8 @@ export interface Proposal {
   uses: readonly Identified[];
   /** Its standard input. */
   input?: string | undefined;
+  /** Whether it reads the user's own standard input. */
+  readsPipe?: boolean;
   /** What to say above it, in place of its command's description. */
   about?: string;
   /** Whether it's only offered if one of the user's words points to its command. */

@@ -73,6 +73,9 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
     })),
     ...build("decode", bytes),
     ...build("decode", api ?? message, version[0], bytes, direction),
+    ...(command?.name() === "decode"
+      ? build("decode", api ?? message, version[0], direction).map((proposal) => ({ ...proposal, readsPipe: true }))
+      : []),
     ...(json ? [...encoding, ...withJson(build("encode"))] : ifAsked(encoding)),
     ...ifAsked(build("encode", message, version[0] ?? newest, fileOf(undefined, "json"))),
     ...build("encode", fileOf("json")),

@@ -53,6 +53,7 @@ export function readGuess(program: Command, args: readonly string[]): GuessedCal
       (command !== undefined || !/^--(?:api|bytes|client|from|key)$/.test(arg));
     const carried = isKept ? undefined : readCarried(arg, next);
     if (carried) texts.push(carried);
+    else if (!isKept && arg === "--as") for (const word of next.split(" ")) texts.push(word);
     else flags.push([arg, next]);
   }
   const port = flags.find(([flag]) => flag === "--port");
