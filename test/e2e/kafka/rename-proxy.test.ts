@@ -30,7 +30,7 @@ test("the guide's programs compile, without any", async () => {
   expect(readText("docs/library.md")).not.toMatch(/(?::|\bas) any\b/);
 });
 
-test("the proxy renames the topics of all checks, and only fails the one with a regular expression", async () => {
+test("the proxy renames the topics of all checks, and fails none", async () => {
   const port = await freePort();
   const proxy = [process.execPath, join(project, "proxy.mts"), `${port}`, cluster.address().split(":")[1]!];
   const flags = ["--allow-changes", "--keep", "--jobs", "4", "--skip", "durability/term,durability/kill", "--json"];
@@ -38,7 +38,7 @@ test("the proxy renames the topics of all checks, and only fails the one with a 
     (await kwire(["test", "broker", `127.0.0.1:${port}`, ...flags, "--", ...proxy])).stdout,
   );
   const failedIds = checks.flatMap(({ id, result }: { id: string; result: string }) => (result === "fail" ? id : []));
-  expect(failedIds).toEqual(["behaviour/clients-pattern/assignment"]);
+  expect(failedIds).toEqual([]);
   expect(counts.pass).toBeGreaterThan(1400);
   const { stdout } = await kwire(["send", "Metadata", "--set", "topics=null", "--to", cluster.address(), "--json"]);
   expect([stdout.includes(`"shop-${prefix}`), stdout.includes(`"${prefix}`)]).toEqual([true, false]);
