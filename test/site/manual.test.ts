@@ -16,7 +16,11 @@ function makePage(slug: string, text: string): ManualPage {
 test.each([
   ['js title="<a>.mjs"', "let a;", '<div class="snippet-title">&lt;a&gt;.mjs</div>'],
   ['js title="a.mjs"', "let a;", "<code><i>let</i> a;</code>"],
-  ['diff title="a.mjs"', " a - b\n-<c\n@@\n+d", "<code> a - b\n<del>-&lt;c</del>\n<i>@@</i>\n<ins>+d</ins></code>"],
+  [
+    'diff title="a.mjs"',
+    " a - b\n-<c\n@@\n+d",
+    "> a - b\n<del><span>-</span>&lt;c</del>\n<i>@@</i>\n<ins><span>+</span>d</ins></pre>",
+  ],
   ["console", "$ a \\\n  b\n1 $ <\n$ c", ">$ <code>a \\\n  b</code><samp>\n1 $ &lt;\n</samp>$ <code>c</code></pre>"],
   ["console", "only output", "<code>only output</code>"],
 ])("a block of %s has the markup for %j", (info, text, html) => {

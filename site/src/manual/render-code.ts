@@ -16,7 +16,7 @@ export function renderCode({ text, lang: info = "" }: Tokens.Code): string {
 
 function renderContent(text: string, language: string): string {
   if (language === "console" && COMMAND.test(text)) return renderCommands(text);
-  if (language === "diff") return `<code>${renderDiff(text)}</code>`;
+  if (language === "diff") return renderDiff(text);
   return `<code>${language === "ts" || language === "js" ? codeHtml(text) : escapeHtml(text)}</code>`;
 }
 
@@ -27,9 +27,10 @@ function renderCommands(text: string): string {
     .join("");
 }
 
+/** A diff can't be pasted as a whole, so it has no `code`. A selection leaves out its signs. */
 function renderDiff(text: string): string {
   return escapeHtml(text)
-    .replace(/^\+.*/gm, "<ins>$&</ins>")
-    .replace(/^-.*/gm, "<del>$&</del>")
+    .replace(/^\+(.*)/gm, "<ins><span>+</span>$1</ins>")
+    .replace(/^-(.*)/gm, "<del><span>-</span>$1</del>")
     .replace(/^@@.*/gm, "<i>$&</i>");
 }

@@ -8,4 +8,4 @@ function followMovedSection(): void {
 
 followMovedSection();
 addEventListener("hashchange", followMovedSection);
-for (const block of document.querySelectorAll<HTMLElement>(".snippet")) withCopyButton(block);
+for (const block of document.querySelectorAll<HTMLElement>(".snippet:has(code)")) withCopyButton(block);

@@ -58,6 +58,22 @@ test.each([
   expect(new Set(edges.map(Math.round)).size).toBe(4);
 });
 
+test("on a laptop, a report's lines need no scrolling", async () => {
+  const page = await open("docs/conformance/");
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.locator(".snippet button").first().waitFor();
+  const overflows = await page.$$eval("pre:has(samp)", (blocks) =>
+    blocks.map((pre) => pre.scrollWidth - pre.clientWidth),
+  );
+  expect(new Set(overflows)).toEqual(new Set([0]));
+});
+
+test("you can select a line of a diff without its sign", async () => {
+  const page = await open("docs/conformance/");
+  await page.locator("ins").first().selectText();
+  expect(await page.evaluate(() => String(getSelection()))).toMatch(/^ +const name/);
+});
+
 test("bold and italic terms look different from their text", async () => {
   const page = await open("docs/terms/");
   const styles = await page.$eval(".manual", (manual) =>

@@ -3,10 +3,12 @@
 //   ```diff title="FILE"   changes it. `@@` separates the changes
 //   ```console             runs each `$ COMMAND`, and compares its output, in which a line `…` stands for any lines.
 //                          A command that ends with `&` keeps running, and `echo $?` has the last exit code.
-//   ```yaml                runs each `- run: npx …` or `- run: node …` of a workflow, which must succeed
+//   ```yaml                runs each step of a workflow, which must succeed
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
+import { parse } from "yaml";
 import { startGroup } from "../../../../src/live/process/index.ts";
 import { elided } from "../../../elided.ts";
 import { freePort } from "../../../troubleshoot/tap/sockets.ts";
@@ -63,8 +65,8 @@ export class GuideReader {
   }
 
   async #runWorkflow(text: string): Promise<void> {
-    for (const [, command] of text.matchAll(/- run: ((?:npx|node) .*)/g)) {
-      const readOutput = await this.#run(command!);
+    for (const { run: command } of parse(text)) {
+      const readOutput = await this.#run(command);
       expect(this.#exitCode, `${command}\n${readOutput()}`).toBe(0);
     }
   }
