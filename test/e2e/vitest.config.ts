@@ -22,10 +22,14 @@ const OPTIONS: Record<string, object> = {
 
 /** These take the longest in their part. If one started last, a core would be idle until its end. */
 const LONGEST = [
+  "browser/reading",
+  "browser/workbench",
+  "kafka/durability",
   "oracle/million/large-trees",
   "oracle/million/large-response",
   "oracle/million/payload-limits",
   "oracle/codec-vectors",
+  "package/guides/guides",
   "package/git-install",
   "package/first-start",
   "package/package",
