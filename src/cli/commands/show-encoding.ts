@@ -12,6 +12,7 @@ import {
   types,
 } from "../../inspect/encodings/index.ts";
 import { gridTitle, regionLeaves, renderHexGrid, renderTree } from "../../inspect/render/index.ts";
+import { formatSiteLink } from "../io/served-site.ts";
 import { paintRegion, style } from "../io/style.ts";
 import { table } from "../io/table.ts";
 import { prose } from "../io/wrap.ts";
@@ -76,6 +77,6 @@ function renderRecordPage(page: RecordPage, magic: number, part: string | undefi
     hex,
     tree,
     ...(root.of.kind === "record-batch" ? [`${style("bold", "Attributes")}\n`, table(bits)] : []),
-    `${prose("For a guide, run `kwire serve` and open `/guides/record-batches/`.")}\n`,
+    `${formatSiteLink("Guide", "guides/record-batches/")}\n`,
   ].join("\n");
 }

@@ -140,6 +140,10 @@ export function countResults(checks: readonly BasicResult[]): Record<BasicResult
 
 /** Writes a command of kwire. A word can come from the broker, so each is quoted if it needs to be. */
 export function commandLine(words: readonly string[]): string {
-  const quoted = words.map((word) => (/^[\w./:=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`));
-  return `kwire ${quoted.join(" ")}`;
+  return `kwire ${joinShellWords(words)}`;
+}
+
+/** Joins words so that a POSIX shell splits them in the same way. */
+export function joinShellWords(words: readonly string[]): string {
+  return words.map((word) => (/^[\w./:=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(" ");
 }

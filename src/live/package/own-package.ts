@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import type { AddressKeys } from "../../core/text/index.ts";
@@ -15,5 +14,5 @@ export function findPackagePath(path = ""): string {
 
 /** Reads kwire's own package.json. */
 export function readManifest(): PackageManifest {
-  return JSON.parse(readFileSync(findPackagePath("package.json"), "utf8"));
+  return createRequire(import.meta.url)("kafka-wire/package.json");
 }

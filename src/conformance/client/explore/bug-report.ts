@@ -11,6 +11,7 @@ import {
   parseAddresses,
 } from "../../../core/text/index.ts";
 import type { PackageManifest } from "../../../live/package/index.ts";
+import { joinShellWords } from "../../shared/index.ts";
 import { HARM_TITLES } from "../causes.ts";
 import { type ClientResult, nameRole } from "../check.ts";
 import type { AdapterLibrary } from "../contract.ts";
@@ -119,7 +120,7 @@ function formatOwnCommand(command: readonly string[]): string {
       ? word.split(delimiter).map(toLocalPath).join(delimiter)
       : hideFolders(word).replaceAll("…/", "./");
   });
-  return words.map((word) => (/^[\w./:@+=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(" ");
+  return joinShellWords(words);
 }
 
 function toLocalPath(path: string): string {
