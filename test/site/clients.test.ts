@@ -197,7 +197,7 @@ test("each harm that real Kafka showed is listed as a loss or a duplicate", () =
 
 test("each setting is named, but only avoided a failure if it decided each run", () => {
   const trial = { library: "", checkId: "", setting: "x=1", runCount: 3, passesWith: 3, failuresWithout: 3 };
-  expect(describeTrials([trial])).toContain("`x=1` avoided it on the scripted cluster");
+  expect(describeTrials([trial])).toContain("`x=1` avoided it on the simulated cluster");
   expect(
     describeTrials([
       { ...trial, passesWith: 2 },

@@ -8,6 +8,6 @@ export function describeTrials(trials: readonly SettingTrial[]): string {
 function describeTrial({ setting, runCount, passesWith, failuresWithout }: SettingTrial): string {
   if (passesWith === 0) return `With \`${setting}\`, the check passed none of ${runCount} runs.`;
   if (passesWith === runCount && failuresWithout === runCount)
-    return `\`${setting}\` avoided it on the scripted cluster. The check passed all ${runCount} runs with it, and failed all ${runCount} without it.`;
+    return `\`${setting}\` avoided it on the simulated cluster. The check passed all ${runCount} runs with it, and failed all ${runCount} without it.`;
   return `\`${setting}\` had no clear effect. The check passed ${passesWith} of ${runCount} runs with it, and failed ${failuresWithout} without it.`;
 }

@@ -327,7 +327,7 @@ export class CheckRun {
       return {
         ...facts,
         result: "skipped",
-        reason: `The client sent ${unoffered.api} v${unoffered.version}, which the scripted cluster doesn't offer.`,
+        reason: `The client sent ${unoffered.api} v${unoffered.version}, which the simulated cluster doesn't offer.`,
       };
     return this.#addEvidence(judgement, adapter.exitCode || result === "timeout" ? adapter.readStderr() : []);
   }

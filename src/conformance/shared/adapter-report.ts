@@ -32,7 +32,9 @@ export abstract class AdapterReport<Result extends BasicResult> extends SuiteRep
     });
     this.hasReachedEnd = !signal.aborted;
     if (this.checks.every(({ result }) => result === "absent" || result === "skipped"))
-      throw new KwireError("nothing was checked, because each check is absent or skipped", { code: "invalid-value" });
+      throw new KwireError("nothing was checked, because each check is skipped or not applicable", {
+        code: "invalid-value",
+      });
   }
 
   /** `isIntended` isn't enough here, because it also marks the vectors after a failed one. */

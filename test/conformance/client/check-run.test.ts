@@ -73,12 +73,12 @@ testHistories(PRODUCER, [
   [
     "an exit after an unknown API",
     [sendUnoffered, exit],
-    "skipped: The client sent ListGroups v0, which the scripted cluster doesn't offer.",
+    "skipped: The client sent ListGroups v0, which the simulated cluster doesn't offer.",
   ],
   [
     "an error after an unknown API",
     [sendUnoffered, fail(0)],
-    "skipped: The client sent ListGroups v0, which the scripted cluster doesn't offer.",
+    "skipped: The client sent ListGroups v0, which the simulated cluster doesn't offer.",
   ],
   [
     "a lost record after an unknown API",

@@ -25,7 +25,7 @@ test("a library without a protection says so on its card and in its summary, and
   await card.click();
   await page.waitForURL("**/kafka-go/");
   expect(await page.locator('.client-summary dt:text-is("Duplicates") + dd').textContent()).toContain("Not protected");
-  expect(await page.locator(".client-summary li:has(a)").first().textContent()).toContain("Scripted cluster only");
+  expect(await page.locator(".client-summary li:has(a)").first().textContent()).toContain("Only simulated");
 });
 
 test.each([
