@@ -4,7 +4,7 @@ export function isSameBytes(one: Uint8Array | null, other: Uint8Array | null): b
   return one.length === other.length && startsAt(one, other, 0);
 }
 
-/** Whether bytes contain others, which aren't empty. */
+/** Whether bytes contain others. */
 export function includesBytes(bytes: Uint8Array, part: Uint8Array): boolean {
   return indexOfBytes(bytes, part) >= 0;
 }

@@ -1,14 +1,16 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { hasOwnSize } from "../../core/protocol/index.ts";
+import { counted } from "../../core/text/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import type { DecodedBytes, EncoderMistake, Fix, Reading } from "../explanation/index.ts";
 import { correctBatches } from "./batches/correct-batches.ts";
 import { decodeReading, decodingFaults } from "./decode-reading.ts";
-import { applyChanges, type ByteChange, canLeadTo, listMistakes } from "./encoder/change.ts";
+import { applyChanges, type ByteChange, listMistakes } from "./encoder/change.ts";
 import { Corrector } from "./encoder/corrector.ts";
 import { expectMessage } from "./encoder/expected-message.ts";
 import { explainFields, type FieldsAnswer, type VersionSource } from "./encoder/explain-fields.ts";
+import { canLeadTo, endsEarly } from "./encoder/intended-bytes.ts";
 import {
   correctRecordsField,
   listRecordsFields,
@@ -86,6 +88,11 @@ export function findMistakes(
   const decoded = options.decoded ?? decode(bytes, MAX_NODES);
   if (!decoded) return undefined;
   const answer = findChanges(catalog, reading, { ...decoded, bytes }, options);
+  const { intended } = options;
+  if (intended && endsEarly(bytes, intended) && !canLeadTo(bytes, answer?.changes ?? [], intended)) {
+    const faults = [`The bytes are right, but they end ${counted(intended.length - bytes.length, "byte")} early.`];
+    return { faults, remaining: [], mistakes: [], fix: undefined, bits: Infinity };
+  }
   if (!answer) return undefined;
   const { bits, lead, changes, ties } = answer;
   const withoutFix = lead.length > 0 ? { faults: lead, remaining: [], mistakes: [], fix: undefined, bits } : undefined;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { nameMistakes } from "../../../src/inspect/malformed/index.ts";
-import { canLeadTo } from "../../../src/inspect/recognize/encoder/change.ts";
+import { canLeadTo } from "../../../src/inspect/recognize/encoder/intended-bytes.ts";
 
 const fromHex = (hex: string) => Buffer.from(hex.replaceAll(" ", ""), "hex");
 
@@ -16,8 +16,15 @@ test.each<[string, [number, number, string][], string, boolean]>([
   ["ad", [[1, 0, "?"]], "xabd", false],
   ["ad", [[1, 0, "?"]], "abdx", false],
   ["bc", [[0, 0, "?"]], "abc", true],
-  ["axxce", [[1, 2, "?"], [4, 0, "?"]], "abcde", true],
-  ["axxce", [[1, 2, "?"], [4, 0, "?"]], "acbde", false],
+  ["axxce", [[1, 2, "b"], [4, 0, "?"]], "abcde", true],
+  ["axxce", [[1, 2, "?"], [4, 0, "?"]], "abcde", false],
+  ["ace", [[1, 1, "?c"], [2, 0, "?"]], "abcde", true],
+  ["ace", [[1, 1, "?c"], [2, 0, "?"]], "acbde", false],
+  ["ab", [[2, 0, "?"]], "abcd", true],
+  ["ab", [[2, 0, "?"], [2, 0, "?"]], "abcd", true],
+  ["a0", [[1, 1, "00"]], "a00", true],
+  ["ab", [[1, 0, "?"]], "abcb", false],
+  ["ab", [[1, 0, "bc"], [1, 1, ""]], "abc", false],
 ])("%s with the changes %j can lead to %s: %s", (written, edits, intended, expected) => {
   const changes = edits.map(([at, remove, text]) => ({ at, remove, insert: Buffer.from(text) }));
   expect(canLeadTo(Buffer.from(written), changes, Buffer.from(intended))).toBe(expected);
@@ -36,9 +43,22 @@ async function explainInitProducerId(written: string, intended?: string): Promis
 
 test("the intended bytes decide a tie", async () => {
   expect(await explainInitProducerId("000003ec")).toHaveLength(3);
-  expect(await explainInitProducerId("000003ec", "03ec")).toContain("ProducerEpoch is an int32. It must be an int16.");
+  expect(await explainInitProducerId("000003ec", "03ec")).toEqual(["ProducerEpoch is an int32. It must be an int16."]);
 });
 
 test("another version is still named if it leads to the intended bytes", async () => {
   expect((await explainInitProducerId("03ec 00", "03ec"))[0]).toMatch(/^Expected v1, but .* layout of v2/);
+});
+
+test("right bytes that end inside a field get no mistake", async () => {
+  expect(await explainInitProducerId("03", "03ec")).toEqual(["The bytes are right, but they end 1 byte early."]);
+});
+
+test("a count isn't blamed for its missing element", async () => {
+  // The list of mechanisms has "A" and "B".
+  const intended = fromHex("0000 00000002 000141 000142");
+  const reading = { kind: "message", name: "SaslHandshakeResponse", version: 1, stored: false } as const;
+  const bytes = intended.subarray(0, -3);
+  const answer = await nameMistakes(defaultCatalog(), { reading, source: "user", bytes, intended });
+  expect(answer!.lines).toEqual(["The bytes are right, but they end 3 bytes early."]);
 });

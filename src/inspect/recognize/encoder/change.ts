@@ -1,4 +1,4 @@
-import { type ByteEdit, indexOfBytes, isSameBytes } from "../../../core/wire/index.ts";
+import type { ByteEdit } from "../../../core/wire/index.ts";
 import type { EncoderMistake } from "../../explanation/index.ts";
 
 /** An edit at a position of the wrong bytes. Changes never overlap, and those at one position are in the order of their bytes. */
@@ -25,28 +25,6 @@ export function applyChanges(bytes: Uint8Array, changes: readonly ByteChange[]):
   }
   changed.set(bytes.subarray(readAt), writeAt);
   return changed;
-}
-
-/**
- * Whether the changes can turn the bytes into those that the encoder should have written. Only the bytes that stay
- * count, because a change can't restore a value that the encoder has dropped.
- */
-export function canLeadTo(bytes: Uint8Array, changes: readonly ByteChange[], intended: Uint8Array): boolean {
-  const changed = applyChanges(bytes, changes);
-  let [growth, keptStart, matchedEnd] = [0, 0, 0];
-  for (const { at, remove, insert } of changes) {
-    if (insert.length > 0) {
-      const kept = changed.subarray(keptStart, at + growth);
-      const found = indexOfBytes(intended, kept, matchedEnd);
-      if (found < 0 || (keptStart === 0 && found > 0)) return false;
-      matchedEnd = found + kept.length + insert.length;
-      keptStart = at + growth + insert.length;
-    }
-    growth += insert.length - remove;
-  }
-  const rest = changed.subarray(keptStart);
-  const restStart = keptStart === 0 ? 0 : intended.length - rest.length;
-  return restStart >= matchedEnd && isSameBytes(rest, intended.subarray(restStart));
 }
 
 /** Lists each mistake once, with all its places. */
