@@ -5,7 +5,7 @@ import { hasTrait } from "../../core/error-traits/index.ts";
 import { type ApiName, errorCodes } from "../../core/messages/index.ts";
 import { ZERO_UUID } from "../../core/wire/index.ts";
 import { SOFTWARE } from "../../live/client/index.ts";
-import { isLoopback, isWildcard } from "../../live/net/index.ts";
+import { isWildcard } from "../../live/net/index.ts";
 import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
 import type { Body } from "./check.ts";
 import type { Links } from "./links.ts";
@@ -49,8 +49,11 @@ export function roleOf(api: ApiName, body: Body): BrokerRole {
   return /Group(?!State)|^Heartbeat|Offset(?:Commit|Fetch|Delete)/.test(api) ? "group" : "leader";
 }
 
+/** Another loopback address can have another program at the same port. */
+const LOCALHOST = ["localhost", "127.0.0.1", "::1"];
+
 function isSameAddress(first: Endpoint, second: Endpoint): boolean {
-  const isLocal = ({ address }: Endpoint): boolean => isLoopback(address) || isWildcard(address);
+  const isLocal = ({ address }: Endpoint): boolean => LOCALHOST.includes(address) || isWildcard(address);
   return first.port === second.port && (first.address === second.address || (isLocal(first) && isLocal(second)));
 }
 

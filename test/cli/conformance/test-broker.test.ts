@@ -61,6 +61,7 @@ describe("the report", () => {
   test.each([
     ["127.0.0.1:2", "127.0.0.1:2"],
     ["broker.invalid:1", "broker.invalid:1"],
+    ["127.0.0.2:1", "127.0.0.2:1"],
     ["localhost:1", undefined],
     ["0.0.0.0:1", undefined],
     ["127.0.0.1:2 127.0.0.1:1", undefined],

@@ -183,6 +183,11 @@ test.each([
   expect(format({}, { adapterCommand })).toContain(`--case bug.case -- ${shown}\n`);
 });
 
+test("the report says if it has shortened the command's paths", () => {
+  expect(format({}, { adapterCommand: ["/opt/venv/bin/python", "a.py"] })).toContain("check its paths");
+  expect(format({}, { adapterCommand: ["python", "a.py"] })).not.toContain("check its paths");
+});
+
 test("the report says where to get kwire, as far as package.json knows", () => {
   const adapterCommand = [join(ADAPTERS, "kafkajs.mjs")];
   const manifest = { version: "1.2.3", repository: "https://example.com/jo/kwire" };

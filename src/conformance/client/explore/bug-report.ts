@@ -88,6 +88,8 @@ function explainRepeat(
       `kwire test client --case bug.case${timeout} -- ${adapter?.command ?? formatOwnCommand(adapterCommand)}`,
     ]),
   ];
+  if (!adapter && formatOwnCommand(adapterCommand) !== joinShellWords(adapterCommand))
+    parts.push("**kwire has removed your folders from that command, so check its paths before you send this.**");
   if (adapter?.command.includes("KAFKA_HOME")) parts.push("`KAFKA_HOME` is the folder of Kafka's download.");
   if (adapter && library && !adapter.versions.includes(library.version))
     parts.push(`Install ${nameLibrary(library)} instead of the version that the adapter names.`);
