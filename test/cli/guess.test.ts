@@ -250,6 +250,10 @@ test.each([
   expect(listSuggestions((await kwire(["decode", "--as", ...words])).stderr)).toEqual([command]);
 });
 
+test("decode --as suggests no version that doesn't exist", async () => {
+  expect(listSuggestions((await kwire(["decode", "--as", "ApiVersions 99"])).stderr)).toEqual([]);
+});
+
 test.each(["ApiVersions 99", "18 99", "ApiVersionsResponse 99", "apiversionsresponse 0"])(
   "decode %s suggests no other spelling of itself for wrong bytes",
   async (words) => {

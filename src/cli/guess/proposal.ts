@@ -9,8 +9,8 @@ export interface Proposal {
   uses: readonly Identified[];
   /** Its standard input. */
   input?: string | undefined;
-  /** Whether it reads the user's own standard input. */
-  readsPipe?: boolean;
+  /** The command to try instead, if this one needs the user's standard input. */
+  trialArgs?: readonly string[];
   /** What to say above it, in place of its command's description. */
   about?: string;
   /** Whether it's only offered if one of the user's words points to its command. */

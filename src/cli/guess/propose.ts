@@ -74,7 +74,10 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
     ...build("decode", bytes),
     ...build("decode", api ?? message, version[0], bytes, direction),
     ...(command?.name() === "decode"
-      ? build("decode", api ?? message, version[0], direction).map((proposal) => ({ ...proposal, readsPipe: true }))
+      ? build("decode", api ?? message, version[0], direction).map((proposal) => ({
+          ...proposal,
+          trialArgs: proposal.args.with(0, "show"),
+        }))
       : []),
     ...(json ? [...encoding, ...withJson(build("encode"))] : ifAsked(encoding)),
     ...ifAsked(build("encode", message, version[0] ?? newest, fileOf(undefined, "json"))),

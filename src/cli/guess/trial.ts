@@ -10,11 +10,12 @@ const OFFLINE_COMMAND = /^(?:show|list|diff|errors|gotchas|compat|explain|decode
 const OFFLINE_FLAG =
   /^--(?:release|to-release|ranges|api|as|set|preset|sample|frame|body|request|response|fields|tree|hex|json|schema|rules|gotchas)$/;
 
-/** Whether a command fails. It's only tried if it reads no file or pipe, and can't connect to anything. */
-export async function failsTrial(execute: Execute, { args, uses, input, readsPipe }: Proposal): Promise<boolean> {
+/** Whether a command fails. It's only tried if it reads no file and can't connect to anything. */
+export async function failsTrial(execute: Execute, proposal: Proposal): Promise<boolean> {
+  const { uses, input, trialArgs: args = proposal.args } = proposal;
   const isOffline =
     OFFLINE_COMMAND.test(args[0]!) && args.every((arg) => !arg.startsWith("-") || OFFLINE_FLAG.test(arg));
-  if (!isOffline || readsPipe || uses.some(({ kind }) => kind === "file")) return false;
+  if (!isOffline || uses.some(({ kind }) => kind === "file")) return false;
   const nowhere = new Writable({ write: (_chunk, _encoding, done) => done() });
   const stdin = Readable.from(input === undefined ? [] : [Buffer.from(input)]);
   const terminal = new Terminal({ stdin, stdout: nowhere, stderr: nowhere, colours: false });
