@@ -49,7 +49,9 @@ test("a number that the capture shows in part is null with `seen`, or has a ques
   const traffic = (): Exchanges => shop().commit("clerk", "filing", 10, "silent");
   const [, orders] = await partitionsOf(traffic());
   expect(orders!.readers).toMatchObject([{ committed: null, lag: null, seen: { committed: 5, lag: 5 } }]);
-  expect(await summaryOf(traffic())).toMatch(/filing +5 +5\? +-\n\? means that the capture shows only a part/);
+  expect(await summaryOf(traffic())).toMatch(
+    /filing +5 +5\? +-\n\? means that the capture, or your filter, leaves out a part/,
+  );
 });
 
 test.each([

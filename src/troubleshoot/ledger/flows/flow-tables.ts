@@ -39,7 +39,7 @@ export function legendOf(flows: readonly TopicFlow[]): string | undefined {
   return flowRowsOf(flows).some(({ Topic, group, ...counts }) =>
     Object.values(counts).some((cell) => cell.endsWith("?")),
   )
-    ? "? means that the capture shows only a part of this number."
+    ? "? means that the capture, or your filter, leaves out a part of this number."
     : undefined;
 }
 

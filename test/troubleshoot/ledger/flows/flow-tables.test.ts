@@ -115,7 +115,7 @@ describe("the table of flows", () => {
   test("explains a question mark in a number, but not one in a name", () => {
     const legend = (...flows: PartitionFlow[]): string | undefined => legendOf(topicFlowsOf(flows));
     expect(legend(flow(), flow({ topic: "b", confirmed: partial(3) }))).toBe(
-      "? means that the capture shows only a part of this number.",
+      "? means that the capture, or your filter, leaves out a part of this number.",
     );
     expect(legend(flow({ topic: "a?", readers: [reader("g?")] }))).toBeUndefined();
   });
