@@ -166,7 +166,7 @@ test("a summary counts a cause for each of its harms, and only as repeated if re
   expect(rows.at(-1)).toMatchObject({ id: "latent", problems: [{ isRepeated: false }] });
   const unrepeated = summarizeChecks([checks[0]!], [{ title: "A", place: "", cause: "", checks: ["loss"] }]);
   expect(describeFindings([rows, unrepeated, summarizeChecks([])])).toBe(
-    "In kwire's checks, 2 of 3 Kafka client libraries lost records, and 1 did so on real Kafka too. " +
+    "In kwire's checks, 2 of 3 Kafka client libraries lost records, and 1 of them did so on real Kafka too. " +
       "The checks found duplicates in 1 library, and stalls in 0.",
   );
 });

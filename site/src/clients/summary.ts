@@ -103,7 +103,7 @@ export function describeFindings(summaries: readonly (readonly SummaryRow[])[]):
   const duplicatingCount = countLibraries("duplicated");
   return (
     `In kwire's checks, ${countLibraries("lost")} of ${summaries.length} Kafka client libraries lost records, ` +
-    `and ${repeatedCount} did so on real Kafka too. ` +
+    `and ${repeatedCount} of them did so on real Kafka too. ` +
     `The checks found duplicates in ${duplicatingCount} ${duplicatingCount === 1 ? "library" : "libraries"}, and stalls in ${countLibraries("stalled")}.`
   );
 }

@@ -43,6 +43,8 @@ const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>>
     "export-records": "docs/tables/#records",
   },
   performance: {
+    "the-scripted-cluster-and-kafka": "docs/performance/#the-simulated-cluster-and-kafka",
+    "bugs-in-the-scripted-cluster": "docs/performance/#bugs-in-the-simulated-cluster",
     "tests-of-the-conformance-judges": "docs/performance/#mutants",
   },
   records: {
