@@ -14,6 +14,8 @@ export interface ValueDifference {
   expected: Value | undefined;
   /** Undefined if the reply lacks it. */
   actual: Value | undefined;
+  /** The path of the field with which it has changed places. */
+  swappedWith?: string | undefined;
 }
 
 /** Whether a value has fields or elements. */
@@ -38,6 +40,19 @@ export function* findDifferences(
     for (const [index, element] of expected.entries())
       yield* findDifferences(element, paired[index], `${path}[${index}]`);
   } else yield { path, expected, actual };
+}
+
+/** Marks the pairs of fields that have each other's value. With false, 0 or null, that can be chance. */
+export function markSwaps(differences: readonly ValueDifference[]): ValueDifference[] {
+  const candidates = differences.filter(
+    ({ expected, actual }) =>
+      [expected, actual].every((value) => value && typeof value !== "object") && `${expected}` !== `${actual}`,
+  );
+  // An adapter's numbers are bigints.
+  const toKey = (...values: unknown[]): string => JSON.stringify(values.map(String));
+  const paths = new Map(candidates.map(({ expected, actual, path }) => [toKey(expected, actual), path]));
+  const partners = new Map(candidates.map(({ expected, actual, path }) => [path, paths.get(toKey(actual, expected))]));
+  return differences.map((difference) => ({ ...difference, swappedWith: partners.get(difference.path) }));
 }
 
 /** Recognizes each element by a value that no other element has. */

@@ -2,7 +2,7 @@ import type { StructValue } from "../../core/layout/index.ts";
 import { counted } from "../../core/text/index.ts";
 import { readRecordsValue, type Vector, type VectorSample, type VectorSet } from "../vectors/index.ts";
 import type { CodecReply } from "./codec-adapter.ts";
-import { findDifferences, type ValueDifference } from "./differences.ts";
+import { findDifferences, markSwaps, type ValueDifference } from "./differences.ts";
 import { ForeignValues, isDamagedText } from "./foreign-value.ts";
 import { DAMAGED_TEXT, type Deviation, stripIndexes } from "./result.ts";
 import { hasChangedField, weighDifference } from "./weigh-difference.ts";
@@ -70,13 +70,11 @@ export class ReplyJudge {
   }
 
   #judgeValue(vector: Vector, expected: StructValue, { value, hex }: CodecReply): Deviation[] {
-    const deviations = this.#foreignValues
-      .compare(vector, expected, value)
-      .flatMap((difference) =>
-        isDamagedText(difference.actual, difference.expected)
-          ? judgeDamagedText(difference.path, hex !== undefined)
-          : (weighDifference(this.#set, vector, difference, "value") ?? []),
-      );
+    const deviations = markSwaps(this.#foreignValues.compare(vector, expected, value)).flatMap((difference) =>
+      isDamagedText(difference.actual, difference.expected)
+        ? judgeDamagedText(difference.path, hex !== undefined)
+        : (weighDifference(this.#set, vector, difference, "value") ?? []),
+    );
     if (Object.keys(expected).every((key) => key === "unknownTaggedFields")) return deviations;
     const reason = "kwire can't find the field in the adapter's value. Give it Kafka's name.";
     const [path] = vector.change === "plain" ? this.#foreignValues.listMissing(expected) : [];
@@ -103,7 +101,7 @@ export class ReplyJudge {
     // If bytes are left, the values before them may be misread.
     const deviations = hasSurplus
       ? [judgeSurplus(bytes, end)]
-      : [...findDifferences(expected, value)].flatMap((difference) => {
+      : markSwaps([...findDifferences(expected, value)]).flatMap((difference) => {
           const deviation = weighDifference(this.#set, vector, difference, "hex", this.#keptTags);
           if (deviation?.result !== "fail" || !hasBrokenBatch(difference)) return deviation ?? [];
           return { ...deviation, written: { bytes, byteOffset: this.#set.locate(bytes, difference.path) ?? 0 } };

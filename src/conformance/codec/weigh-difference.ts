@@ -37,7 +37,7 @@ export function weighDifference(
   source: "hex" | "value",
   keptTags: readonly string[] = [],
 ): Deviation | undefined {
-  const { path, expected, actual } = difference;
+  const { path, expected, actual, swappedWith } = difference;
   const fields = findFields(set, path);
   const field = fields.at(-1);
   if (field?.type.kind === "records" && haveSameRecords(vector, expected, actual)) return undefined;
@@ -49,7 +49,8 @@ export function weighDifference(
   if (vector.bodyVersion !== undefined && expected === undefined) return undefined;
   if (source === "value" && isOtherShape(vector, difference)) return undefined;
   const place = source === "hex" ? "the bytes that the codec wrote" : "the codec's value";
-  const reason = `Expected ${formatValue(expected)} in ${place}, got ${formatValue(actual)}.`;
+  const swap = swappedWith ? ` It is swapped with ${swappedWith}.` : "";
+  const reason = `Expected ${formatValue(expected)} in ${place}, got ${formatValue(actual)}.${swap}`;
   const note = (symptom: string, why: string): Deviation => ({
     result: "note",
     symptom,

@@ -59,6 +59,6 @@ export function describeOddValues(attempt: Attempt, { bytes, parts }: SearchTask
     );
   if (odd.length === 0) return [];
   return [
-    `There may be more mistakes, or others: this leaves an unusual value in ${listed(odd.map(({ way }) => names.nameField(way.part)))}.`,
+    `There may be more mistakes, or different ones: this leaves an unusual value in ${listed(odd.map(({ way }) => names.nameField(way.part)))}.`,
   ];
 }
