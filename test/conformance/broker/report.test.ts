@@ -486,6 +486,11 @@ describe("the table of a failure", () => {
     expect(format({ differingRows: [..."fg"] }, 80).at(-1)).toMatch(/^ {2}j /);
   });
 
+  test("says if its path isn't the field's, also for JUnit", () => {
+    expect(format({ field: "g" }, 80).at(-1)).toContain("its paths differ");
+    expect(format({ field: "f" }, 80).join()).not.toContain("its paths differ");
+  });
+
   test.each([
     [43, "x".repeat(15)],
     [42, `${"x".repeat(13)}…`],

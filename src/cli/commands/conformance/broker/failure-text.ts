@@ -61,9 +61,7 @@ function formatFailure(
     formatToCopy(command!.length <= LONGEST_COMMAND && !id.startsWith("behaviour") ? command! : checkCommand),
     formatToCopy(formatSiteLink("Guide", failure!.rule.page)),
   ];
-  const { row, field, kafka, step } = failure!;
-  if (kafka && field && field !== row)
-    lines.push(paragraph("The table sorts entries and joins batches, so its paths differ."));
+  const { step } = failure!;
   const users = version === undefined ? [] : listVersionSenders(step.api, version);
   if (users.length > 0 && step.connection?.kind !== "frames")
     lines.push(paragraph(`Clients that send ${step.api} v${version} include ${users.join(", ")}.`));
@@ -109,7 +107,7 @@ function bytesAround({ response, byteOffset }: CheckFailure): string[] {
   return [formatBytesAround(response, byteOffset)];
 }
 
-function sideBySide({ kafka, rows, row, differingRows = [], fault }: CheckFailure, width: number): string[] {
+function sideBySide({ kafka, rows, row, field, differingRows = [], fault }: CheckFailure, width: number): string[] {
   // The values of a response to another request mean nothing, and neither do misread ones.
   if (!kafka || fault) return [];
   const keys = [...new Set([...Object.keys(kafka.rows), ...Object.keys(rows)])];
@@ -137,7 +135,7 @@ function sideBySide({ kafka, rows, row, differingRows = [], fault }: CheckFailur
     return isIt ? style("red", text) : i === 0 ? style("bold", text) : text;
   });
   const hidden = differingRows.filter((key) => !shown.includes(key));
-  return hidden.length > 0
-    ? [...table, `  … and ${counted(hidden.length, "more difference")}, which --json has`]
-    : table;
+  if (hidden.length > 0) table.push(`  … and ${counted(hidden.length, "more difference")}, which --json has`);
+  if (field && field !== row) table.push("The table sorts entries and joins batches, so its paths differ.");
+  return table;
 }

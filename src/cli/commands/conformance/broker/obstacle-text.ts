@@ -73,6 +73,8 @@ function formatValue(value: unknown): string {
     return `{${Object.entries(value)
       .map(([key, field]) => `${key}: ${formatValue(field)}`)
       .join(", ")}}`;
-  const more = value.length > SHOWN_ENTRIES ? [`${value.length - SHOWN_ENTRIES} more`] : [];
-  return `[${[...value.slice(0, SHOWN_ENTRIES).map(formatValue), ...more].join(", ")}]`;
+  // A single further entry may be the one that matters.
+  const shown = value.length > SHOWN_ENTRIES + 1 ? value.slice(0, SHOWN_ENTRIES) : value;
+  const more = value.length > shown.length ? [`${value.length - shown.length} more`] : [];
+  return `[${[...shown.map(formatValue), ...more].join(", ")}]`;
 }

@@ -101,7 +101,7 @@ export function formatFailure([first, ...others]: Some<Reported<ClientEntry>>, p
     ...formatCheckMistakes(first, paragraph),
     paragraph(
       result === "timeout" && !replays
-        ? "A timeout doesn't prove a fault. On a slow machine, raise --timeout or lower --jobs."
+        ? "A timeout doesn't prove a fault. Your adapter must flush each line. On a slow machine, raise --timeout or lower --jobs."
         : rule.text,
       "  ",
     ),
