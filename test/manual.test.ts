@@ -214,6 +214,7 @@ test("the benchmarks that the manual names exist", () => {
 
 test.each([
   { module: "kafka-wire", source: "../src/public/index.ts", output: "demo undefined\nApiVersionsRequest message v0" },
+  { module: "kafka-wire/records", source: "../src/public/records.ts", output: "order-1\n" },
   { module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "orders\n" },
   { module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "orders\n", page: "README.md" },
 ])("the example of $module runs", ({ module, source, output, page = "docs/library-reference.md" }) => {
