@@ -1,9 +1,11 @@
 // What the command prints about a broker. Kafka's side is from the real recordings.
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { failureDetails } from "../../../src/cli/commands/conformance/broker/failure-text.ts";
+import { formatBody } from "../../../src/cli/commands/conformance/broker/obstacle-text.ts";
 import { type CheckFailure, listChecks } from "../../../src/conformance/broker/index.ts";
 import { listRules } from "../../../src/core/rules/index.ts";
 // The command loads these later, which would count as the time of the first test.
@@ -502,4 +504,8 @@ describe("the table of a failure", () => {
   test.each<Partial<CheckFailure>>([{ fault: "order" }, { kafka: undefined }])("is left out for %j", (more) => {
     expect(format(more, 80)).toEqual([]);
   });
+});
+
+test("a request's list is only shortened by more than one entry", () => {
+  expect([formatBody([1, 2, 3, 4]), formatBody([1, 2, 3, 4, 5])]).toEqual(["[1, 2, 3, 4]", "[1, 2, 3, 2 more]"]);
 });

@@ -173,6 +173,7 @@ test("a changed adapter must be attached, and another version must be installed"
 
 test.each([
   [["python3", "tools/adapter.py", "--acks=1"], "python3 tools/adapter.py --acks=1"],
+  [["sh", join(process.env.PATH!.split(delimiter).at(-1)!, "a.sh")], "sh ./a.sh"],
   [["/srv/jo/My Projects/adapter"], "./adapter"],
   [[join(process.env.PATH!.split(delimiter)[0]!, "node"), join(process.cwd(), "a.mjs")], "node ./a.mjs"],
   [
@@ -197,6 +198,7 @@ test("the report says where to get kwire, as far as package.json knows", () => {
   const fromNpm = format({}, { adapterCommand, manifest: { ...manifest, homepage: "https://example.org/kwire" } });
   expect(fromNpm).toContain("\nnpm install -g kafka-wire\n");
   expect(fromNpm).toContain("[`resume-after-fault`](https://example.org/kwire/");
+  expect(fromGit).toMatch(/kwire 1\.2\.3 found this .* run the case a few times.* isn't on npm/s);
   expect(fromNpm).not.toContain("isn't on npm");
   expect(fromGit + fromNpm).not.toMatch(/URL|Before you send/);
 });

@@ -62,3 +62,16 @@ test("a count isn't blamed for its missing element", async () => {
   const answer = await nameMistakes(defaultCatalog(), { reading, source: "user", bytes, intended });
   expect(answer!.lines).toEqual(["The bytes are right, but they end 3 bytes early."]);
 });
+
+test("another version isn't blamed if it drops the wrong field", async () => {
+  // Fetch v3 without MinBytes has the layout of v2, which lacks MaxBytes.
+  const [start, end] = ["ffffffff 000001f4", "00000400 00000000"];
+  const reading = { kind: "message", name: "FetchRequest", version: 3, stored: false } as const;
+  const input = { reading, source: "user", bytes: fromHex(start + end) } as const;
+  expect((await nameMistakes(defaultCatalog(), input))!.lines[0]).toContain("the layout of");
+  const { lines } = (await nameMistakes(defaultCatalog(), {
+    ...input,
+    intended: fromHex(`${start} 00000001 ${end}`),
+  }))!;
+  expect(lines).toEqual([expect.stringMatching(/^The message lacks MinBytes/)]);
+});
