@@ -9,6 +9,7 @@ test.each([
   ["each other's numbers", { a: 1, b: 2 }, { a: 2n, b: 1n }, ["b", "a"]],
   ["one copied value", { a: 1, b: 2 }, { a: 2, b: 3 }, []],
   ["inverted booleans", { a: true, b: false }, { a: false, b: true }, []],
+  ["lists that only print alike", { a: [{ x: 1 }], b: [{ x: 2 }, { x: 3 }] }, { a: [{ x: 4 }, { x: 5 }], b: [{ x: 6 }] }, []],
   ["another type", { a: 1 }, { a: "1" }, []],
 ])("fields with %s are swapped with the right ones", (_, expected, actual, paths) => {
   expect(markSwaps([...findDifferences(expected, actual)]).flatMap(({ swappedWith }) => swappedWith ?? [])).toEqual(paths);

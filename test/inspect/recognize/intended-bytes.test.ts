@@ -15,6 +15,7 @@ test.each<[string, [number, number, string][], string, boolean]>([
   ["ad", [[1, 0, "??"]], "abd", false],
   ["ad", [[1, 0, "?"]], "xabd", false],
   ["ad", [[1, 0, "?"]], "abdx", false],
+  ["axc", [[1, 1, ""]], "abc", false],
   ["bc", [[0, 0, "?"]], "abc", true],
   ["axxce", [[1, 2, "b"], [4, 0, "?"]], "abcde", true],
   ["axxce", [[1, 2, "?"], [4, 0, "?"]], "abcde", false],
@@ -74,4 +75,19 @@ test("another version isn't blamed if it drops the wrong field", async () => {
     intended: fromHex(`${start} 00000001 ${end}`),
   }))!;
   expect(lines).toEqual([expect.stringMatching(/^The message lacks MinBytes/)]);
+});
+
+test("right bytes that no encoder explains end early too", async () => {
+  const reading = { kind: "message", name: "SaslHandshakeRequest", version: 1, stored: false } as const;
+  const intended = Buffer.from("\0\rSCRAM-SHA-512");
+  const answer = await nameMistakes(defaultCatalog(), {
+    reading,
+    source: "user",
+    bytes: intended.subarray(0, 8),
+    intended,
+  });
+  expect(answer).toEqual({
+    headline: "SaslHandshakeRequest v1",
+    lines: ["The bytes are right, but they end 7 bytes early."],
+  });
 });
