@@ -24,7 +24,8 @@ test.each<[string, [number, number, string][], string, boolean]>([
   ["ab", [[2, 0, "?"]], "abcd", true],
   ["ab", [[2, 0, "?"], [2, 0, "?"]], "abcd", true],
   ["a0", [[1, 1, "00"]], "a00", true],
-  ["ab", [[1, 0, "?"]], "abcb", false],
+  ["a0", [[1, 0, "??"]], "a010", true],
+  ["ab", [[1, 1, "?b"]], "abcb", false],
   ["ab", [[1, 0, "bc"], [1, 1, ""]], "abc", false],
 ])("%s with the changes %j can lead to %s: %s", (written, edits, intended, expected) => {
   const changes = edits.map(([at, remove, text]) => ({ at, remove, insert: Buffer.from(text) }));

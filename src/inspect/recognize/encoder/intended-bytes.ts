@@ -11,9 +11,9 @@ export function endsEarly(bytes: Uint8Array, intended: Uint8Array): boolean {
 /** Whether changes turn the bytes into the intended ones. Made-up bytes stand for any others, or for more of them. */
 export function canLeadTo(bytes: Uint8Array, changes: readonly ByteChange[], intended: Uint8Array): boolean {
   const changed = applyChanges(bytes, changes);
-  // Several mistakes can explain any truncated field.
-  const isFarFetched = changes.length > 1 && changes.some(({ remove }) => remove > 0);
-  if (endsEarly(bytes, intended) && (isFarFetched || !endsEarly(bytes, changed))) return false;
+  // Rewriting right bytes can explain any truncation, so only a number that is too narrow counts.
+  const rewritesRightBytes = endsEarly(bytes, intended) && changes.some(({ remove }) => remove > 0);
+  if (rewritesRightBytes && (changes.length > 1 || !endsEarly(bytes, changed))) return false;
   let [growth, knownStart, matchedEnd] = [0, 0, 0];
   for (const change of changes) {
     const start = change.at + growth;
