@@ -45,7 +45,9 @@ async function installPackage(): Promise<void> {
 }
 
 function startOnLinux(args: readonly string[]): ChildProcessWithoutNullStreams {
-  return spawn(process.execPath, args, { cwd: project, timeout: PROCESS_TIMEOUT_MS });
+  // As under Wine, links follow package.json.
+  const env = { ...process.env, KWIRE_URL: undefined };
+  return spawn(process.execPath, args, { cwd: project, env, timeout: PROCESS_TIMEOUT_MS });
 }
 
 function onLinux(args: readonly string[]): Promise<Result> {
