@@ -302,7 +302,7 @@ def busy_committer():
     with keep_busy(commit) as [offsets]:
         # A commit to the new broker would hide a loss, so the client ends before the start.
         broker.stop(signal.SIGTERM)
-    admin = None
+    admin = None  # This closes the client.
     yield
     return {"lost": max(0, offsets[-1] - read_commit(topic))}, {"lost": 0}
 

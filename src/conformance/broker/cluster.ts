@@ -49,7 +49,7 @@ export function roleOf(api: ApiName, body: Body): BrokerRole {
   return /Group(?!State)|^Heartbeat|Offset(?:Commit|Fetch|Delete)/.test(api) ? "group" : "leader";
 }
 
-/** Another loopback address can have another program at the same port. */
+/** `isLoopback` is too wide here, because 127.0.0.2 can have a different program at the same port. */
 const LOCALHOST = ["localhost", "127.0.0.1", "::1"];
 
 function isSameAddress(first: Endpoint, second: Endpoint): boolean {

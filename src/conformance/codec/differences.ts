@@ -42,7 +42,7 @@ export function* findDifferences(
   } else yield { path, expected, actual };
 }
 
-/** Marks the pairs of fields that have each other's value. With false, 0 or null, that can be chance. */
+/** Marks the pairs of fields that have each other's value. It ignores false, 0 and null, which match by chance. */
 export function markSwaps(differences: readonly ValueDifference[]): ValueDifference[] {
   const candidates = differences.filter(
     ({ expected, actual }) =>

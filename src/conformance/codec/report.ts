@@ -52,10 +52,7 @@ export class CodecReport extends AdapterReport<CodecResult & { isIntended: boole
       await super.run(signal);
     } finally {
       if (!signal.aborted && this.checks.some(({ malformed }) => malformed))
-        await addMistakes(
-          this.#catalog,
-          this.findCauses().map(({ checks }) => checks[0]),
-        );
+        await addMistakes(this.#catalog, this.findCauses().map(addIntendedBytes));
     }
   }
 
@@ -88,11 +85,17 @@ export class CodecReport extends AdapterReport<CodecResult & { isIntended: boole
   }
 }
 
-function findMalformed({ id, set, vector, deviation }: CodecResult): CodecResult["malformed"] {
+function findMalformed({ id, set, deviation }: CodecResult): CodecResult["malformed"] {
   if (!deviation?.written || deviation.symptom === "tag-order") return undefined;
   const { type, schema: name, version, startsWithVersion: stored = false } = set;
   const reading: Reading = type === "records" ? { kind: "records" } : { kind: "message", name, version, stored };
-  return { reading, bytes: deviation.written.bytes, intended: vector.makeSample().bytes, source: "user", cause: id };
+  return { reading, bytes: deviation.written.bytes, source: "user", cause: id };
+}
+
+/** Returns the result that kwire searches for mistakes, with its vector's bytes. */
+function addIntendedBytes({ checks: [smallest], bytes }: CodecCause): CodecResult {
+  if (smallest.malformed) smallest.malformed.intended = bytes;
+  return smallest;
 }
 
 function causeToJson({ checks, bytes, field, byteOffset, messages, patterns, command }: CodecCause): object {

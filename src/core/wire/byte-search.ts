@@ -4,9 +4,9 @@ export function isSameBytes(one: Uint8Array | null, other: Uint8Array | null): b
   return one.length === other.length && startsAt(one, other, 0);
 }
 
-/** Whether bytes contain others. */
+/** Whether bytes contain others, which aren't empty. */
 export function includesBytes(bytes: Uint8Array, part: Uint8Array): boolean {
-  return indexOfBytes(bytes, part) >= 0;
+  return part.length > 0 && indexOfBytes(bytes, part) >= 0;
 }
 
 /** Returns the first position from `start` on at which bytes contain others, or -1. */

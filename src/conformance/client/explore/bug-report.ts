@@ -73,6 +73,7 @@ function explainRepeat(
   { adapterCommand, library, manifest, timeoutMs }: RunFacts,
 ): string[] {
   const adapter = findShippedAdapter(adapterCommand);
+  const shownCommand = adapter?.command ?? formatOwnCommand(adapterCommand);
   const timeout = result === "timeout" ? ` --timeout ${timeoutMs / 1000}` : "";
   const { replays, tapRules = [] } = explored ?? {};
   const parts = [
@@ -83,12 +84,9 @@ function explainRepeat(
     adapter
       ? "Then get the adapter, a small program that uses the library, and run the case:"
       : "**Before you send this, attach the adapter, and remove any secret from its command.** With the adapter in the same folder, this runs the case:",
-    fence("sh", [
-      ...(adapter?.setup ?? []),
-      `kwire test client --case bug.case${timeout} -- ${adapter?.command ?? formatOwnCommand(adapterCommand)}`,
-    ]),
+    fence("sh", [...(adapter?.setup ?? []), `kwire test client --case bug.case${timeout} -- ${shownCommand}`]),
   ];
-  if (!adapter && formatOwnCommand(adapterCommand) !== joinShellWords(adapterCommand))
+  if (!adapter && shownCommand !== joinShellWords(adapterCommand))
     parts.push("**kwire has removed your folders from that command, so check its paths before you send this.**");
   if (adapter?.command.includes("KAFKA_HOME")) parts.push("`KAFKA_HOME` is the folder of Kafka's download.");
   if (adapter && library && !adapter.versions.includes(library.version))

@@ -67,7 +67,9 @@ export function explainFields(task: SearchTask, context: FieldsContext): FieldsA
     : blameEncoder(task, context, attempts);
   const confirmed =
     isIntended &&
-    [byEncoder, blameEncoder(task, context, attempts)].find((answer) => answer && isIntended(answer.changes));
+    [byEncoder, fits?.version && blameEncoder(task, context, attempts)].find(
+      (answer) => answer && isIntended(answer.changes),
+    );
   if (confirmed) return confirmed;
   const byApi =
     fits?.api && priceSize(task, context, 0) === 0 && fits.api.bits < rawBits + MAX_VALUE_EXCESS

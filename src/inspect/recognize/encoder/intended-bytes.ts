@@ -8,7 +8,7 @@ export function endsEarly(bytes: Uint8Array, intended: Uint8Array): boolean {
   return bytes.length < intended.length && isSameBytes(bytes, intended.subarray(0, bytes.length));
 }
 
-/** Whether changes turn the bytes into the intended ones. Made-up bytes stand for any others, or for more of them. */
+/** Whether changes turn the bytes into the intended ones. A made-up value matches any value at least as long. */
 export function canLeadTo(bytes: Uint8Array, changes: readonly ByteChange[], intended: Uint8Array): boolean {
   const changed = applyChanges(bytes, changes);
   // Rewriting right bytes can explain any truncation, so only a number that is too narrow counts.
