@@ -8,8 +8,9 @@ import { text } from "node:stream/consumers";
 import { startExample } from "../live/client/brokers.ts";
 import { readText } from "../source-file.ts";
 import type { FaultyRun } from "./release.ts";
+import { keysOf } from "./shapes.ts";
 
-type Subject = Pick<FaultyRun, "kind" | "source" | "flags">;
+type Subject = Pick<FaultyRun, "kind" | "source" | "flags"> & { command?: "conformance" | "test" };
 
 interface Outcome {
   code: number;
@@ -37,22 +38,23 @@ const CLIENT_CHECKS = [
   "consumer/transactions/aborted-interleaved",
 ];
 
-/** Runs `kwire conformance` with flags of which the last takes a file. */
+/** Runs `kwire conformance` or `kwire test` with flags of which the last takes a file. */
 export async function runWithFile(
   main: string,
   subject: Subject,
   fileFlags: string[],
   content?: string,
 ): Promise<Outcome> {
-  const { kind, source, flags } = subject;
+  const { kind, source, flags, command = "conformance" } = subject;
   using folder = mkdtempDisposableSync(join(tmpdir(), "kwire-upgrade-"));
   using broker = kind === "broker" ? await startExample("mock-broker", () => source) : undefined;
   const [file, adapter] = [join(folder.path, "checks.txt"), join(folder.path, "adapter.mts")];
   if (content !== undefined) writeFileSync(file, content);
   const clientFolder = new URL("../conformance/client/", import.meta.url);
   writeFileSync(adapter, source.replaceAll('from "..', `from "${clientFolder}..`));
-  const target = broker ? [broker.to] : [`--${kind}`, "--", process.execPath, adapter, "empty-as-null"];
-  const child = spawn(process.execPath, [main, "conformance", "--json", ...flags, ...fileFlags, file, ...target]);
+  const target = broker ? [broker.to] : ["--", process.execPath, adapter, "empty-as-null"];
+  const words = command === "test" ? [command, kind] : [command, ...(broker ? [] : [`--${kind}`])];
+  const child = spawn(process.execPath, [main, ...words, "--json", ...flags, ...fileFlags, file, ...target]);
   const [stdout, stderr, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
   if (stdout === "") throw new Error(stderr);
   return { code, report: JSON.parse(stdout), file: readFileSync(file, "utf8") };
@@ -63,6 +65,13 @@ export function listFailures({ report }: Outcome): string[] {
   return report.checks.filter(({ result }) => result === "fail" || result === "timeout").map(({ id }) => id);
 }
 
+/** Returns what programs read from the reports of `kwire test`. */
+export async function readTestReport(main: string, subject: Subject): Promise<NonNullable<FaultyRun["testReport"]>> {
+  const { code, report, file } = await runWithFile(main, { ...subject, command: "test" }, ["--junit"]);
+  const junitNames = file.match(/<test(?:suite|case)(?: (?:class)?name="[^"]*")+/g)!.sort();
+  return { code, jsonKeys: [...new Set(keysOf(report, ""))].sort(), junitNames };
+}
+
 async function recordRun(main: string, subject: Subject): Promise<FaultyRun> {
   const first = await runWithFile(main, subject, ["--suite", "latest", "--update-baseline", "--baseline"]);
   const pinned = { ...subject, flags: [...subject.flags, "--suite", `${first.report.suite}`] };
@@ -71,7 +80,7 @@ async function recordRun(main: string, subject: Subject): Promise<FaultyRun> {
     const { code } = await runWithFile(main, pinned, [flag], content);
     return { flag, content, code };
   });
-  return { ...pinned, files: await Promise.all(files) };
+  return { ...pinned, files: await Promise.all(files), testReport: await readTestReport(main, pinned) };
 }
 
 /** Returns the files that a release's command writes for each faulty program, and its exit codes with them. */

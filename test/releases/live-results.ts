@@ -74,6 +74,9 @@ const LINES = [
   `conformance BROKER ${FAILING} --known-failures IN/known-failures.txt --json`,
   `conformance TAP ${FAILING} --skip bytes/Metadata --json`,
   "conformance BROKER --only no-such-check | exit",
+  `test broker BROKER --suite 5 ${FAILING} --json`,
+  `test broker TAP --suite 5 ${FAILING} --json`,
+  `test broker TAP --suite 5 ${FAILING} --known-failures IN/known-failures.txt | exit`,
 ];
 
 /** Each line runs with only its rule. */

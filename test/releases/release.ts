@@ -56,6 +56,8 @@ export interface FaultyRun {
   flags: string[];
   /** The known failures and then the baseline, each with the release's exit code. */
   files: { flag: string; content: string; code: number }[];
+  /** What `kwire test` reports without those files. Since 0.8.0. */
+  testReport?: { code: number; jsonKeys: string[]; junitNames: string[] };
 }
 
 type Recording = Release | Results | Ids | Suites | FaultyRun[];

@@ -32,7 +32,7 @@ function documentsIn(text: string): unknown[] {
 }
 
 /** A key is listed apart from its type, so that a null may get a value later. */
-function keysOf(json: unknown, path: string): string[] {
+export function keysOf(json: unknown, path: string): string[] {
   if (json === null) return [];
   if (Array.isArray(json)) return json.flatMap((element) => keysOf(element, `${path}[]`));
   if (typeof json !== "object") return [`${path}: ${typeof json}`];

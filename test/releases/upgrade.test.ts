@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { test } from "vitest";
 import { RELEASE_ORDER } from "./changes.ts";
-import { listFailures, runWithFile } from "./faulty-runs.ts";
+import { listFailures, readTestReport, runWithFile } from "./faulty-runs.ts";
 import { ROOT } from "./library.ts";
 import { type FaultyRun, readRecording } from "./release.ts";
 
@@ -21,6 +21,12 @@ test.concurrent.for(cases)(
     expect([entry.code, outcome.code], `new failures: ${newFailures}`).toEqual([0, 0]);
   },
 );
+
+test.concurrent.for(runs)(`kwire test $kind keeps the reports of ${LAST_RELEASE}`, async (run, { expect }) => {
+  const { jsonKeys, ...today } = await readTestReport(MAIN, run);
+  expect(run.testReport).toMatchObject(today);
+  expect(run.testReport!.jsonKeys.filter((key) => !jsonKeys.includes(key))).toEqual([]);
+});
 
 test.for(cases.filter(({ kind }) => kind === "codec"))(
   "one more bug fails with that $flag",
