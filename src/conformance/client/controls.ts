@@ -8,6 +8,8 @@ import { findOwnReason, isExplainedBy, JUDGED_PROPERTIES, type PropertyFlaw } fr
 export interface ControlResults {
   /** Whether the run includes this check anyway. */
   isChosen(check: ClientCheck): boolean;
+  /** Whether the run includes this check, and fails if the check does. */
+  isWatched(check: ClientCheck): boolean;
   /** Runs each check at most once. Returns undefined if the adapter can't run it. */
   getResult(check: ClientCheck): Promise<ClientResult | undefined>;
 }
@@ -22,7 +24,7 @@ const GENERAL_RULES = {
 
 /**
  * Keeps a check from taking the blame for a fault that a control shows too.
- * Such a flaw only fails the checks of its property, and any other such failure gets a general rule.
+ * Such a flaw is excused if it fails a watched check of its property. Any other such failure gets a general rule.
  */
 export async function compareWithControls(result: ClientResult, source: ControlResults): Promise<ClientResult> {
   const outcomes: ClientResult[] = [];
@@ -42,23 +44,11 @@ export async function compareWithControls(result: ClientResult, source: ControlR
       continue;
     }
     const owner = await findOwner(control.check, flaw, source);
-    if (owner.id === result.check.id || needsProperty(result.check, flaw, control))
+    if (!owner || owner.id === result.check.id || needsProperty(result.check, flaw, control))
       outcomes.push({ ...outcome, ruleId });
     else excusedFlaws.push({ ruleId, reason: outcome.reason!, failsCheck: owner.id });
   }
   return { ...joinOutcomes(outcomes), ...(excusedFlaws.length > 0 && { excusedFlaws, wasFailure: true }) };
-}
-
-/** Lists the results that leave a flaw to this check, although no result fails for that flaw. */
-export function listRelyingResults(owner: ClientCheck, results: readonly ClientResult[]): ClientResult[] {
-  if (results.some(({ check }) => check === owner)) return [];
-  const reportedRules = results
-    .flatMap(listOutcomes)
-    .filter(({ check, judgement, isSituational }) => check.action === owner.action && judgement?.flaw && !isSituational)
-    .map(({ ruleId }) => ruleId);
-  return results.filter(({ excusedFlaws }) =>
-    excusedFlaws?.some(({ failsCheck, ruleId }) => failsCheck === owner.id && !reportedRules.includes(ruleId)),
-  );
 }
 
 async function findGeneralRule(outcome: ClientResult, source: ControlResults): Promise<string | undefined> {
@@ -89,14 +79,14 @@ async function listControlFlaws(
   return shown;
 }
 
-/** Finds a check that fails for a control's flaw. If no check of the property shows it, that is the control. */
-async function findOwner(control: ClientCheck, flaw: PropertyFlaw, source: ControlResults): Promise<ClientCheck> {
-  for (const check of [control, ...CLIENT_CHECKS]) {
+/** Finds a watched check that fails for a control's flaw: a check of the property, or else the control. */
+async function findOwner(control: ClientCheck, flaw: PropertyFlaw, source: ControlResults): Promise<ClientCheck | undefined> {
+  for (const check of [control, ...CLIENT_CHECKS].filter(source.isWatched)) {
     if (check.action !== control.action || check.suite !== control.suite || !isAbout(check, flaw)) continue;
     const result = await source.getResult(check);
     if (result && listFlaws(result).some(({ property }) => property === flaw.property)) return check;
   }
-  return control;
+  return source.isWatched(control) ? control : undefined;
 }
 
 /** Whether a flaw keeps kwire from seeing that the client follows a check's rule. */

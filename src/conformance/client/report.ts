@@ -4,7 +4,6 @@ import { readManifest } from "../../live/package/index.ts";
 import {
   AdapterReport,
   addMistakes,
-  compileSelection,
   findMatches,
   hasFailed,
   LEFT_OUT,
@@ -76,19 +75,15 @@ export class ClientReport extends AdapterReport<ClientEntry> {
       const capture = result.exchanges && this.saveEvidence(id, run);
       if (capture && caseFile && !path) save!(`${id}.case`, caseFile);
       const entry = this.#toEntry(result, capture);
-      this.add({ ...entry, report: this.saveBugReport(entry, run) }, Math.max(wanted.length, this.checks.length + 1));
+      this.add({ ...entry, report: this.saveBugReport(entry, run) }, wanted.length);
     };
-    const isAllowed = compileSelection({ ...this.options, only: undefined });
-    // If the user accepts that a check fails, its flaw must not fail the run under another ID.
-    const shouldAddOwner = (owner: ClientCheck, { id }: ClientCheck): boolean =>
-      isAllowed(owner.id) && !this.isKnown(id) && this.mustPass?.has(id) !== false;
     await runClientChecks(wanted, {
       command,
       timeoutMs,
       jobs,
       signal,
       onResult,
-      shouldAddOwner,
+      canFailRun: ({ id }) => !this.isKnown(id) && this.mustPass?.has(id) !== false,
       serveListener,
       keepsOutput: save !== undefined,
     });

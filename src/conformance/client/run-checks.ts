@@ -2,21 +2,21 @@ import { availableParallelism } from "node:os";
 import { loadCodecs } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { AdapterError } from "../shared/index.ts";
-import { CLIENT_CHECKS } from "./cases/all.ts";
 import type { ClientCheck, ClientResult } from "./check.ts";
 import { takeLongestFirst } from "./check-order.ts";
 import { type AdapterSettings, CheckRun } from "./check-run.ts";
-import { type ControlResults, compareWithControls, listRelyingResults } from "./controls.ts";
+import { type ControlResults, compareWithControls } from "./controls.ts";
 import { type JobLimits, runInPool } from "./job-pool.ts";
 import { hasSpareCapacity, type MachineLoad, watchLoad } from "./machine-load.ts";
+import { getStoryOutcome } from "./outcomes.ts";
 
 interface ClientRunOptions extends AdapterSettings {
   /** How many checks run at once, in the given order. Without it, the longest start first, and the machine's load decides. */
   jobs: number | undefined;
   /** Replaces the measurement of this machine. */
   measureLoad?(): MachineLoad;
-  /** Whether to add the failure of a check that isn't chosen, because it owns a flaw of a chosen one. */
-  shouldAddOwner?(owner: ClientCheck, flawed: ClientCheck): boolean;
+  /** Whether a check's failure would fail the run. By default, each one does. */
+  canFailRun?(check: ClientCheck): boolean;
   /** Gets each result as it comes, with the run that has its traffic and its log. */
   onResult(result: ClientResult, run: CheckRun): void;
 }
@@ -50,6 +50,7 @@ export async function runClientChecks(checks: readonly ClientCheck[], options: C
   };
   const controls: ControlResults = {
     isChosen: (check) => checks.includes(check),
+    isWatched: (check) => checks.includes(check) && options.canFailRun?.(check) !== false,
     getResult: (check) =>
       runOnce(check).catch((error) => (error instanceof AdapterError ? undefined : Promise.reject(error))),
   };
@@ -58,7 +59,9 @@ export async function runClientChecks(checks: readonly ClientCheck[], options: C
     const alone = await runOnce(check);
     // With --serve, the user would have to start the adapter for each control.
     const result = options.serveListener ? alone : await compareWithControls(alone, controls);
-    results.push(result);
+    // An adapter whose checks only fail for a flaw has shown that it works.
+    const story = getStoryOutcome(result);
+    results.push(story.result === "pass" ? story : result);
     options.onResult(result, unreported.get(check)!);
     unreported.delete(check);
     // A folder of cases may have nothing but stalls.
@@ -72,11 +75,6 @@ export async function runClientChecks(checks: readonly ClientCheck[], options: C
   const limits = chooseLimits(options, unreported);
   await runInPool(queue, (check) => runAndReport(check).catch((error) => stop.abort(error)), limits);
   stop.signal.throwIfAborted();
-  // This comes last and in a fixed order, so that timing doesn't decide which checks are added.
-  for (const owner of CLIENT_CHECKS) {
-    const flawed = listRelyingResults(owner, results).filter(({ check }) => checks.includes(check));
-    if (flawed.some(({ check }) => options.shouldAddOwner?.(owner, check))) await runAndReport(owner);
-  }
 }
 
 /** Returns a controller that the user's signal aborts, with the error that the command prints. */

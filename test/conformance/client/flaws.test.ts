@@ -51,35 +51,45 @@ test("flaws hide no lost record, which comes first", async () => {
   ]);
 });
 
-test("a flaw whose own check is in --skip fails nothing, but the report names it once", async () => {
-  const { stdout, code } = await checkModel(
-    "--only producer/routing/node-zero,producer/records/plain --skip */earlier-timestamp -- model early-timestamps",
-  );
-  expect(stdout.match(/That\s+fails\s+producer\/records\/earlier-timestamp/g)).toHaveLength(1);
-  expect(code).toBe(0);
-  expect((await checkModel("--only producer/records -- model early-timestamps")).stdout).not.toMatch(/That\s+fails/);
+test("a flaw whose own checks are in --skip fails the chosen one", async () => {
+  const flags = "--only producer/routing/node-zero,producer/records --skip producer/records";
+  expect(await listCauses(flags, "early-timestamps")).toEqual(["producer/other/record-timestamp/timestamp: node-zero"]);
 });
 
 const ROUTING = "--only producer/routing/node-zero,producer/routing/topic-recreated";
 const BASELINE_HEADER = "kwire-baseline 1 client --suite 1\n";
 
-test("a flaw whose own check isn't chosen fails one added check, and no record counts as lost", async () => {
+test("a flaw whose own check isn't chosen fails the chosen ones, and no record counts as lost", async () => {
   expect(await listCauses(ROUTING, "garbage")).toEqual([
-    "producer/other/opaque-bytes/value: plain",
-    "producer/other/opaque-bytes/key: plain",
-    "producer/other/record-timestamp/timestamp: earlier-timestamp",
+    "producer/other/opaque-bytes/value: node-zero topic-recreated",
+    "producer/other/opaque-bytes/key: node-zero topic-recreated",
+    "producer/other/record-timestamp/timestamp: node-zero topic-recreated",
   ]);
 });
 
 test.each([
-  ["--known-failures", "producer/routing/node-zero", 3],
-  ["--known-failures", "producer/routing", 0],
-  ["--known-failures", "producer/records", 0],
-  ["--baseline", `${BASELINE_HEADER}producer/routing/node-zero\n`, 0],
-  ["--baseline", `${BASELINE_HEADER}producer/records/plain\n`, 0],
-  ["--baseline", `${BASELINE_HEADER}producer/records/plain\nproducer/routing/node-zero\n`, 3],
-])("wrong values in other checks with %s %j exit with %i", async (flag, text, code) => {
-  expect(await checkModel(`${ROUTING} ${flag} ${file(text)} -- model longer-values`)).toMatchObject({ code });
+  ["--known-failures", "producer/routing/node-zero", 3, 3],
+  ["--known-failures", "producer/routing", 0, 3],
+  ["--known-failures", "producer/records", 3, 3],
+  ["--known-failures", "producer/records\nproducer/routing", 0, 0],
+  ["--baseline", `${BASELINE_HEADER}producer/routing/node-zero\n`, 3, 3],
+  ["--baseline", `${BASELINE_HEADER}producer/records/plain\n`, 0, 3],
+  ["--baseline", `${BASELINE_HEADER}producer/records/plain\nproducer/routing/node-zero\n`, 3, 3],
+])("wrong values with %s %j exit with %i, and with %i if their check is chosen", async (flag, text, ...codes) => {
+  const rest = `${flag} ${file(text)} -- model longer-values`;
+  const runs = [await checkModel(`${ROUTING} ${rest}`), await checkModel(`${ROUTING},producer/records/plain ${rest}`)];
+  expect(runs.map(({ code }) => code)).toEqual(codes);
+});
+
+test("a flawed client passes with the baseline that it has updated", async () => {
+  const flags = `${ROUTING},producer/records --baseline ${file(`${BASELINE_HEADER}producer/records/plain\n`)}`;
+  for (const words of [`${flags} --update-baseline`, flags])
+    expect(await checkModel(`${words} -- model early-timestamps`)).toMatchObject({ code: 0 });
+});
+
+test("a flaw fails a case file, although the suite has a check for it", async () => {
+  const flags = `--case ${file("kwire-case 1\nworkload plain")} --known-failures ${file("producer/records")}`;
+  expect(await checkModel(`${flags} -- model longer-values`)).toMatchObject({ code: 3 });
 });
 
 test("a baseline excuses the notes and skips that have an excused flaw", async () => {

@@ -3,7 +3,7 @@ import type { Reported } from "../../../../conformance/shared/index.ts";
 import type { Some } from "../../../../core/collections/index.ts";
 import type { FailureNews, Overview, OverviewEntry } from "../overview/overview.ts";
 import { createParagraph, joinMistakes } from "../report-parts.ts";
-import { describeUnreportedFlaws, formatFailure, formatNotes, listRemarks } from "./client-text.ts";
+import { formatFailure, formatNotes, listRemarks } from "./client-text.ts";
 
 const NEW_NOTE = "The library does something legal that applications may not expect.";
 
@@ -29,7 +29,7 @@ export function describeClient(report: ClientReport, columns: number | undefined
       ...report.listCauses().map(({ title, failures }) => toEntry(title, failures)),
       ...newNotes.map((note) => toEntry(NEW_NOTE, [note])),
     ],
-    caveats: describeUnreportedFlaws(checks),
+    caveats: [],
     formatNotes: () => [
       ...formatNotes(
         checks.filter(({ isProblem }) => !isProblem),

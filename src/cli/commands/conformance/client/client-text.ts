@@ -44,9 +44,6 @@ export function formatClientReport(report: ClientReport, columns: number | undef
     ...failures.map((same) => formatFailure(same, paragraph)),
     notes.length > 0 && paragraph("The protocol allows the following, but applications may not expect it."),
     notes.join("\n"),
-    describeUnreportedFlaws(checks)
-      .map((text) => paragraph(text))
-      .join("\n"),
     listRemarks(checks)
       .map((remark) => paragraph(remark))
       .join("\n"),
@@ -74,17 +71,6 @@ export function formatNotes(checks: readonly Reported<ClientEntry>[], paragraph:
 export function listRemarks(checks: readonly ClientEntry[]): string[] {
   const remarks = [...new Set(checks.flatMap((check) => check.remarks ?? []))].slice(0, SHOWN_REMARKS);
   return remarks.map((remark) => `A broker can tolerate this: ${remark}`);
-}
-
-/** Names each flaw that fails no check of this run, because the user has left its own check out. */
-export function describeUnreportedFlaws(checks: readonly ClientEntry[]): string[] {
-  const failedIds = new Set(checks.filter(hasFailed).map(({ id }) => id));
-  const flaws = checks
-    .flatMap(({ excusedFlaws = [] }) => excusedFlaws)
-    .filter(({ failsCheck }) => !failedIds.has(failsCheck));
-  return groupsOf(flaws, ({ failsCheck, ruleId }) => `${failsCheck} ${ruleId}`).map(
-    ([{ reason, failsCheck }]) => `${reason} That fails ${failsCheck}, which you left out.`,
-  );
 }
 
 /** Checks with the same cause are printed once. */
