@@ -3,6 +3,7 @@ import { KwireError } from "../../core/error/index.ts";
 import { allocate, plainBytes } from "../../core/wire/index.ts";
 import type { Chunks } from "../../traffic/dissect/index.ts";
 import { fileError } from "./input.ts";
+import { ignoreEcho } from "./interruptible.ts";
 import { limitHeap } from "./limit-heap.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -44,7 +45,10 @@ function* readFromFile(terminal: Terminal, path: string, start: number): Iterabl
 
 /** Ctrl-C also stops the program that writes. So the first one is ignored: the pipe ends, and the output is complete. */
 async function* readPipe(terminal: Terminal, what: string): AsyncIterable<Uint8Array> {
-  const onInterrupt = (): void => terminal.note("Waiting for the end of the input. Press Ctrl-C again to quit.");
+  const onInterrupt = (): void => {
+    ignoreEcho("SIGINT");
+    terminal.note("Waiting for the end of the input. Press Ctrl-C again to quit.");
+  };
   if (!terminal.isInteractive) process.once("SIGINT", onInterrupt);
   try {
     for await (const chunk of terminal.chunks(what)) {

@@ -3,6 +3,7 @@ import type { Readable } from "node:stream";
 import { plainBytes } from "../../core/wire/index.ts";
 import type { Chunks } from "../../traffic/dissect/index.ts";
 import { fileError } from "./input.ts";
+import { ignoreEcho } from "./interruptible.ts";
 import { limitHeap } from "./limit-heap.ts";
 import { LONG_RUN_S, readChunks } from "./read-chunks.ts";
 import type { Terminal } from "./terminal.ts";
@@ -40,6 +41,7 @@ async function* readNamedPipe(path: string): AsyncIterable<Uint8Array> {
 async function* untilInterrupt(pipe: Readable): AsyncIterable<Uint8Array> {
   let grace: NodeJS.Timeout | undefined;
   const onInterrupt = (): void => {
+    ignoreEcho("SIGINT");
     grace = setTimeout(() => pipe.destroy(), GRACE_MS);
   };
   process.once("SIGINT", onInterrupt);

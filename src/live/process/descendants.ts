@@ -1,13 +1,14 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { basename } from "node:path";
+import { constants } from "node:os";
 
 /** A process that runs. */
 export interface RunningProcess {
   pid: number;
   parent: number;
   group: number;
-  name: string;
+  /** What it does with SIGTERM. Only Linux tells, so elsewhere it counts as caught. */
+  sigterm: "caught" | "ignored" | "default";
   /** When it started, in the system's own unit. It tells the process from a later one with the same ID. */
   start: number;
 }
@@ -54,24 +55,29 @@ function listFromProc(): RunningProcess[] {
   older.listedAt = performance.now();
   return pids.flatMap((pid) => {
     if (older.pids.has(pid)) return [];
-    const [, name = "", rest] = /^\d+ \((.*)\) (.*)/s.exec(readProcFile(pid, "stat")) ?? [];
+    const [, rest] = /^\d+ \(.*\) (.*)/s.exec(readProcFile(pid, "stat")) ?? [];
     if (!rest) return [];
-    const { 0: state, 1: parent, 2: group, 17: threads, 19: start } = rest.split(" ");
+    const { 0: state, 1: parent, 2: group, 17: threads, 19: start, 30: ignored, 31: caught } = rest.split(" ");
     if (state === "Z" && Number(threads) <= 1) return [];
-    return { pid, name, parent: Number(parent), group: Number(group), start: Number(start) };
+    const sigterm = hasSigterm(caught) ? "caught" : hasSigterm(ignored) ? "ignored" : "default";
+    return { pid, sigterm, parent: Number(parent), group: Number(group), start: Number(start) };
   });
 }
 
+function hasSigterm(mask: string | undefined): boolean {
+  return (Number(mask) & (1 << (constants.signals.SIGTERM - 1))) !== 0;
+}
+
 function listFromPs(): RunningProcess[] {
-  const columns = ["pid", "ppid", "pgid", "state", "lstart", "comm"].flatMap((column) => ["-o", `${column}=`]);
+  const columns = ["pid", "ppid", "pgid", "state", "lstart"].flatMap((column) => ["-o", `${column}=`]);
   const { stdout } = spawnSync("/bin/ps", ["-A", ...columns], { encoding: "utf8", env: { LC_ALL: "C" } });
-  const rows = (stdout ?? "").matchAll(/^ *(\d+) +(\d+) +(\d+) +[^Z ]+ +(.{24}) +(.*)$/gm);
-  return Array.from(rows, ([, pid, parent, group, start, path]) => ({
+  const rows = (stdout ?? "").matchAll(/^ *(\d+) +(\d+) +(\d+) +[^Z ]+ +(.{24})/gm);
+  return Array.from(rows, ([, pid, parent, group, start]) => ({
     pid: Number(pid),
     parent: Number(parent),
     group: Number(group),
     start: Date.parse(start!),
-    name: basename(path!),
+    sigterm: "caught",
   }));
 }
 

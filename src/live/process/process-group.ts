@@ -18,12 +18,14 @@ interface GroupOptions {
 
 /** A program with the processes that it starts. */
 export interface ProcessGroup {
-  /** The program's exit code, once the whole group has ended. For a signal, it is 128 plus the number. */
+  /** The program's exit code, once the whole group has ended. For a signal, it is 128 plus the number, even if the program is a survivor. */
   readonly exitCode: Promise<number>;
   /** Null unless you asked for pipes. */
   readonly pipes: Pick<ChildProcess, "stdin" | "stdout" | "stderr">;
   /** Whether the program itself still runs. */
   isRunning(): boolean;
+  /** Returns the IDs of the processes that kwire had no permission to kill, as under `sudo`. */
+  listSurvivors(): readonly number[];
   signal(signal: NodeJS.Signals): void;
   /** Sends SIGTERM, and SIGKILL after a time, by default 2 seconds. Returns whether SIGTERM was enough. */
   end(graceMs?: number): Promise<boolean>;
@@ -46,14 +48,21 @@ export async function startGroup(
   } catch (cause) {
     throw new KwireError(reasonOf(command!, cause), { code: "file", location: JSON.stringify(command), cause });
   }
-  const tree = new ProcessTree(child.pid!, marker, sparesDaemons);
+  const tree = new ProcessTree(child, marker, sparesDaemons);
   return {
     exitCode: supervise(child, tree, marker),
     pipes: child,
     isRunning: () => child.exitCode === null && child.signalCode === null,
+    listSurvivors: () => tree.survivors,
     signal: (signal) => tree.signal(signal),
     end: (graceMs = GRACE_MS) => tree.end(graceMs),
   };
+}
+
+/** Says which processes still run, without a full stop. */
+export function describeSurvivors(pids: readonly number[]): string {
+  const [noun, pronoun] = pids.length === 1 ? ["process", "it"] : ["processes", "them"];
+  return `kwire has no permission to signal ${noun} ${pids.join(", ")} of your command. Stop ${pronoun} yourself`;
 }
 
 function reasonOf(command: string, cause: unknown): string {
@@ -69,7 +78,13 @@ function reasonOf(command: string, cause: unknown): string {
 async function supervise(child: ChildProcess, tree: ProcessTree, marker: string): Promise<number> {
   const pid = child.pid!;
   const guard = IS_WINDOWS ? undefined : startGuard(pid, marker);
-  const [code, signal] = (await once(child, "exit")) as [number | null, NodeJS.Signals | null];
+  const [code, signal] = await new Promise<[number | null, NodeJS.Signals | null]>((resolve) => {
+    child.once("exit", (...ending) => resolve(ending));
+    tree.onSurvival = () => {
+      child.unref();
+      resolve([null, "SIGKILL"]);
+    };
+  });
   await tree.endLeftovers(GRACE_MS);
   guard?.kill("SIGKILL");
   return code ?? 128 + constants.signals[signal!];

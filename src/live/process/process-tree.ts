@@ -1,25 +1,31 @@
+import type { ChildProcess } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { spawnSync } from "cross-spawn";
 import { Descendants, type RunningProcess } from "./descendants.ts";
+import { StopOrder } from "./stop-order.ts";
 
 /** Windows has neither process groups nor signals. */
 export const IS_WINDOWS: boolean = process.platform === "win32";
 const POLL_MS = 50;
 const MAX_FREEZE_ROUNDS = 20;
-/** These pass SIGTERM on to their child. Many services give up their graceful shutdown at a second signal. */
-const FORWARDERS = /^(?:npm|npx|pnpm|timeout|uv|tini|dumb-init)(?: |$)/;
 
 /** Ends a program with its descendants. */
 export class ProcessTree {
+  /** The IDs of the processes that kwire had no permission to kill. */
+  survivors: number[] = [];
+  /** Is called if the program itself is one of them. */
+  onSurvival: (() => void) | undefined;
+  readonly #child: ChildProcess;
   readonly #root: number;
   readonly #descendants: Descendants;
   #ending: Promise<boolean> | undefined;
   #sparesDaemons: boolean;
 
   /** @param sparesDaemons whether processes outside the group stay, if the program exits by itself */
-  constructor(root: number, marker: string, sparesDaemons: boolean) {
-    this.#root = root;
-    this.#descendants = new Descendants(root, marker);
+  constructor(child: ChildProcess, marker: string, sparesDaemons: boolean) {
+    this.#child = child;
+    this.#root = child.pid!;
+    this.#descendants = new Descendants(this.#root, marker);
     this.#sparesDaemons = sparesDaemons;
   }
 
@@ -33,7 +39,7 @@ export class ProcessTree {
     else send(-this.#root, signal);
   }
 
-  /** Sends SIGTERM once, and SIGKILL after a time. Returns whether SIGTERM was enough. */
+  /** Sends SIGTERM to parents before their children, and SIGKILL after a time. Returns whether SIGTERM was enough. */
   async end(graceMs: number): Promise<boolean> {
     this.#sparesDaemons = false;
     if (IS_WINDOWS) this.signal("SIGKILL");
@@ -48,18 +54,28 @@ export class ProcessTree {
   }
 
   async #terminate(graceMs: number): Promise<boolean> {
-    const deadline = performance.now() + graceMs;
-    const running = this.#list();
-    for (const { pid, name } of running)
-      if (!FORWARDERS.test(name) || !running.some(({ parent }) => parent === pid)) send(pid, "SIGTERM");
-    let isOver = running.length === 0;
-    while (!isOver && performance.now() < deadline) {
-      await sleep(POLL_MS);
-      isOver = this.#list().length === 0;
+    let running = this.#list();
+    if (running.length === 0) {
+      send(-this.#root, "SIGKILL");
+      return true;
     }
-    if (running.length > 0) this.#kill();
-    else send(-this.#root, "SIGKILL");
-    return isOver;
+    const order = new StopOrder(
+      running.filter(({ pid }) => !isForbidden(pid)),
+      graceMs / 2,
+    );
+    const startTime = performance.now();
+    let deadline = startTime;
+    do {
+      const now = performance.now();
+      const duePids = order.takeDue(running, now, this.#child.signalCode ? this.#root : undefined);
+      for (const pid of duePids) send(pid, "SIGTERM");
+      // The wait for its parent doesn't shorten a child's time.
+      if (duePids.length > 0) deadline = Math.min(now, startTime + graceMs) + graceMs;
+      await sleep(POLL_MS);
+      running = this.#list();
+    } while (running.length > 0 && performance.now() < deadline);
+    this.#kill();
+    return running.length === 0;
   }
 
   /** Stops all processes first, so that none can start another one, or react to the end of its parent. */
@@ -76,6 +92,8 @@ export class ProcessTree {
     }
     for (const pid of [...stopped].reverse()) send(pid, "SIGKILL");
     send(-this.#root, "SIGKILL");
+    this.survivors = [...stopped].filter(isForbidden);
+    if (this.survivors.includes(this.#root)) this.onSurvival?.();
   }
 
   #list(): RunningProcess[] {
@@ -90,5 +108,13 @@ function send(pid: number, signal: NodeJS.Signals | 0): boolean {
     return process.kill(pid, signal);
   } catch {
     return false;
+  }
+}
+
+function isForbidden(pid: number): boolean {
+  try {
+    return !process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "EPERM";
   }
 }

@@ -1,14 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { counted } from "../../../core/text/index.ts";
-import { type ProcessGroup, startGroup } from "../../../live/process/index.ts";
+import { describeSurvivors, type ProcessGroup, startGroup } from "../../../live/process/index.ts";
+import { ECHO_MS } from "../../io/interruptible.ts";
 import type { StopRemark } from "./stop-remarks.ts";
 
 /** If one of these comes a second time, the program is killed. */
 const ENDING_SIGNALS: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM"];
 const OTHER_SIGNALS: readonly NodeJS.Signals[] = ["SIGHUP", "SIGQUIT", "SIGUSR2", "SIGWINCH", "SIGTSTP", "SIGCONT"];
 const SIGNALS = process.platform === "win32" ? ENDING_SIGNALS : [...ENDING_SIGNALS, ...OTHER_SIGNALS];
-/** `npm run` passes on a Ctrl-C that the terminal has already sent, so the tap can get it twice at once. */
-const ECHO_MS = 500;
 const MAX_RESTARTS = 10;
 const RESTART_PAUSE_MS = 1000;
 const SHUTDOWN_MS = 30_000;
@@ -82,7 +81,8 @@ export class TappedProgram {
     this.#endingSince = performance.now();
     this.#shutdown = this.#group!.end(graceMs).then((isGraceful) => {
       const reason = `The program still ran ${graceMs / 1000} s after SIGTERM, so the tap killed it.`;
-      if (!isGraceful) this.remarks.push(["gap", reason]);
+      const hasSurvivors = this.#group!.listSurvivors().length > 0;
+      if (!isGraceful) this.remarks.push(["gap", hasSurvivors ? "The tap couldn't stop the program." : reason]);
       return isGraceful;
     });
     return true;
@@ -100,8 +100,14 @@ export class TappedProgram {
     let exits = 0;
     for (;;) {
       const code = await this.#group!.exitCode;
+      const survivors = this.#group!.listSurvivors();
+      if (survivors.length > 0) this.#note(`${describeSurvivors(survivors)}.`);
       if (this.#shutdown) return (await this.#shutdown) && code !== STOPPED_CODE ? code : 0;
       if (this.#endingSince !== undefined) return code;
+      if (this.#group!.isRunning()) {
+        this.remarks.push(["survivor", "The tap couldn't kill the program, so no restart was tested."]);
+        return 0;
+      }
       if (this.#isKilled && ++kills > MAX_RESTARTS) {
         this.#note(`The tap gives up after ${MAX_RESTARTS} restarts. Add times=1 to the rule with kill.`);
         return code;

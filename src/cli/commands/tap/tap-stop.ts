@@ -1,3 +1,4 @@
+import { ignoreEcho } from "../../io/interruptible.ts";
 import { type IdleOptions, untilIdle } from "./idle-stop.ts";
 import type { TappedProgram } from "./program.ts";
 
@@ -42,6 +43,7 @@ export function untilSignal(limitMs: number | undefined): Promise<Stop> {
   return new Promise((resolve) => {
     const stop = (signal?: NodeJS.Signals): void => {
       clearTimeout(timer);
+      if (signal) ignoreEcho(signal);
       process.off("SIGINT", stop).off("SIGTERM", stop);
       resolve(signal ? { signal } : {});
     };
