@@ -5,6 +5,17 @@ import { findObstacleSymptom } from "./causes/symptom.ts";
 import type { CheckOutcome } from "./judge.ts";
 import type { Links } from "./links.ts";
 import { describeObstacle } from "./preparation-obstacle.ts";
+import { describeEnding } from "./process/crash.ts";
+import { BrokerStartError, type ManagedBroker } from "./process/managed-broker.ts";
+
+/** @throws BrokerStartError with the exit code and the output, if a broker that has responded once is gone */
+export async function requireRunning(broker: ManagedBroker, links: Links): Promise<void> {
+  links.close();
+  const ending = await broker.findEnding();
+  if (!ending) return;
+  const reason = `the broker ${describeEnding(ending)} before the first check. It had responded to ApiVersions, and kwire had then closed that connection to open another`;
+  throw new BrokerStartError(reason, links.target.endpoint.text, ending.output);
+}
 
 /** Every client begins with ApiVersions, so none gets anywhere if no version of it works. */
 export function describeFailedStart({ isPersistent, lastAsked }: Links): CheckOutcome | undefined {

@@ -8,6 +8,7 @@ import type { BrokerReply, ReplyFault } from "./exchange.ts";
 import type { KafkaResponse } from "./expectations.ts";
 import { type Observation, showRows } from "./observe.ts";
 import type { BrokerCrash } from "./process/crash.ts";
+import type { FailedRestart } from "./process/managed-broker.ts";
 import type { Culprit, Relation } from "./relations/claims.ts";
 import type { UseObstacle } from "./uses/obstacle.ts";
 
@@ -48,6 +49,8 @@ export interface CheckResult extends MistakeEvidence {
   story?: DurabilityStory;
   /** The crashes that it fails for, if kwire runs the broker. */
   crashes?: readonly BrokerCrash[];
+  /** Is set if the broker no longer starts. */
+  failedRestart?: FailedRestart;
   /** Why it has no topic. */
   preparation?: FailedPreparation;
   /** Why a use stops, or is unclear. If kwire's time was up, it has none. */
@@ -95,6 +98,7 @@ export interface CheckFailure extends Difference {
 /** A step that a series has sent. */
 export interface EarlierStep {
   name: string;
+  api: CheckStep["api"];
   /** Its requests in words. */
   sent: string;
 }

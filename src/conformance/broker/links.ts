@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { type ApiName, errorCodes } from "../../core/messages/index.ts";
@@ -24,6 +25,9 @@ import { requestFrame } from "./request-frame.ts";
 import { SilenceBudget } from "./silences.ts";
 import { UnreadableError } from "./unreadable-error.ts";
 
+/** A broker needs a moment to notice that a connection has closed. */
+const CLOSING_MS = 20;
+
 /** A request that isn't a check, and what came back. */
 export interface AskedExchange {
   endpoint: Endpoint;
@@ -38,16 +42,19 @@ export class Links {
   readonly isPersistent: boolean;
   readonly silences: SilenceBudget;
   readonly recent: RecentRequests = new RecentRequests();
-  /** The last request of `ask` that worked, or the first one of a call that failed. */
+  /** The last request of `ask` that worked, or the first one of a call that failed. Undefined if that call sent none. */
   lastAsked: AskedExchange | undefined;
   advertised: ApiVersionsBody = { errorCode: 0, apiKeys: [] };
+  /** Whether the broker serves one connection at a time. */
+  hasOneConnection = false;
   /** Gets each response that `ask` returns. */
   onAsked: ((endpoint: Endpoint, request: Outgoing, response: DecodedFrame) => void) | undefined;
   /** For each broker, the connections that wait for no response. */
   readonly #idleChannels = new Map<string, Channel[]>();
+  #spareChannel: Channel | undefined;
   #lastSilenceEnd = -Infinity;
-  /** The versions that `ask` no longer tries. */
-  readonly #broken = new Set<string>();
+  /** The versions that `ask` no longer tries, with the exchange that shows why. */
+  readonly #broken = new Map<string, AskedExchange>();
   /** For each broker, the first request that it closed a connection on since its last response. */
   readonly #unanswered = new Map<string, Outgoing>();
   #correlationId = 0;
@@ -98,7 +105,27 @@ export class Links {
     }
   }
 
-  #connect(endpoint: Endpoint, { login }: { login?: false }): Promise<Channel> {
+  /** Returns the broker's shared connection, if it is open and waits for no response. */
+  findIdle({ text }: Endpoint): Channel | undefined {
+    return this.#idleChannels.get(text)?.at(-1);
+  }
+
+  /** Closes a connection when the next one opens. A first broker may die of that, so the checks before it get their turn. */
+  closeLater(channel: Channel | undefined): void {
+    this.#spareChannel?.close();
+    this.#spareChannel = channel;
+  }
+
+  /** Closes the connections that would keep the broker from serving a new one. */
+  async makeRoom(): Promise<void> {
+    this.closeLater(undefined);
+    if (!this.hasOneConnection) return;
+    for (const idle of this.#idleChannels.values()) idle.pop()?.close();
+    await sleep(CLOSING_MS);
+  }
+
+  async #connect(endpoint: Endpoint, { login }: { login?: false }): Promise<Channel> {
+    await this.makeRoom();
     return openChannel({ ...this.target, endpoint, login: login === false ? undefined : this.target.login });
   }
 
@@ -163,6 +190,7 @@ export class Links {
     const location = endpoint.text;
     let error = new KwireError(`the broker has no version of ${api} that works`, { code: "unknown-version", location });
     let firstAsked: AskedExchange | undefined;
+    this.lastAsked = this.#broken.get(`${api} ${versions[0]}`);
     for (const version of versions.filter((one) => !this.#broken.has(`${api} ${one}`))) {
       const request = outgoingOf(requestFrame(api, version, this.nextHeader(), body));
       if (!this.target.write) checkReadOnly([request], "add --write");
@@ -186,7 +214,7 @@ export class Links {
         if (this.isPersistent && !effectOf(request)) continue;
         throw error;
       }
-      if (fault) this.#broken.add(`${api} ${version}`);
+      if (fault) this.#broken.set(`${api} ${version}`, { endpoint, request, reply });
       error =
         missing ??
         (fault ? new UnreadableError(`${api}: ${fault.reason}`, location, findMalformedResponse(reply)) : error);
@@ -213,6 +241,7 @@ export class Links {
   }
 
   close(): void {
+    this.closeLater(undefined);
     for (const channel of [...this.#idleChannels.values()].flat()) channel.close();
     this.#idleChannels.clear();
   }

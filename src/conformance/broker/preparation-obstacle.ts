@@ -2,9 +2,16 @@ import { defaultCatalog } from "../../core/catalog/index.ts";
 import type { Body } from "./check.ts";
 import { type BrokerReply, findMalformedResponse } from "./exchange.ts";
 import type { FailedPreparation } from "./judge.ts";
-import type { AskedExchange } from "./links.ts";
+import type { AskedExchange, Links } from "./links.ts";
 import { errorCodesIn } from "./observe.ts";
 import type { UseSymptom } from "./uses/obstacle.ts";
+
+/** Says why kwire got no topic, if it knows. Without Metadata, no response is to blame. */
+export function findPreparationObstacle(links: Links): FailedPreparation | undefined {
+  if (links.versionsOf("Metadata").length === 0)
+    return { api: "Metadata", obstacle: { symptom: { kind: "missing-api" }, exchange: undefined } };
+  return links.lastAsked && describeObstacle(links.lastAsked);
+}
 
 /** Describes a failed request that checks depend on, such as the one that should have created their topic. */
 export function describeObstacle({ endpoint, request, reply }: AskedExchange): FailedPreparation {

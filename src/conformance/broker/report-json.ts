@@ -71,11 +71,12 @@ export function checkToJson(check: Reported<BrokerEntry>): object {
     output: crash.output,
   }));
   const story = check.story && storyToJson(check.story);
-  const ofProcess = (story || crashes) && {
+  const ofProcess = (story || crashes || (id === STAYS_UP.id && result === "fail")) && {
     known: isKnown,
     ...ruleToJson(id),
     story,
     crashes,
+    failedRestart: check.failedRestart,
     command: check.checkCommand,
   };
   return { id, result, api, version, reason, mistakes, ...ofProcess, ...evidence };

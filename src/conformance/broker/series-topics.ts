@@ -4,7 +4,7 @@ import type { CheckSeries, SeriesState } from "./check.ts";
 import type { Traces } from "./clean-up.ts";
 import { type NewTopicOptions, PreparationError } from "./cluster.ts";
 import type { CheckOutcome } from "./judge.ts";
-import { describeObstacle } from "./preparation-obstacle.ts";
+import { findPreparationObstacle } from "./preparation-obstacle.ts";
 import type { RunContext } from "./run-context.ts";
 
 /** From v4 on, kwire leaves the replication factor to the broker, and v5 is flexible. */
@@ -45,7 +45,7 @@ export async function createSeriesTopics(
       if (!(error instanceof KwireError)) throw error;
       traces.apis.add("CreateTopics");
       const isDenial = error instanceof PreparationError && error.isDenial;
-      const evidence = !isDenial && links.lastAsked && describeObstacle(links.lastAsked);
+      const evidence = !isDenial && findPreparationObstacle(links);
       withoutTopic ??= {
         result: "skipped",
         reason: `cannot create a topic: ${error.reason}`,

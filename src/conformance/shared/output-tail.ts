@@ -26,10 +26,10 @@ export class OutputTail {
   /**
    * Returns the last lines. A long stack trace keeps the line that names its error.
    * @param traceLines how many lines after that one to keep too
+   * @param hide gets all text, because a secret can begin before the lines that are returned
    */
-  listLines(traceLines = 0): string[] {
-    const lines = this.#text
-      .slice(-this.#keptLength)
+  listLines(traceLines = 0, hide: (text: string) => string = String): string[] {
+    const lines = hide(this.#text.slice(-this.#keptLength))
       .split(/\r?\n/)
       .filter((line) => line.trim() !== "");
     const errorAt = lines.slice(0, -SHOWN_LINES).findLastIndex(isErrorLine);

@@ -58,6 +58,11 @@ export abstract class SuiteReport<
     this.scope = `suite ${options.suite}`;
   }
 
+  /** Whether a failed check accounts for `error`. The run has then found a problem, although it ended early. */
+  get isErrorAFailure(): boolean {
+    return false;
+  }
+
   /** Every check of every suite. */
   abstract readonly allChecks: readonly NamedCheck[];
 

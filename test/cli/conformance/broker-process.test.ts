@@ -1,8 +1,9 @@
 // kwire runs a broker's command, with real processes and signals.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
+import { split } from "shlex";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { StoredBroker } from "../../conformance/broker/durability/stored-broker.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
@@ -173,6 +174,72 @@ posixDescribe("a crash", () => {
   });
 });
 
+posixDescribe("a broker that no longer starts after a crash", () => {
+  async function startOnce(name: string): Promise<Program> {
+    return runAfter(`mkdir "${folder}/${name}" || { echo bad data; exit 4; }`, await makeRelay([CRASH]));
+  }
+
+  test("is entry 1, with the check before it, and a command that repeats it on new data", async () => {
+    const { code, stdout } = await testBroker(await startOnce("data"), "--only bytes/DeleteRecords --json");
+    const { causes, checks } = JSON.parse(stdout);
+    const title = `After \`${CRASHING_CHECK}\`, the broker crashes and doesn't start again.`;
+    expect(code).toBe(3);
+    expect(causes).toMatchObject([
+      { title, harm: "crash", command: expect.stringContaining(`--only ${CRASHING_CHECK} -- `) },
+      { title: "The broker stopped after DeleteRecords v1." },
+    ]);
+    expect(checks.at(-1).failedRestart).toMatchObject({ after: "crash", output: expect.arrayContaining(["bad data"]) });
+    rmdirSync(`${folder}/data`);
+    expect(
+      JSON.parse((await kwire(split(causes[0].command).slice(1).toSpliced(2, 0, "--json"))).stdout).causes[0].title,
+    ).toBe(title);
+  });
+
+  test.each([
+    ["--known-failures", () => file("manners/stays-up")],
+    ["--baseline", () => file("kwire-baseline 1 broker --suite 5\nbytes/DeleteRecords/v0\n")],
+    ["--skip", () => "manners/stays-up"],
+  ])("isn't excused by %s", async (flag, makeValue) => {
+    const { code, stdout } = await testBroker(
+      await startOnce(flag),
+      `--only bytes/DeleteRecords ${flag} ${makeValue()}`,
+    );
+    expect(stdout).toMatch(/ 1\. After .*code 4.*bad\sdata.*empty folder/s);
+    expect(stdout).not.toContain("repeated the checks");
+    expect(code).toBe(3);
+  });
+});
+
+posixDescribe("secrets", () => {
+  test.each(["--json", "--verbose"])("in the command and the output stay out of %s and JUnit", async (flag) => {
+    const { port, command } = runAfter('echo "sasl.password=$DB_PASSWORD"', await makeRelay([CRASH]));
+    const junit = file("");
+    const program = { port, command: ["env", "DB_PASSWORD=hunter2", ...command] };
+    const { stdout, stderr } = await testBroker(program, `--only ${CRASHING_CHECK} --junit ${junit} ${flag}`);
+    expect(stdout).toContain("sasl.password= [hidden]");
+    expect(stdout + stderr + readFileSync(junit, "utf8")).not.toContain("hunter2");
+  });
+});
+
+posixDescribe("a broker that kwire may not signal", () => {
+  test.each([
+    ["bytes/Metadata/v1", 0],
+    ["bytes/Metadata/v1,durability/term/records", 1],
+  ])("gets a warning and its report for %s", async (ids, exitCode) => {
+    const program = track(await makeRelay());
+    const kill = process.kill.bind(process);
+    onTestFinished(() => void kill(-Number(program.listPids()[0]), "SIGKILL"));
+    using _kill = vi.spyOn(process, "kill").mockImplementation(() => {
+      throw Object.assign(new Error("kill EPERM"), { code: "EPERM" });
+    });
+    const { code, stdout, stderr } = await testBroker(program, `--only ${ids} --timeout 1`);
+    expect(stderr).toContain(`no permission to signal processes ${program.listPids().join(", ")}`);
+    expect(stdout).toContain("1 check passed");
+    expect(stdout).not.toContain("didn't exit");
+    expect(code).toBe(exitCode);
+  });
+});
+
 posixDescribe("bad input:", () => {
   test("if the address is taken, kwire sends nothing there and starts nothing", async () => {
     const [onData, onClose] = [vi.fn(), vi.fn()];
@@ -227,7 +294,8 @@ posixDescribe("bad input:", () => {
     const program = runAfter(`mkdir "${folder}/lock" || { echo locked: $((1 + 1)); exit 4; }`, await makeRelay());
     const { code, stdout } = await testBroker(program, "--only durability/kill/records");
     expect(stdout).toMatch(/exited with code 4.*locked: 2/s);
-    expect(code).toBe(1);
+    expect(stdout).toContain(" 1. After SIGKILL, the broker doesn't start again.");
+    expect(code).toBe(3);
   });
 
   /** The command only waits, and the broker runs elsewhere. kwire must end the first, and leave the second alone. */

@@ -6,7 +6,11 @@ const PASS = { result: "pass" };
 const failAfter = (...signals: string[]) => ({ result: "fail", story: { signals } });
 
 function describeResults(results: Record<string, object>, command = ["./broker"]): string | undefined {
-  const checks = Object.entries(results).map(([id, outcome]) => ({ id: `durability/${id}`, ...outcome }));
+  const checks = Object.entries(results).map(([id, outcome]) => ({
+    id: `durability/${id}`,
+    reason: "its reason",
+    ...outcome,
+  }));
   return describeSurvival({ checks, options: { command } } as unknown as BrokerReport);
 }
 
@@ -42,14 +46,23 @@ test.each([
 
 test.each<[string, Record<string, object>]>([
   ["no check has a restart", { "running/segments": PASS }],
+  ["you have left the checks out", { "kill/records": { result: "skipped", isIntended: true } }],
+])("there is no line if %s", (_, results) => {
+  expect(describeResults(results)).toBeUndefined();
+});
+
+test.each<[string, Record<string, object>]>([
+  ["the broker lacks a version", { "kill/records": { result: "absent" } }],
   ["all checks are skipped", { "kill/records": { result: "skipped" } }],
   [
     "the broker only ignores SIGTERM",
     { "term/records": { result: "fail", story: { signals: ["SIGTERM"], key: IGNORES_SIGTERM } } },
   ],
   ["a check fails before its first restart", { "kill/records": failAfter() }],
-])("there is no line if %s", (_, results) => {
-  expect(describeResults(results)).toBeUndefined();
+])("the line says that nothing was tested if %s", (_, results) => {
+  expect(describeResults(results)).toBe(
+    `kwire couldn't test what survives a restart. durability/${Object.keys(results)}: its reason.`,
+  );
 });
 
 test("without a command, the line says how to add one", () => {

@@ -37,6 +37,7 @@ function fail(name: string, api: ApiName, [row, expected, got]: WrongRow, detail
     rows: { [OUTCOME]: RESPONDED, [row]: got },
     kafka: { release: "4.4", rows: { [OUTCOME]: RESPONDED, [row]: expected } },
     hasDoneItsWork: row !== "errorCode",
+    earlierSteps: [],
     ...details,
     step: { api, rule: name, ...details.step },
   };
@@ -354,4 +355,12 @@ test("a use that gets no records joins a short log, but not null records", () =>
     ["Produce", 1],
     ["Fetch", 0],
   ]);
+});
+
+test.each([
+  ["Produce", true],
+  ["EndTxn", false],
+] as const)("after %s, a short log means lost records: %s", (api, losesData) => {
+  const details = { surplusRecords: -1, earlierSteps: [{ name: "earlier", api, sent: api }] };
+  expect(findCauses(fail("a/b", "Produce", ["baseOffset", "3", "2"], details))).toMatchObject([{ losesData }]);
 });

@@ -231,7 +231,8 @@ test.each([
   expect(
     broker
       .list("ApiVersions")
-      .slice(1, 3)
+      // kwire's own two connections come first.
+      .slice(2, 4)
       .map(({ version }) => version),
   ).toEqual(versions);
 });

@@ -75,6 +75,10 @@ export async function runAndReport<Result extends BasicResult>(
     terminal.note(describeUnusedBaseline(flags)[0]!);
   if (error instanceof ForcedStop) process.kill(process.pid, error.signal);
   if (error instanceof AdapterError) return printAdapterError(terminal, error);
+  if (report.isErrorAFailure) {
+    terminal.exitCode = CHECK_FAILED;
+    return;
+  }
   // The report's first line has already said so.
   if (error && report.wasInterrupted && flags.testWords && !flags.json && checks.length > 0) {
     terminal.exitCode = BAD_INPUT;

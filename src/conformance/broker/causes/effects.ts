@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { hasTrait } from "../../../core/error-traits/index.ts";
 import { nameField } from "../judge.ts";
-import type { FailureSymptom } from "./symptom.ts";
+import { type FailureSymptom, ONE_CONNECTION } from "./symptom.ts";
 
 type Meanings = readonly (readonly [RegExp, string])[];
 
@@ -60,6 +60,8 @@ const FIELD_EFFECTS: Meanings = [
 export function describeEffect(api: string, symptom: FailureSymptom): string {
   const { harm, errors } = symptom;
   const activity = findMeaning(ACTIVITIES, api) ?? `use ${api}`;
+  if (symptom.key === ONE_CONNECTION)
+    return "A second connection gets no response while the first is open. Clients keep several open, so give each its own thread or task.";
   if (harm === "crash") return "If that repeats, one such request takes the broker away from all clients.";
   if (harm === "missing-api") return `Clients need it to ${activity}. See \`kwire show ${api}\`.`;
   if (harm === "unclear") return "kwire doesn't know whether the real library accepts that, so try it.";

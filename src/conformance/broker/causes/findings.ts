@@ -34,10 +34,12 @@ export function listCheckFindings<Check extends CheckResult>(result: Check): Che
 
 /** Returns what has stopped a use, has left a check without its topic, or has crashed the broker outside a compared request. */
 export function listObstacleFindings<Check extends CheckResult>(result: Check): BrokerFinding<Check>[] {
-  if (result.crashes && !result.failure) return result.crashes.map((crash) => describeCrashFinding(result, crash));
-  const check = result.preparation ? { ...result, ...result.preparation } : result;
+  // A failed restart has its own entry.
+  const { crashes = [], failedRestart: _, ...rest } = result;
+  const check = { ...rest, ...result.preparation } as Check;
+  const ofCrashes = result.failure ? [] : crashes.map((crash) => describeCrashFinding(check, crash));
   const { obstacle, api = "The broker" } = check;
-  return obstacle ? [{ check, api, symptom: findObstacleSymptom(api, obstacle.symptom) }] : [];
+  return obstacle ? [...ofCrashes, { check, api, symptom: findObstacleSymptom(api, obstacle.symptom) }] : ofCrashes;
 }
 
 /** A crash after one API shares its entry with the checks that crash the broker with it. */

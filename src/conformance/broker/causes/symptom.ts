@@ -65,6 +65,8 @@ const OMISSIONS: Readonly<Record<string, string>> = {
 export const MISSING_ENTRY = "entry";
 /** The field of a symptom if a log has fewer offsets than records were written. */
 export const SHORT_LOG = "short-log";
+/** The key of a broker that serves one connection at a time. */
+export const ONE_CONNECTION = "one connection";
 
 const MISSING_RESPONSES = { closed: "closes the connection", silent: "gets no response" };
 
@@ -86,6 +88,8 @@ export function findObstacleSymptom(api: string, symptom: UseSymptom): FailureSy
   switch (symptom.kind) {
     case "missing-api":
       return createSymptom(api, "missing-api", "is missing");
+    case "one-connection":
+      return { ...createSymptom(api, "refused", "serves one connection at a time"), key: ONE_CONNECTION };
     case "crash": {
       const suspects = symptom.suspects.length > 0 ? `after ${symptom.suspects.join(" or ")}` : "during the uses";
       return { harm: "crash", key: "crash in uses", text: `stopped ${suspects}` };
@@ -190,8 +194,9 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
   }
   if (field === "baseOffset" && step.rule === "store-once" && failure.surplusRecords! > 0)
     return { ...ofApi("wrong-data", "stores a repeated batch again"), field: step.rule };
-  // The end of the log confirms that the offset isn't just misreported.
-  if (field === "baseOffset" && failure.surplusRecords! < 0 && isTooLow(failure))
+  // The end of the log confirms that the offset isn't just misreported. But a missing marker isn't a lost record.
+  const mayLackMarker = failure.earlierSteps.some(({ api: earlierApi }) => earlierApi.endsWith("Txn"));
+  if (field === "baseOffset" && failure.surplusRecords! < 0 && isTooLow(failure) && !mayLackMarker)
     return {
       ...ofApi("wrong-data", "accepts more records than it gives offsets to"),
       field: SHORT_LOG,

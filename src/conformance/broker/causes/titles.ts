@@ -11,6 +11,7 @@ export function formatTitle(
   { check: { failure, reason, preparation }, api, symptom }: BrokerFinding,
   sharing: readonly BrokerFinding[],
 ): string {
+  if (preparation && symptom.harm === "missing-api") return `The broker doesn't advertise ${api}`;
   if (preparation) return `${api} ${symptom.text} when kwire creates a topic`;
   if (!failure && symptom.harm === "crash") return `The broker ${symptom.text}`;
   if (!failure) return reason!.charAt(0).toUpperCase() + reason!.slice(1);

@@ -18,9 +18,9 @@ export function findStoryKey({ title, key = title, signals }: DurabilityStory): 
   return `${signals.length > 0 ? "restart" : "load"}: ${key}`;
 }
 
-/** Groups the failed durability checks. Crashes have their own entries. */
+/** Groups the failed durability checks. Crashes and failed restarts have their own entries. */
 export function groupStories<Check extends CheckResult>(results: readonly Check[]): StoryGroup<Check>[] {
-  const failed = results.filter(({ story, crashes }) => story && !crashes);
+  const failed = results.filter(({ story, crashes, failedRestart }) => story && !crashes && !failedRestart);
   // A marker is a record too, so a broker that loses small logs' records loses markers.
   const losses = failed.filter(({ id, story }) => story!.key === LOST && id.endsWith("/records"));
   const isExplained = ({ story }: Check): boolean =>
@@ -51,6 +51,19 @@ function explainStories(stories: readonly DurabilityStory[]): string {
     ? "durability/kill"
     : "durability/term,durability/kill";
   return `If it doesn't promise to keep them, add \`--skip ${skipped}\`.`;
+}
+
+/** Returns the entry of a broker that no longer starts, if there is one. */
+export function groupFailedRestart<Check extends CheckResult>(results: readonly Check[]): StoryGroup<Check>[] {
+  const checks = results.filter(({ failedRestart }) => failedRestart);
+  if (!checks[0]) return [];
+  const { after, lastChecks, reason } = checks[0].failedRestart!;
+  const occasion = lastChecks ? `After \`${lastChecks}\`` : "Before the first check";
+  const title =
+    after === "crash"
+      ? `${occasion}, the broker crashes and doesn't start again.`
+      : `After ${after}, the broker doesn't start again.`;
+  return [{ title, effect: `At the restart, ${reason}.`, losesData: false, checks }];
 }
 
 /** @param stories those with the fewest restarts first */

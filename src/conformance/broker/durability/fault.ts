@@ -44,8 +44,6 @@ export interface DurabilityStory extends FaultFacts {
   occasion?: string | undefined;
   /** Another check whose restarts the failure may need. */
   repeatWith?: string;
-  /** The broker's last lines, if it didn't start again. */
-  output?: readonly string[];
 }
 
 /** The key of topics and records that a restart has lost. A broker that saves now and then loses both. */

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../../core/error/index.ts";
 import type { CheckOutcome } from "../judge.ts";
 import { type BrokerCrash, describeCrash, describeEnding, isFamiliar, nameSuspects } from "../process/crash.ts";
-import { BrokerStartError, PROCESS_TIMEOUTS, type StopSignal } from "../process/managed-broker.ts";
+import { PROCESS_TIMEOUTS, type StopSignal } from "../process/managed-broker.ts";
 import { type FaultFacts, IGNORES_SIGTERM } from "./fault.ts";
 import { type CastPlan, DurabilityPlay } from "./play.ts";
 import { ProducerIds } from "./producer-ids.ts";
@@ -160,17 +160,17 @@ class SharedAttempt {
     });
     producerIds.noteRestart();
     for (const play of plays.filter(({ outcome }) => !outcome)) {
-      const { failure } = supervisor;
+      const { failedRestart } = supervisor;
       play.noteRestart(signal, wasEnough);
-      if (!wasEnough) play.fail(describeIgnoredSignal(run.links.target.timeoutMs));
-      else if (failure instanceof BrokerStartError)
+      if (failedRestart) {
         play.fail({
           title: "the broker doesn't start again",
-          found: `Then ${failure.reason}.`,
+          found: `Then ${failedRestart.reason}.`,
           expected: "Kafka starts, with its data.",
-          output: failure.output,
           isRefusal: true,
         });
+        play.outcome!.failedRestart = failedRestart;
+      } else if (!wasEnough) play.fail(describeIgnoredSignal(run.links.target.timeoutMs));
     }
     if (wasEnough) return;
     // kwire doesn't wait for an ignored SIGTERM a second time.

@@ -2,6 +2,7 @@ import { setMaxListeners } from "node:events";
 import type { Traces } from "../clean-up.ts";
 import { type CheckOutcome, type CheckResult, hasPassed } from "../judge.ts";
 import { skipForConsent } from "../judge-attempt.ts";
+import { NEEDS_CONNECTIONS } from "../one-connection.ts";
 import { NEEDS_COMMAND } from "../process/crash.ts";
 import { OpenAddressError } from "../process/managed-broker.ts";
 import type { RunContext } from "../run-context.ts";
@@ -135,7 +136,8 @@ function findObstacle(
   const api = listNeededApis(script).find((needed) => links.versionsOf(needed).length === 0);
   if (api) return { result: "absent", reason: `the broker doesn't advertise ${api}`, api };
   if (!hasClient) return { result: "absent", reason: "the broker has none of the versions that the check can send" };
-  return links.target.write ? undefined : skipForConsent(links);
+  if (!links.target.write) return skipForConsent(links);
+  return links.hasOneConnection ? NEEDS_CONNECTIONS : undefined;
 }
 
 /** Returns each script's control with the client that got furthest. The other clients only try if the first one fails. */

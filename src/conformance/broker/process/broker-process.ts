@@ -2,9 +2,10 @@ import type { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { stripVTControlCharacters } from "node:util";
 import { KwireError } from "../../../core/error/index.ts";
+import { withoutMarkedSecrets } from "../../../inspect/explanation/index.ts";
 import { type BrokerTarget, openChannel, outgoingOf, SOFTWARE } from "../../../live/client/index.ts";
 import { ConnectError, connect } from "../../../live/net/index.ts";
-import { IS_WINDOWS, type ProcessGroup, startGroup } from "../../../live/process/index.ts";
+import { describeSurvivors, IS_WINDOWS, type ProcessGroup, startGroup } from "../../../live/process/index.ts";
 import { drainPipes, OutputTail } from "../../shared/index.ts";
 import { exchange } from "../exchange.ts";
 import { requestFrame } from "../request-frame.ts";
@@ -44,6 +45,8 @@ export class BrokerProcess implements ManagedBroker {
   onWait: ((what: "start" | "stop", seconds: number) => void) | undefined;
   ignoresSigterm = false;
   leavesAddressOpen = false;
+  /** The IDs of the processes that kwire had no permission to kill. */
+  readonly survivors: Set<number> = new Set();
   readonly #command: readonly string[];
   readonly #target: BrokerTarget;
   readonly #signal: AbortSignal;
@@ -85,6 +88,10 @@ export class BrokerProcess implements ManagedBroker {
     this.#throwIfInterrupted();
     this.leavesAddressOpen = await this.#staysOpen();
     if (!this.leavesAddressOpen) return wasEnough;
+    if (this.survivors.size > 0)
+      throw this.#createError(
+        `${describeSurvivors([...this.survivors])}. To test restarts, run the broker as your own user`,
+      );
     throw this.#createError(
       `the address is still open after ${signal} has ended your command, so kwire can't restart the broker. If it runs in a container, stop that yourself. Then give kwire the broker's own program, or add --skip durability`,
     );
@@ -94,7 +101,7 @@ export class BrokerProcess implements ManagedBroker {
   async end(): Promise<void> {
     if (!this.#launch) return;
     await this.#terminate(this.ignoresSigterm ? "SIGKILL" : "SIGTERM");
-    this.leavesAddressOpen ||= await this.#staysOpen();
+    this.leavesAddressOpen ||= this.survivors.size === 0 && (await this.#staysOpen());
   }
 
   async findEnding(): Promise<BrokerEnding | undefined> {
@@ -119,8 +126,11 @@ export class BrokerProcess implements ManagedBroker {
     await ended;
     clearInterval(hurry);
     endWait();
-    this.ignoresSigterm ||= !wasEnough;
-    return wasEnough;
+    for (const pid of group.listSurvivors()) this.survivors.add(pid);
+    // A process that got no signal hasn't ignored it.
+    const wasIgnored = !wasEnough && group.listSurvivors().length === 0;
+    this.ignoresSigterm ||= wasIgnored;
+    return !wasIgnored;
   }
 
   async #staysOpen(): Promise<boolean> {
@@ -187,7 +197,9 @@ export class BrokerProcess implements ManagedBroker {
   }
 
   #listOutput(): string[] {
-    return this.#launch!.tail.listLines(SHOWN_TRACE_LINES).map(stripVTControlCharacters);
+    return this.#launch!.tail.listLines(SHOWN_TRACE_LINES, (text) =>
+      withoutMarkedSecrets(stripVTControlCharacters(text)),
+    );
   }
 
   #createError(reason: string): KwireError {

@@ -40,5 +40,13 @@ export class BrokerStartError extends KwireError {
   }
 }
 
+/** A broker that ran before, and no longer starts. */
+export interface FailedRestart extends Pick<BrokerStartError, "reason" | "output"> {
+  /** What had ended it. */
+  after: StopSignal | "crash";
+  /** The ID of the last checks that ran, if any did. */
+  lastChecks: string | undefined;
+}
+
 /** Something listens at the address, although the command doesn't run. */
 export class OpenAddressError extends KwireError {}

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../../core/error/index.ts";
 import type { Links } from "../links.ts";
 import type { BrokerCrash } from "./crash.ts";
-import type { ManagedBroker, StopSignal } from "./managed-broker.ts";
+import { BrokerStartError, type FailedRestart, type ManagedBroker, type StopSignal } from "./managed-broker.ts";
 
 /** The run ends at the crash after these. */
 export const MAX_CRASH_RESTARTS = 100;
@@ -16,6 +16,9 @@ export class Supervisor {
   restartCount = 0;
   /** Why the broker can't be started again. */
   failure: KwireError | undefined;
+  /** Is set too if the broker is to blame. */
+  failedRestart: FailedRestart | undefined;
+  #lastChecks: string | undefined;
   readonly #links: Links;
   readonly #onRestart: () => Promise<void>;
   #inspection: Promise<void> | undefined;
@@ -39,6 +42,7 @@ export class Supervisor {
   ): Promise<{ result: Result; crash: BrokerCrash | undefined }> {
     const { length: earlierCrashCount } = this.crashes;
     const result = await work();
+    if (!this.#inspection) this.#lastChecks = during ?? this.#lastChecks;
     if (!this.failure && (!this.broker.isRunning || this.#links.recent.hasUnanswered || isSuspicious(result))) {
       this.#inspection ??= this.#inspect(during).finally(() => {
         this.#inspection = undefined;
@@ -53,12 +57,12 @@ export class Supervisor {
    * @param whileStopped runs before the new broker starts
    * @returns whether the signal was enough to stop it
    */
-  async restart(signal: StopSignal, whileStopped?: () => Promise<void>): Promise<boolean> {
+  async restart(after: StopSignal | "crash", whileStopped?: () => Promise<void>): Promise<boolean> {
     let wasEnough = true;
     try {
       // Some brokers wait until their clients have left.
       this.#links.close();
-      wasEnough = await this.broker.stop(signal).finally(whileStopped);
+      wasEnough = await this.broker.stop(after === "crash" ? "SIGKILL" : after).finally(whileStopped);
       await this.broker.start();
       this.restartCount++;
       this.#links.close();
@@ -67,17 +71,23 @@ export class Supervisor {
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;
       this.failure = error;
+      if (error instanceof BrokerStartError) {
+        const { reason, output } = error;
+        this.failedRestart = { reason, output, after: wasEnough ? after : "SIGKILL", lastChecks: this.#lastChecks };
+        this.failure = new BrokerStartError("the broker doesn't start again", this.#links.target.endpoint.text, output);
+      }
     }
     return wasEnough;
   }
 
   async #inspect(during: string | undefined): Promise<void> {
     const { recent, target } = this.#links;
+    await this.#links.makeRoom();
     await sleep(LAST_MOMENT_MS);
     const ending = await this.broker.findEnding();
     if (!ending) return recent.noteSurvival();
     this.crashes.push({ ...ending, ...recent.noteCrash(), during });
-    if (this.crashes.length <= MAX_CRASH_RESTARTS) await this.restart("SIGKILL");
+    if (this.crashes.length <= MAX_CRASH_RESTARTS) await this.restart("crash");
     else {
       const reason = `the broker has crashed again after ${MAX_CRASH_RESTARTS} restarts. Fix the first crash, or leave its checks out with --skip`;
       this.failure = new KwireError(reason, { code: "limit", location: target.endpoint.text });

@@ -6,6 +6,8 @@ export type UseSymptom =
   | { kind: "unreachable" }
   /** The broker stopped while the uses ran side by side. Any request that got no response may have done that. */
   | { kind: "crash"; suspects: string[] }
+  /** A second connection gets no response while the first is open. */
+  | { kind: "one-connection" }
   | { kind: "closed" | "silent" }
   | { kind: "unreadable"; fault: "order" | "layout" | "content" }
   /** `error` is the name of the error code. */

@@ -2,6 +2,7 @@ import { BrokerReport, describeUncheckedRules, LATEST_BROKER_SUITE } from "../..
 import { requireMatches, selectChecks, splitPatterns } from "../../../../conformance/shared/index.ts";
 import { KwireError } from "../../../../core/error/index.ts";
 import type { BrokerTarget } from "../../../../live/client/index.ts";
+import { describeSurvivors } from "../../../../live/process/index.ts";
 import { limitHeap } from "../../../io/limit-heap.ts";
 import { formatMistakes } from "../../../io/mistakes-text.ts";
 import type { Terminal } from "../../../io/terminal.ts";
@@ -87,7 +88,8 @@ function findHint({ crashCommand, startMistakes, startOutput }: BrokerReport): s
 
 /** Says what the run has left in the cluster, and with `--json` also which checks needed consent. */
 function warnOfGaps(terminal: Terminal, report: BrokerReport, flags: ConformanceFlags): void {
-  if (report.leavesAddressOpen && !report.error)
+  if (report.survivors.length > 0) terminal.warn(describeSurvivors(report.survivors));
+  else if (report.leavesAddressOpen && !report.error)
     terminal.warn(`${report.address} is still open, although your command has ended. Stop that broker yourself`);
   const names = `the topics and groups that start with ${report.prefix}`;
   const reason = report.hasApi("DeleteTopics") ? "" : ". The broker lacks DeleteTopics";

@@ -14,7 +14,7 @@ import { CONTROLLER, describeMissingApis, formatNotes } from "./broker-text.ts";
 import { listHints } from "./cause-text.ts";
 import { describeLeftOut } from "./consent.ts";
 import { failureText } from "./failure-text.ts";
-import { listProcessCaveats, listUnplayed, summarizeCrash } from "./process-text.ts";
+import { listProcessCaveats, listUnplayed, quoteOutput, summarizeCrash } from "./process-text.ts";
 import { describeSurvival } from "./survival-text.ts";
 
 const ROWS: Readonly<Record<string, string>> = {
@@ -78,6 +78,7 @@ function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined): 
 }
 
 function explainCause({ effect, example, harm, hasTrait, losesData }: BrokerCause): string {
+  if (example.failedRestart) return effect + quoteOutput(example.failedRestart.output);
   if (example.crashes) return summarizeCrash(example.crashes[0]!);
   if (hasTrait) return effect;
   const { id, failure } = example;

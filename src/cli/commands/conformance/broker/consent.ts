@@ -16,13 +16,13 @@ export async function askForConsent(terminal: Terminal, address: string): Promis
 
 /** Says what a run without consent has left out, and how to include it. */
 export function describeLeftOut(
-  { checks, options: { command = [] } }: BrokerReport,
+  { checks, shownCommand, options: { command = [] } }: BrokerReport,
   { testWords }: ConformanceFlags,
 ): string | undefined {
   const { length } = checks.filter(({ needsConsent }) => needsConsent);
   if (length === 0) return undefined;
   const text = `kwire left out ${counted(length, "check")} of records, groups and topics, because it may not change the broker. To include ${length === 1 ? "it" : "them"}, run:`;
   const ownWords = testWords!.slice(0, testWords!.length - command.length).filter((word) => word !== "--");
-  const words = [...ownWords, "--allow-changes", ...(command.length > 0 ? ["--", ...command] : [])];
-  return `${style("yellow", prose(text))}\n${formatToCopy(UNBROKEN + formatCall(words))}`;
+  const call = [formatCall([...ownWords, "--allow-changes"]), shownCommand.text].filter(Boolean).join(" -- ");
+  return `${style("yellow", prose(text))}\n${formatToCopy(UNBROKEN + oneLine(call))}`;
 }

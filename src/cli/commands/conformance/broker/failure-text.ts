@@ -28,7 +28,7 @@ export function failureText(
   showsRequest = false,
 ): string {
   const { example, uses } = cause;
-  if (!example.failure && (example.story || example.crashes))
+  if (!example.failure && (example.story || example.crashes || example.failedRestart))
     return formatStory(example, [...cause.checks, ...uses], label, columns);
   if (!example.failure) return formatObstacle(example, label, columns);
   const use = uses.find(({ result }) => result === "fail") ?? uses[0];

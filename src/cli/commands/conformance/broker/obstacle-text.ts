@@ -21,7 +21,7 @@ export function formatObstacle(check: BrokerEntry, label: string, columns: numbe
     `${style(result === "fail" ? "red" : "yellow", HEADINGS[result]!)} ${style("bold", id)}${label}`,
     ...[oneLine(`${reason}.`), ...listExchangeLines(check)].map((line) => wrap(`  ${prose(line)}`, columns)),
     ...(mistakes ? [wrap(formatMistakes(mistakes, "  "), columns)] : []),
-    ...(command && command.length <= LONGEST_COMMAND ? [formatToCopy(command)] : []),
+    ...(command && command !== checkCommand && command.length <= LONGEST_COMMAND ? [formatToCopy(command)] : []),
     formatToCopy(checkCommand),
   ].join("\n");
 }

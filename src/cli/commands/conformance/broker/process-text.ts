@@ -33,24 +33,35 @@ export function listUnplayed({ checks, error }: BrokerReport): BrokerEntry[] {
 
 /** Returns the sentences on restarts, and on durability checks that couldn't run. */
 export function listProcessCaveats(report: BrokerReport): string[] {
-  const { checks, crashCount, ignoresSigterm } = report;
+  const { checks, crashCount, ignoresSigterm, isErrorAFailure, shownCommand } = report;
+  const hasCommands = checks.some(({ isProblem, needsConsent }) => isProblem || needsConsent);
   const unplayed = listUnplayed(report);
   const refusal = checks.find(({ id, result, reason }) => id.startsWith("durability/") && result === "pass" && reason);
   const caveats = [
     refusal !== undefined && `${refusal.reason}.`,
     crashCount > 0 &&
-      `Your broker crashed ${crashCount === 1 ? "once" : `${crashCount} times`}. After each crash, kwire repeated the checks to find its cause.`,
+      `Your broker crashed ${crashCount === 1 ? "once" : `${crashCount} times`}.${report.error ? "" : " After each crash, kwire repeated the checks to find its cause."}`,
     ignoresSigterm && "Your broker didn't exit after SIGTERM, so kwire sent SIGKILL.",
     unplayed.length > 0 &&
       `kwire had to skip ${counted(unplayed.length, "durability check")}, such as ${unplayed[0]!.id}.`,
+    hasCommands &&
+      shownCommand.variables.length > 0 &&
+      `kwire hides the secrets in your command. To run a command of this report, set ${joinWords(shownCommand.variables)}.`,
+    isErrorAFailure &&
+      "Before you run kwire again, move your broker's data aside, so that it starts with an empty folder.",
   ];
   return caveats.filter((caveat) => caveat !== false);
 }
 
 /** Says how a broker has ended, with the line of its output that most likely says why. */
 export function summarizeCrash(crash: BrokerCrash): string {
-  const line = crash.output.findLast(isErrorLine) ?? crash.output.at(-1);
-  return `It ${describeEnding(crash)}.${line ? ` From its output: ${line.trim()}` : ""}`;
+  return `It ${describeEnding(crash)}.${quoteOutput(crash.output)}`;
+}
+
+/** Returns a space and a sentence with the line that most likely names an error, or nothing. */
+export function quoteOutput(output: readonly string[]): string {
+  const line = output.findLast(isErrorLine) ?? output.at(-1);
+  return line ? ` From its output: ${line.trim()}` : "";
 }
 
 /** Returns the lines that show the end of a broker's output. */
@@ -68,7 +79,9 @@ export function listStoryLines({ story, crashes: [crash] = [] }: BrokerEntry): s
   const during = crash.during ?? "kwire's preparation or clean-up";
   return [
     `During ${during}, ${describeCrash(crash)}.`,
-    ...requests.map((request) => `Request: ${requestName(request)} ${formatBody(request.frame?.body)}`),
+    ...requests.map(
+      (request) => `Request: ${requestName(request)}${request.frame ? ` ${formatBody(request.frame.body)}` : ""}`,
+    ),
     ...(lastAnswered && !requests.includes(lastAnswered)
       ? [`Its last response was to ${requestName(lastAnswered)}.`]
       : []),
@@ -76,9 +89,12 @@ export function listStoryLines({ story, crashes: [crash] = [] }: BrokerEntry): s
 }
 
 /** Returns the broker's output for a failed check, if it has any. */
-export function listCheckOutput({ story, crashes }: BrokerEntry): string[] {
-  const output = crashes?.[0]?.output ?? story?.output;
-  return output ? listOutputLines(output) : [];
+export function listCheckOutput({ story, crashes: [crash] = [], failedRestart }: BrokerEntry): string[] {
+  return [
+    ...(crash ? listOutputLines(crash.output) : []),
+    ...(failedRestart && !story ? [`At the restart, ${failedRestart.reason}.`] : []),
+    ...(failedRestart ? listOutputLines(failedRestart.output) : []),
+  ];
 }
 
 /** Returns the evidence for a failure with a story or a crash. */

@@ -5,6 +5,7 @@ import {
   IGNORES_SIGTERM,
 } from "../../../../conformance/broker/index.ts";
 import { groupsByKey } from "../../../../core/collections/index.ts";
+import { shorten } from "../overview/overview-text.ts";
 import { joinWords } from "./process-text.ts";
 
 /** What a check shows of one kind of data after one signal. */
@@ -34,7 +35,13 @@ export function describeSurvival({ checks, options }: BrokerReport): string | un
   const sentences = [...groupsByKey(verdicts, ({ text }) => text)].flatMap(([text, sharing]) =>
     text ? `${joinWords(sharing.map(({ signal }) => signal))}: ${text}.` : [],
   );
-  return sentences.length > 0 ? `${sentences.join(" ")} This tests neither fsync nor replication.` : undefined;
+  if (sentences.length > 0) return `${sentences.join(" ")} This tests neither fsync nor replication.`;
+  const untested = withRestarts.map(({ id }) => results.get(id)).find((check) => check && !check.isIntended);
+  return untested && `kwire couldn't test what survives a restart. ${explainGap(untested)}`;
+}
+
+function explainGap({ id, reason = "" }: BrokerEntry): string {
+  return shorten(`${id}: ${reason.replace(/\.$/, "")}.`);
 }
 
 function readFinding(check: BrokerEntry | undefined): Sighting["finding"] {

@@ -109,7 +109,9 @@ function nameChecks({ example, checks, blockedCount = 0 }: OverviewEntry): strin
 
 /** Makes a text fit into a few lines. */
 export function shorten(text: string): string {
-  return oneLine(text.length > LONGEST_SENTENCES ? `${text.slice(0, LONGEST_SENTENCES)}…` : text);
+  return oneLine(
+    text.length > LONGEST_SENTENCES ? `${text.slice(0, LONGEST_SENTENCES + 1).replace(/ \S{0,40}$|.$/, "")}…` : text,
+  );
 }
 
 function listUnchecked({ checks }: SuiteReport): string[] {
