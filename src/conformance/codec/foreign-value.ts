@@ -30,9 +30,22 @@ interface Leaf {
 /** The leaves of a library's JSON, as text, by the name of their key. */
 type Returned = Map<string, string[]>;
 
+/** The names under which a library repeats the value of a field. */
+interface Repeats {
+  /** The name that was learned for the field is the first. */
+  names: string[];
+  /** The paths in the vector that has shown them. */
+  paths: string[];
+  /** Set if the learned name is only a copy, because this one is inside as many lists as Kafka's field. */
+  originalName?: string | undefined;
+  /** Whether that copy is inside fewer lists, such as a first replica. It then has only one of the values. */
+  isSummary?: boolean;
+}
+
 /** Learns the library's names for the fields of one message, and compares by them. */
 export class ForeignValues {
   readonly #names = new Map<string, string>();
+  readonly #repeats = new Map<string, Repeats>();
   readonly #taggedPaths: string[] = [];
   #plainReturned: Returned = new Map();
 
@@ -51,9 +64,9 @@ export class ForeignValues {
   /** Give it the plain vector first, then the others in their order. */
   compare({ change, path: changedPath }: Vector, expected: StructValue, json: unknown): ValueDifference[] {
     const all = listLeaves(expected, "");
-    const returned = collectReturned(json, new Set(all.flatMap(({ spellings }) => spellings)));
+    const returned = collectReturned(json, all);
     if (change === "tagged") this.#taggedPaths.push(stripIndexes(changedPath));
-    if (change === "plain" || change === "tagged") this.#learn(all, returned, changedPath);
+    if (change === "plain" || change === "tagged") this.#learn(all, json, changedPath);
     if (change === "plain") this.#plainReturned = structuredClone(returned);
     if (change === "error" || change === "false")
       this.#learnFromChange(all.find(({ path }) => path === changedPath)!, returned);
@@ -62,18 +75,29 @@ export class ForeignValues {
     // A library may leave out a tagged field that isn't set.
     const unset = this.#taggedPaths.filter((tagged) => !isInside(changedPath, tagged));
     const leaves = all.filter(({ field }) => !unset.some((tagged) => isInside(field, tagged)));
-    const missing = leaves.filter((leaf) => {
-      const name = this.#names.get(leaf.field);
-      return name !== undefined && !take(returned.get(name) ?? [], leaf, name);
+    // A copy comes and goes with the elements of other lists, such as a topic's name in each partition.
+    const paths = new Set(all.map(({ path }) => path));
+    const hasLostElements = (field: string): boolean =>
+      this.#repeats.get(field)?.paths.some((path) => !paths.has(path)) ?? false;
+    const hasWholeCopy = ({ field }: Leaf): boolean =>
+      !hasLostElements(field) &&
+      !(this.#repeats.get(field)?.isSummary && paths.size > this.#repeats.get(field)!.paths.length);
+    const missing = leaves.flatMap((leaf) =>
+      this.#listComparedNames(leaf.field, hasWholeCopy(leaf))
+        .filter((name) => !take(returned.get(name) ?? [], leaf, name))
+        .map((name) => ({ leaf, name })),
+    );
+    return missing.flatMap(({ leaf, name }) => {
+      const actual = name === MAP_KEY ? undefined : parseLeaf(returned.get(name)?.shift(), leaf.value);
+      const isElsewhere = this.#repeats.get(leaf.field)?.names.some((other) => hasLeaf(returned, other, leaf));
+      if (actual === undefined && isElsewhere && hasLostElements(leaf.field)) return [];
+      return { path: leaf.path, expected: leaf.value, actual };
     });
-    return missing.map(({ path, field, value }) => {
-      const name = this.#names.get(field)!;
-      return {
-        path,
-        expected: value,
-        actual: name === MAP_KEY ? undefined : parseLeaf(returned.get(name)?.shift(), value),
-      };
-    });
+  }
+
+  #listComparedNames(field: string, includesCopy: boolean): string[] {
+    const names = [this.#repeats.get(field)?.originalName, this.#names.get(field)].filter((name) => name !== undefined);
+    return includesCopy ? names : names.slice(0, 1);
   }
 
   /** An error code or a boolean isn't unique. It has the name under which the plain value became the changed one. */
@@ -89,7 +113,7 @@ export class ForeignValues {
     const [first, second] = [0, 1].map((index) =>
       leaves.find((leaf) => leaf.path.startsWith(`${path}[${index}]`) && isUnique(leaf)),
     );
-    const name = first && this.#names.get(first.field);
+    const name = first && this.#listComparedNames(first.field, false)[0];
     if (!first || !second || name === undefined || name === MAP_KEY) return undefined;
     const findPosition = ({ spellings }: Leaf): number =>
       returned.get(name)?.findIndex((text) => spellings.includes(text)) ?? -1;
@@ -97,11 +121,16 @@ export class ForeignValues {
     return isReordered ? { path: first.path, expected: first.value, actual: second.value } : undefined;
   }
 
-  #learn(leaves: readonly Leaf[], returned: Returned, path: string): void {
-    const { found, rest } = findNames(leaves, returned);
-    const usedNames = new Set(found.values());
-    for (const [field, values] of groupsByKey(leaves, (leaf) => leaf.field)) {
-      if (!isInside(field, path)) continue;
+  #learn(leaves: readonly Leaf[], json: unknown, path: string): void {
+    const { found, rest } = findNames(leaves, collectReturned(json, leaves));
+    const fields = [...groupsByKey(leaves, (leaf) => leaf.field)].filter(([field]) => isInside(field, path));
+    for (const [field, [leaf]] of fields)
+      if (found.has(field)) this.#repeats.set(field, findRepeats(leaf, found.get(field)!, { leaves, json, rest }));
+    const usedNames = new Set([
+      ...found.values(),
+      ...[...this.#repeats.values()].map(({ originalName }) => originalName),
+    ]);
+    for (const [field, values] of fields) {
       const kafkaName = simplifyName(field);
       const isSwapped = [...found].some(
         ([other, name]) => name === kafkaName && areSiblings(field, other) && found.get(field) === simplifyName(other),
@@ -142,12 +171,39 @@ function findNames(leaves: readonly Leaf[], returned: Returned): { found: Map<st
   // Equal values under one name can't be told apart, so all of them must be there.
   const groups = groupsOf(leaves, (leaf) => (isUnique(leaf) ? leaf.field : `any ${simplifyName(leaf.field)}`));
   const renamed = groups.filter((values) => !claim(simplifyName(values[0].field), values));
-  // A batch's base offset is also the offset of its first record.
-  const isRepeated = ({ field, value }: Leaf): boolean =>
-    leaves.some((other) => other.value === value && other.field !== field);
   for (const values of renamed)
-    if (isUnique(values[0]) && !values.every(isRepeated)) [...rest.keys()].some((name) => claim(name, values));
+    if (isUnique(values[0]) && !values.every((leaf) => sharesValue(leaf, leaves)))
+      [...rest.keys()].some((name) => claim(name, values));
   return { found, rest };
+}
+
+/** Looks for a leaf's value among the texts that no field explains. Under a sibling's name, it is a swap. */
+function findRepeats(
+  leaf: Leaf,
+  learnedName: string,
+  { leaves, json, rest }: { leaves: readonly Leaf[]; json: unknown; rest: Returned },
+): Repeats {
+  const siblingNames = leaves
+    .filter(({ field }) => areSiblings(field, leaf.field))
+    .map(({ field }) => simplifyName(field));
+  const otherNames = [...rest.keys()].filter((name) => !siblingNames.includes(name) && hasLeaf(rest, name, leaf));
+  const repeats = { names: [learnedName, ...otherNames], paths: leaves.map(({ path }) => path) };
+  if (otherNames.length === 0 || !isUnique(leaf) || sharesValue(leaf, leaves)) return repeats;
+  const level = leaf.path.split("[").length - 1;
+  const isAtLevel = (name: string, wantedLevel: number): boolean =>
+    hasLeaf(collectReturned(json, leaves, wantedLevel), name, leaf);
+  if (isAtLevel(learnedName, level)) return repeats;
+  const isSummary = [...Array(level).keys()].some((outerLevel) => isAtLevel(learnedName, outerLevel));
+  return { ...repeats, originalName: otherNames.find((name) => isAtLevel(name, level)), isSummary };
+}
+
+/** A batch's base offset is also the offset of its first record. */
+function sharesValue({ field, value }: Leaf, leaves: readonly Leaf[]): boolean {
+  return leaves.some((other) => other.value === value && other.field !== field);
+}
+
+function hasLeaf(returned: Returned, name: string, { spellings }: Leaf): boolean {
+  return spellings.some((text) => returned.get(name)?.includes(text));
 }
 
 /** Such as `partition` for `partitionindex`. Without its `ms`, a duration may have another unit. */
@@ -224,28 +280,33 @@ function spell(value: Value): string[] {
   return uuid ? [formatUuidHex(uuid), ...spell(uuid)] : [String(value)];
 }
 
-/** @param sent a key with one of these texts is data, not a name */
-function collectReturned(json: unknown, sent: ReadonlySet<string>): Returned {
+/**
+ * @param leaves a key with one of their values is data, not a name
+ * @param onlyLevel only collects the texts that are inside this many lists or maps
+ */
+function collectReturned(json: unknown, leaves: readonly Leaf[], onlyLevel?: number): Returned {
+  const sent = new Set(leaves.flatMap(({ spellings }) => spellings));
   const returned: Returned = new Map();
-  const add = (name: string, text: string): void => {
+  const add = (name: string, text: string, level: number): void => {
+    if (onlyLevel !== undefined && level !== onlyLevel) return;
     if (!returned.get(name)?.push(text)) returned.set(name, [text]);
   };
-  const visit = (value: unknown, name: string, depth: number): void => {
-    if (typeof value !== "object" || value === null) add(name, value === null ? NULL : String(value));
+  const visit = (value: unknown, name: string, depth: number, level: number): void => {
+    if (typeof value !== "object" || value === null) add(name, value === null ? NULL : String(value), level);
     else if (depth > MAX_DEPTH) return;
     else if ("type" in value && value.type === "Buffer" && "data" in value && isBytes(value.data))
-      add(name, Buffer.from(value.data).toString("hex"));
+      add(name, Buffer.from(value.data).toString("hex"), level);
     else if (Array.isArray(value)) {
-      if (isBytes(value) && value.length !== 1) add(name, Buffer.from(value).toString("hex"));
-      for (const element of value) visit(element, name, depth + 1);
+      if (isBytes(value) && value.length !== 1) add(name, Buffer.from(value).toString("hex"), level);
+      for (const element of value) visit(element, name, depth + 1, level + 1);
     } else
       for (const [key, inner] of Object.entries(value)) {
         const isData = sent.has(key) || key === "null";
-        if (isData) add(MAP_KEY, key === "null" ? NULL : key);
-        visit(inner, isData ? name : simplifyName(key), depth + 1);
+        if (isData) add(MAP_KEY, key === "null" ? NULL : key, level + 1);
+        visit(inner, isData ? name : simplifyName(key), depth + 1, isData ? level + 1 : level);
       }
   };
-  visit(json, "(root)", 0);
+  visit(json, "(root)", 0, 0);
   return returned;
 }
 
