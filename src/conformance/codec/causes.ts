@@ -1,6 +1,6 @@
 /** Groups deviations by what their vectors have in common, so that one bug is reported once. @module */
 
-import { groupsOf, highest, type Some } from "../../core/collections/index.ts";
+import { groupsByKey, groupsOf, highest, type Some } from "../../core/collections/index.ts";
 import type { StructLayout, TypeLayout } from "../../core/layout/index.ts";
 import { type CodecResult, DAMAGED_TEXT, stripIndexes } from "./result.ts";
 
@@ -54,7 +54,9 @@ function groupFailures<Result extends CodecResult>(
     ([trait, failed]) =>
       failed.length >= MIN_FAILING_SHARE * tried.get(trait)!.length && new Set(failed.map(nameApi)).size >= MIN_APIS,
   );
-  let candidates = [...shared, ...indexByTrait(failures, listLocalTraits)].map(([, failed]) => failed);
+  let candidates = [...shared, ...indexByTrait(failures, listLocalTraits)]
+    .map(([, failed]) => failed)
+    .concat(groupMirroredFailures(failures));
   const groups: Some<Result>[] = [];
   while (candidates.length > 0) {
     const explained = new Set(highest(candidates, ({ length }) => length));
@@ -64,6 +66,18 @@ function groupFailures<Result extends CodecResult>(
       .filter(({ length }) => length > 0);
   }
   return groups;
+}
+
+/** A request and its response only share a bug if their plain vectors fail in the same versions, in the same way. */
+function groupMirroredFailures<Result extends CodecResult>(failures: readonly Result[]): Result[][] {
+  const plainFailures = failures.filter(({ vector }) => vector.change === "plain");
+  const describeFailure = ({ set, deviation }: Result): string =>
+    `v${set.version} ${deviation!.written ? `${deviation!.path} ${deviation!.reason}` : deviation!.symptom}`;
+  const bySchema = groupsByKey(plainFailures, ({ set }) => set.schema);
+  return groupsOf(
+    plainFailures,
+    (failure) => `${nameApi(failure)} ${bySchema.get(failure.set.schema)!.map(describeFailure).sort()}`,
+  );
 }
 
 function indexByTrait<Result extends CodecResult>(
@@ -112,7 +126,7 @@ function listLocalTraits(failure: CodecResult): string[] {
   if (change === "plain") {
     // Different bugs end in the same "unexpected end of input". A changed field, or an error about versions, says more.
     const words = symptom.split(" ").filter((word) => !word.includes(api));
-    return /^changes |\bversion\b/.test(symptom) ? [api, words.join(" ")] : [api];
+    return /^changes |\bversion\b/.test(symptom) ? [failure.set.schema, words.join(" ")] : [failure.set.schema];
   }
   if (change.startsWith("invalid-")) return [`${change} ${symptom}`];
   const sameField = `${failure.set.schema} ${stripIndexes(path) || `${ruleId} ${symptom}`}`;

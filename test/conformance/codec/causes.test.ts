@@ -26,7 +26,27 @@ test("an error that different bugs can end in is a cause for each API", () => {
   expect(listCauses(...failures)).toEqual([[AUTH], [SYNC]]);
 });
 
-test("different errors in the versions of one API are one cause", () => {
+test("different errors in the versions of one message are one cause", () => {
   const next = "SyncGroupResponse:1";
   expect(listCauses(failPlainVector(SYNC, "bad length"), failPlainVector(next, "surplus"))).toEqual([[SYNC, next]]);
+});
+
+// biome-ignore format: a table
+test.each<[string, number, Record<string, string>]>([
+  ["different errors", 2, { "Request:1": "bad length", "Response:1": "out of range" }],
+  ["one error in different versions", 2, { "Request:3": "EOF", "Response:1": "EOF", "Response:3": "EOF" }],
+  ["one error in the same versions", 1, { "Request:3": "EOF", "Request:4": "EOF", "Response:4": "EOF", "Response:3": "EOF" }],
+])("a request and its response with %s have %i causes", (_, count, symptoms) => {
+  const failures = Object.entries(symptoms).map(([message, symptom]) => failPlainVector(`Heartbeat${message}`, symptom));
+  expect(listCauses(...failures)).toHaveLength(count);
+});
+
+test("wrong bytes in a request and its response are only one cause if they are wrong in the same way", () => {
+  const writeSurplus = (message: string, count: number): CodecResult => {
+    const failure = failPlainVector(message, "surplus");
+    const written = { bytes: new Uint8Array(count), byteOffset: 0 };
+    return { ...failure, deviation: { ...failure.deviation!, reason: `${count} bytes`, written } };
+  };
+  expect(listCauses(writeSurplus("HeartbeatRequest:1", 2), writeSurplus("HeartbeatResponse:1", 2))).toHaveLength(1);
+  expect(listCauses(writeSurplus("HeartbeatRequest:1", 2), writeSurplus("HeartbeatResponse:1", 4))).toHaveLength(2);
 });
