@@ -8,19 +8,26 @@ import { type FaultyRun, readRecording } from "./release.ts";
 
 const MAIN = join(ROOT, "src/cli/main.ts");
 const LAST_RELEASE = RELEASE_ORDER.at(-2);
-const runs = readRecording<FaultyRun[]>(`${LAST_RELEASE}/faulty-runs`);
-const cases = runs.flatMap((run) => run.files.map((file) => ({ ...run, ...file })));
-
-test.concurrent.for(cases)(
-  `a faulty $kind still passes with the $flag of ${LAST_RELEASE}`,
-  async (entry, { expect }) => {
-    const outcome = await runWithFile(MAIN, entry, [entry.flag], entry.content);
-    const failures = listFailures(outcome);
-    const newFailures = failures.filter((id) => !entry.files[0]!.content.split("\n").includes(id));
-    expect(failures).not.toEqual([]);
-    expect([entry.code, outcome.code], `new failures: ${newFailures}`).toEqual([0, 0]);
-  },
+const readRuns = (release = LAST_RELEASE): FaultyRun[] => readRecording<FaultyRun[]>(`${release}/faulty-runs`);
+const runs = readRuns();
+const cases = RELEASE_ORDER.slice(RELEASE_ORDER.indexOf("0.7.0"), -1).flatMap((release) =>
+  readRuns(release).flatMap((run) => run.files.map((file) => ({ ...run, ...file, release }))),
 );
+
+/** A piece of each program's source, and its replacement. The client's bug belongs to a check that isn't chosen. */
+const NEW_BUGS: Record<FaultyRun["kind"], [string, string]> = {
+  broker: ["return { baseOffset };", "return { baseOffset: baseOffset + 1n };"],
+  client: ["records: [record],", "records: [{ ...record, value: record.value?.subarray(0, -1) ?? null }],"],
+  codec: ["unknown-error", "unknown-error|utf8"],
+};
+
+test.concurrent.for(cases)("a faulty $kind still passes with the $flag of $release", async (entry, { expect }) => {
+  const outcome = await runWithFile(MAIN, entry, [entry.flag], entry.content);
+  const failures = listFailures(outcome);
+  const newFailures = failures.filter((id) => !entry.files[0]!.content.split("\n").includes(id));
+  expect(failures).not.toEqual([]);
+  expect([entry.code, outcome.code], `new failures: ${newFailures}`).toEqual([0, 0]);
+});
 
 test.concurrent.for(runs)(`kwire test $kind keeps the reports of ${LAST_RELEASE}`, async (run, { expect }) => {
   const { jsonKeys, ...today } = await readTestReport(MAIN, run);
@@ -28,10 +35,7 @@ test.concurrent.for(runs)(`kwire test $kind keeps the reports of ${LAST_RELEASE}
   expect(run.testReport!.jsonKeys.filter((key) => !jsonKeys.includes(key))).toEqual([]);
 });
 
-test.for(cases.filter(({ kind }) => kind === "codec"))(
-  "one more bug fails with that $flag",
-  async (entry, { expect }) => {
-    const worse = { ...entry, source: entry.source.replace("unknown-error", "unknown-error|utf8") };
-    expect((await runWithFile(MAIN, worse, [entry.flag], entry.content)).code).toBe(3);
-  },
-);
+test.concurrent.for(cases)("a $kind with one more bug fails with the $flag of $release", async (entry, { expect }) => {
+  const worse = { ...entry, source: entry.source.replace(...NEW_BUGS[entry.kind]) };
+  expect((await runWithFile(MAIN, worse, [entry.flag], entry.content)).code).toBe(3);
+});
