@@ -20,6 +20,11 @@ test("a long table keeps the rows that fail, and joins the rest", () => {
   expect(foldRows(placed.slice(2), entries)).toEqual(placed.slice(2));
 });
 
+test("a long table keeps the row with the most failures", () => {
+  const placed = [..."abcdefghijjj"].map((row) => place(row, "fail"));
+  expect(foldRows(placed, []).filter(({ row }) => row === "j")).toHaveLength(3);
+});
+
 test.each<[string, BasicResult["result"], object?]>([
   ["unclear", "note", { isAlone: true }],
   ["passed", "pass", { isAlone: true }],

@@ -15,16 +15,16 @@ export interface OverviewCell {
   colour?: Parameters<typeof style>[0];
 }
 
-/** Makes a long table fit. It keeps the rows of the first things to fix, and joins the others. */
+/** Makes a long table fit. It keeps the row of the first thing to fix and the rows with the most failures, and joins the others. */
 export function foldRows(placed: readonly PlacedCheck[], entries: readonly OverviewEntry[]): readonly PlacedCheck[] {
   const rowsById = new Map(placed.map(({ check, row }) => [check.id, row]));
   const { size: rowCount } = new Set(rowsById.values());
   if (rowCount <= MAX_ROWS) return placed;
   const failing = [...entries.map(({ example }) => example), ...entries.flatMap(({ checks }) => checks)];
-  const kept = [...new Set([...failing.flatMap(({ id }) => rowsById.get(id) ?? []), ...rowsById.values()])].slice(
-    0,
-    MAX_ROWS - 1,
-  );
+  const [first, ...rest] = new Set([...failing.flatMap(({ id }) => rowsById.get(id) ?? []), ...rowsById.values()]);
+  const countFailures = (name: string): number =>
+    placed.filter(({ row, check }) => row === name && check.isProblem).length;
+  const kept = [first, ...rest.sort((a, b) => countFailures(b) - countFailures(a))].slice(0, MAX_ROWS - 1);
   const others = placed
     .filter(({ row }) => !kept.includes(row))
     .map((place) => ({ ...place, row: `${rowCount - kept.length} more areas` }));
