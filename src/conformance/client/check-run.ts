@@ -17,6 +17,7 @@ import { ManualAdapter, type ServeListener } from "./manual-adapter.ts";
 import { joinOutcomes } from "./outcomes.ts";
 import { findRequestFlaws } from "./request-flaws.ts";
 import { SavedText } from "./saved-text.ts";
+import { findStallLoop, type Stall } from "./stall.ts";
 import { listLines, type Repetition, type Transcript } from "./transcript.ts";
 
 /** How to run an adapter. */
@@ -246,14 +247,28 @@ export class CheckRun {
   }
 
   #findLoop(isTimeout: boolean): Repetition | undefined {
-    const loops = this.transcript
-      .listRepetitions(this.state.progressAt)
-      .filter(
-        ({ count, durationMs, hasRecords }) =>
-          count >= (isTimeout ? LOOP.countAtTimeout : LOOP.count) && (hasRecords || durationMs >= PATIENCE_MS),
-      );
-    const { apis } = getRule(this.#check.rule);
-    return loops.find(({ api }) => apis.some(({ name }) => name === api)) ?? loops[0];
+    const repetitions = this.transcript.listRepetitions(this.state.progressAt);
+    const loop = repetitions.find(
+      ({ count, durationMs, hasRecords }) =>
+        count >= (isTimeout ? LOOP.countAtTimeout : LOOP.count) && (hasRecords || durationMs >= PATIENCE_MS),
+    );
+    if (!loop) return undefined;
+    // The reason names the same request of the loop as the entry's title.
+    const named = this.#observeStall().loop;
+    return (
+      repetitions.find(({ api, error, count }) => api === named?.api && error === named.error && count > 1) ?? loop
+    );
+  }
+
+  #observeStall(): Stall {
+    const { calls, isFull } = this.transcript;
+    const { progressAt, schedule } = this.state;
+    return {
+      // A fast loop can fill the transcript before the last progress.
+      loop: findStallLoop(this.transcript, isFull ? 0 : progressAt),
+      faultApi: calls.findLast(({ faults }) => faults.length > 0)?.api ?? schedule.listHits().at(-1)?.api,
+      libraryError: this.#hasRecovered ? undefined : this.#lastError,
+    };
   }
 
   #judgeStop(exitCode: number | undefined, loop: Repetition | undefined): CheckJudgement {
@@ -329,6 +344,10 @@ export class CheckRun {
         result: "skipped",
         reason: `The client sent ${unoffered.api} v${unoffered.version}, which the simulated cluster doesn't offer.`,
       };
+    if (judgement.harm === "stalled" || judgement.harm === "stopped") {
+      judgement.stall = this.#observeStall();
+      judgement.observedRules = judgement.stall.loop?.rules;
+    }
     return this.#addEvidence(judgement, adapter.exitCode || result === "timeout" ? adapter.readStderr() : []);
   }
 

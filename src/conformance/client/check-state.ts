@@ -3,6 +3,7 @@ import type { MalformedBytes } from "../../inspect/malformed/index.ts";
 import { FaultSchedule, parseFault, ScriptedCluster } from "../cluster/index.ts";
 import type { CaseFacts } from "./case-facts.ts";
 import { JUDGED_PROPERTIES, type PropertyFlaw, type PropertyName } from "./properties.ts";
+import type { Stall } from "./stall.ts";
 import { Transcript } from "./transcript.ts";
 
 /** What a failure does to an application, the worst first. */
@@ -44,6 +45,12 @@ export interface CheckJudgement {
   api?: string | undefined;
   /** Whether the library had reported an error before it stalled or stopped. */
   hasLibraryError?: boolean;
+  /** Set if the client has stalled or stopped. */
+  stall?: Stall;
+  /** The rules that fit the client's exchanges, the most general first. They count for more than the check's rule. */
+  observedRules?: readonly string[] | undefined;
+  /** Whether the client had met none of the check's faults yet. */
+  isBeforeFaults?: boolean;
   /** The bytes that don't decode. */
   malformed?: MalformedBytes | undefined;
   /** The client only stopped or reported an error. It gave no wrong result. */
@@ -128,6 +135,7 @@ export class CheckState {
 
   judge(judgement: CheckJudgement): void {
     if (!judgement.isStop && judgement.result === "fail") judgement.ruleId ??= this.dataRule;
+    judgement.isBeforeFaults = !this.cluster.script.hasBegun;
     const isWorse = judgement.result === "fail" || (judgement.result === "timeout" && this.judgement?.allowsExit);
     if (!this.judgement || (isWorse && this.judgement.result !== "fail")) this.judgement = judgement;
   }
@@ -155,13 +163,20 @@ export class CheckState {
   }
 
   /** Reports that the client doesn't follow the check's rule. */
-  reportBreach(reason: string, partition?: string, harm?: ClientHarm, subject?: JudgedSubject): void {
+  reportBreach(
+    reason: string,
+    partition?: string,
+    harm?: ClientHarm,
+    subject?: JudgedSubject,
+    observedRules?: readonly string[],
+  ): void {
     this.judge({
       result: this.isOptional && !(harm && this.dataRule) ? "note" : "fail",
       reason,
       partition,
       harm,
       subject,
+      observedRules,
     });
   }
 

@@ -110,8 +110,10 @@ export class ConsumerTest {
     });
   }
 
-  /** Keeps an error of a consumer on a healthy cluster, if it has got batches before. */
+  /** Keeps an error of a consumer on a healthy cluster, if it has got batches before, and no error that it may be reporting. */
   addReadError(message: string): void {
+    const { calls } = this.state.transcript;
+    if (calls.some(({ api, lines }) => api === "Fetch" && lines.some(({ errorCode }) => errorCode !== 0))) return;
     if (this.cluster.logs.some(({ lastSentOffsets }) => lastSentOffsets.size > 0)) this.#readError ??= message;
   }
 

@@ -16,11 +16,12 @@ export interface ControlResults {
 
 type ControlFlaw = PropertyFlaw & { check: ClientCheck };
 
-/** The rules for a failure that needs no special situation. */
-const GENERAL_RULES = {
-  produce: { data: "confirm-only-stored", progress: "keep-producing" },
-  consume: { data: "deliver-in-order", progress: "keep-delivering" },
-};
+/** Returns the rule for a failure that needs no special situation. */
+export function chooseGeneralRule({ check, harm, judgement }: ClientResult): string {
+  if (check.action === "consume") return judgement?.isStop ? "keep-delivering" : "deliver-in-order";
+  if (judgement?.isStop) return "keep-producing";
+  return harm === "lost" ? "confirm-only-stored" : "write-once";
+}
 
 /**
  * Keeps a check from taking the blame for a fault that a control shows too.
@@ -32,7 +33,7 @@ export async function compareWithControls(result: ClientResult, source: ControlR
   for (const outcome of listOutcomes(result)) {
     const flaw = outcome.judgement?.flaw;
     if (!flaw) {
-      outcomes.push({ ...outcome, ruleId: (await findGeneralRule(outcome, source)) ?? outcome.ruleId });
+      outcomes.push({ ...outcome, ruleId: (await findBetterRule(outcome, source)) ?? outcome.ruleId });
       continue;
     }
     const { rule: ruleId, controls } = JUDGED_PROPERTIES[flaw.property];
@@ -51,11 +52,14 @@ export async function compareWithControls(result: ClientResult, source: ControlR
   return { ...joinOutcomes(outcomes), ...(excusedFlaws.length > 0 && { excusedFlaws, wasFailure: true }) };
 }
 
-async function findGeneralRule(outcome: ClientResult, source: ControlResults): Promise<string | undefined> {
+/** Returns the rule of a failure that has nothing to do with its check's rule. */
+async function findBetterRule(outcome: ClientResult, source: ControlResults): Promise<string | undefined> {
   const { check, judgement, harm, ruleId } = outcome;
   if (!hasFailed(outcome) || ruleId !== check.rule || judgement!.api) return undefined;
-  const isStop = judgement!.isStop;
-  const generalRule = GENERAL_RULES[check.action][isStop ? "progress" : "data"];
+  const { isStop, observedRules = [], isBeforeFaults } = judgement!;
+  if (observedRules.length > 0) return observedRules.includes(ruleId) ? undefined : observedRules[0];
+  const generalRule = chooseGeneralRule(outcome);
+  if (isBeforeFaults && (isStop || harm !== "other")) return generalRule;
   const plain = getControl(check, "records/plain");
   // A second stall would double the wait, and the harm `other` is too vague to compare.
   if (ruleId === generalRule || (isStop ? !source.isChosen(plain) : harm === "other")) return undefined;
@@ -80,7 +84,11 @@ async function listControlFlaws(
 }
 
 /** Finds a watched check that fails for a control's flaw: a check of the property, or else the control. */
-async function findOwner(control: ClientCheck, flaw: PropertyFlaw, source: ControlResults): Promise<ClientCheck | undefined> {
+async function findOwner(
+  control: ClientCheck,
+  flaw: PropertyFlaw,
+  source: ControlResults,
+): Promise<ClientCheck | undefined> {
   for (const check of [control, ...CLIENT_CHECKS].filter(source.isWatched)) {
     if (check.action !== control.action || check.suite !== control.suite || !isAbout(check, flaw)) continue;
     const result = await source.getResult(check);

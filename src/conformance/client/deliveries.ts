@@ -127,8 +127,8 @@ export class DeliveredRecords {
     const offset = log ? this.#content.findOffset(log, event) : BigInt(event.offset);
     const subject = { offsets: [offset] };
     const describe = (fact: string): string => `Offset ${offset} of partition \`${partition}\` was delivered${fact}.`;
-    const reportPosition = (fact: string, harm: ClientHarm): void =>
-      this.#state.reportBreach(describe(fact), partition, harm, subject);
+    const reportPosition = (fact: string, harm: ClientHarm, observedRules?: readonly string[]): void =>
+      this.#state.reportBreach(describe(fact), partition, harm, subject, observedRules);
     // Wrong data is a fault even if the check's own rule leaves a choice.
     const report = (fact: string, ruleId = this.#state.isOptional ? "deliver-in-order" : undefined): void =>
       this.#state.judge({ result: "fail", reason: describe(fact), ruleId, partition, subject });
@@ -158,7 +158,7 @@ export class DeliveredRecords {
     }
     if (offset < position.next) {
       if (++position.rewindCount >= Math.max(1, this.#group.assignmentCount))
-        return reportPosition(" again, without a rebalance", "duplicated");
+        return reportPosition(" again, without a rebalance", "duplicated", this.#findRepeatRules(partition, offset));
       const commit = position.hasSought || position.isTruncated ? undefined : startingPoints.findIgnoredCommit(offset);
       if (commit !== undefined) {
         subject.offsets.push(commit);
@@ -179,6 +179,19 @@ export class DeliveredRecords {
     if (position.next <= position.reached) return;
     position.reached = position.next;
     this.#state.markProgress();
+  }
+
+  /** If a record has only come again as the start of a batch, the consumer should have skipped it. */
+  #findRepeatRules(partition: string, offset: bigint): string[] {
+    const [, ...refetches] = this.#state.transcript.calls
+      .flatMap(({ lines }) => lines)
+      .filter((line) => line.partition === partition && !line.isLost)
+      .filter(({ batches }) =>
+        batches?.some(({ baseOffset, lastOffset }) => baseOffset <= offset && offset <= lastOffset),
+      );
+    return refetches.length > 0 && refetches.every(({ offsets }) => offset < offsets![0]!)
+      ? ["skip-earlier-records"]
+      : [];
   }
 
   #getStartingPoints(log: ScriptedLog): StartingPoints {

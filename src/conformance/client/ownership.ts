@@ -1,6 +1,5 @@
-import { KwireError } from "../../core/error/index.ts";
-import { message } from "../../core/messages/index.ts";
 import type { NodeCall, ScriptedCluster, ScriptedGroup, ScriptedLog } from "../cluster/index.ts";
+import { decodeEmbedded } from "./request-flaws.ts";
 
 /** The protocol name of Java's cooperative assignor. */
 export const COOPERATIVE = "cooperative-sticky";
@@ -33,7 +32,8 @@ export class Ownership {
   }
 
   #addSync({ assignment, decoded, delivery, respondedAt }: NodeCall): void {
-    const assigned = readAssigned(assignment);
+    // An assignment that can't be decoded may have any partition.
+    const assigned = readAssigned(assignment) ?? this.#cluster.logs.map(({ name }) => name);
     for (const name of assigned) this.#releasedAt.delete(this.#cluster.getPartition(name));
     const lost = [...this.#group.withheld].filter(({ name }) => !assigned.includes(name));
     const { generationId } = decoded!.body;
@@ -45,10 +45,10 @@ export class Ownership {
     const sync = this.#lastSync;
     if (!sync || decoded?.body?.generationId !== sync.generationId || requestedAt < sync.respondedAt) return;
     const { protocolName, members } = this.#group;
-    const kept =
-      protocolName === COOPERATIVE ? [...members.values()].flatMap(({ metadata }) => readOwned(metadata)) : [];
+    const kept = protocolName === COOPERATIVE ? [...members.values()].map(({ metadata }) => readOwned(metadata)) : [];
     const isMember = members.has(String(decoded!.body.memberId));
-    for (const log of sync.lost) if (isMember && !kept.includes(log.name)) this.#release(log);
+    for (const log of sync.lost)
+      if (isMember && kept.every((names) => names && !names.includes(log.name))) this.#release(log);
   }
 
   /** A member that has never listed a partition may still be working on an earlier assignment. */
@@ -66,28 +66,24 @@ export class Ownership {
   }
 }
 
-/** Names the partitions of a classic member's assignment. */
-export function readAssigned(bytes: Uint8Array = new Uint8Array()): string[] {
-  return namePartitions(
-    () => message("ConsumerProtocolAssignment", 3).decodeAt(bytes, 0, bytes.length).value.assignedPartitions,
-  );
+/** Names the partitions of a classic member's assignment. Returns undefined if they can't be decoded. */
+export function readAssigned(bytes: Uint8Array | undefined): string[] | undefined {
+  return readPartitions("ConsumerProtocolAssignment", "assignedPartitions", bytes);
 }
 
-/** Names the partitions that a classic member's subscription says it still has. */
-export function readOwned(bytes: Uint8Array = new Uint8Array()): string[] {
-  return namePartitions(
-    () => message("ConsumerProtocolSubscription", 3).decodeAt(bytes, 0, bytes.length).value.ownedPartitions,
-  );
+/** Names the partitions that a classic member's subscription says it still has. Returns undefined if they can't be decoded. */
+export function readOwned(bytes: Uint8Array | undefined): string[] | undefined {
+  return readPartitions("ConsumerProtocolSubscription", "ownedPartitions", bytes);
 }
 
-/** Bytes that can't be decoded have no partitions. */
-function namePartitions(
-  decodeTopics: () => readonly { topic: string; partitions: readonly number[] }[] | undefined,
-): string[] {
-  try {
-    return (decodeTopics() ?? []).flatMap(({ topic, partitions }) => partitions.map((index) => `${topic}-${index}`));
-  } catch (error) {
-    if (error instanceof KwireError) return [];
-    throw error;
-  }
+function readPartitions(name: string, key: string, bytes: Uint8Array | undefined): string[] | undefined {
+  if (!bytes?.length) return [];
+  const decoded = decodeEmbedded(name, bytes);
+  if (!decoded) return undefined;
+  const { value, error, end } = decoded;
+  const topics = (value[key] ?? []) as { topic: string; partitions: number[] }[];
+  if (error && (!(key in value) || error.path?.startsWith(key))) return undefined;
+  // An error in a later field doesn't matter. But if bytes remain, any four zeros may have passed for an empty list.
+  if (error && topics.length === 0 && end < bytes.length) return undefined;
+  return topics.flatMap(({ topic, partitions }) => partitions.map((index) => `${topic}-${index}`));
 }

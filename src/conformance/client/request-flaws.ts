@@ -1,5 +1,5 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
-import { decode } from "../../core/codec/index.ts";
+import { type Decoded, decode } from "../../core/codec/index.ts";
 import type { DecodedFrame } from "../../core/protocol/index.ts";
 import { findRuleNotes } from "../../core/rules/index.ts";
 import { type Finding, type Found, keyOf, walk } from "../../core/trace/index.ts";
@@ -131,14 +131,19 @@ function listEmbeddedErrors({ api, body }: DecodedFrame): EmbeddedError[] {
   return assignments.flatMap(({ assignment }) => readEmbedded("ConsumerProtocolAssignment", assignment));
 }
 
+/** Decodes a subscription or an assignment as Java does. Returns undefined if it doesn't start with a version. */
+export function decodeEmbedded(name: string, bytes: Uint8Array): (Decoded & { version: number }) | undefined {
+  const catalog = defaultCatalog();
+  const version = bytes.length < 2 ? -1 : Math.min(new Reader(bytes).int16(), catalog.newestVersion(name));
+  return version < 0 ? undefined : { ...decode(catalog.layout(name, version), bytes, { start: 2 }), version };
+}
+
 /** Returns the error that Java would have. */
 function readEmbedded(name: string, bytes: Uint8Array): EmbeddedError[] {
-  const version = bytes.length < 2 ? -1 : new Reader(bytes).int16();
-  if (version < 0) return [{ text: `a ${name} doesn't start with a version` }];
-  const catalog = defaultCatalog();
-  const layout = catalog.layout(name, Math.min(version, catalog.newestVersion(name)));
-  const { error } = decode(layout, bytes, { start: 2 });
+  const decoded = decodeEmbedded(name, bytes);
+  if (!decoded) return [{ text: `a ${name} doesn't start with a version` }];
+  const { error, version } = decoded;
   if (!error) return [];
-  const reading = { kind: "message", name, version: layout.version, stored: true } as const;
+  const reading = { kind: "message", name, version, stored: true } as const;
   return [{ text: error.message, malformed: toMalformed({ reading, bytes, source: "user" }, { error, findings: [] }) }];
 }

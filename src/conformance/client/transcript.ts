@@ -19,11 +19,15 @@ const LOG_APIS = ["Produce", "EndTxn", "Fetch"];
 export interface Repetition {
   api: string;
   partition: string | undefined;
+  /** The name of the error, if the result is one. */
+  error: string | undefined;
   count: number;
   /** From the first time to the last. */
   durationMs: number;
   /** Whether the results had records. No client has a reason to ask for those again. */
   hasRecords: boolean;
+  /** Whether it fetches from the middle of a batch. */
+  isInsideBatch: boolean;
 }
 
 /** An exchange about one partition, or a fault. */
@@ -86,18 +90,22 @@ export class Transcript {
     return new Set(calls.map(({ connection }) => connection)).size;
   }
 
+  /** Returns the exchanges since a time, without those that a client repeats on a timer. */
+  listAttempts(since: number): TranscriptLine[] {
+    return listLines(this.calls.filter(({ requestedAt }) => requestedAt > since)).filter((line) => !isPeriodic(line));
+  }
+
   /** Returns the exchanges since a time, the most repeated first. */
   listRepetitions(since: number): Repetition[] {
-    const lines = listLines(this.calls.filter(({ requestedAt }) => requestedAt > since)).filter(
-      (line) => !isPeriodic(line),
-    );
-    return groupsOf(lines, ({ text }) => text)
+    return groupsOf(this.listAttempts(since), ({ text }) => text)
       .map((same) => ({
         api: same[0].api,
         partition: same[0].partition,
+        error: same[0].source?.errorCode ? same[0].source.result : undefined,
         count: same.length,
         durationMs: same.at(-1)!.time - same[0].time,
         hasRecords: same[0].source?.batches !== undefined,
+        isInsideBatch: isInsideBatch(same[0]),
       }))
       .sort((a, b) => b.count - a.count);
   }
@@ -206,13 +214,17 @@ export function describeCount(count = 1): string {
   return count > 1 ? ` (${count} times)` : "";
 }
 
+function isInsideBatch({ source }: TranscriptLine): boolean {
+  return source?.batches?.some(({ baseOffset }) => baseOffset < source.offsets![0]!) ?? false;
+}
+
 function isPeriodic({ api, source }: TranscriptLine): boolean {
   const hasSucceeded = source?.errorCode === 0 && !source.ending && !source.isLost;
   return PERIODIC_APIS.includes(api) || (api === "OffsetCommit" && hasSucceeded);
 }
 
-/** Every join begins with MEMBER_ID_REQUIRED. */
-function isError({ source }: TranscriptLine): boolean {
+/** Whether a request has failed. MEMBER_ID_REQUIRED doesn't count, because every join begins with it. */
+export function isError({ source }: TranscriptLine): boolean {
   if (!source || source.isLost) return false;
   return source.ending !== undefined || (source.errorCode !== 0 && source.errorCode !== errorCodes.MEMBER_ID_REQUIRED);
 }

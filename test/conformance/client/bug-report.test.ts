@@ -287,3 +287,8 @@ test("--case with --save writes a bug report, and names it", async () => {
   expect(report).toContain("Record 0 was confirmed\n  Note over Client: The failure shows here");
   expect(report).not.toContain(folder);
 });
+
+test("the heading names no fault that hasn't hit", async () => {
+  const result = await runHistory(makeCheck({ faults: [FAULT] }), [connect]);
+  expect(format(result).split("\n")[0]).toMatch(/producer stalls$/);
+});

@@ -275,7 +275,7 @@ test("a bug in a story ends the run", async () => {
   await expect(runHistory(check!, [connect])).rejects.toThrow("a bug");
 });
 
-test("of two loops, the reason names the one that the rule is about", async () => {
+test("of two loops, the reason names the one with the commonest error", async () => {
   const heartbeat: Step = (client) => client.send("Heartbeat", 0);
   const steps = [connect, ...repeat(5, wait(1), heartbeat, heartbeat, misdirect, wait(2999))];
   const [check] = defineProducerChecks(
@@ -285,7 +285,7 @@ test("of two loops, the reason names the one that the rule is about", async () =
   );
   expect(await runHistory(check!, steps, { timeoutMs: 13_000 })).toMatchObject({
     check: { id: "producer/made-up/loops", action: "produce", needs: ["produce", "headers"] },
-    reason: `The client sent the same Produce request 5 times ${WAITING}`,
+    reason: `The client sent the same Heartbeat request 10 times ${WAITING}`,
   });
 });
 

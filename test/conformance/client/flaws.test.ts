@@ -45,9 +45,9 @@ test("flaws hide no lost record, which comes first", async () => {
   const flags = "--only producer/records/plain,producer/records/null-and-empty,producer/routing/leader-moves";
   expect(await listCauses(flags, "early-timestamps high-offsets null-as-empty confirms-errors")).toEqual([
     "producer/lost/confirm-only-stored: leader-moves",
+    "producer/other/record-timestamp/timestamp: plain",
     "producer/other/record-offset/confirmed-offset: plain",
     "producer/other/tombstone/nulls: null-and-empty",
-    "producer/other/record-timestamp/timestamp: earlier-timestamp",
   ]);
 });
 
@@ -170,16 +170,16 @@ const change =
 // biome-ignore format: a table
 test.each<[string, Step[], string[]]>([
   ["consumer/records/plain", [connect, deliver([0, 2], { timestamp: 5 })],
-    ["The consumer loses records, and breaks the rule `deliver-in-order`.", "The consumer changes the timestamps of records."]],
+    ["The consumer loses records.", "The consumer changes the timestamps of records."]],
   ["consumer/records/append-time", [connect, deliver([0], { timestamp: 5 })],
-    ["The consumer stalls in a check of the rule `append-time`.", "The consumer changes the timestamps of records in a check of the rule `append-time`."]],
+    ["The consumer stalls.", "The consumer mishandles log append times, and changes the timestamps of records."]],
   ["producer/records/headers", [change(0, { value: "00", timestamp: 5 }), write([0]), confirmAll],
     ["The producer changes the values of records.", "The producer changes the timestamps of records."]],
   ["producer/records/headers", [change(0, { value: "00" }), write([0]), write([0]), confirmAll],
-    ["The producer duplicates records, and breaks the rule `write-once`.", "The producer changes the values of records."]],
-  ["producer/records/headers", [write([0], { index: 1 }), confirmAll], ["The producer breaks the rule `chosen-partition`."]],
+    ["The producer duplicates records.", "The producer changes the values of records."]],
+  ["producer/records/headers", [write([0], { index: 1 }), confirmAll], ["The producer mishandles a record's topic or partition."]],
   ["producer/records/plain", [(client) => client.send("Produce", 2, { acks: -1 })],
-    ["The client's Produce requests break the rule `common-version`."]],
+    ["The client mishandles the broker's API versions in its Produce requests."]],
 ])("one result of %s names all its causes", async (id, steps, titles) => {
   const result = await runHistory(id, steps);
   expect(listClientCauses([result]).map(({ title }) => title)).toEqual(titles);

@@ -2,6 +2,7 @@ import { availableParallelism } from "node:os";
 import { setImmediate } from "node:timers/promises";
 import { afterEach, expect, test, vi } from "vitest";
 import { CLIENT_CHECKS } from "../../../src/conformance/client/cases/all.ts";
+import type { ClientResult } from "../../../src/conformance/client/check.ts";
 import { takeLongestFirst } from "../../../src/conformance/client/check-order.ts";
 import { CheckRun } from "../../../src/conformance/client/check-run.ts";
 import { runClientChecks } from "../../../src/conformance/client/run-checks.ts";
@@ -48,6 +49,15 @@ test("an adapter that always hangs ends the run early", async () => {
   const options = { ...OPTIONS, command: ["no-flush"], onResult, measureLoad: () => BUSY };
   await expect(withModelAdapter(() => runClientChecks(CLIENT_CHECKS, options))).rejects.toThrow("timed out in 3 jobs");
   expect(onResult.mock.calls.length).toBeLessThan(3 * MIN_JOBS);
+});
+
+test("timeouts don't end the run if another check has only failed for a flaw", async () => {
+  const pass: ClientResult = { check: CLIENT_CHECKS[0]!, ruleId: "", result: "pass" };
+  const flaw = { property: "position", deviations: new Map() } as const;
+  vi.spyOn(CheckRun.prototype, "run")
+    .mockResolvedValueOnce({ ...pass, result: "fail", judgement: { result: "fail", reason: "", flaw }, others: [pass] })
+    .mockResolvedValue({ ...pass, result: "timeout" });
+  await expect(runClientChecks(CLIENT_CHECKS.slice(0, 5), { ...OPTIONS, jobs: 1 })).resolves.toBeUndefined();
 });
 
 test.each([

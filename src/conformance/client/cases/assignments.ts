@@ -15,13 +15,17 @@ export function encodeAssignment(partitions: readonly number[], version: 0 | 3 =
   return message("ConsumerProtocolAssignment", version).encode({ assignedPartitions });
 }
 
-/** Names the partitions that the leader has given a member. */
-export function listAssigned({ group }: ConsumerTest, memberId: string): string[] {
-  return readAssigned(group.assignments.get(memberId));
+/** Names the partitions that the leader has given a member. If they can't be decoded, that ends the check. */
+export function listAssigned({ group, state }: ConsumerTest, memberId: string): string[] {
+  const assigned = readAssigned(group.assignments.get(memberId));
+  if (assigned) return assigned;
+  const reason = "The leader sent an assignment whose partitions can't be decoded.";
+  if (!state.judgement) state.judge({ result: "fail", reason, ruleId: "embedded-version", api: "SyncGroup" });
+  return [];
 }
 
-/** Names the partitions that a member still had when it joined. */
-export function listOwned({ group }: ConsumerTest, memberId: string): string[] {
+/** Names the partitions that a member still had when it joined. Returns undefined if they can't be decoded. */
+export function listOwned({ group }: ConsumerTest, memberId: string): string[] | undefined {
   return readOwned(group.members.get(memberId)?.metadata);
 }
 

@@ -77,7 +77,7 @@ function addCooperativeMembers(test: ConsumerTest, claims: Claims): void {
     staleIds = [];
     for (const memberId of memberIds) {
       const assigned = listAssigned(test, memberId);
-      if (listOwned(test, memberId).some((name) => !assigned.includes(name))) group.startRebalance();
+      if (listOwned(test, memberId)?.some((name) => !assigned.includes(name))) group.startRebalance();
       const partitions = cluster.logs.filter(({ name }) => assigned.includes(name)).map(({ index }) => index);
       group.addScriptedMember(memberId, encodeCooperative({ partitions, generation: group.generation }));
     }
@@ -89,6 +89,7 @@ function judgeHandover(test: ConsumerTest, ownerId: string): void {
   const owned = listOwned(test, ownerId);
   for (const memberId of test.group.members.keys()) {
     const kept = listOwned(test, memberId);
+    if (!owned || !kept) continue;
     const taken = listAssigned(test, memberId).find((name) => owned.includes(name) && !kept.includes(name));
     if (!taken) continue;
     const reason = `The leader gave partition \`${taken}\` to a new owner before the old one had released it.`;

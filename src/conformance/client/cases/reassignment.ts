@@ -14,11 +14,14 @@ function assign({ cluster, group }: ConsumerTest, indexes: readonly number[]): v
 }
 
 /** Whether a member that has got an assignment without a partition has yet to release it. An eager one did so before it joined. */
-function isUnreleased(test: ConsumerTest, log: ScriptedLog): boolean {
+function isUnreleased(test: ConsumerTest, log: ScriptedLog, earlierAssignmentCount: number): boolean {
   const { usesHeartbeats, heartbeatMembers, members, protocolName } = test.group;
   if (usesHeartbeats) return [...heartbeatMembers.values()].some(({ assignedAt }) => assignedAt.has(log));
+  // If its subscription can't be decoded, only its second join shows the release.
+  const awaitsJoin = test.group.assignmentCount < earlierAssignmentCount + 2;
   return (
-    protocolName === COOPERATIVE && [...members.keys()].some((memberId) => listOwned(test, memberId).includes(log.name))
+    protocolName === COOPERATIVE &&
+    [...members.keys()].some((memberId) => listOwned(test, memberId)?.includes(log.name) ?? awaitsJoin)
   );
 }
 
@@ -28,9 +31,12 @@ async function revoke(test: ConsumerTest): Promise<void> {
   useOneLeader(test.cluster);
   assign(test, [0, 1, 2]);
   await test.committed();
+  const { assignmentCount } = test.group;
   assign(test, [0, 1]);
   await test.reassigned();
-  await test.state.until(() => isUnreleased(test, log) && "the member to report that it has released partition `a-2`");
+  await test.state.until(
+    () => isUnreleased(test, log, assignmentCount) && "the member to report that it has released partition `a-2`",
+  );
   test.deliveries.forbid(log);
   test.write();
   await test.delivered();

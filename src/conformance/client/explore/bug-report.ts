@@ -42,7 +42,7 @@ export function formatBugReport(entry: Failure, facts: RunFacts): string {
   const { library, steps } = facts;
   const { check, result, harm = "other", reason = "", ruleId, stderr = [], explored, judgement } = entry;
   const client = `${library ? `${nameLibrary(library)}: the` : "The"} ${nameRole(check)}`;
-  const isAfterFault = (harm === "stalled" || harm === "stopped") && check.faults?.length;
+  const isAfterFault = (harm === "stalled" || harm === "stopped") && check.faults?.length && !judgement?.isBeforeFaults;
   const symptom = judgement?.flaw ? JUDGED_PROPERTIES[judgement.flaw.property].title : HARM_TITLES[harm];
   const { homepage } = parseAddresses(facts.manifest);
   const rule = getRule(ruleId);

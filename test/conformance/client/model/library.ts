@@ -35,6 +35,8 @@ export type Quirk =
   | "gives-up"
   | "keeps-metadata"
   | "crashes"
+  | "no-user-data"
+  | "short-assignment"
   | "skips-records"
   | "no-flush";
 

@@ -67,14 +67,17 @@ export class ClassicMembership implements Membership {
     const plan = leads ? assignPartitions(assignor, joined.members!, [...library.leaders.keys()]) : [];
     const assignments = Array.from(plan, ([memberId, names]) => ({
       memberId,
-      assignment: message("ConsumerProtocolAssignment", 0).encode({ assignedPartitions: listTopics(names) }),
+      assignment: message("ConsumerProtocolAssignment", 0)
+        .encode({ assignedPartitions: listTopics(names) })
+        .subarray(0, library.has("no-user-data") ? -4 : library.has("short-assignment") ? -5 : undefined),
     }));
     const request = { ...this.identity, protocolName: assignor, assignments };
     const { errorCode, assignment: bytes } = await library.callCoordinator("SyncGroup", request);
     if (errorCode) return undefined;
     if (bytes!.length === 0) return [];
     return namePartitions(
-      message("ConsumerProtocolAssignment", 3).decodeAt(bytes!, 0, bytes!.length).value.assignedPartitions,
+      message("ConsumerProtocolAssignment", 3).decodeAt(Buffer.concat([bytes!, Buffer.alloc(5)]), 0, bytes!.length + 5)
+        .value.assignedPartitions,
     );
   }
 }

@@ -1,11 +1,14 @@
-import { type ClientEntry, type ClientReport, listClientCauses } from "../../../../conformance/client/index.ts";
+import {
+  type ClientEntry,
+  type ClientReport,
+  listClientCauses,
+  nameNote,
+} from "../../../../conformance/client/index.ts";
 import type { Reported } from "../../../../conformance/shared/index.ts";
-import type { Some } from "../../../../core/collections/index.ts";
+import { groupsOf, type Some } from "../../../../core/collections/index.ts";
 import type { FailureNews, Overview, OverviewEntry } from "../overview/overview.ts";
 import { createParagraph, joinMistakes } from "../report-parts.ts";
 import { formatFailure, formatNotes, listRemarks } from "./client-text.ts";
-
-const NEW_NOTE = "The library does something legal that applications may not expect.";
 
 /** Returns what `kwire test client` says. */
 export function describeClient(report: ClientReport, columns: number | undefined): Overview {
@@ -27,7 +30,7 @@ export function describeClient(report: ClientReport, columns: number | undefined
     }),
     entries: [
       ...report.listCauses().map(({ title, failures }) => toEntry(title, failures)),
-      ...newNotes.map((note) => toEntry(NEW_NOTE, [note])),
+      ...groupsOf(newNotes, nameNote).map((notes) => toEntry(nameNote(notes[0]), notes)),
     ],
     caveats: [],
     formatNotes: () => [
