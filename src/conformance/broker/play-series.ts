@@ -115,7 +115,11 @@ class SeriesPlayer {
   }
 
   /** A broker that can't be reached ends the run, unless kwire can start it again. */
-  async #attempt<Result>(id: string, work: () => Promise<Result>): Promise<Watched<Result | undefined>> {
+  async #attempt<Result>(
+    id: string,
+    work: () => Promise<Result>,
+    hasSent: (result: Result | undefined) => boolean = () => true,
+  ): Promise<Watched<Result | undefined>> {
     const context = this.#context;
     const tryWork = async (): Promise<Result | undefined> => {
       try {
@@ -127,7 +131,8 @@ class SeriesPlayer {
       }
     };
     const { supervisor } = context;
-    const isSuspicious = (): boolean => Boolean(context.suspectedDeath ?? this.#suspicion);
+    const isSuspicious = (result: Result | undefined): boolean =>
+      hasSent(result) && Boolean(context.suspectedDeath ?? this.#suspicion);
     const watched =
       supervisor && !this.#hooks.isOver()
         ? await supervisor.watch(id, tryWork, isSuspicious)
@@ -159,12 +164,18 @@ class SeriesPlayer {
   async #runStep(run: SeriesRun, step: CheckStep): Promise<Watched<CheckResult>> {
     const id = `${this.#series.id}/${step.name}`;
     const reason = this.#context.links.silences.reasonToEnd ?? AFTER_DEATH;
-    const { result, crash } = await this.#attempt(id, async () => {
+    const work = async (): Promise<CheckResult> => {
       const stepResult = await run.run(step);
       if (this.#context.supervisor && step === run.series.steps.at(-1) && stepResult.request)
         await sleep(AFTER_SERIES_MS);
       return stepResult;
-    });
+    };
+    // kwire's own look at the broker can end it. A step without a version has sent nothing, and mustn't be blamed for that.
+    const { result, crash } = await this.#attempt(
+      id,
+      work,
+      (done) => done?.result !== "absent" || done.version !== undefined,
+    );
     return { result: result ?? { id, result: "skipped", reason }, crash };
   }
 

@@ -34,10 +34,11 @@ export function listCheckFindings<Check extends CheckResult>(result: Check): Che
 
 /** Returns what has stopped a use, has left a check without its topic, or has crashed the broker outside a compared request. */
 export function listObstacleFindings<Check extends CheckResult>(result: Check): BrokerFinding<Check>[] {
-  // A failed restart has its own entry.
-  const { crashes = [], failedRestart: _, ...rest } = result;
-  const check = { ...rest, ...result.preparation } as Check;
-  const ofCrashes = result.failure ? [] : crashes.map((crash) => describeCrashFinding(check, crash));
+  const crashes = (!result.failure && result.crashes) || [];
+  const ofCrashes = crashes.map((crash) => describeCrashFinding(result, crash));
+  // Each entry's example only has its own evidence.
+  const check =
+    result.preparation || result.crashes ? { ...result, ...result.preparation, crashes: undefined } : result;
   const { obstacle, api = "The broker" } = check;
   return obstacle ? [...ofCrashes, { check, api, symptom: findObstacleSymptom(api, obstacle.symptom) }] : ofCrashes;
 }
@@ -48,7 +49,11 @@ function describeCrashFinding<Check extends CheckResult>(result: Check, crash: B
   const api = (apis.length === 1 && apis[0]) || "The broker";
   const suspects = nameSuspects(crash);
   const text = `stopped${suspects.length > 0 ? ` after ${suspects.join(" or ")}` : ""}`;
-  return { check: { ...result, crashes: [crash] }, api, symptom: { ...findCrashSymptom(api), text } };
+  return {
+    check: { ...result, crashes: [crash], failedRestart: undefined },
+    api,
+    symptom: { ...findCrashSymptom(api), text },
+  };
 }
 
 /** Returns a key for each thing that is wrong in a result. Results with the same keys have no other causes. */
