@@ -61,19 +61,20 @@ export class ProcessTree {
     }
     const order = new StopOrder(
       running.filter(({ pid }) => !isForbidden(pid)),
-      graceMs / 2,
+      graceMs,
     );
     const startTime = performance.now();
     let deadline = startTime;
-    do {
+    while (running.length > 0) {
       const now = performance.now();
       const duePids = order.takeDue(running, now, this.#child.signalCode ? this.#root : undefined);
       for (const pid of duePids) send(pid, "SIGTERM");
       // The wait for its parent doesn't shorten a child's time.
       if (duePids.length > 0) deadline = Math.min(now, startTime + graceMs) + graceMs;
+      if (now >= deadline) break;
       await sleep(POLL_MS);
       running = this.#list();
-    } while (running.length > 0 && performance.now() < deadline);
+    }
     this.#kill();
     return running.length === 0;
   }

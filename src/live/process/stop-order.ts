@@ -8,6 +8,9 @@
 
 import type { RunningProcess } from "./descendants.ts";
 
+/** The child of a process that died of the signal rarely has it too, as under `timeout`. It gets this long to show that. */
+const DOUBT_MS = 3000;
+
 /** Processes that start during the stop are a part of it, and get no signal. */
 export class StopOrder {
   /** The processes as they were before the first signal. */
@@ -34,9 +37,10 @@ export class StopOrder {
       const waitedMs = now - (this.#turnTimes.get(parent.pid) ?? Infinity);
       if (waitedMs < 0) return false;
       if (waitedMs >= this.#patienceMs || parent.sigterm === "ignored") return true;
-      // A script can pass the signal on, and exit without waiting. A child without a handler wouldn't have survived that.
-      const mayBeStopping = parent.sigterm === "caught" && parent.pid !== killedPid && child.sigterm === "caught";
-      return !current.has(parent.pid) && !mayBeStopping;
+      if (current.has(parent.pid)) return false;
+      // A wrapper can pass the signal on, and exit without waiting. A child without a handler wouldn't have survived that.
+      if (child.sigterm !== "caught" || !this.#hasCatchingAncestor(child)) return true;
+      return (parent.sigterm !== "caught" || parent.pid === killedPid) && waitedMs >= DOUBT_MS;
     };
     const duePids: number[] = [];
     for (const [pid, before] of this.#processes) {
@@ -48,5 +52,10 @@ export class StopOrder {
       if (isUntouched) duePids.push(pid);
     }
     return duePids;
+  }
+
+  #hasCatchingAncestor(child: RunningProcess): boolean {
+    const parent = this.#processes.get(child.parent);
+    return parent !== undefined && (parent.sigterm === "caught" || this.#hasCatchingAncestor(parent));
   }
 }

@@ -21,15 +21,15 @@ test("a parent that ignores the signal gets no time", () => {
 });
 
 test.each([
-  { parent: "default", child: "caught", killedPid: undefined, due: [[2], []] },
-  { parent: "caught", child: "default", killedPid: undefined, due: [[2], []] },
-  { parent: "caught", child: "caught", killedPid: 1, due: [[2], []] },
-  { parent: "caught", child: "caught", killedPid: undefined, due: [[], [2]] },
+  { parent: "default", child: "caught", killedPid: undefined, due: [[2], [], []] },
+  { parent: "caught", child: "default", killedPid: undefined, due: [[2], [], []] },
+  { parent: "caught", child: "caught", killedPid: 1, due: [[], [2], []] },
+  { parent: "caught", child: "caught", killedPid: undefined, due: [[], [], [2]] },
 ] as const)("an orphan only waits if it may be stopping: %j", ({ parent, child, killedPid, due }) => {
   const chain = makeChain(parent, child);
-  const order = new StopOrder(chain, PATIENCE_MS);
+  const order = new StopOrder(chain, 30_000);
   order.takeDue(chain, 0);
-  expect([1, 100].map((now) => order.takeDue(chain.slice(1), now, killedPid))).toEqual(due);
+  expect([1, 3000, 30_000].map((now) => order.takeDue(chain.slice(1), now, killedPid))).toEqual(due);
 });
 
 test("a child that has used up its handler gets no signal, and neither does a new process", () => {

@@ -14,6 +14,7 @@ test.runIf(process.platform === "linux").each([
   ["dies at once", '"$@"; true', 60_000],
   ["passes it on", `trap 'sleep 0.1; kill $!; wait' TERM; "$@" & wait`, 60_000],
   ["passes it on, and exits", `trap 'kill $!' TERM; "$@" & wait`, 60_000],
+  ["passes it to its whole group", `exec timeout 99 sh -c '"$@"; true' sh "$@"`, 60_000],
   ["ignores it", `trap '' TERM; "$@"; true`, 60_000],
   ["only handles it after the service", `trap true TERM; "$@"; true`, 4000],
   [
