@@ -55,7 +55,7 @@ function groupFailures<Result extends CodecResult>(
       failed.length >= MIN_FAILING_SHARE * tried.get(trait)!.length && new Set(failed.map(nameApi)).size >= MIN_APIS,
   );
   let candidates = [...shared, ...indexByTrait(failures, listLocalTraits)]
-    .map(([, failed]) => failed)
+    .flatMap(([, failed]) => splitUnlikeReadings(failed))
     .concat(groupMirroredFailures(failures));
   const groups: Some<Result>[] = [];
   while (candidates.length > 0) {
@@ -66,6 +66,19 @@ function groupFailures<Result extends CodecResult>(
       .filter(({ length }) => length > 0);
   }
   return groups;
+}
+
+/** Requests and responses that misread the same numbers, but never in the same way, have different bugs. */
+function splitUnlikeReadings<Result extends CodecResult>(failures: Result[]): Result[][] {
+  const misread = failures.filter(
+    ({ vector, deviation }) => vector.fieldType?.kind.startsWith("int") && deviation!.path && !deviation!.written,
+  );
+  const haveInCommon = (describe: (failure: Result) => string): boolean =>
+    groupsOf(misread, describe).some((group) => group.some(({ set }) => set.type !== group[0].set.type));
+  const areUnlike =
+    haveInCommon(({ vector }) => `${vector.fieldType!.kind} ${vector.change}`) &&
+    !haveInCommon(({ deviation }) => deviation!.reason);
+  return areUnlike ? groupsOf(failures, ({ set }) => set.type) : [failures];
 }
 
 /** A request and its response only share a bug if their plain vectors fail in the same versions, in the same way. */

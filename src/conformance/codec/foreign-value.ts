@@ -36,6 +36,8 @@ interface Repeats {
   names: string[];
   /** The paths in the vector that has shown them. */
   paths: string[];
+  /** The paths of the values that share an object with the first name. A flat list loses its rows with them. */
+  rowPaths: string[];
   /** Set if the learned name is only a copy, because this one is inside as many lists as Kafka's field. */
   originalName?: string | undefined;
   /** Whether that copy is inside fewer lists, such as a first replica. It then has only one of the values. */
@@ -90,7 +92,8 @@ export class ForeignValues {
     return missing.flatMap(({ leaf, name }) => {
       const actual = name === MAP_KEY ? undefined : parseLeaf(returned.get(name)?.shift(), leaf.value);
       const isElsewhere = this.#repeats.get(leaf.field)?.names.some((other) => hasLeaf(returned, other, leaf));
-      if (actual === undefined && isElsewhere && hasLostElements(leaf.field)) return [];
+      const hasLostRow = this.#repeats.get(leaf.field)?.rowPaths.some((path) => !paths.has(path));
+      if (actual === undefined && isElsewhere && hasLostRow) return [];
       return { path: leaf.path, expected: leaf.value, actual };
     });
   }
@@ -187,7 +190,11 @@ function findRepeats(
     .filter(({ field }) => areSiblings(field, leaf.field))
     .map(({ field }) => simplifyName(field));
   const otherNames = [...rest.keys()].filter((name) => !siblingNames.includes(name) && hasLeaf(rest, name, leaf));
-  const repeats = { names: [learnedName, ...otherNames], paths: leaves.map(({ path }) => path) };
+  const rowTexts = otherNames.length > 0 ? listNeighbours(json, learnedName) : [];
+  const rowPaths = leaves
+    .filter((other) => isUnique(other) && other.spellings.some((text) => rowTexts.includes(text)))
+    .map(({ path }) => path);
+  const repeats = { names: [learnedName, ...otherNames], rowPaths, paths: leaves.map(({ path }) => path) };
   if (otherNames.length === 0 || !isUnique(leaf) || sharesValue(leaf, leaves)) return repeats;
   const level = leaf.path.split("[").length - 1;
   const isAtLevel = (name: string, wantedLevel: number): boolean =>
@@ -195,6 +202,15 @@ function findRepeats(
   if (isAtLevel(learnedName, level)) return repeats;
   const isSummary = [...Array(level).keys()].some((outerLevel) => isAtLevel(learnedName, outerLevel));
   return { ...repeats, originalName: otherNames.find((name) => isAtLevel(name, level)), isSummary };
+}
+
+/** Returns the plain values of each object that has a key with this name. */
+function listNeighbours(json: unknown, name: string, depth = 0): string[] {
+  if (typeof json !== "object" || json === null || depth > MAX_DEPTH) return [];
+  const hasName = Object.keys(json).some((key) => simplifyName(key) === name);
+  return Object.values(json).flatMap((value) =>
+    hasName && typeof value !== "object" ? String(value) : listNeighbours(value, name, depth + 1),
+  );
 }
 
 /** A batch's base offset is also the offset of its first record. */

@@ -50,3 +50,17 @@ test("wrong bytes in a request and its response are only one cause if they are w
   expect(listCauses(writeSurplus("HeartbeatRequest:1", 2), writeSurplus("HeartbeatResponse:1", 2))).toHaveLength(1);
   expect(listCauses(writeSurplus("HeartbeatRequest:1", 2), writeSurplus("HeartbeatResponse:1", 4))).toHaveLength(2);
 });
+
+test.each([
+  [1, 1],
+  [4294967295, 2],
+])("a response that reads -1 as 1, and a request that reads it as %i, have %i causes", (requestValue, count) => {
+  const misread = (message: string, value: number): CodecResult => {
+    const failure = failPlainVector(message, "value");
+    const vector = failure.set.vectors.find(({ fieldType }) => fieldType?.kind === "int32")!;
+    return { ...failure, vector, deviation: { ...failure.deviation!, path: vector.path, reason: `got ${value}` } };
+  };
+  expect(listCauses(misread("HeartbeatRequest:1", requestValue), misread("HeartbeatResponse:1", 1))).toHaveLength(
+    count,
+  );
+});

@@ -53,6 +53,7 @@ test.each<[string, string, Shape]>([
   ["the first topic's name in all partitions", "two/topics", (topics) => topics.map(({ name, partitions }) => ({ title: name, partitions: copyInto(partitions, { name: topics[0]!.name }) }))],
   ["an original that is always wrong", "empty/topics.partitions", eachTopic(({ name, partitions }) => ({ title: "?", partitions: copyInto(partitions, { name }) }))],
   ["swapped originals", "empty/topics.partitions", eachTopic(({ name, topicId, partitions }) => ({ name: topicId, topicId: name, partitions: copyInto(partitions, { name, topicId }) }))],
+  ["a lost empty topic next to a list of names", "empty/topics.partitions", (topics) => ({ list: topics.filter(({ partitions }) => partitions.length > 0), titles: topics.map(({ name }) => name) })],
   ["a lost element next to a whole copy", "two/topics", (topics) => ({ list: topics.slice(0, 1).map(({ name }) => ({ name })), titles: topics.map(({ name }) => name) })],
 ])("a decoder with %s fails %s", (_, id, shape) => {
   expect(listFailures(shape)).toContain(id);
