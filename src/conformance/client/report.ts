@@ -17,6 +17,7 @@ import type { ClientCheck, ClientResult } from "./check.ts";
 import type { CheckRun } from "./check-run.ts";
 import { formatBugReport } from "./explore/bug-report.ts";
 import type { ServeListener } from "./manual-adapter.ts";
+import { getStoryOutcome } from "./outcomes.ts";
 import { runClientChecks } from "./run-checks.ts";
 
 /** A result with the command that repeats it, and the file that `--save` wrote. */
@@ -62,6 +63,11 @@ export class ClientReport extends AdapterReport<ClientEntry> {
   /** Returns the things to fix, with lost and duplicated records first. It leaves out known failures. */
   listCauses(): ClientCause<Reported<ClientEntry>>[] {
     return listClientCauses(this.checks.filter(({ isKnown }) => !isKnown));
+  }
+
+  /** Counts the checks that only fail for a flaw. */
+  countFlawed(): number {
+    return this.checks.filter((check) => hasFailed(check) && !hasFailed(getStoryOutcome(check))).length;
   }
 
   protected async runAdapter(signal: AbortSignal): Promise<void> {

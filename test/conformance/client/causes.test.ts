@@ -6,6 +6,8 @@ import type { ClientResult } from "../../../src/conformance/client/check.ts";
 import { compareWithControls } from "../../../src/conformance/client/controls.ts";
 import { readAssigned, readOwned } from "../../../src/conformance/client/ownership.ts";
 import { RULE_TOPICS } from "../../../src/conformance/client/rule-topics.ts";
+import { findStallLoop } from "../../../src/conformance/client/stall.ts";
+import type { Transcript } from "../../../src/conformance/client/transcript.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { checkModel } from "../../cli/conformance/with-model.ts";
 import { readText } from "../../source-file.ts";
@@ -97,6 +99,7 @@ test("each rule that a client can break has its own topic", () => {
   // `move-leader` is also the name of a fault.
   const named = rules.map(({ id }) => id).filter((id) => source.includes(`"${id}"`) && id !== "move-leader");
   expect(new Set(Object.keys(RULE_TOPICS))).toEqual(new Set([...named, ...CLIENT_CHECKS.map(({ rule }) => rule)]));
+  expect(Object.values(RULE_TOPICS)).not.toContain("");
   expect(new Set(Object.values(RULE_TOPICS)).size).toBe(named.length);
 });
 
@@ -104,6 +107,8 @@ test.each([
   ["no bytes", readAssigned, "", []],
   ["no user data", readAssigned, "0000 00000001 000161 00000001 00000002", ["a-2"]],
   ["no topics and no user data", readAssigned, "0000 00000000", []],
+  ["truncated user data", readAssigned, "0000 00000001 000161 00000001 00000002 ffff", ["a-2"]],
+  ["no topics and spare bytes", readAssigned, "0000 00000000 ffffffff 00", []],
   ["a truncated list", readAssigned, "0000 00000001 000161 00000002 00000002", undefined],
   ["a version of four bytes", readAssigned, "00000000 00000001 000161 00000001 00000002 ffffffff", undefined],
   ["a negative version", readAssigned, "ffff 00000000 ffffffff", undefined],
@@ -124,4 +129,10 @@ test("an assignment without user data only fails the check of its encoding", asy
 test("a leader whose assignment can't be decoded isn't blamed for assigning nothing", async () => {
   const { stdout } = await checkModel("--only consumer/mixed-group/other-topic --json -- model short-assignment");
   expect(JSON.parse(stdout).causes).toMatchObject([{ ruleId: "embedded-version" }]);
+});
+
+test.each(["Metadata Fetch", "Fetch Metadata"])("a loop of %s has the same name in any order", (apis) => {
+  const repetitions = apis.split(" ").map((api) => ({ api, count: 9 }));
+  const transcript = { listAttempts: () => [], listRepetitions: () => repetitions } as unknown as Transcript;
+  expect(findStallLoop(transcript, 0)?.api).toBe("Fetch");
 });

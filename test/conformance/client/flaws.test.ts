@@ -87,6 +87,16 @@ test("a flawed client passes with the baseline that it has updated", async () =>
     expect(await checkModel(`${words} -- model early-timestamps`)).toMatchObject({ code: 0 });
 });
 
+test("kwire warns of a baseline that a flaw leaves empty", async () => {
+  const flags = `--only producer/routing/node-zero --baseline ${file(BASELINE_HEADER)}`;
+  const readWarnings = async (words: string) => (await checkModel(`${flags} ${words}`)).stderr;
+  expect(await readWarnings("--update-baseline -- model early-timestamps")).toMatch(
+    /has no checks.*lacks 1 check only/s,
+  );
+  expect(await readWarnings("-- model")).toContain("has no checks");
+  expect(await readWarnings("--update-baseline -- model")).not.toContain("warning");
+});
+
 test("a flaw fails a case file, although the suite has a check for it", async () => {
   const flags = `--case ${file("kwire-case 1\nworkload plain")} --known-failures ${file("producer/records")}`;
   expect(await checkModel(`${flags} -- model longer-values`)).toMatchObject({ code: 3 });

@@ -17,6 +17,8 @@ export interface BaselineOutcome extends shared.BaselineChanges {
 export class BaselineFile {
   /** Undefined if `--update-baseline` creates the file. */
   readonly stored: shared.StoredBaseline | undefined;
+  /** How many checks the file has after `finish`. */
+  checkCount: number | undefined;
   readonly #path: string;
   readonly #report: shared.SuiteReport;
   readonly #scope: shared.BaselineScope;
@@ -36,9 +38,11 @@ export class BaselineFile {
   finish(): BaselineOutcome {
     const before = this.stored?.passed ?? new Map<string, number>();
     const changes = shared.compareWithBaseline(this.#report, before);
+    this.checkCount = before.size;
     if (this.#updates) {
       const passed = new Set([...before.keys(), ...changes.gained]);
       for (const { id } of changes.lost) passed.delete(id);
+      this.checkCount = passed.size;
       // Something else may have got this name during the run.
       this.#read();
       this.#attempt(() => this.#replace(shared.formatBaseline(this.#scope, passed, this.#report.allChecks)));

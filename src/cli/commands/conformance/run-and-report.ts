@@ -141,7 +141,9 @@ async function runChecks(
     // A signal during the last check doesn't end a run with an error.
     if (file && signal.aborted) throw new KwireError("interrupted", { code: "invalid-value" });
   }).finally(() => terminal.showStatus(""));
-  return file?.finish();
+  const outcome = file?.finish();
+  if (file?.checkCount === 0) terminal.warn(`${flags.baseline} has no checks, so it can't catch any bug`);
+  return outcome;
 }
 
 function printAdapterError(terminal: Terminal, error: AdapterError): void {

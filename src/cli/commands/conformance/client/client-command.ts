@@ -2,6 +2,7 @@ import { randomInt } from "node:crypto";
 import { ClientReport, ExploreReport, LATEST_CLIENT_SUITE, readCases } from "../../../../conformance/client/index.ts";
 import { selectChecks } from "../../../../conformance/shared/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
+import { counted } from "../../../../core/text/index.ts";
 import { limitHeap } from "../../../io/limit-heap.ts";
 import { oneLine } from "../../../io/style.ts";
 import type { Terminal } from "../../../io/terminal.ts";
@@ -40,6 +41,13 @@ export function testClient(terminal: Terminal, adapter: string[], flags: Conform
     formatText: () => formatClientReport(report, terminal.columns),
     describeOverview: () => describeClient(report, terminal.columns),
     describeNews: describeClientNews,
+    onEnd: () => {
+      const flawedCount = flags.updateBaseline && !report.error ? report.countFlawed() : 0;
+      if (flawedCount > 0)
+        terminal.warn(
+          `the baseline lacks ${counted(flawedCount, "check")} only because of a flaw, such as a wrong timestamp. It won't catch lost records there. Fix the flaw, and update it again`,
+        );
+    },
     describeJunit: () => ({ subject: "--client", cases: report.checks.map(toJunitCase) }),
   });
 }
