@@ -19,11 +19,11 @@ export const SERVES_ONE_CONNECTION: CheckOutcome = {
 };
 
 /** The result of a check that needs more. */
-export const NEEDS_CONNECTIONS = {
+export const NEEDS_CONNECTIONS: CheckOutcome & { reason: string } = {
   result: "skipped",
   reason: "needs several connections at once",
   blockedBy: STAYS_UP.id,
-} as const;
+};
 
 /** Whether a second connection gets no response, twice, while the first still does. That rules out a crash and a pause. */
 export async function servesOneConnection(links: Links): Promise<boolean> {

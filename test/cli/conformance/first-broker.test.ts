@@ -80,6 +80,14 @@ describe("connections:", () => {
     });
   });
 
+  test("if that entry's check is a known failure, the checks that it blocks fail", async () => {
+    const report = await testBroker(
+      admitInTurn(),
+      `--only uses/java/write --known-failures ${file("manners/stays-up")}`,
+    );
+    expect(report).toMatchObject({ code: 3, causes: [{ uses: ["uses/java/write"] }] });
+  });
+
   test("a run that only needs one connection passes", async () => {
     expect(await testBroker(admitInTurn(), "--only bytes/Metadata/v1 --keep")).toMatchObject({ code: 0, causes: [] });
   });

@@ -58,7 +58,9 @@ export function groupFailedRestart<Check extends CheckResult>(results: readonly 
   const checks = results.filter(({ failedRestart }) => failedRestart);
   if (!checks[0]) return [];
   const { after, lastChecks, reason } = checks[0].failedRestart!;
-  const occasion = lastChecks ? `After \`${lastChecks}\`` : "Before the first check";
+  const occasion = lastChecks
+    ? `After ${lastChecks.includes("/") ? "" : "the checks of "}\`${lastChecks}\``
+    : "Before the first check";
   const title =
     after === "crash"
       ? `${occasion}, the broker crashes and doesn't start again.`

@@ -2,7 +2,6 @@ import type { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { stripVTControlCharacters } from "node:util";
 import { KwireError } from "../../../core/error/index.ts";
-import { withoutMarkedSecrets } from "../../../inspect/explanation/index.ts";
 import { type BrokerTarget, openChannel, outgoingOf, SOFTWARE } from "../../../live/client/index.ts";
 import { ConnectError, connect } from "../../../live/net/index.ts";
 import { describeSurvivors, IS_WINDOWS, type ProcessGroup, startGroup } from "../../../live/process/index.ts";
@@ -17,6 +16,7 @@ import {
   PROCESS_TIMEOUTS,
   type StopSignal,
 } from "./managed-broker.ts";
+import { hideSecretOutput } from "./secrets.ts";
 
 const POLL_MS = 50;
 /** Go prints the stack of every goroutine after a fatal error. */
@@ -198,7 +198,7 @@ export class BrokerProcess implements ManagedBroker {
 
   #listOutput(): string[] {
     return this.#launch!.tail.listLines(SHOWN_TRACE_LINES, (text) =>
-      withoutMarkedSecrets(stripVTControlCharacters(text)),
+      hideSecretOutput(stripVTControlCharacters(text), this.#command),
     );
   }
 

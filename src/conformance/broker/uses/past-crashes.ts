@@ -25,9 +25,12 @@ export async function playUsesPastCrashes(
     crash.blamedId = id;
     return { id, result: "fail", reason: describeCrash(crash), crashes: [crash] };
   };
-  for (const [index, { obstacle }] of played.results.entries()) {
-    if (obstacle?.symptom.kind !== "crash" || supervisor.failure || options.signal?.aborted) continue;
-    played.results[index] = await playAlone(checks[index]!);
+  for (const [index, { id, obstacle }] of played.results.entries()) {
+    if (obstacle?.symptom.kind !== "crash" || options.signal?.aborted) continue;
+    const { failure } = supervisor;
+    played.results[index] = failure
+      ? { id, result: "skipped", reason: failure.reason }
+      : await playAlone(checks[index]!);
     options.onResult?.(played.results[index]);
   }
   return { ...played, death: undefined };

@@ -45,8 +45,8 @@ export function listProcessCaveats(report: BrokerReport): string[] {
     unplayed.length > 0 &&
       `kwire had to skip ${counted(unplayed.length, "durability check")}, such as ${unplayed[0]!.id}.`,
     hasCommands &&
-      shownCommand.variables.length > 0 &&
-      `kwire hides the secrets in your command. To run a command of this report, set ${joinWords(shownCommand.variables)}.`,
+      shownCommand.secrets.size > 0 &&
+      `kwire hides the secrets in your command. To run a command of this report, set ${joinWords([...shownCommand.secrets.keys()])}.`,
     isErrorAFailure &&
       "Before you run kwire again, move your broker's data aside, so that it starts with an empty folder.",
   ];

@@ -1,0 +1,91 @@
+/** Keeps the secrets in a broker's command and output out of reports. @module */
+
+import { existsSync } from "node:fs";
+import { HIDDEN, hasMarkedSecret, withoutMarkedSecrets } from "../../../inspect/explanation/index.ts";
+import { joinShellWords } from "../../shared/index.ts";
+
+/** What comes before a value in a longer text: `NAME=`, `--name `, or a key of JSON or YAML. */
+const NAME = /(?<![\w.-])(?:([\w.-]+)(?:=|" ?: ?|: )|(-[\w.-]+) +(?!-))/g;
+const VALUE = /^(?:"([^"]*)"|'([^']*)'|(\d+)(?=,"|\})|([^\s"';]+))/d;
+/** The password or the token in an address, with or without a scheme. */
+const URL_PASSWORD =
+  /(?<=(?:^|=|:\/\/)[\w.%-]{0,99}:)(?!\d+[,/]|\/\/)\S{1,300}(?=@)|(?<=https?:\/\/)[\w.%-]{1,300}(?=@)/g;
+const NAME_OF_LOGINS = /users?$/i;
+const NAME_OF_NO_SECRET = /^-*(?:no|disable)-|(?:file|path|dir|location|enabled?|mechanisms?|size|[._-]ms)$/i;
+const VALUE_OF_NO_SECRET = /^(?:|true|false|none|plain|sasl|scram(?:-sha-\d+)?|on|off)$/i;
+/** A shorter secret would match ordinary output. */
+const SHORTEST_SEARCHED = 4;
+/** Places inside what looks like the mark of a secret or like an escape, but is the usual evidence of a broker's crash. */
+const INSIDE_EVIDENCE =
+  /(?<=(?:[aA]pi|API|[uU]nknown)[ _-]?[kK])(?=ey\W{1,3}(?:\d{1,5}|(?:[A-Z][a-z]{2,14}){1,5})\b)|(?<=Unexpected t)(?=oken)|(?<=\\)(?=x[\da-f]{2})/g;
+const SEPARATOR = "\ue000";
+
+/** A part of a word that may be a secret. */
+interface NamedRange {
+  name: string;
+  start: number;
+  end: number;
+}
+
+/** A command for a POSIX shell. A variable takes the place of each secret, so that it still runs. */
+export interface ShownCommand {
+  text: string;
+  /** By the name of the variable. */
+  secrets: ReadonlyMap<string, string>;
+}
+
+/** Hides the values of the flags, variables and settings whose names announce a secret, and the passwords in URLs. */
+export function hideSecretArguments(command: readonly string[]): ShownCommand {
+  const secrets = new Map<string, string>();
+  const quote = (text: string): string => text && joinShellWords([text]);
+  const words = command.map((word, index) => {
+    let shown = "";
+    let position = 0;
+    for (const { name, start, end } of listValues(word, command[index - 1] ?? "")) {
+      const value = word.slice(start, end);
+      if (start < position || !isSecret(name, value)) continue;
+      let variable = name
+        .replace(/^(?:-D|[\W\d]+)/, "")
+        .replaceAll(/\W/g, "_")
+        .toUpperCase();
+      if ((secrets.get(variable) ?? process.env[variable] ?? value) !== value) variable += `_${secrets.size + 1}`;
+      secrets.set(variable, value);
+      shown += `${quote(word.slice(position, start))}"$${variable}"`;
+      position = end;
+    }
+    return shown + quote(word.slice(position)) || "''";
+  });
+  return { text: words.join(" "), secrets };
+}
+
+/** Hides what a broker's output marks as secret, and the secrets of its command. */
+export function hideSecretOutput(output: string, command: readonly string[]): string {
+  let text = output;
+  for (const secret of hideSecretArguments(command).secrets.values())
+    if (secret.length >= SHORTEST_SEARCHED) text = text.replaceAll(secret, HIDDEN);
+  return withoutMarkedSecrets(text.replace(INSIDE_EVIDENCE, SEPARATOR)).replaceAll(SEPARATOR, "");
+}
+
+function listValues(word: string, previousWord: string): NamedRange[] {
+  const followsFlag = /^-[\w.-]+$/.test(previousWord) && !word.startsWith("--");
+  const isScript = /^-[a-z]{0,3}c$/.test(previousWord);
+  const ranges: NamedRange[] = followsFlag ? [{ name: previousWord, start: 0, end: word.length }] : [];
+  for (const { 0: match, 1: setting, 2: flag, index } of word.matchAll(NAME)) {
+    const valueStart = index + match.length;
+    const rest = word.slice(valueStart);
+    const takesRest = index === 0 && !isScript;
+    const [start, end] = takesRest ? [0, rest.length] : (VALUE.exec(rest)?.indices?.findLast(Boolean) ?? [0, 0]);
+    ranges.push({ name: setting ?? flag!, start: valueStart + start, end: valueStart + end });
+  }
+  for (const { 0: password, index } of word.matchAll(URL_PASSWORD))
+    ranges.push({ name: "url-password", start: index, end: index + password.length });
+  // A script may only say where its secret comes from.
+  return ranges.filter(({ start }) => !isScript || !"$`".includes(word[start]!)).sort((a, b) => a.start - b.start);
+}
+
+/** Without its dashes, `-p` is no mark. For a broker, it is the port. */
+function isSecret(name: string, value: string): boolean {
+  const isPath = /[./]/.test(value) && existsSync(value);
+  if (isPath || NAME_OF_NO_SECRET.test(name) || VALUE_OF_NO_SECRET.test(value)) return false;
+  return (NAME_OF_LOGINS.test(name) && value.includes(":")) || hasMarkedSecret(`${name.replace(/^-+/, "")}=value`);
+}
