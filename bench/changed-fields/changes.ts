@@ -1,4 +1,4 @@
-import type { Body } from "../../src/conformance/broker/check.ts";
+import type { Body } from "../../src/conformance/broker/model/check.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { presentFields, type StructLayout, structOf } from "../../src/core/layout/index.ts";
 import type { DecodedFrame } from "../../src/core/protocol/index.ts";

@@ -1,4 +1,4 @@
-import type { Body } from "../../src/conformance/broker/check.ts";
+import type { Body } from "../../src/conformance/broker/model/check.ts";
 import type { OfferedApi } from "../../src/conformance/cluster/bodies.ts";
 import type { NodeCall, ScriptedCluster } from "../../src/conformance/cluster/index.ts";
 

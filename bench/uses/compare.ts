@@ -1,10 +1,10 @@
 // Plays the uses twice, with kwire's imitations and with the real libraries, and compares the results.
-import { Cluster } from "../../src/conformance/broker/cluster.ts";
-import type { CheckResult } from "../../src/conformance/broker/judge.ts";
-import { Links } from "../../src/conformance/broker/links.ts";
-import { FIRST_PERSISTENT_SUITE } from "../../src/conformance/broker/plan.ts";
+import { Cluster } from "../../src/conformance/broker/connections/cluster.ts";
+import { Links } from "../../src/conformance/broker/connections/links.ts";
+import { CLIENT_PROFILES } from "../../src/conformance/broker/imitation/profiles.ts";
+import { FIRST_PERSISTENT_SUITE } from "../../src/conformance/broker/model/plan.ts";
+import type { CheckResult } from "../../src/conformance/broker/results/judge.ts";
 import { playUses } from "../../src/conformance/broker/uses/play-uses.ts";
-import { CLIENT_PROFILES } from "../../src/conformance/broker/uses/profiles.ts";
 import type { UseCheck } from "../../src/conformance/broker/uses/uses.ts";
 import { targetOf } from "../../src/live/client/index.ts";
 import {

@@ -4,14 +4,14 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import type { Expectations, StoredResponse } from "../../src/conformance/broker/expectations.ts";
 import { LATEST_BROKER_SUITE, runConformance } from "../../src/conformance/broker/index.ts";
+import type { Expectations, StoredResponse } from "../../src/conformance/broker/model/expectations.ts";
 import { compilePatterns } from "../../src/conformance/shared/index.ts";
 import { type BrokerTarget, targetOf } from "../../src/live/client/index.ts";
 import { Cluster } from "../../test/e2e/kafka/cluster.ts";
 
 const RELEASES = ["3.9.2", "4.4.0"];
-const FILE = join(import.meta.dirname, "../../src/conformance/broker/recorded.json");
+const FILE = join(import.meta.dirname, "../../src/conformance/broker/model/recorded.json");
 /** At the level `bytes`, the rows are only shown. */
 const SHOWN_ROWS = 16;
 

@@ -1,8 +1,8 @@
 /** Finds the rules that the tests in `test/e2e/kafka/` prove on real Kafka. @module */
 
 import { globSync, readFileSync } from "node:fs";
-import type { StoredResponse } from "../../../src/conformance/broker/expectations.ts";
 import { type ListedCheck, listChecks } from "../../../src/conformance/broker/index.ts";
+import type { StoredResponse } from "../../../src/conformance/broker/model/expectations.ts";
 import { listBrokenRequests } from "../../../test/core/rules/broken-requests.ts";
 import { REFUSALS } from "../../../test/e2e/kafka/formats/refusals.ts";
 import { RELEASES } from "../../catalog/releases.ts";
@@ -14,7 +14,9 @@ const RULES_IN_TITLE = /(?:\btest|\))\(\s*"([a-z\d, -]+): /g;
 
 /** Returns the broker checks with a recorded response of the newest Kafka. One that is absent there has none. */
 export function listRecordedChecks(): ListedCheck[] {
-  const recordings: StoredResponse[] = JSON.parse(readFileSync(`${ROOT}src/conformance/broker/recorded.json`, "utf8"));
+  const recordings: StoredResponse[] = JSON.parse(
+    readFileSync(`${ROOT}src/conformance/broker/model/recorded.json`, "utf8"),
+  );
   const recordedIds = new Set(recordings.flatMap(({ id, versions }) => (versions[RELEASES.at(-1)!.name] ? id : [])));
   return listChecks().filter(({ id }) => recordedIds.has(id));
 }

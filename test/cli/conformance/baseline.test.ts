@@ -2,7 +2,7 @@ import { existsSync, lstatSync, readdirSync, readFileSync, symlinkSync, writeFil
 import { expect, test } from "vitest";
 // The command loads these later, which would count as the time of the first test.
 import "../../../src/cli/commands/conformance/broker/broker-command.ts";
-import "../../../src/conformance/broker/recorded.json" with { type: "json" };
+import "../../../src/conformance/broker/model/recorded.json" with { type: "json" };
 import { ADDRESS, MadeUpBroker, type MadeUpReply } from "../../conformance/broker/made-up-broker.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
 import { posixTest } from "../../posix.ts";

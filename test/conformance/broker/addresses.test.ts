@@ -1,6 +1,6 @@
 // A leaked address fails its check whatever else runs, or the report says that kwire gave up.
 import { expect, test } from "vitest";
-import type { Body } from "../../../src/conformance/broker/check.ts";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import { kwire } from "../../cli/run.ts";
 import { startExample } from "../../live/client/brokers.ts";
 import { startEditingProxy } from "./editing-proxy.ts";

@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { type BrokerCause, listCauses } from "../../../src/conformance/broker/causes/causes.ts";
-import { FACT_TEXTS } from "../../../src/conformance/broker/causes/fact-texts.ts";
 import { listSenders } from "../../../src/conformance/broker/census/senders.ts";
-import type { Body, CheckStep } from "../../../src/conformance/broker/check.ts";
 import { sendFrames } from "../../../src/conformance/broker/checks/connections.ts";
+import type { Body, CheckStep } from "../../../src/conformance/broker/model/check.ts";
+import { requestFrame } from "../../../src/conformance/broker/model/request-frame.ts";
+import { FACT_TEXTS } from "../../../src/conformance/broker/results/fact-texts.ts";
 import {
   type CheckFailure,
   type CheckResult,
@@ -11,8 +12,7 @@ import {
   OUTCOME,
   RESPONDED,
   SERVED,
-} from "../../../src/conformance/broker/judge.ts";
-import { requestFrame } from "../../../src/conformance/broker/request-frame.ts";
+} from "../../../src/conformance/broker/results/judge.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { groupsByKey } from "../../../src/core/collections/index.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
@@ -338,7 +338,7 @@ describe("the senders", () => {
 });
 
 test("each fact of a check has its own sentence", async () => {
-  const { default: recordings } = await import("../../../src/conformance/broker/recorded.json", {
+  const { default: recordings } = await import("../../../src/conformance/broker/model/recorded.json", {
     with: { type: "json" },
   });
   const facts = new Set(recordings.flatMap(({ rows }) => Object.keys(rows).filter((row) => row.startsWith("("))));

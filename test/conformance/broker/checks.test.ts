@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { Body, CheckStep } from "../../../src/conformance/broker/check.ts";
 import { listSeries } from "../../../src/conformance/broker/checks/all.ts";
 import { recordedExpectations } from "../../../src/conformance/broker/index.ts";
+import type { Body, CheckStep } from "../../../src/conformance/broker/model/check.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { readBatches } from "../../../src/core/records/index.ts";
 import { STATE } from "./released/situations.ts";

@@ -1,8 +1,13 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import type { Body, SeriesState } from "../../../src/conformance/broker/check.ts";
-import { cleanUp, noteChanges, noteRequest, type Traces } from "../../../src/conformance/broker/clean-up.ts";
-import { Cluster, isCold, roleOf } from "../../../src/conformance/broker/cluster.ts";
-import type { Links } from "../../../src/conformance/broker/links.ts";
+import { Cluster, isCold, roleOf } from "../../../src/conformance/broker/connections/cluster.ts";
+import type { Links } from "../../../src/conformance/broker/connections/links.ts";
+import type { Body, SeriesState } from "../../../src/conformance/broker/model/check.ts";
+import {
+  cleanUp,
+  noteChanges,
+  noteRequest,
+  type Traces,
+} from "../../../src/conformance/broker/preparation/clean-up.ts";
 import { KwireError } from "../../../src/core/error/index.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
 import { type Endpoint, endpointOf } from "../../../src/traffic/capture/index.ts";

@@ -175,6 +175,6 @@ describe("bad input", () => {
 
 test("the recorded responses take at most 50 KB gzipped", () => {
   // The package has them twice: in the library's files and in the command.
-  const recorded = readFileSync(new URL("../../../src/conformance/broker/recorded.json", import.meta.url));
+  const recorded = readFileSync(new URL("../../../src/conformance/broker/model/recorded.json", import.meta.url));
   expect(gzipSync(recorded).length).toBeLessThan(50_000);
 });

@@ -1,5 +1,5 @@
 import { connect, type Socket } from "node:net";
-import type { Body } from "../../../src/conformance/broker/check.ts";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { type DecodedFrame, decodeFrame, encodeFrame } from "../../../src/core/protocol/index.ts";
 import { BATCH, encodeBatch, type NewBatch, readBatches } from "../../../src/core/records/index.ts";

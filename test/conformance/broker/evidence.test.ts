@@ -1,11 +1,11 @@
 // What the evidence for a failure says. Kafka's side is from the real recordings.
 import { expect, test, vi } from "vitest";
 import { failureDetails, failureText } from "../../../src/cli/commands/conformance/broker/failure-text.ts";
+import { Links } from "../../../src/conformance/broker/connections/links.ts";
 import type { BrokerCause, BrokerEntry, CheckFailure } from "../../../src/conformance/broker/index.ts";
-import { Links } from "../../../src/conformance/broker/links.ts";
 // The command loads these later, which would count as the time of the first test.
 import "../../../src/cli/commands/conformance/conformance.ts";
-import "../../../src/conformance/broker/recorded.json" with { type: "json" };
+import "../../../src/conformance/broker/model/recorded.json" with { type: "json" };
 import { kwire } from "../../cli/run.ts";
 import { ADDRESS, MadeUpBroker } from "./made-up-broker.ts";
 

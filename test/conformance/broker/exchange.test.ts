@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { type BrokerReply, exchange } from "../../../src/conformance/broker/exchange.ts";
-import { requestFrame } from "../../../src/conformance/broker/request-frame.ts";
+import { type BrokerReply, exchange } from "../../../src/conformance/broker/connections/exchange.ts";
+import { requestFrame } from "../../../src/conformance/broker/model/request-frame.ts";
 import { type ApiName, responses } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { type Channel, ChannelError, outgoingOf } from "../../../src/live/client/index.ts";

@@ -1,7 +1,7 @@
 // Legal responses that don't show the behaviour that a check is about.
 import { expect, test } from "vitest";
-import type { Body, CheckStep, SeriesState } from "../../../src/conformance/broker/check.ts";
 import { listSeries } from "../../../src/conformance/broker/checks/all.ts";
+import type { Body, CheckStep, SeriesState } from "../../../src/conformance/broker/model/check.ts";
 
 function findStep(series: string, step: string): CheckStep {
   const { steps } = listSeries({ errorCode: 0, apiKeys: [] }).find(({ id }) => id === `behaviour/${series}`)!;

@@ -1,8 +1,8 @@
 // One fault must not hide another, and its consequences must not look like new bugs.
 import { describe, expect, test } from "vitest";
-import type { Body } from "../../../src/conformance/broker/check.ts";
-import { isFlexible } from "../../../src/conformance/broker/request-frame.ts";
-import { SilenceBudget } from "../../../src/conformance/broker/silences.ts";
+import { SilenceBudget } from "../../../src/conformance/broker/connections/silences.ts";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
+import { isFlexible } from "../../../src/conformance/broker/model/request-frame.ts";
 import { type ApiName, apiKeys, errorCodes, responses } from "../../../src/core/messages/index.ts";
 import { editBatches } from "./editing-proxy.ts";
 import { editRequests, editResponses, insertBytes, type RoughFault, testRoughBroker } from "./rough-broker.ts";

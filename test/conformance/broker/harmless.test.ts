@@ -1,11 +1,11 @@
 // Differences from Kafka that stop no client. Kafka's side is from the real recordings.
 import { expect, test } from "vitest";
 import { listCauses } from "../../../src/conformance/broker/causes/causes.ts";
-import type { Body, CheckStep } from "../../../src/conformance/broker/check.ts";
 import { MEMBER_CHANGES } from "../../../src/conformance/broker/checks/member-changes.ts";
 import { PRODUCER_CHANGES } from "../../../src/conformance/broker/checks/producer-changes.ts";
-import { findHarmlessDifference } from "../../../src/conformance/broker/harmless.ts";
 import { recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
+import type { Body, CheckStep } from "../../../src/conformance/broker/model/check.ts";
+import { findHarmlessDifference } from "../../../src/conformance/broker/series/harmless.ts";
 import { errorCodes } from "../../../src/core/messages/index.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
 import { ADDRESS, MadeUpBroker, withoutWaiting } from "./made-up-broker.ts";

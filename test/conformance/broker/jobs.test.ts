@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { listSeries } from "../../../src/conformance/broker/checks/all.ts";
-import { canOverlap } from "../../../src/conformance/broker/plan.ts";
-import { type PausingTask, takeTurns } from "../../../src/conformance/broker/take-turns.ts";
+import { canOverlap } from "../../../src/conformance/broker/model/plan.ts";
+import { type PausingTask, takeTurns } from "../../../src/conformance/broker/series/take-turns.ts";
 import { withoutWaiting } from "./made-up-broker.ts";
 
 test.each([1, 3])("with %i jobs, that many tasks work at once, and each ends", async (jobs) => {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { createByteFinder } from "../../../src/conformance/broker/byte-finder.ts";
-import type { Body, Rows, SeriesState } from "../../../src/conformance/broker/check.ts";
-import type { BrokerReply } from "../../../src/conformance/broker/exchange.ts";
-import { listDifferences } from "../../../src/conformance/broker/judge.ts";
-import { errorCodesIn, observe, showRows } from "../../../src/conformance/broker/observe.ts";
+import type { BrokerReply } from "../../../src/conformance/broker/connections/exchange.ts";
+import { createByteFinder } from "../../../src/conformance/broker/model/byte-finder.ts";
+import type { Body, Rows, SeriesState } from "../../../src/conformance/broker/model/check.ts";
+import { errorCodesIn, observe, showRows } from "../../../src/conformance/broker/model/observe.ts";
+import { listDifferences } from "../../../src/conformance/broker/results/judge.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { decodeFrame } from "../../../src/core/protocol/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";

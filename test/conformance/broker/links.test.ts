@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from "vitest";
-import { CrashError } from "../../../src/conformance/broker/crash-error.ts";
-import { Links } from "../../../src/conformance/broker/links.ts";
+import { CrashError } from "../../../src/conformance/broker/connections/crash-error.ts";
+import { Links } from "../../../src/conformance/broker/connections/links.ts";
 import { type RequestFrame, responses } from "../../../src/core/messages/index.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
 import { startScripted } from "../../live/client/brokers.ts";

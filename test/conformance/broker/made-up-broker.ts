@@ -1,8 +1,8 @@
 // A broker without sockets. It takes the place of every connection of a run, until the test ends.
 import { onTestFinished, vi } from "vitest";
-import type { Body, Rows } from "../../../src/conformance/broker/check.ts";
-import type { Expectations } from "../../../src/conformance/broker/expectations.ts";
-import { Links } from "../../../src/conformance/broker/links.ts";
+import { Links } from "../../../src/conformance/broker/connections/links.ts";
+import type { Body, Rows } from "../../../src/conformance/broker/model/check.ts";
+import type { Expectations } from "../../../src/conformance/broker/model/expectations.ts";
 import { fitToVersion } from "../../../src/conformance/cluster/bodies.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";

@@ -1,7 +1,7 @@
 // Bugs that real clients notice, and that suite 3 misses. Each is planted in the scripted cluster.
 import { expect, test } from "vitest";
-import type { Body } from "../../../src/conformance/broker/check.ts";
 import { recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { OfferedApi } from "../../../src/conformance/cluster/bodies.ts";
 import { type ClusterTraits, ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { compilePatterns } from "../../../src/conformance/shared/index.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { listSeries } from "../../../src/conformance/broker/checks/all.ts";
-import { planRun } from "../../../src/conformance/broker/plan.ts";
-import { takeTurns } from "../../../src/conformance/broker/take-turns.ts";
+import { planRun } from "../../../src/conformance/broker/model/plan.ts";
+import { takeTurns } from "../../../src/conformance/broker/series/take-turns.ts";
 import { compilePatterns } from "../../../src/conformance/shared/index.ts";
 
 /** Returns the names of the steps that run. Those that aren't reported are in brackets. */

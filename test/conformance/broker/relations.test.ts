@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Body } from "../../../src/conformance/broker/check.ts";
 import { type CheckResult, recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { OfferedApi } from "../../../src/conformance/cluster/bodies.ts";
 import { ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { targetOf } from "../../../src/live/client/index.ts";

@@ -10,7 +10,7 @@ import { type CheckFailure, listChecks } from "../../../src/conformance/broker/i
 import { listRules } from "../../../src/core/rules/index.ts";
 // The command loads these later, which would count as the time of the first test.
 import "../../../src/cli/commands/conformance/conformance.ts";
-import "../../../src/conformance/broker/recorded.json" with { type: "json" };
+import "../../../src/conformance/broker/model/recorded.json" with { type: "json" };
 import { kwire } from "../../cli/run.ts";
 import { ADDRESS, MadeUpBroker } from "./made-up-broker.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { listSeries } from "../../../src/conformance/broker/checks/all.ts";
-import { requestFrame } from "../../../src/conformance/broker/request-frame.ts";
+import { requestFrame } from "../../../src/conformance/broker/model/request-frame.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { STATE } from "./released/situations.ts";

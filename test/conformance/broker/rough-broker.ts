@@ -2,9 +2,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { vi } from "vitest";
 import { listCauses } from "../../../src/conformance/broker/causes/causes.ts";
-import type { Body } from "../../../src/conformance/broker/check.ts";
+import { Links } from "../../../src/conformance/broker/connections/links.ts";
 import { recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
-import { Links } from "../../../src/conformance/broker/links.ts";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { OfferedApi } from "../../../src/conformance/cluster/bodies.ts";
 import { type ClusterTraits, ScriptedCluster } from "../../../src/conformance/cluster/index.ts";
 import { compilePatterns } from "../../../src/conformance/shared/index.ts";

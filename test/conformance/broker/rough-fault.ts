@@ -1,4 +1,4 @@
-import type { Body } from "../../../src/conformance/broker/check.ts";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { ScriptedCluster } from "../../../src/conformance/cluster/index.ts";
 import type { DecodedFrame } from "../../../src/core/protocol/index.ts";
 

@@ -1,7 +1,7 @@
 // What `kwire conformance` says about its checks, and which ones a first broker gets.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import recorded from "../../../src/conformance/broker/recorded.json" with { type: "json" };
+import recorded from "../../../src/conformance/broker/model/recorded.json" with { type: "json" };
 import { describeUncheckedRules, groupChecksByRule } from "../../../src/conformance/rule-checks.ts";
 import { type RequestFrame, responses } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";

@@ -1,12 +1,12 @@
 // Relations in made-up histories of two exchanges.
 import { expect, test } from "vitest";
-import type { Body } from "../../../src/conformance/broker/check.ts";
-import type { Difference } from "../../../src/conformance/broker/judge.ts";
-import { Links } from "../../../src/conformance/broker/links.ts";
+import { Links } from "../../../src/conformance/broker/connections/links.ts";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
+import { requestFrame } from "../../../src/conformance/broker/model/request-frame.ts";
 import { MessageField } from "../../../src/conformance/broker/relations/field.ts";
 import { RunRelations } from "../../../src/conformance/broker/relations/run-relations.ts";
 import { ValueSightings } from "../../../src/conformance/broker/relations/sightings.ts";
-import { requestFrame } from "../../../src/conformance/broker/request-frame.ts";
+import type { Difference } from "../../../src/conformance/broker/results/judge.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
 import { encodeBatch, type NewBatch } from "../../../src/core/records/index.ts";

@@ -1,9 +1,15 @@
 // Builds the requests of the checks without a broker.
 import { listShapes } from "../../../src/conformance/broker/census/shapes.ts";
-import type { Body, CheckSeries, CheckStep, MakeFrame, SeriesState } from "../../../src/conformance/broker/check.ts";
 import { listSeries } from "../../../src/conformance/broker/checks/all.ts";
-import { isInvalidRequest } from "../../../src/conformance/broker/plan.ts";
-import { requestFrame } from "../../../src/conformance/broker/request-frame.ts";
+import type {
+  Body,
+  CheckSeries,
+  CheckStep,
+  MakeFrame,
+  SeriesState,
+} from "../../../src/conformance/broker/model/check.ts";
+import { isInvalidRequest } from "../../../src/conformance/broker/model/plan.ts";
+import { requestFrame } from "../../../src/conformance/broker/model/request-frame.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { outgoingOf } from "../../../src/live/client/index.ts";
 

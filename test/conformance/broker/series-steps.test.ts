@@ -1,13 +1,13 @@
 // What each key of a step and of a series does.
 import { describe, expect, test } from "vitest";
-import type { Body, CheckSeries, CheckStep, Rows } from "../../../src/conformance/broker/check.ts";
 import { AWAITED, IN_BACKGROUND, sendFrames } from "../../../src/conformance/broker/checks/connections.ts";
 import { hasNoError } from "../../../src/conformance/broker/checks/responses.ts";
-import { Cluster } from "../../../src/conformance/broker/cluster.ts";
-import { Links } from "../../../src/conformance/broker/links.ts";
+import { Cluster } from "../../../src/conformance/broker/connections/cluster.ts";
+import { Links } from "../../../src/conformance/broker/connections/links.ts";
+import type { Body, CheckSeries, CheckStep, Rows } from "../../../src/conformance/broker/model/check.ts";
+import type { RunContext } from "../../../src/conformance/broker/preparation/run-context.ts";
 import { RunRelations } from "../../../src/conformance/broker/relations/run-relations.ts";
-import type { RunContext } from "../../../src/conformance/broker/run-context.ts";
-import { SeriesRun } from "../../../src/conformance/broker/series-run.ts";
+import { SeriesRun } from "../../../src/conformance/broker/series/series-run.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
 import { ADDRESS, expectOwnRows, MadeUpBroker, type MadeUpReply, withoutWaiting } from "./made-up-broker.ts";
 

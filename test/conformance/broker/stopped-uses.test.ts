@@ -1,9 +1,9 @@
 // When a use stops, and which request gets the blame. The time is virtual.
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
-import type { Body } from "../../../src/conformance/broker/check.ts";
-import { Cluster } from "../../../src/conformance/broker/cluster.ts";
-import { Links } from "../../../src/conformance/broker/links.ts";
+import { Cluster } from "../../../src/conformance/broker/connections/cluster.ts";
+import { Links } from "../../../src/conformance/broker/connections/links.ts";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import { type PlayedUses, playUses } from "../../../src/conformance/broker/uses/play-uses.ts";
 import { USE_CHECKS } from "../../../src/conformance/broker/uses/uses.ts";
 import { type ApiName, errorCodes } from "../../../src/core/messages/index.ts";

@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { findOddValue } from "../../../src/conformance/broker/uses/odd-values.ts";
-import { CLIENT_PROFILES } from "../../../src/conformance/broker/uses/profiles.ts";
-import { chooseVersion, listSharedVersions } from "../../../src/conformance/broker/uses/versions.ts";
+import { findOddValue } from "../../../src/conformance/broker/imitation/odd-values.ts";
+import { CLIENT_PROFILES } from "../../../src/conformance/broker/imitation/profiles.ts";
+import { chooseVersion, listSharedVersions } from "../../../src/conformance/broker/imitation/versions.ts";
 import "../../../src/cli/commands/conformance/conformance.ts";
 import "../../../src/cli/commands/conformance/broker/broker-command.ts";
-import "../../../src/conformance/broker/recorded.json" with { type: "json" };
+import "../../../src/conformance/broker/model/recorded.json" with { type: "json" };
 import { kwire } from "../../cli/run.ts";
 import { ADDRESS, MadeUpBroker, type MadeUpReply, type MadeUpRequest, withoutWaiting } from "./made-up-broker.ts";
 

@@ -1,5 +1,5 @@
 // Bugs that brokers and proxies have had, and proxies that add one of them to a real Kafka.
-import type { Body } from "../../../src/conformance/broker/check.ts";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import { editBatches, startEditingProxy } from "../../conformance/broker/editing-proxy.ts";
 
 export interface PlantedBug {

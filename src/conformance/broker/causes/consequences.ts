@@ -3,12 +3,12 @@
 import { groupsByKey, groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { toHex } from "../../../core/wire/index.ts";
-import { isErrorIn, ROUTING_ERRORS } from "../error-names.ts";
-import { findSubject, isReading, listNeeds } from "../going-on/state-parts.ts";
-import { isErrorRow } from "../judge.ts";
-import { isInvalidRequest } from "../plan.ts";
+import { isErrorIn, ROUTING_ERRORS } from "../model/error-names.ts";
+import { isInvalidRequest } from "../model/plan.ts";
+import { findSubject, isReading, listNeeds } from "../model/state-parts.ts";
+import { isErrorRow } from "../results/judge.ts";
+import { type BrokerHarm, isTooLow, MISSING_ENTRY, SHORT_LOG } from "../results/symptom.ts";
 import type { CheckFinding } from "./findings.ts";
-import { type BrokerHarm, isTooLow, MISSING_ENTRY, SHORT_LOG } from "./symptom.ts";
 
 /** No earlier failure excuses these. */
 const GRAVE_HARMS: readonly BrokerHarm[] = ["crash", "open-access", "unreadable"];

@@ -1,7 +1,7 @@
-import { findStoryKey } from "../durability/causes.ts";
-import type { CheckFailure, CheckResult } from "../judge.ts";
 import { type BrokerCrash, listSuspects, nameSuspects } from "../process/crash.ts";
-import { type FailureSymptom, findCrashSymptom, findObstacleSymptom, findSymptom } from "./symptom.ts";
+import type { CheckFailure, CheckResult } from "../results/judge.ts";
+import { type FailureSymptom, findCrashSymptom, findObstacleSymptom, findSymptom } from "../results/symptom.ts";
+import { findStoryKey } from "./stories.ts";
 
 /** One thing that is wrong in a check or a use. */
 export interface BrokerFinding<Check extends CheckResult = CheckResult> {

@@ -1,9 +1,9 @@
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import { listSenders, listVersionSenders } from "../census/senders.ts";
 import { listShapes } from "../census/shapes.ts";
-import { type CheckResult, hasPassed, isErrorRow, OUTCOME, RESPONDED } from "../judge.ts";
-import { isInvalidRequest } from "../plan.ts";
-import type { BrokerHarm } from "./symptom.ts";
+import { isInvalidRequest } from "../model/plan.ts";
+import { type CheckResult, hasPassed, isErrorRow, OUTCOME, RESPONDED } from "../results/judge.ts";
+import type { BrokerHarm } from "../results/symptom.ts";
 
 /** More shapes than this only say that the request is unlike the others. */
 const MAX_SHAPES = 2;

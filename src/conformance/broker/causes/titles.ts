@@ -1,6 +1,6 @@
 import { counted } from "../../../core/text/index.ts";
 import { splitRequests } from "../../../live/client/index.ts";
-import type { CheckFailure } from "../judge.ts";
+import type { CheckFailure } from "../results/judge.ts";
 import type { BrokerFinding } from "./findings.ts";
 import type { FailedTrait } from "./traits.ts";
 

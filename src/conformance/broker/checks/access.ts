@@ -19,7 +19,7 @@ import type {
   ResponseTo,
   Rows,
   SeriesState,
-} from "../check.ts";
+} from "../model/check.ts";
 import { ANY, OPERATION, PATTERN, PERMISSION } from "./acl-values.ts";
 import * as to from "./bodies.ts";
 import { sendFrames } from "./connections.ts";

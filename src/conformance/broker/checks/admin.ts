@@ -1,4 +1,4 @@
-import type { BrokerCheck, CheckSeries, ResponseTo, SeriesState } from "../check.ts";
+import type { BrokerCheck, CheckSeries, ResponseTo, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { hasSetting } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

@@ -1,9 +1,9 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { listRules } from "../../../core/rules/index.ts";
 import type { ApiVersionsBody } from "../../../live/client/index.ts";
-import { type CheckSeries, type CheckStep, describeCheck, type KafkaBehaviour } from "../check.ts";
 import { DURABILITY_CHECKS } from "../durability/checks.ts";
-import { FIRST_FAIR_SUITE } from "../plan.ts";
+import { type CheckSeries, type CheckStep, describeCheck, type KafkaBehaviour } from "../model/check.ts";
+import { FIRST_FAIR_SUITE } from "../model/plan.ts";
 import { STAYS_UP } from "../process/crash.ts";
 import { ACCESS } from "./access.ts";
 import { ADMIN } from "./admin.ts";

@@ -8,7 +8,7 @@ import type {
   ResponseTo,
   Rows,
   SeriesState,
-} from "../check.ts";
+} from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { findFetched } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

@@ -1,7 +1,7 @@
 import { message } from "../../../core/messages/index.ts";
 import { encodeBatch, type NewBatch } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
-import type { Body, RequestTo, SeriesState } from "../check.ts";
+import type { Body, RequestTo, SeriesState } from "../model/check.ts";
 
 /** No topic of a run has this partition. */
 export const NO_PARTITION = 9999;

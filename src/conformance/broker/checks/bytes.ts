@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
 import { type ApiVersionsBody, commonVersions } from "../../../live/client/index.ts";
-import type { CheckSeries, CheckStep } from "../check.ts";
+import type { CheckSeries, CheckStep } from "../model/check.ts";
 import { sendFrames } from "./connections.ts";
 import { REALISTIC } from "./realistic.ts";
 

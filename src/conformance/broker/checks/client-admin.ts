@@ -7,7 +7,7 @@ import type {
   ResponseTo,
   Rows,
   SeriesState,
-} from "../check.ts";
+} from "../model/check.ts";
 import { ANY, OPERATION, PATTERN, PERMISSION } from "./acl-values.ts";
 import * as to from "./bodies.ts";
 import { exemptMissingAuthorizer, hasNoError, selectOwn } from "./responses.ts";

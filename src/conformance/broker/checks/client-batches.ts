@@ -1,7 +1,7 @@
 import { errorCodes } from "../../../core/messages/index.ts";
 import { BATCH, encodeMessageSet, type NewMessageSet } from "../../../core/records/index.ts";
 import { crc32c, encodeUtf8 } from "../../../core/wire/index.ts";
-import type { BrokerCheck, CheckSeries, SeriesState } from "../check.ts";
+import type { BrokerCheck, CheckSeries, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 // franz-go 1.22.3, librdkafka 2.16.1, sarama 1.62.0 and kafkajs 2.2.4 sent these batches through their adapters.
 import WRITTEN from "./client-batches.json" with { type: "json" };

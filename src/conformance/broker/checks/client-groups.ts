@@ -1,5 +1,5 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { Body, BrokerCheck, CheckSeries, RequestTo, SeriesState, StepVersions } from "../check.ts";
+import type { Body, BrokerCheck, CheckSeries, RequestTo, SeriesState, StepVersions } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import {
   CONSUMER_SESSION_MS,

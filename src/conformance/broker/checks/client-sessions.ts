@@ -1,5 +1,5 @@
 import { SOFTWARE } from "../../../live/client/index.ts";
-import type { BrokerCheck, CheckSeries, RequestTo, ResponseTo, SeriesState } from "../check.ts";
+import type { BrokerCheck, CheckSeries, RequestTo, ResponseTo, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { exemptEvictedSession, keepPartition, keepSession, requireSession } from "./responses.ts";
 import { ADD_PARTITIONS, listValidTopics, produceToAll, secondOf } from "./several.ts";

@@ -1,4 +1,4 @@
-import type { MakeFrames, OwnConnection } from "../check.ts";
+import type { MakeFrames, OwnConnection } from "../model/check.ts";
 
 /** Only starts something. The step doesn't wait for the response, and isn't a check. */
 export const IN_BACKGROUND: OwnConnection = { kind: "background" };

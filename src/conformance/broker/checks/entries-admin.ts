@@ -7,7 +7,7 @@ import type {
   ResponseTo,
   Rows,
   SeriesState,
-} from "../check.ts";
+} from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { keepChange, requireChange } from "./responses.ts";
 import { ADD_PARTITIONS, listOffsetsOfAll, listTopicNames, listTopics, produceToAll } from "./several.ts";

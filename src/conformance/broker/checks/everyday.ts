@@ -1,4 +1,4 @@
-import type { Body, BrokerCheck, CheckSeries, RequestTo, ResponseTo, Rows, SeriesState } from "../check.ts";
+import type { Body, BrokerCheck, CheckSeries, RequestTo, ResponseTo, Rows, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { exemptEvictedSession, hasNoError, keepSession, requireSession } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

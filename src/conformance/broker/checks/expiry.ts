@@ -1,5 +1,5 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { Body, BrokerCheck, CheckSeries, RequestTo, SeriesState } from "../check.ts";
+import type { Body, BrokerCheck, CheckSeries, RequestTo, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { AWAITED } from "./connections.ts";
 import {

@@ -1,5 +1,5 @@
-import type { BrokerCheck, CheckAction, CheckSeries, RequestTo, SeriesState } from "../check.ts";
-import { HAS_WAITED } from "../judge.ts";
+import type { BrokerCheck, CheckAction, CheckSeries, RequestTo, SeriesState } from "../model/check.ts";
+import { HAS_WAITED } from "../results/judge.ts";
 import * as to from "./bodies.ts";
 import { exemptEvictedSession, hasNoError, keepSession, keepTime, requireSession } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

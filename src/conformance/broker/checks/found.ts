@@ -1,4 +1,4 @@
-import type { BrokerCheck, CheckSeries, RequestTo, SeriesState } from "../check.ts";
+import type { BrokerCheck, CheckSeries, RequestTo, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { countGenerations, hasNoError, isFinalForProducer } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

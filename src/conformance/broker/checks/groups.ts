@@ -1,4 +1,4 @@
-import type { BrokerCheck, CheckSeries } from "../check.ts";
+import type { BrokerCheck, CheckSeries } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { countGenerations } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

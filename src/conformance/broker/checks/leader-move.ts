@@ -1,5 +1,5 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { Body, BrokerCheck, CheckSeries, ResponseTo, Rows, SeriesState } from "../check.ts";
+import type { Body, BrokerCheck, CheckSeries, ResponseTo, Rows, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { findFetched, hasNoError, requireLeaderEpochs, SERVED_ANYWHERE } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

@@ -1,6 +1,6 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { Body, BrokerCheck, CheckSeries, CheckSubject, Rows, SeriesState } from "../check.ts";
-import { errorCodesIn } from "../observe.ts";
+import type { Body, BrokerCheck, CheckSeries, CheckSubject, Rows, SeriesState } from "../model/check.ts";
+import { errorCodesIn } from "../model/observe.ts";
 import * as to from "./bodies.ts";
 import { hasError, hasNoError, requireLeaderEpochs, SERVED_ANYWHERE } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

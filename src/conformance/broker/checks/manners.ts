@@ -1,6 +1,15 @@
 import { apiKeys } from "../../../core/messages/index.ts";
 import { SOFTWARE } from "../../../live/client/index.ts";
-import type { Body, BrokerCheck, CheckAction, CheckSeries, MakeFrame, MakeFrames, ResponseTo, Rows } from "../check.ts";
+import type {
+  Body,
+  BrokerCheck,
+  CheckAction,
+  CheckSeries,
+  MakeFrame,
+  MakeFrames,
+  ResponseTo,
+  Rows,
+} from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { sendFrames } from "./connections.ts";
 import { REALISTIC } from "./realistic.ts";

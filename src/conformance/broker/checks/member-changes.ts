@@ -1,5 +1,5 @@
 import { message } from "../../../core/messages/index.ts";
-import type { BrokerCheck, CheckSeries, RequestTo, ResponseTo, Rows, SeriesState } from "../check.ts";
+import type { BrokerCheck, CheckSeries, RequestTo, ResponseTo, Rows, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { AWAITED, IN_BACKGROUND, sendFrames } from "./connections.ts";
 import { countGenerations, hasAssignment, hasNoError, keepSecondMember } from "./responses.ts";

@@ -1,4 +1,4 @@
-import type { Body, BrokerCheck, CheckSeries, ResponseTo, Rows, SeriesState } from "../check.ts";
+import type { Body, BrokerCheck, CheckSeries, ResponseTo, Rows, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { countGenerations, keepSecondMember } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

@@ -1,4 +1,4 @@
-import type { Body, BrokerCheck, CheckSeries, RequestTo, ResponseTo, SeriesState } from "../check.ts";
+import type { Body, BrokerCheck, CheckSeries, RequestTo, ResponseTo, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { findFetched, hasNoError, isFinalForProducer, keepProducer } from "./responses.ts";
 import { listNeighbours } from "./several.ts";

@@ -1,4 +1,4 @@
-import type { BrokerCheck, CheckAction, CheckSeries, ResponseTo } from "../check.ts";
+import type { BrokerCheck, CheckAction, CheckSeries, ResponseTo } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { hasNoError, hasSetting, keepChange, requireChange } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

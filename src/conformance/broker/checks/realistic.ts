@@ -2,7 +2,7 @@ import type { ApiName } from "../../../core/messages/index.ts";
 import { encodeMessageSet } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
 import { SOFTWARE } from "../../../live/client/index.ts";
-import type { RequestTo, SeriesState } from "../check.ts";
+import type { RequestTo, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { timeoutMs } from "./bodies.ts";
 

@@ -1,7 +1,7 @@
 import { COMPRESSION_TYPES, type CompressionType } from "../../../core/compression/index.ts";
 import { encodeBatch } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
-import type { BrokerCheck, CheckSeries, SeriesState } from "../check.ts";
+import type { BrokerCheck, CheckSeries, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 
 const REPEATED_WORDS = ["first ".repeat(10), "second ".repeat(10)];

@@ -1,8 +1,8 @@
 /** How the steps of several series read a response. @module */
 
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { Body, CheckStep, ResponseTo, Rows, SeriesState } from "../check.ts";
-import { errorCodesIn } from "../observe.ts";
+import type { Body, CheckStep, ResponseTo, Rows, SeriesState } from "../model/check.ts";
+import { errorCodesIn } from "../model/observe.ts";
 
 type MemberResponse = ResponseTo<"ConsumerGroupHeartbeat">;
 type FindExemption = NonNullable<CheckStep["findExemption"]>;

@@ -1,6 +1,6 @@
 /** Builds requests with several entries, of which the one in the middle is bad. @module */
 
-import type { Body, BrokerCheck, RequestTo, SeriesState } from "../check.ts";
+import type { Body, BrokerCheck, RequestTo, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { hasNoError } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

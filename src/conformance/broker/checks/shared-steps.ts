@@ -1,5 +1,5 @@
 // biome-ignore-all format: a table of checks
-import type { BrokerCheck } from "../check.ts";
+import type { BrokerCheck } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { IN_BACKGROUND } from "./connections.ts";
 import {

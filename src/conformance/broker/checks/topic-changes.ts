@@ -1,5 +1,5 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { BrokerCheck, CheckAction, CheckSeries, ResponseTo, SeriesState } from "../check.ts";
+import type { BrokerCheck, CheckAction, CheckSeries, ResponseTo, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { hasError, selectOwn } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

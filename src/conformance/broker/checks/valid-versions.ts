@@ -1,5 +1,5 @@
 import type { ApiName } from "../../../core/messages/index.ts";
-import type { BrokerCheck, CheckSeries, CheckStep, SeriesState } from "../check.ts";
+import type { BrokerCheck, CheckSeries, CheckStep, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { REALISTIC } from "./realistic.ts";
 import { exemptMissingAuthorizer, hasNoError, keepChange, requireChange } from "./responses.ts";

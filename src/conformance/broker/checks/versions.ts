@@ -1,4 +1,4 @@
-import type { Body, BrokerCheck, CheckSeries, SeriesState } from "../check.ts";
+import type { Body, BrokerCheck, CheckSeries, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { keepGeneration } from "./responses.ts";
 import * as shared from "./shared-steps.ts";

@@ -1,5 +1,5 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import type { Body, BrokerCheck, CheckSeries, ResponseTo, SeriesState } from "../check.ts";
+import type { Body, BrokerCheck, CheckSeries, ResponseTo, SeriesState } from "../model/check.ts";
 import * as to from "./bodies.ts";
 import { AWAITED, IN_BACKGROUND, sendFrames } from "./connections.ts";
 import { CONSUMER_SESSION_MS, exemptError, exemptLateHeartbeat, hasNoError } from "./responses.ts";

@@ -1,4 +1,4 @@
-import type { Body, CheckSeries, CheckStep } from "../check.ts";
+import type { Body, CheckSeries, CheckStep } from "../model/check.ts";
 
 /**
  * Changes a series for a broker without CreatePartitions: its topic has all partitions from the start.

@@ -1,4 +1,4 @@
-import type { KafkaBehaviour } from "../check.ts";
+import type { KafkaBehaviour } from "../model/check.ts";
 import type { StopSignal } from "../process/managed-broker.ts";
 import type { DurabilityPlan, DurabilityScript, DurabilityStep } from "./steps.ts";
 

@@ -1,13 +1,13 @@
 import { KwireError } from "../../../core/error/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
 import { readPartition } from "../../../core/records/index.ts";
-import type { Body } from "../check.ts";
-import { isFlexible } from "../request-frame.ts";
-import { findPartition } from "../uses/fetcher.ts";
-import { type BrokerNode, type CallResult, ImitatedClient } from "../uses/imitated-client.ts";
-import { BEFORE_TRANSACTION_V2 } from "../uses/produce.ts";
-import type { WireProfile } from "../uses/profile.ts";
-import type { UseStage } from "../uses/stage.ts";
+import { findPartition } from "../imitation/fetcher.ts";
+import { type BrokerNode, type CallResult, ImitatedClient } from "../imitation/imitated-client.ts";
+import { BEFORE_TRANSACTION_V2 } from "../imitation/produce.ts";
+import type { WireProfile } from "../imitation/profile.ts";
+import type { UseStage } from "../imitation/stage.ts";
+import type { Body } from "../model/check.ts";
+import { isFlexible } from "../model/request-frame.ts";
 
 /** A partition on the broker. */
 export interface PartitionAddress {

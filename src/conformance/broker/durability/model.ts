@@ -1,6 +1,6 @@
 /** The model that judges all durability checks. It knows what the broker has confirmed, and what that obliges it to return. @module */
 
-import { DurabilityFault, type FaultFacts, LOST, REUSED_OFFSET } from "./fault.ts";
+import { DurabilityFault, type FaultFacts, LOST, REUSED_OFFSET } from "../results/durability-fault.ts";
 import type { WrittenContent } from "./records.ts";
 
 /** A transaction. If a commit fails, its result is unknown until a reader sees it. */

@@ -2,12 +2,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { hasTrait } from "../../../core/error-traits/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { capital } from "../../../core/text/index.ts";
-import { findObstacleSymptom } from "../causes/symptom.ts";
-import { MISSING_TOPIC_ERRORS } from "../error-names.ts";
-import type { RunContext } from "../run-context.ts";
-import { PAUSE_MS, startWait, type UseClock } from "../uses/clock.ts";
-import { UseProblem } from "../uses/problem.ts";
-import { DurabilityFault, type FaultFacts, LOST } from "./fault.ts";
+import { PAUSE_MS, startWait, type UseClock } from "../imitation/clock.ts";
+import { UseProblem } from "../imitation/problem.ts";
+import { MISSING_TOPIC_ERRORS } from "../model/error-names.ts";
+import type { RunContext } from "../preparation/run-context.ts";
+import { DurabilityFault, type FaultFacts, LOST } from "../results/durability-fault.ts";
+import { findObstacleSymptom } from "../results/symptom.ts";
 
 /** How long a fault must last, in multiples of `--timeout`. A coordinator that loads or writes markers gets longer. */
 const WAITS = { usual: 1, long: 3, inCluster: 1 };

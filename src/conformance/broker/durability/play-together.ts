@@ -2,10 +2,10 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../../core/error/index.ts";
-import type { CheckOutcome } from "../judge.ts";
 import { type BrokerCrash, describeCrash, describeEnding, isFamiliar, nameSuspects } from "../process/crash.ts";
 import { PROCESS_TIMEOUTS, type StopSignal } from "../process/managed-broker.ts";
-import { type FaultFacts, IGNORES_SIGTERM } from "./fault.ts";
+import { type FaultFacts, IGNORES_SIGTERM } from "../results/durability-fault.ts";
+import type { CheckOutcome } from "../results/judge.ts";
 import { type CastPlan, DurabilityPlay } from "./play.ts";
 import { ProducerIds } from "./producer-ids.ts";
 import type { DurabilityContext } from "./scene.ts";

@@ -1,4 +1,4 @@
-import { DurabilityFault } from "./fault.ts";
+import { DurabilityFault } from "../results/durability-fault.ts";
 
 /** Remembers the producer IDs of all checks, because a broker can give one check's ID to another. */
 export class ProducerIds {

@@ -1,8 +1,8 @@
 /** The steps that ask the broker for its data, and let the model judge it. @module */
 
 import { errorCodes } from "../../../core/messages/index.ts";
+import { DurabilityFault, REUSED_OFFSET } from "../results/durability-fault.ts";
 import type { DurabilityClient, FetchWish } from "./client.ts";
-import { DurabilityFault, REUSED_OFFSET } from "./fault.ts";
 import { findErrorCodeOf } from "./patience.ts";
 import { findChangedField } from "./records.ts";
 import type { Scene, ScenePartition } from "./scene.ts";

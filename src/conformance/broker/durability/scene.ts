@@ -1,8 +1,8 @@
-import { createTraces, type Traces } from "../clean-up.ts";
-import type { RunContext } from "../run-context.ts";
-import type { WireProfile } from "../uses/profile.ts";
-import type { UseStage } from "../uses/stage.ts";
-import type { TurnQueue } from "../uses/turn-queue.ts";
+import type { WireProfile } from "../imitation/profile.ts";
+import type { UseStage } from "../imitation/stage.ts";
+import type { TurnQueue } from "../imitation/turn-queue.ts";
+import { createTraces, type Traces } from "../preparation/clean-up.ts";
+import type { RunContext } from "../preparation/run-context.ts";
 import { DurabilityClient, type PartitionAddress } from "./client.ts";
 import type { LogModel, ModelRecord } from "./model.ts";
 import type { FaultPatience } from "./patience.ts";

@@ -1,9 +1,9 @@
 import { type ApiName, errorCodes } from "../../../core/messages/index.ts";
 import { encodeBatch } from "../../../core/records/index.ts";
-import type { Body } from "../check.ts";
-import { UseProblem } from "../uses/problem.ts";
+import { UseProblem } from "../imitation/problem.ts";
+import type { Body } from "../model/check.ts";
+import { DurabilityFault } from "../results/durability-fault.ts";
 import type { DurabilityClient } from "./client.ts";
-import { DurabilityFault } from "./fault.ts";
 import type { LogModel, ModelCommit, ModelRecord, ModelTransaction } from "./model.ts";
 import { findErrorCodeOf } from "./patience.ts";
 import { makeContent } from "./records.ts";

@@ -6,8 +6,8 @@ import { type BrokerTarget, openChannel, outgoingOf, SOFTWARE } from "../../../l
 import { ConnectError, connect } from "../../../live/net/index.ts";
 import { describeSurvivors, IS_WINDOWS, type ProcessGroup, startGroup } from "../../../live/process/index.ts";
 import { drainPipes, OutputTail } from "../../shared/index.ts";
-import { exchange } from "../exchange.ts";
-import { requestFrame } from "../request-frame.ts";
+import { exchange } from "../connections/exchange.ts";
+import { requestFrame } from "../model/request-frame.ts";
 import {
   type BrokerEnding,
   BrokerStartError,

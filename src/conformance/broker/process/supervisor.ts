@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../../core/error/index.ts";
-import type { Links } from "../links.ts";
+import type { Links } from "../connections/links.ts";
 import type { BrokerCrash } from "./crash.ts";
 import { BrokerStartError, type FailedRestart, type ManagedBroker, type StopSignal } from "./managed-broker.ts";
 

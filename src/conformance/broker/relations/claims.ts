@@ -1,6 +1,6 @@
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
-import { type ByteFinder, createByteFinder } from "../byte-finder.ts";
-import type { Observation } from "../observe.ts";
+import { type ByteFinder, createByteFinder } from "../model/byte-finder.ts";
+import type { Observation } from "../model/observe.ts";
 import { MessageField } from "./field.ts";
 import type { ValueSightings, ValueSubject } from "./sightings.ts";
 

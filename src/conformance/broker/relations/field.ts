@@ -1,6 +1,6 @@
 import { joinPath } from "../../../core/trace/index.ts";
-import type { Body } from "../check.ts";
-import { formatWithHash } from "../observe.ts";
+import type { Body } from "../model/check.ts";
+import { formatWithHash } from "../model/observe.ts";
 
 /** A value of a message, with its path. The value is undefined if the version lacks the field. */
 export class MessageField {

@@ -1,5 +1,5 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import { FIRST_PERSISTENT_SUITE } from "../plan.ts";
+import { FIRST_PERSISTENT_SUITE } from "../model/plan.ts";
 import { AT_LEAST, AT_MOST, type Claims, type Relation } from "./claims.ts";
 import { MessageField } from "./field.ts";
 

@@ -1,4 +1,4 @@
-import { FIRST_FAIR_SUITE } from "../plan.ts";
+import { FIRST_FAIR_SUITE } from "../model/plan.ts";
 import type { Claims, Relation, ValueComparison } from "./claims.ts";
 import type { MessageField } from "./field.ts";
 import type { ValueSubject } from "./sightings.ts";

@@ -1,5 +1,5 @@
 import { type RecordValue, readBatches } from "../../../core/records/index.ts";
-import { formatHeaders } from "../observe.ts";
+import { formatHeaders } from "../model/observe.ts";
 import { AT_LEAST, type Claims, type Relation } from "./claims.ts";
 import type { MessageField } from "./field.ts";
 import type { ValueSubject } from "./sightings.ts";

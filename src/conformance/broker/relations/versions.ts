@@ -1,4 +1,4 @@
-import { errorCodesIn, type Observation } from "../observe.ts";
+import { errorCodesIn, type Observation } from "../model/observe.ts";
 import type { Claims, Relation } from "./claims.ts";
 import { MessageField } from "./field.ts";
 

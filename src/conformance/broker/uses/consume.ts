@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Body } from "../check.ts";
-import { isOver, PAUSE_MS, startWait } from "./clock.ts";
-import { findPartition, ImitatedFetcher } from "./fetcher.ts";
+import { isOver, PAUSE_MS, startWait } from "../imitation/clock.ts";
+import { findPartition, ImitatedFetcher } from "../imitation/fetcher.ts";
+import type { ImitatedClient } from "../imitation/imitated-client.ts";
+import { UseProblem } from "../imitation/problem.ts";
+import type { UseTopic } from "../imitation/stage.ts";
+import type { Body } from "../model/check.ts";
 import { ImitatedMember, type Membership } from "./group-member.ts";
-import type { ImitatedClient } from "./imitated-client.ts";
-import { UseProblem } from "./problem.ts";
-import type { UseTopic } from "./stage.ts";
 
 /** A partition gets these before a member fetches it for the first and for the second time. */
 const ROUNDS: readonly (readonly string[])[] = [["0", "1", "2"], ["3"]];

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { type ApiName, errorCodes } from "../../../core/messages/index.ts";
-import type { Body } from "../check.ts";
-import { isOver, PAUSE_MS } from "./clock.ts";
-import type { CallResult, ImitatedClient } from "./imitated-client.ts";
+import { isOver, PAUSE_MS } from "../imitation/clock.ts";
+import type { CallResult, ImitatedClient } from "../imitation/imitated-client.ts";
+import { blame, UseProblem } from "../imitation/problem.ts";
+import type { Body } from "../model/check.ts";
 import { readAssignedPartitions, readSubscribedTopics, writeMemberBytes } from "./member-bytes.ts";
-import { blame, UseProblem } from "./problem.ts";
 
 /** What a member got in one generation. */
 export interface Membership {

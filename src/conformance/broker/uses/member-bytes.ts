@@ -1,8 +1,8 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { decode } from "../../../core/codec/index.ts";
 import { encodeUtf8, fromHex, Writer } from "../../../core/wire/index.ts";
-import type { Body } from "../check.ts";
-import type { MemberBytes } from "./profile.ts";
+import type { MemberBytes } from "../imitation/profile.ts";
+import type { Body } from "../model/check.ts";
 
 const VERSION_SIZE = 2;
 /** One topic with 1,000 partitions takes about 4 KiB. */

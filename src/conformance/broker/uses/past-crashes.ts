@@ -1,6 +1,6 @@
-import type { CheckResult } from "../judge.ts";
+import type { RunContext } from "../preparation/run-context.ts";
 import { describeCrash, isFamiliar } from "../process/crash.ts";
-import type { RunContext } from "../run-context.ts";
+import type { CheckResult } from "../results/judge.ts";
 import { type PlayedUses, type PlayOptions, playUses } from "./play-uses.ts";
 import type { UseCheck } from "./uses.ts";
 

@@ -1,14 +1,14 @@
 import { KwireError } from "../../../core/error/index.ts";
 import { encodeBatch } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
-import type { Body } from "../check.ts";
-import { type Cluster, isCold, PreparationError } from "../cluster.ts";
-import type { Links } from "../links.ts";
-import { errorCodesIn } from "../observe.ts";
-import { isOver, type UseClock } from "./clock.ts";
-import { UseProblem } from "./problem.ts";
-import type { PreparedTopic, UsePreparation } from "./stage.ts";
-import { TurnQueue } from "./turn-queue.ts";
+import { type Cluster, isCold, PreparationError } from "../connections/cluster.ts";
+import type { Links } from "../connections/links.ts";
+import { isOver, type UseClock } from "../imitation/clock.ts";
+import { UseProblem } from "../imitation/problem.ts";
+import type { PreparedTopic, UsePreparation } from "../imitation/stage.ts";
+import { TurnQueue } from "../imitation/turn-queue.ts";
+import type { Body } from "../model/check.ts";
+import { errorCodesIn } from "../model/observe.ts";
 
 /** Record batches came with Produce v3, and v13 needs topic IDs. */
 const PLAIN_PRODUCE = { lowest: 3, highest: 12 };

@@ -1,4 +1,4 @@
-import type { ImitatedClient } from "./imitated-client.ts";
+import type { ImitatedClient } from "../imitation/imitated-client.ts";
 
 const PARTITION_COUNT = 2;
 

@@ -1,10 +1,10 @@
 import type { ApiName } from "../../../core/messages/index.ts";
+import type { ImitatedClient } from "../imitation/imitated-client.ts";
+import { commitTransaction, produce, writeIdempotently } from "../imitation/produce.ts";
+import type { WireProfile } from "../imitation/profile.ts";
+import { CLIENT_PROFILES } from "../imitation/profiles.ts";
+import type { UseTopic } from "../imitation/stage.ts";
 import { readInGroup } from "./consume.ts";
-import type { ImitatedClient } from "./imitated-client.ts";
-import { commitTransaction, produce, writeIdempotently } from "./produce.ts";
-import type { WireProfile } from "./profile.ts";
-import { CLIENT_PROFILES } from "./profiles.ts";
-import type { UseTopic } from "./stage.ts";
 import { createAndDescribe } from "./topics.ts";
 
 /** Something that applications do with a client. One script plays it for every client. */

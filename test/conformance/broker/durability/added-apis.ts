@@ -1,5 +1,5 @@
 // The APIs that the stored broker has, and the scripted cluster lacks.
-import type { Body } from "../../../../src/conformance/broker/check.ts";
+import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import { fitToVersion } from "../../../../src/conformance/cluster/bodies.ts";
 import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
 import { errorCodes } from "../../../../src/core/messages/index.ts";

@@ -1,6 +1,6 @@
 // What a broker may do just after a restart, as one node and as two.
 import { describe, expect, test } from "vitest";
-import type { Body } from "../../../../src/conformance/broker/check.ts";
+import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { editResponses, type RoughFault } from "../rough-broker.ts";
 import { StoredBroker } from "./stored-broker.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { listCauses } from "../../../../src/conformance/broker/causes/causes.ts";
-import { type FaultFacts, LOST } from "../../../../src/conformance/broker/durability/fault.ts";
-import type { CheckResult } from "../../../../src/conformance/broker/judge.ts";
 import type { StopSignal } from "../../../../src/conformance/broker/process/managed-broker.ts";
+import { type FaultFacts, LOST } from "../../../../src/conformance/broker/results/durability-fault.ts";
+import type { CheckResult } from "../../../../src/conformance/broker/results/judge.ts";
 
 function failAfter(signal: StopSignal, id: string, facts: Omit<FaultFacts, "found" | "expected">): CheckResult {
   const story = { ...facts, found: "", expected: "", steps: [], signals: [signal], topics: {}, client: "Java" };

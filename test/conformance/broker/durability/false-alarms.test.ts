@@ -1,8 +1,8 @@
 // Kafka's own delays, and bugs that have nothing to do with restarts, aren't faults of durability.
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
-import type { Body } from "../../../../src/conformance/broker/check.ts";
 import { DURABILITY_CHECKS } from "../../../../src/conformance/broker/index.ts";
+import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { editRequests, editResponses, type RoughFault } from "../rough-broker.ts";

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { DurabilityFault } from "../../../../src/conformance/broker/durability/fault.ts";
 import {
   LogModel,
   type ModelCommit,
   type ModelRecord,
   type ModelTransaction,
 } from "../../../../src/conformance/broker/durability/model.ts";
+import { DurabilityFault } from "../../../../src/conformance/broker/results/durability-fault.ts";
 
 type State = ModelTransaction["state"];
 

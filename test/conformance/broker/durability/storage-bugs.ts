@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Body } from "../../../../src/conformance/broker/check.ts";
+import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import type { ScriptedLog } from "../../../../src/conformance/cluster/index.ts";
 import { groupsOf, sumOf } from "../../../../src/core/collections/index.ts";
 import { errorCodes, newTopicId } from "../../../../src/core/messages/index.ts";

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
+import { Links } from "../../../../src/conformance/broker/connections/links.ts";
 import { recordedExpectations, runConformance } from "../../../../src/conformance/broker/index.ts";
-import { Links } from "../../../../src/conformance/broker/links.ts";
 import { compilePatterns } from "../../../../src/conformance/shared/index.ts";
 import { requests } from "../../../../src/core/messages/index.ts";
 import { targetOf } from "../../../../src/live/client/index.ts";

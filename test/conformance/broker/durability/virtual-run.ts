@@ -1,14 +1,14 @@
 // Runs checks on the stored broker as if kwire had started it, without processes, sockets or waiting.
 import { vi } from "vitest";
 import { listCauses } from "../../../../src/conformance/broker/causes/causes.ts";
+import { Links } from "../../../../src/conformance/broker/connections/links.ts";
 import { recordedExpectations, runConformance } from "../../../../src/conformance/broker/index.ts";
-import { Links } from "../../../../src/conformance/broker/links.ts";
 import type {
   BrokerEnding,
   ManagedBroker,
   StopSignal,
 } from "../../../../src/conformance/broker/process/managed-broker.ts";
-import type { RunOptions } from "../../../../src/conformance/broker/run.ts";
+import type { RunOptions } from "../../../../src/conformance/broker/run/run.ts";
 import { compilePatterns } from "../../../../src/conformance/shared/index.ts";
 import { type Channel, targetOf } from "../../../../src/live/client/index.ts";
 import { inVirtualTime } from "../../cluster/virtual-time.ts";

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import type { CheckSeries, CheckStep, MakeFrame } from "../../../../src/conformance/broker/check.ts";
+import type { CheckSeries, CheckStep, MakeFrame } from "../../../../src/conformance/broker/model/check.ts";
 import { readBatches } from "../../../../src/core/records/index.ts";
 import { LATER_STATES, listResponses, STATE, STATES } from "./situations.ts";
 

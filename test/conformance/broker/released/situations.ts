@@ -1,5 +1,5 @@
 // States and responses that tell the functions of the steps apart. If you change them, all fingerprints change.
-import type { Body, SeriesState } from "../../../../src/conformance/broker/check.ts";
+import type { Body, SeriesState } from "../../../../src/conformance/broker/model/check.ts";
 import type { ApiName } from "../../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../../src/core/records/index.ts";
 

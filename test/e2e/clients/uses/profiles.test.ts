@@ -1,7 +1,7 @@
 // Proves the profiles: each pinned library sends what kwire's imitation of it sends, and stops where its profile says.
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { Links } from "../../../../src/conformance/broker/links.ts";
-import { CLIENT_PROFILES } from "../../../../src/conformance/broker/uses/profiles.ts";
+import { Links } from "../../../../src/conformance/broker/connections/links.ts";
+import { CLIENT_PROFILES } from "../../../../src/conformance/broker/imitation/profiles.ts";
 import { USE_CHECKS } from "../../../../src/conformance/broker/uses/uses.ts";
 import type { DecodedFrame } from "../../../../src/core/protocol/index.ts";
 import { BATCH } from "../../../../src/core/records/index.ts";

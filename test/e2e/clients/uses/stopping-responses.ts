@@ -1,5 +1,5 @@
-import type { Body } from "../../../../src/conformance/broker/check.ts";
-import type { StoppingResponse } from "../../../../src/conformance/broker/uses/profile.ts";
+import type { StoppingResponse } from "../../../../src/conformance/broker/imitation/profile.ts";
+import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import type { DecodedFrame } from "../../../../src/core/protocol/index.ts";
 import { BATCH } from "../../../../src/core/records/index.ts";
 import { changeField } from "./change-field.ts";

@@ -1,5 +1,5 @@
 import { connect } from "node:net";
-import type { Body } from "../../../../src/conformance/broker/check.ts";
+import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
 import { type DecodedFrame, decodeFrame, decodeRequest, encodeFrame } from "../../../../src/core/protocol/index.ts";
 import { readFrames } from "../../../conformance/broker/editing-proxy.ts";

@@ -1,0 +1,43 @@
+import type { Links } from "../connections/links.ts";
+import { AnsweredRequests } from "./answered-requests.ts";
+import type { UseClock } from "./clock.ts";
+import { ClusterGuard } from "./cluster-guard.ts";
+import type { UseProblem } from "./problem.ts";
+
+/** What an imitated client needs of its run. */
+export interface UseStage {
+  /** It only opens connections, and has the advertised versions. */
+  links: Links;
+  clock: UseClock;
+  guard: ClusterGuard;
+  /** Collects the requests that explain a failed use. */
+  answered?: AnsweredRequests;
+}
+
+/** Gives a use its topic and the records to read, so that no use depends on another. Its methods throw `UseProblem`. */
+export interface UsePreparation {
+  createTopic(name: string, partitionCount: number, onCreated: () => void): Promise<PreparedTopic>;
+  /** Appends a record for each value to a partition, within the time of the use. */
+  append(name: string, index: number, values: readonly string[], clock: UseClock): Promise<void>;
+}
+
+/** What is known of a use's topic. */
+export interface PreparedTopic {
+  /** How many partitions the broker has agreed to. It chooses the number for a topic that it auto-creates. */
+  partitionCount?: number;
+  /** Why CreateTopics has failed. The broker may still auto-create the topic. */
+  failure?: UseProblem;
+  /** Whether Metadata lists the topic despite that failure, which then can't explain a missing topic. */
+  isListed?: boolean;
+}
+
+/** What a script can do with its topic, apart from the requests of its clients. */
+export interface UseTopic extends PreparedTopic {
+  append(index: number, values: readonly string[]): Promise<void>;
+  onCreated(): void;
+}
+
+/** Makes the stage for some clients. To give one of them its own time, copy the stage with another clock. */
+export function createStage(links: Links, clock: UseClock): Required<UseStage> {
+  return { links, clock, guard: new ClusterGuard(links), answered: new AnsweredRequests() };
+}

@@ -1,0 +1,35 @@
+import type { KwireError } from "../../../core/error/index.ts";
+import type { ApiName } from "../../../core/messages/index.ts";
+import type { Cluster } from "../connections/cluster.ts";
+import type { Links } from "../connections/links.ts";
+import type { Expectations } from "../model/expectations.ts";
+import type { Supervisor } from "../process/supervisor.ts";
+import type { RunRelations } from "../relations/run-relations.ts";
+import type { CheckOutcome } from "../results/judge.ts";
+
+/** What the series of a run share. */
+export interface RunContext {
+  links: Links;
+  cluster: Cluster;
+  relations: RunRelations;
+  expectations: Expectations;
+  suite: number;
+  /** How many versions to go below the highest. */
+  versionsBack: number;
+  /** For each API, the checks that got no response. */
+  silences: Map<ApiName, string[]>;
+  /** The result of the checks that need a topic, if none can be created. */
+  noTopics?: CheckOutcome | undefined;
+  /** The versions of CreateTopics that last gave a topic. */
+  creatingVersions?: readonly number[];
+  /** A check in which a member got into its group without asking for an ID first. */
+  directJoin?: string;
+  /** Whether several series are sending requests at once. */
+  isOverlapping?: boolean;
+  /** Is set if kwire runs the broker. */
+  supervisor?: Supervisor;
+  /** Why the broker seems to be gone. Unless the supervisor restarts it, that ends the run. */
+  suspectedDeath?: KwireError | undefined;
+  /** Why the run can't go on. */
+  death?: KwireError | undefined;
+}

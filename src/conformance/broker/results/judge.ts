@@ -1,0 +1,227 @@
+import { groupsOf } from "../../../core/collections/index.ts";
+import type { DecodedFrame } from "../../../core/protocol/index.ts";
+import type { MistakeEvidence } from "../../shared/index.ts";
+import type { BrokerReply, ReplyFault } from "../connections/exchange.ts";
+import { type ByteFinder, createByteFinder } from "../model/byte-finder.ts";
+import type { CheckStep, KafkaBehaviour, Rows } from "../model/check.ts";
+import type { KafkaResponse } from "../model/expectations.ts";
+import { type Observation, showRows } from "../model/observe.ts";
+import type { BrokerCrash } from "../process/crash.ts";
+import type { FailedRestart } from "../process/managed-broker.ts";
+import type { Culprit, Relation } from "../relations/claims.ts";
+import type { DurabilityStory } from "./durability-fault.ts";
+import type { UseObstacle } from "./obstacle.ts";
+
+/** The row that says whether a response came. */
+export const OUTCOME = "(outcome)";
+/** Its value if one did. */
+export const RESPONDED = "a response";
+/** Its value if the broker is gone. */
+export const CRASHED = "no broker";
+/** Its value if the broker keeps the connection open, and sends nothing. */
+export const SILENT = "silence";
+/** The row that says whether a Fetch request without enough records took its time. */
+export const HAS_WAITED = "(has waited)";
+/** The row that says whether a client without a login got what it asked for. */
+export const SERVED = "(serves the request)";
+
+const NAME_ROW = /\[\d+\]\.(?:name|topic|topicId|index|partitionIndex)$/;
+
+/** The outcome of a check. */
+export interface CheckResult extends MistakeEvidence {
+  id: string;
+  /** A note never fails a run. Only suite 4 and later have notes. */
+  result: "pass" | "note" | "fail" | "absent" | "skipped";
+  api?: string;
+  version?: number;
+  /** Why it didn't pass. */
+  reason?: string;
+  /** Whether it is skipped on purpose: by you, or because kwire never sends it. */
+  isIntended?: boolean;
+  /** Whether it is skipped because it would change the broker. */
+  needsConsent?: true;
+  /** The failed check that it is skipped for. */
+  blockedBy?: string;
+  failure?: CheckFailure;
+  /** What else is wrong in the same response, once for each field. Older suites only have `failure`. */
+  otherFailures?: readonly CheckFailure[];
+  /** How a durability check has failed. */
+  story?: DurabilityStory;
+  /** The crashes that it fails for, if kwire runs the broker. */
+  crashes?: readonly BrokerCrash[];
+  /** Is set if the broker no longer starts. */
+  failedRestart?: FailedRestart;
+  /** Why it has no topic. */
+  preparation?: FailedPreparation;
+  /** Why a use stops, or is unclear. If kwire's time was up, it has none. */
+  obstacle?: UseObstacle | undefined;
+  /** The request whose response was judged, if kwire can decode it. */
+  request?: DecodedFrame | undefined;
+}
+
+/** A request of kwire's own that went wrong, in the form of a use that it stops. */
+export type FailedPreparation = Pick<
+  CheckResult,
+  "api" | "version" | "request" | "obstacle" | "malformed" | "mistakes"
+>;
+
+/** A result without its ID. */
+export type CheckOutcome = Omit<CheckResult, "id">;
+
+/** Where a check failed. */
+export interface CheckFailure extends Difference {
+  /** The requests in words. */
+  sent: string;
+  rule: KafkaBehaviour;
+  address: string;
+  /** All frames that were sent. */
+  request: Uint8Array;
+  split: number | undefined;
+  response: Uint8Array | undefined;
+  kafka: KafkaResponse | undefined;
+  rows: Rows;
+  /** Whether the request had the same effect as on Kafka, although a field is wrong. */
+  hasDoneItsWork: boolean;
+  /** Whether the later steps of its series have what they need. */
+  canGoOn: boolean;
+  /** Whether the series has started again, and reached its state in another way. */
+  wasBypassed?: boolean;
+  /** How many more records than Kafka's the log has after a Produce request, if kwire asked. */
+  surplusRecords?: number | undefined;
+  /** Whether the step waited in vain for what Kafka does later. */
+  isOverdue?: boolean;
+  step: CheckStep;
+  /** The steps before it that can have changed what it reads. */
+  earlierSteps: readonly EarlierStep[];
+}
+
+/** A step that a series has sent. */
+export interface EarlierStep {
+  name: string;
+  api: CheckStep["api"];
+  /** Its requests in words. */
+  sent: string;
+}
+
+/** Something that is wrong in a reply. */
+export interface Difference extends Pick<ReplyFault, "spareBytes" | "isUnwanted"> {
+  reason: string;
+  field: string | undefined;
+  byteOffset: number | undefined;
+  /** The key of its row. */
+  row: string | undefined;
+  /** The keys of all rows that differ from Kafka's, if the response can be read. */
+  differingRows?: readonly string[];
+  /** Undefined if the response can be read, but has another value. */
+  fault: ReplyFault["kind"] | undefined;
+  /** What the value breaks, if it is held against the run and not against a recording. */
+  relation?: Relation;
+  /** For a crash: whether other checks were running too. */
+  hasOtherSuspects?: boolean;
+  /** Whether the wrong value is null. */
+  isNull?: boolean;
+  culprit?: Culprit | undefined;
+}
+
+/** Which differences matter. */
+export interface RowWeights {
+  /** Whether clients are known to depend on a row. */
+  isHarmful?(row: string): boolean;
+  /** Rows that may have any value. */
+  harmlessRows?: readonly string[] | undefined;
+}
+
+/**
+ * Compares a reply with Kafka's, and returns what is wrong, the most harmful first.
+ * A field may have its value from any release, because releases between them mix both.
+ */
+export function listDifferences(
+  reply: BrokerReply,
+  seen: Observation,
+  expected: readonly Rows[],
+  weights: RowWeights = {},
+): Difference[] {
+  const findByte = createByteFinder(reply.frame);
+  const faults = (reply.fault ? [reply.fault] : (reply.flaws ?? [])).map(
+    ({ kind, field, byteOffset = findByte(field), ...rest }): Difference => ({
+      ...rest,
+      field,
+      byteOffset,
+      row: field,
+      fault: kind,
+    }),
+  );
+  if (reply.fault && reply.fault.kind !== "content") return faults;
+  const values = listWrongValues(findByte, seen, expected, weights);
+  // If Kafka returns an error, it doesn't matter what is wrong with the records.
+  if (values[0] && isErrorRow(values[0].row!)) return [...faults.filter(({ spareBytes }) => spareBytes), ...values];
+  // A batch that doesn't decode has no records to count.
+  const hasBrokenBatch = faults.some(({ fault }) => fault === "content");
+  return [...faults, ...values.filter(({ row }) => !hasBrokenBatch || !row!.endsWith(".records.length"))];
+}
+
+/** Whether a check has run, and found nothing that stops a client. */
+export function hasPassed({ result }: Pick<CheckResult, "result">): boolean {
+  return result === "pass" || result === "note";
+}
+
+/** Whether a row has an error code. */
+export function isErrorRow(row: string): boolean {
+  return /errorCode$/i.test(row);
+}
+
+/** Returns the name of the error in a row's value. */
+export function nameError(value: string): string {
+  return value.replace(/^([A-Z_]+) \(.*/, "$1");
+}
+
+/** Returns the name of a row's field, or of the list whose length it has. */
+export function nameField(row: string): string {
+  const path = row.replace(/\.length$/, "").replaceAll(/\[\d+\]/g, "");
+  return path.slice(path.lastIndexOf(".") + 1);
+}
+
+/** Returns the rows whose values no release has, and then those that are missing. */
+export function listDifferingRows(rows: Rows, expected: readonly Rows[]): string[] {
+  const differing = Object.keys(rows).filter((row) => {
+    const values = listValues(expected, row);
+    return values.length > 0 && !values.includes(rows[row]!);
+  });
+  const missing = Object.keys(expected[0] ?? {}).filter((row) => !(row in rows) && expected.every((one) => row in one));
+  return [...differing, ...missing];
+}
+
+function listValues(expected: readonly Rows[], row: string): string[] {
+  return [...new Set(expected.flatMap((one) => one[row] ?? []))];
+}
+
+function listWrongValues(
+  findByte: ByteFinder,
+  seen: Observation,
+  expected: readonly Rows[],
+  { isHarmful = () => false, harmlessRows = [] }: RowWeights,
+): Difference[] {
+  const differingRows = listDifferingRows(seen.rows, expected);
+  const wrongRows = differingRows.filter((row) => !harmlessRows.includes(row));
+  // A wrong length or error code explains a missing row, and shifts the entries of its list.
+  const shiftedLists = wrongRows.filter((row) => row.endsWith(".length")).map((row) => row.replace(/\.length$/, "["));
+  const present = wrongRows.filter((row) => row in seen.rows && !shiftedLists.some((list) => row.startsWith(list)));
+  // Entries are sorted by their names, so a wrong name pairs them with the wrong ones of Kafka.
+  const wrongName = present.find((row) => NAME_ROW.test(row) && seen.rows[row.replace(NAME_ROW, ".length")] !== "1");
+  const mixedList = wrongName?.replace(NAME_ROW, "[");
+  const comparable = present.filter((row) => row === wrongName || !mixedList || !row.startsWith(mixedList));
+  const worst = comparable.find(isErrorRow) ?? comparable.find(isHarmful) ?? wrongRows[0];
+  if (worst === undefined) return [];
+  // A fact, which is in parentheses, is computed from the fields. An entry with an error may lack its name.
+  const others = comparable.filter((row) => !isErrorRow(worst) || !(row.startsWith("(") || NAME_ROW.test(row)));
+  const shownRows = showRows(seen);
+  const nameFault = (row: string): string => nameField(row) + (isErrorRow(row) ? shownRows[row] : "");
+  return groupsOf([worst, ...others], nameFault).map(([row]) => {
+    const field = seen.paths.get(row);
+    const unit = row.endsWith(".length") ? "a length of " : "";
+    const place = field || row === OUTCOME ? "" : `${row}: `;
+    const got = shownRows[row] ?? "no such field";
+    const reason = `${place}expected ${unit}${listValues(expected, row).join(" or ")}, got ${got}`;
+    return { reason, field, byteOffset: findByte(field), row, differingRows, fault: undefined, isNull: got === "null" };
+  });
+}
