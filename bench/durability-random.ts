@@ -160,7 +160,7 @@ if (!to || !(Number(seconds) > 0) || command.length === 0)
 await loadCodecs();
 const target = targetOf({ to, write: true, timeoutMs: 1000 * Number(values.timeout) });
 await withBroker(command, target, async (broker, signal) => {
-  const links = new Links(target, true);
+  const links = new Links(target, DURABILITY_SUITE);
   await links.start();
   const pulse = new BrokerPulse(links);
   const context = await createContext(links, pulse, broker, signal);

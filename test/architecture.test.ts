@@ -289,6 +289,28 @@ describe("the layers of src/", () => {
   });
 });
 
+describe("the layers of a broker's checks", () => {
+  const FOLDER = "src/conformance/broker/";
+  const rows = readText(`${FOLDER}README.md`).matchAll(/^\| (\d+) \| \[?`([\w-]+)\/`/gm);
+  const levels = new Map(Array.from(rows, ([, level, layer]) => [layer!, Number(level)]));
+  const nameLayer = (file: string): string => file.slice(FOLDER.length).split("/")[0]!;
+  const inside = files.filter((file) => file.startsWith(FOLDER) && file !== `${FOLDER}index.ts`);
+
+  test("its README lists every folder, and no file lies outside them", () => {
+    expect(new Set(inside.map(nameLayer))).toEqual(new Set(levels.keys()));
+  });
+
+  test("a folder only imports those of lower levels, even for types", () => {
+    const faults = inside.flatMap((file) =>
+      relativeImports(file)
+        .filter((target) => target.startsWith(FOLDER) && nameLayer(target) !== nameLayer(file))
+        .filter((target) => !(levels.get(nameLayer(target))! < levels.get(nameLayer(file))!))
+        .map((target) => `${file} imports ${target}`),
+    );
+    expect(faults).toEqual([]);
+  });
+});
+
 test("a group imports only the groups that ARCHITECTURE.md lists above it", () => {
   const groups: string[] = readText("ARCHITECTURE.md").match(/(?<=^\| `src\/)\w+/gm)!;
   const rankOf = (file: string): number => groups.indexOf(file.split("/")[1]!);

@@ -1,7 +1,9 @@
 // Runs checks on the scripted cluster, with the mutant of each job that its parent sends.
-import { listChecks } from "../../src/conformance/broker/checks/all.ts";
+
 import { recordedExpectations, runConformance } from "../../src/conformance/broker/index.ts";
-import { USE_CHECKS, USES_SUITE } from "../../src/conformance/broker/uses/uses.ts";
+import { suiteHas } from "../../src/conformance/broker/model/suites.ts";
+import { listChecks } from "../../src/conformance/broker/run/list-checks.ts";
+import { USE_CHECKS } from "../../src/conformance/broker/uses/uses.ts";
 import { compilePatterns } from "../../src/conformance/shared/index.ts";
 import { targetOf } from "../../src/live/client/index.ts";
 import { UNSCRIPTED_CHECKS } from "../../test/conformance/cluster/unscripted-checks.ts";
@@ -49,7 +51,7 @@ async function run({ suite, series, mutant }: Job): Promise<Outcome> {
   if (!series) {
     const checks = [
       ...listChecks().filter((check) => check.suite <= suite),
-      ...(suite >= USES_SUITE ? USE_CHECKS : []),
+      ...(suiteHas(suite, "uses") ? USE_CHECKS : []),
     ];
     return { reached: [], series: [...new Set(checks.map(({ id }) => findSeries(id)))] };
   }

@@ -2,7 +2,7 @@
 import { Cluster } from "../../src/conformance/broker/connections/cluster.ts";
 import { Links } from "../../src/conformance/broker/connections/links.ts";
 import { CLIENT_PROFILES } from "../../src/conformance/broker/imitation/profiles.ts";
-import { FIRST_PERSISTENT_SUITE } from "../../src/conformance/broker/model/plan.ts";
+import { FIRST_SUITES } from "../../src/conformance/broker/model/suites.ts";
 import type { CheckResult } from "../../src/conformance/broker/results/judge.ts";
 import { playUses } from "../../src/conformance/broker/uses/play-uses.ts";
 import type { UseCheck } from "../../src/conformance/broker/uses/uses.ts";
@@ -22,7 +22,7 @@ for (const { id } of CLIENT_PROFILES) clients.set(id, await prepareRealClient(id
 let runCount = 0;
 
 async function connect(to: string): Promise<{ links: Links; cluster: Cluster } & Disposable> {
-  const links = new Links(targetOf({ to, write: true }), true);
+  const links = new Links(targetOf({ to, write: true }), FIRST_SUITES.independentUses);
   await links.start();
   const cluster = new Cluster(links, undefined);
   return { links, cluster, [Symbol.dispose]: () => links.close() };
@@ -32,7 +32,7 @@ async function connect(to: string): Promise<{ links: Links; cluster: Cluster } &
 export async function imitate(checks: readonly UseCheck[], to: string): Promise<CheckResult[]> {
   using connection = await connect(to);
   return (
-    await playUses({ ...connection, suite: FIRST_PERSISTENT_SUITE }, checks, {
+    await playUses({ ...connection, suite: FIRST_SUITES.independentUses }, checks, {
       prefix: `imitated-${process.pid}-${++runCount}`,
       allTraces: [],
     })

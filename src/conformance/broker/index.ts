@@ -3,13 +3,15 @@
 export type { BrokerCause } from "./causes/causes.ts";
 export { listSymptomKeys } from "./causes/findings.ts";
 export { listVersionSenders } from "./census/senders.ts";
-export { describeUncheckedRules, LATEST_BROKER_SUITE, type ListedCheck, listChecks } from "./checks/all.ts";
+export { LATEST_BROKER_SUITE } from "./checks/all.ts";
 export { DURABILITY_CHECKS } from "./durability/checks.ts";
 export { recordedExpectations } from "./model/expectations.ts";
+export { suiteHas } from "./model/suites.ts";
 export { type BrokerCrash, describeCrash, describeEnding, listSuspects, STAYS_UP } from "./process/crash.ts";
 export type { BrokerEntry, UseEntry } from "./report/entries.ts";
 export { BrokerReport } from "./report/report.ts";
 export { IGNORES_SIGTERM } from "./results/durability-fault.ts";
 export type { CheckFailure, CheckResult } from "./results/judge.ts";
-export { type ConformanceReport, runConformance } from "./run/run.ts";
-export { USES_SUITE } from "./uses/uses.ts";
+export { describeUncheckedRules, type ListedCheck, listChecks } from "./run/list-checks.ts";
+export type { ConformanceReport } from "./run/options.ts";
+export { runConformance } from "./run/run.ts";

@@ -2,7 +2,8 @@
 import { describe, expect, test, vi } from "vitest";
 import type { Body, Rows } from "../../../src/conformance/broker/model/check.ts";
 import { BrokerReport } from "../../../src/conformance/broker/report/report.ts";
-import { type RunOptions, runConformance } from "../../../src/conformance/broker/run/run.ts";
+import type { RunOptions } from "../../../src/conformance/broker/run/options.ts";
+import { runConformance } from "../../../src/conformance/broker/run/run.ts";
 import { SharedPreparation } from "../../../src/conformance/broker/uses/shared-preparation.ts";
 import { compilePatterns } from "../../../src/conformance/shared/index.ts";
 import { KwireError } from "../../../src/core/error/index.ts";

@@ -50,7 +50,7 @@ const beat = (more: Partial<CheckStep> = {}): CheckStep => ({
 });
 
 async function resultsOf(links: Links, own: Partial<CheckSeries>, versionsBack = 0, isRecorded = true) {
-  const series = { id: "bytes", page: "guides/", steps: [beat()], ...own };
+  const series: CheckSeries = { id: "bytes", kind: "bytes", page: "guides/", steps: [beat()], ...own };
   const expectations = () =>
     isRecorded ? [{ release: "4", rows: { "(outcome)": "a response", errorCode: "NONE (0)" } }] : [];
   const cluster = new Cluster(links, undefined);
@@ -77,18 +77,23 @@ const GROUP = "behaviour/classic-group";
 
 test.each<[string, number[], Partial<CheckSeries>, string[]]>([
   ["any error is fine as bytes", [25], {}, ["pass"]],
-  ["a behaviour needs Kafka's error", [25], { id: GROUP, steps: [beat(), beat()] }, ["fail", "pass"]],
-  ["a behaviour waits for its coordinator", [14, 16], { id: GROUP }, ["pass"]],
+  [
+    "a behaviour needs Kafka's error",
+    [25],
+    { id: GROUP, kind: "behaviour", steps: [beat(), beat()] },
+    ["fail", "pass"],
+  ],
+  ["a behaviour waits for its coordinator", [14, 16], { id: GROUP, kind: "behaviour" }, ["pass"]],
   [
     "a step waits until it is ready",
     [27],
-    { id: GROUP, steps: [beat({ until: (body) => !body.errorCode })] },
+    { id: GROUP, kind: "behaviour", steps: [beat({ until: (body) => !body.errorCode })] },
     ["pass"],
   ],
   [
     "a failed step can skip the rest",
     [25],
-    { id: GROUP, steps: [beat({ stopsSeries: true }), beat()] },
+    { id: GROUP, kind: "behaviour", steps: [beat({ stopsSeries: true }), beat()] },
     ["fail", "skipped"],
   ],
   [
@@ -109,11 +114,16 @@ test.each<[string, number[], Partial<CheckSeries>, string[]]>([
     { steps: [beat({ versions: [4], alternatives: [{ versions: [0] }], outcome: { result: "skipped", reason: "" } })] },
     ["skipped"],
   ],
-  ["an optional API can be turned off", [35], { id: GROUP, optional: true }, ["absent"]],
-  ["another API can't", [35], { id: GROUP }, ["fail"]],
+  ["an optional API can be turned off", [35], { id: GROUP, kind: "behaviour", optional: true }, ["absent"]],
+  ["another API can't", [35], { id: GROUP, kind: "behaviour" }, ["fail"]],
   ["a feature at its level is enough", [], { feature: ["f", 1] }, ["pass"]],
   ["a feature below its level is absent", [], { feature: ["f", 2] }, ["absent"]],
-  ["only the chosen fields count", [25], { id: GROUP, steps: [beat({ only: () => ({ errorCode: 0 }) })] }, ["pass"]],
+  [
+    "only the chosen fields count",
+    [25],
+    { id: GROUP, kind: "behaviour", steps: [beat({ only: () => ({ errorCode: 0 }) })] },
+    ["pass"],
+  ],
 ])("%s", async (_, codes, series, expected) => {
   const results = await resultsOf(await linksTo(withCodes(...codes)), series);
   expect(results.map(({ result }) => result)).toEqual(expected);
@@ -143,18 +153,22 @@ test.each<[string, Respond, string]>([
   ["another version", (request) => responses.Heartbeat(0).encodeFrame(request, {}), "response-version"],
   ["another correlation ID", () => responses.Heartbeat(3).encodeFrame({ correlationId: -7 }, {}), "response-version"],
 ])("a response with %s names the rule that it breaks", async (_, respond, ruleId) => {
-  expect(await resultsOf(await linksTo(respond), { id: GROUP })).toMatchObject([{ failure: { rule: { ruleId } } }]);
+  expect(await resultsOf(await linksTo(respond), { id: GROUP, kind: "behaviour" })).toMatchObject([
+    { failure: { rule: { ruleId } } },
+  ]);
 });
 
 test("in a step with its own frames, another correlation ID breaks that step's rule", async () => {
   const links = await linksTo(() => responses.Heartbeat(3).encodeFrame({ correlationId: -7 }, {}));
-  expect(await resultsOf(links, { id: GROUP, steps: [beat({ connection: sendFrames() })] })).toMatchObject([
-    { failure: { fault: "order", rule: { ruleId: "check-generation" } } },
-  ]);
+  expect(
+    await resultsOf(links, { id: GROUP, kind: "behaviour", steps: [beat({ connection: sendFrames() })] }),
+  ).toMatchObject([{ failure: { fault: "order", rule: { ruleId: "check-generation" } } }]);
 });
 
 test("a check without a recorded response is skipped, not passed", async () => {
-  expect(await resultsOf(await linksTo(withCodes()), { id: GROUP }, 0, false)).toMatchObject([{ result: "skipped" }]);
+  expect(await resultsOf(await linksTo(withCodes()), { id: GROUP, kind: "behaviour" }, 0, false)).toMatchObject([
+    { result: "skipped" },
+  ]);
 });
 
 test("a request that isn't a check leaves out a version whose response was broken", async () => {

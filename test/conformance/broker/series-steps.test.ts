@@ -50,7 +50,7 @@ function runSeries(allSeries: OwnSeries | OwnSeries[], { write = true, hasLogin,
     const outcomes = [];
     for (const own of [allSeries].flat()) {
       const steps = (own.steps ?? [{}]).map((step) => ({ ...HEARTBEAT, ...step }));
-      const run = new SeriesRun(context, { id: "behaviour/a", page: "page", ...own, steps }, "own");
+      const run = new SeriesRun(context, { id: "behaviour/a", kind: "behaviour", page: "page", ...own, steps }, "own");
       await run.prepare();
       const results = [];
       for (const step of steps) results.push(await run.run(step));
@@ -78,8 +78,8 @@ test.each<[string, number, number, OwnSeries, Setup?]>([
   ["an error that the step waits out", 2, 25, { steps: [{ until: hasNoError }] }],
   ["a missing permission", 1, 30, { steps: [{ until: hasNoError }] }],
   ["a refusal that the step expects", 1, LOADING, { steps: [{ expectsRefusal: true }] }],
-  ["any error at the level `bytes`", 1, LOADING, { id: "bytes" }],
-  ["an error in a run that only reads", 1, LOADING, { id: "manners", steps: [{ connection: sendFrames(undefined, { isProbe: true }) }] }, { write: false }],
+  ["any error at the level `bytes`", 1, LOADING, { id: "bytes", kind: "bytes" }],
+  ["an error in a run that only reads", 1, LOADING, { id: "manners", kind: "manners", steps: [{ connection: sendFrames(undefined, { isProbe: true }) }] }, { write: false }],
   ["an error on a connection with its own frames", 2, LOADING, { steps: [{ connection: sendFrames() }] }],
   ["an error without a login", 1, LOADING, { steps: [{ connection: SKIP_LOGIN }] }],
   ["an awaited error", 1, LOADING, { steps: [{ connection: IN_BACKGROUND }, { connection: AWAITED }] }],
@@ -95,7 +95,7 @@ test.each(["Produce", "InitProducerId", "OffsetCommit", "OffsetFetch"] as const)
     const broker = new MadeUpBroker(`${api}:3-3`);
     const error = { errorCode: LOADING, partitions: [{ errorCode: LOADING }], partitionResponses: [{ errorCode: 6 }] };
     broker.replies[api] = (_, count) => (count === 1 ? { ...error, topics: [error], responses: [error] } : {});
-    await runSeries({ id: "bytes", steps: [{ api, body: () => ({ acks: -1 }) }] });
+    await runSeries({ id: "bytes", kind: "bytes", steps: [{ api, body: () => ({ acks: -1 }) }] });
     expect(broker.list(api)).toHaveLength(2);
   },
 );
@@ -116,10 +116,10 @@ test.each([
 // biome-ignore format: a case is a line
 test.each<[string, OwnSeries, Setup?]>([
   ["skipped: needs --write", { steps: [{ api: "ListGroups" }] }, { write: false }],
-  ["skipped: needs --write", { id: "manners", topic: "needed", steps: [{ api: "ListGroups" }] }, { write: false }],
-  ["skipped: needs --write", { id: "manners" }, { write: false }],
-  ["skipped: needs --write", { id: "manners", steps: [{ connection: sendFrames() }] }, { write: false }],
-  ["pass", { id: "manners", topic: "wanted", steps: [{ api: "ListGroups" }] }, { write: false }],
+  ["skipped: needs --write", { id: "manners", kind: "manners", topic: "needed", steps: [{ api: "ListGroups" }] }, { write: false }],
+  ["skipped: needs --write", { id: "manners", kind: "manners" }, { write: false }],
+  ["skipped: needs --write", { id: "manners", kind: "manners", steps: [{ connection: sendFrames() }] }, { write: false }],
+  ["pass", { id: "manners", kind: "manners", topic: "wanted", steps: [{ api: "ListGroups" }] }, { write: false }],
   ["absent: the broker doesn't advertise Produce", { steps: [{ api: "Produce" }] }],
   ["absent: the broker doesn't advertise Heartbeat v4 or later", { steps: [{ versions: [4] }] }],
   ["absent: the broker doesn't advertise Heartbeat v4 to v5", { steps: [{ versions: [4, 5] }] }],
@@ -149,7 +149,7 @@ test.each<[string, Partial<CheckStep>, string, string[]]>([
   ["a probe", { connection: sendFrames(undefined, { isProbe: true }) }, "pass", ["Heartbeat"]],
 ])("a run that only reads sends nothing that writes, except a probe: %s", async (_, step, line, sentApis) => {
   const broker = startBroker();
-  const { lines } = await runSeries({ id: "manners", steps: [step] }, { write: false });
+  const { lines } = await runSeries({ id: "manners", kind: "manners", steps: [step] }, { write: false });
   const apis = broker.requests.map(({ api }) => api).filter((api) => api !== "ApiVersions" && api !== "Metadata");
   expect([lines, apis]).toEqual([[line], sentApis]);
 });
@@ -172,8 +172,8 @@ test("a step that stops its series and is absent makes the later ones absent", a
 
 test.each([
   ["Vote Heartbeat", { id: "behaviour/a" }, "absent: needs a broker, not a controller"],
-  ["Vote Heartbeat", { id: "manners", topic: "needed" }, "absent: needs a broker, not a controller"],
-  ["Vote Heartbeat CreateTopics Metadata", { id: "bytes", topic: "wanted" }, "pass"],
+  ["Vote Heartbeat", { id: "manners", kind: "manners", topic: "needed" }, "absent: needs a broker, not a controller"],
+  ["Vote Heartbeat CreateTopics Metadata", { id: "bytes", kind: "bytes", topic: "wanted" }, "pass"],
   ["Vote Heartbeat Produce", {}, "pass"],
   ["Heartbeat", { settings: { a: "1" } }, "absent: the broker doesn't advertise CreateTopics"],
 ] as const)("with the APIs %s, the series %j ends with %j", async (apis, series, line) => {
@@ -484,7 +484,10 @@ describe("a response", () => {
   ])("of the series %s that differs from another version's has the result %s", async (id, result) => {
     new MadeUpBroker("DescribeGroups").replies.DescribeGroups = ({ version }) => ({ groups: Array(version).fill({}) });
     const steps = [0, 1].map((version) => ({ api: "DescribeGroups", versions: [version, version] }) as const);
-    expect((await runSeries({ id, steps })).results).toMatchObject([{ result: "pass" }, { result }]);
+    expect((await runSeries({ id, kind: id === "bytes" ? id : "behaviour", steps })).results).toMatchObject([
+      { result: "pass" },
+      { result },
+    ]);
   });
 
   test.each([
@@ -497,7 +500,10 @@ describe("a response", () => {
       topics: [{ partitions: [version === firstVersion ? firstPartition : { metadata: "a" }] }],
     });
     const steps = [firstVersion, 2].map((version) => ({ api: "OffsetFetch", versions: [version, version] }) as const);
-    expect((await runSeries({ id: "bytes", steps })).results).toMatchObject([{ result: "pass" }, { result }]);
+    expect((await runSeries({ id: "bytes", kind: "bytes", steps })).results).toMatchObject([
+      { result: "pass" },
+      { result },
+    ]);
   });
 
   test.each([
@@ -507,7 +513,9 @@ describe("a response", () => {
     ["closed", "a response", "fail: expected a response, got a closed connection"],
   ] as const)("of the series `bytes` may only be missing as on Kafka: %s for %s", async (reply, outcome, line) => {
     startBroker(reply);
-    expect((await runSeries({ id: "bytes" }, { kafka: { "(outcome)": outcome } })).lines).toEqual([line]);
+    expect((await runSeries({ id: "bytes", kind: "bytes" }, { kafka: { "(outcome)": outcome } })).lines).toEqual([
+      line,
+    ]);
   });
 });
 

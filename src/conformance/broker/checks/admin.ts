@@ -18,7 +18,7 @@ function keepTopicId({ topics }: ResponseTo<"Metadata">): Partial<SeriesState> {
 /** Topics and their settings. */
 export const ADMIN: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "behaviour/topics", page: "guides/build-a-broker/#topics",
+    id: "behaviour/topics", kind: "behaviour", page: "guides/build-a-broker/#topics",
     steps: [
       { name: "create", rule: "create-topic-once", api: "CreateTopics",
         body: (series) => to.createTopic(series.name, { numPartitions: 2 }), stopsSeries: true, only: NAME_AND_SIZE,
@@ -45,7 +45,7 @@ export const ADMIN: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/topic-id", topic: "needed", page: "guides/messages/#uuids",
+    id: "behaviour/topic-id", kind: "behaviour", topic: "needed", page: "guides/messages/#uuids",
     steps: [
       { name: "metadata", rule: "metadata-by-id", api: "Metadata", body: to.describeTopicById, versions: [12],
         only: NAME_AND_SIZE,
@@ -56,7 +56,7 @@ export const ADMIN: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/admin-errors", page: "guides/errors-and-retries/",
+    id: "behaviour/admin-errors", kind: "behaviour", page: "guides/errors-and-retries/",
     steps: [
       { name: "metadata-creates-no-topic", rule: "no-auto-creation", api: "Metadata",
         body: (series) => to.metadataOf([series.missing]), versions: [4],
@@ -94,7 +94,7 @@ export const ADMIN: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/settings", topic: "needed", page: "guides/errors-and-retries/",
+    id: "behaviour/settings", kind: "behaviour", topic: "needed", page: "guides/errors-and-retries/",
     steps: [
       { name: "set", rule: "change-named-settings", api: "IncrementalAlterConfigs",
         body: (series) => to.retention(series, "86400001"), stopsSeries: true,

@@ -45,5 +45,5 @@ export function createBytesSeries(advertised: ApiVersionsBody): CheckSeries {
       ended(`${api}/v${range.maxVersion}`, "skipped", "no Kafka release that kwire knows has this version"),
     ];
   });
-  return { id: "bytes", page: READABLE_RESPONSE.page, topic: "wanted", steps };
+  return { id: "bytes", kind: "bytes", page: READABLE_RESPONSE.page, topic: "wanted", steps };
 }

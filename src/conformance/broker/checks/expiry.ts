@@ -67,7 +67,7 @@ const keepAlive: BrokerCheck<"Heartbeat"> =
 /** What a coordinator does when a timeout passes. */
 export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "behaviour/transaction-timeout", suite: 3, topic: "needed", page: "guides/transactions/#transaction",
+    id: "behaviour/transaction-timeout", kind: "behaviour", suite: 3, topic: "needed", page: "guides/transactions/#transaction",
     steps: [
       { ...shared.initTransactions, body: (series) => to.initTransactions(series, TRANSACTION_MS),
         keep: keepProducerAndTime },
@@ -85,7 +85,7 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/session-timeout", suite: 3, page: MEMBERS_PAGE,
+    id: "behaviour/session-timeout", kind: "behaviour", suite: 3, page: MEMBERS_PAGE,
     steps: [
       joinWith(shared.askId, SHORT_SESSION),
       joinWith(shared.join, SHORT_SESSION),
@@ -95,7 +95,7 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/session-timeout-static", suite: 3, page: MEMBERS_PAGE,
+    id: "behaviour/session-timeout-static", kind: "behaviour", suite: 3, page: MEMBERS_PAGE,
     steps: [
       { ...joinWith(shared.join, { ...SHORT_SESSION, groupInstanceId: "instance-1" }), versions: [5] },
       shared.sync,
@@ -104,7 +104,7 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/session-timeout-rebalance", suite: 3, page: MEMBERS_PAGE,
+    id: "behaviour/session-timeout-rebalance", kind: "behaviour", suite: 3, page: MEMBERS_PAGE,
     steps: [
       joinWith(shared.askId, LONG_SESSION),
       joinWith(shared.join, LONG_SESSION),
@@ -125,7 +125,7 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/session-kept", suite: 3, page: MEMBERS_PAGE,
+    id: "behaviour/session-kept", kind: "behaviour", suite: 3, page: MEMBERS_PAGE,
     steps: [
       joinWith(shared.askId, SHORT_SESSION),
       joinWith(shared.join, SHORT_SESSION),
@@ -136,7 +136,7 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/rebalance-timeout", suite: 3, page: MEMBERS_PAGE,
+    id: "behaviour/rebalance-timeout", kind: "behaviour", suite: 3, page: MEMBERS_PAGE,
     steps: [
       joinWith(shared.askId, SHORT_REBALANCE),
       joinWith(shared.join, SHORT_REBALANCE),
@@ -149,7 +149,7 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/sync-timeout", suite: 3, page: MEMBERS_PAGE,
+    id: "behaviour/sync-timeout", kind: "behaviour", suite: 3, page: MEMBERS_PAGE,
     steps: [
       joinWith(shared.askId, SHORT_REBALANCE),
       joinWith(shared.join, SHORT_REBALANCE),
@@ -158,7 +158,7 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/release-timeout", suite: 3, topic: "needed", optional: true, page: "guides/consumer-groups/#new",
+    id: "behaviour/release-timeout", kind: "behaviour", suite: 3, topic: "needed", optional: true, page: "guides/consumer-groups/#new",
     steps: [
       ...shared.GET_ASSIGNMENT,
       { ...shared.unsubscribe,

@@ -51,7 +51,7 @@ const OLDEST_CLASSIC = CLASSIC.filter((step) => step !== shared.askId).map(
 /** Committed offsets, and both protocols of consumer groups. */
 export const GROUPS: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "behaviour/offsets", topic: "needed", page: "guides/consumer-groups/#save",
+    id: "behaviour/offsets", kind: "behaviour", topic: "needed", page: "guides/consumer-groups/#save",
     steps: [
       { name: "none-committed", rule: "no-commit", api: "OffsetFetch", body: to.fetchOffsets,
         text: "A partition without a commit has offset -1 and no error." },
@@ -73,13 +73,13 @@ export const GROUPS: readonly CheckSeries<BrokerCheck>[] = [
         text: "Kafka deletes an offset of a group without members." },
     ],
   },
-  { id: "behaviour/classic-group", page: "guides/consumer-groups/#member", topic: "needed", steps: CLASSIC },
+  { id: "behaviour/classic-group", kind: "behaviour", page: "guides/consumer-groups/#member", topic: "needed", steps: CLASSIC },
   {
-    id: "behaviour/classic-group-oldest", topic: "needed", oldest: true, page: "guides/consumer-groups/#member",
+    id: "behaviour/classic-group-oldest", kind: "behaviour", topic: "needed", oldest: true, page: "guides/consumer-groups/#member",
     steps: OLDEST_CLASSIC,
   },
   {
-    id: "behaviour/rebalance", page: "guides/consumer-groups/#member",
+    id: "behaviour/rebalance", kind: "behaviour", page: "guides/consumer-groups/#member",
     steps: [
       ...shared.REBALANCE,
       { name: "rejoin", rule: "new-generation", api: "JoinGroup", body: to.joinGroup, facts: countGenerations,
@@ -87,7 +87,7 @@ export const GROUPS: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/consumer-group", topic: "needed", optional: true, page: "guides/consumer-groups/#new",
+    id: "behaviour/consumer-group", kind: "behaviour", topic: "needed", optional: true, page: "guides/consumer-groups/#new",
     steps: [
       ...shared.GET_ASSIGNMENT,
       { name: "describe", rule: "describe-groups", api: "ConsumerGroupDescribe",

@@ -77,7 +77,7 @@ const CLIENTS_PAGE = "guides/build-a-broker/#clients";
 /** How a broker treats its connections. */
 export const MANNERS: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "manners", page: "guides/build-a-broker/#versions",
+    id: "manners", kind: "manners", page: "guides/build-a-broker/#versions",
     steps: [
       { name: "unknown-api-key", rule: "unknown-version", ...VIA_VERSIONS,
         connection: sendProbe((make) => [withUnknown(API_KEY_BYTE, make())]),
@@ -123,7 +123,7 @@ export const MANNERS: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "manners", topic: "needed", page: "guides/build-a-broker/#store",
+    id: "manners", kind: "manners", topic: "needed", page: "guides/build-a-broker/#store",
     steps: [
       { name: "order-after-slow-request", rule: "response-order", page: CLIENTS_PAGE, api: "Fetch",
         body: (series) => to.fetchFrom(series, 0, { maxWaitMs: 200 }), connection: THEN_VERSIONS, only: /^errorCode$/,

@@ -14,7 +14,7 @@ function hasCommittedOffset({ groups, topics }: ResponseTo<"OffsetFetch">): bool
 /** Idempotence and transactions. */
 export const PRODUCERS: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "behaviour/idempotence", topic: "needed", page: "guides/transactions/#sequence",
+    id: "behaviour/idempotence", kind: "behaviour", topic: "needed", page: "guides/transactions/#sequence",
     steps: [
       shared.initIdempotence,
       { name: "another-producer", rule: "new-producer-id", api: "InitProducerId", body: shared.initIdempotence.body,
@@ -47,7 +47,7 @@ export const PRODUCERS: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/transaction-commit", topic: "needed", page: "guides/transactions/#transaction",
+    id: "behaviour/transaction-commit", kind: "behaviour", topic: "needed", page: "guides/transactions/#transaction",
     steps: [
       { name: "find-coordinator", rule: "one-coordinator", api: "FindCoordinator",
         body: (series) => to.findCoordinator(series, 1), versions: [1],
@@ -73,7 +73,7 @@ export const PRODUCERS: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/transaction-abort", topic: "needed", page: "guides/transactions/#transaction",
+    id: "behaviour/transaction-abort", kind: "behaviour", topic: "needed", page: "guides/transactions/#transaction",
     steps: [
       ...shared.OPEN_TRANSACTION,
       shared.abortTransaction,
@@ -85,7 +85,7 @@ export const PRODUCERS: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/transaction-offsets", topic: "needed", page: "guides/transactions/#transaction",
+    id: "behaviour/transaction-offsets", kind: "behaviour", topic: "needed", page: "guides/transactions/#transaction",
     steps: [
       ...shared.COMMIT_OFFSET,
       { name: "unstable-while-open", rule: "unstable-offsets", api: "OffsetFetch",
@@ -98,7 +98,7 @@ export const PRODUCERS: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/transaction-v2", topic: "needed", feature: ["transaction.version", 2],
+    id: "behaviour/transaction-v2", kind: "behaviour", topic: "needed", feature: ["transaction.version", 2],
     page: "guides/transactions/#transaction",
     steps: [
       shared.initTransactions,

@@ -32,7 +32,7 @@ const hasNoCommit = ({ topics }: ResponseTo<"OffsetFetch">) => topics?.[0]?.part
 /** Whether a change has happened, and not only been accepted. */
 export const READ_BACK: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "behaviour/replaced-settings", suite: 3, topic: "needed", settings: { "retention.bytes": "1000000001" },
+    id: "behaviour/replaced-settings", kind: "behaviour", suite: 3, topic: "needed", settings: { "retention.bytes": "1000000001" },
     page: "guides/build-a-broker/#topics",
     steps: [
       { name: "as-created", rule: "changes-read-back", ...describeOverrides(1),
@@ -48,7 +48,7 @@ export const READ_BACK: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/list-setting", suite: 3, topic: "needed", settings: { "cleanup.policy": "delete" },
+    id: "behaviour/list-setting", kind: "behaviour", suite: 3, topic: "needed", settings: { "cleanup.policy": "delete" },
     page: "guides/build-a-broker/#topics",
     steps: [
       { name: "append", rule: "changes-read-back", ...changePolicy(APPEND, "compact"),
@@ -62,7 +62,7 @@ export const READ_BACK: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/recreated-topic", suite: 3, topic: "needed", settings: { "retention.bytes": "1000000001" },
+    id: "behaviour/recreated-topic", kind: "behaviour", suite: 3, topic: "needed", settings: { "retention.bytes": "1000000001" },
     page: "guides/read-records/#lost",
     steps: [
       shared.findLeader,

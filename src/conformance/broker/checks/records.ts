@@ -30,7 +30,7 @@ function encodeDamagedBatch(series: SeriesState): Uint8Array {
 // biome-ignore format: a table of checks
 function createCompressionSeries(compression: CompressionType): CheckSeries<BrokerCheck> {
   return {
-    id: `behaviour/compression-${compression}`, topic: "needed", page: "guides/record-batches/#gzip",
+    id: `behaviour/compression-${compression}`, kind: "behaviour", topic: "needed", page: "guides/record-batches/#gzip",
     steps: [
       { name: "produce", rule: "keep-compression", api: "Produce", versions: to.findVersionsWith(compression).produce,
         body: (series) => to.produceValues(series, REPEATED_WORDS, { compression }), stopsSeries: true,
@@ -61,7 +61,7 @@ const WRITE_AND_READ: readonly BrokerCheck[] = [
 /** Producing, fetching and offsets. */
 export const RECORDS: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "behaviour/records", topic: "needed", page: "guides/read-records/",
+    id: "behaviour/records", kind: "behaviour", topic: "needed", page: "guides/read-records/",
     steps: [
       { name: "fetch-empty", rule: "fetch-at-end", api: "Fetch", body: (series) => to.fetchFrom(series, 0),
         text: "An empty partition returns no records and no error." },
@@ -101,11 +101,11 @@ export const RECORDS: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/records-oldest", topic: "needed", oldest: true, page: "guides/read-records/",
+    id: "behaviour/records-oldest", kind: "behaviour", topic: "needed", oldest: true, page: "guides/read-records/",
     steps: WRITE_AND_READ,
   },
   {
-    id: "behaviour/record-errors", topic: "needed", page: "guides/errors-and-retries/",
+    id: "behaviour/record-errors", kind: "behaviour", topic: "needed", page: "guides/errors-and-retries/",
     steps: [
       { name: "wrong-crc", rule: "reject-corrupt-batch", api: "Produce",
         body: (series) => to.produce(series, encodeDamagedBatch(series)),
@@ -138,7 +138,7 @@ export const RECORDS: readonly CheckSeries<BrokerCheck>[] = [
   },
   ...COMPRESSION_TYPES.map(createCompressionSeries),
   {
-    id: "behaviour/delete-records", topic: "needed", page: "guides/read-records/#lost",
+    id: "behaviour/delete-records", kind: "behaviour", topic: "needed", page: "guides/read-records/#lost",
     steps: [
       { name: "produce", rule: "assign-offsets", api: "Produce",
         body: (series) => to.produceValues(series, ["a", "b", "c"]), stopsSeries: true,

@@ -9,6 +9,7 @@ import { isWildcard } from "../../../live/net/index.ts";
 import { type Endpoint, endpointOf } from "../../../traffic/capture/index.ts";
 import type { Body } from "../model/check.ts";
 import { errorCodesIn } from "../model/observe.ts";
+import { suiteHas } from "../model/suites.ts";
 import type { Links } from "./links.ts";
 
 /** Whether a response says to try again soon. */
@@ -126,7 +127,7 @@ export class Cluster {
     // Another node may not know that the named broker is behind a proxy.
     if (!at) this.#brokers = new Map(metadata.brokers.map((one: Body) => [one.nodeId, this.#endpointOf(one)]));
     this.#controllerId = metadata.controllerId;
-    const named = this.#links.isPersistent && metadata.topics.find(({ name }: Body) => name === topic);
+    const named = suiteHas(this.#links.suite, "detours") && metadata.topics.find(({ name }: Body) => name === topic);
     const entry = named || metadata.topics[0];
     const { leaderId = -1, replicaNodes = [] } = entry?.partitions.find((one: Body) => one.partitionIndex === 0) ?? {};
     if (topic !== undefined && leaderId >= 0) this.#replicas.set(topic, [...new Set([leaderId, ...replicaNodes])]);

@@ -19,6 +19,7 @@ import { ConnectError, describeSocketError } from "../../../live/net/index.ts";
 import type { Endpoint } from "../../../traffic/capture/index.ts";
 import type { Body } from "../model/check.ts";
 import { requestFrame } from "../model/request-frame.ts";
+import { suiteHas } from "../model/suites.ts";
 import { CrashError } from "./crash-error.ts";
 import { type BrokerReply, exchange, findMalformedResponse, readReply, writeRequests } from "./exchange.ts";
 import { RecentRequests, type RequestPurpose } from "./recent-requests.ts";
@@ -38,8 +39,7 @@ export interface AskedExchange {
 /** The connections of a run, one for each broker and job. */
 export class Links {
   readonly target: BrokerTarget;
-  /** Whether the run goes on wherever a client would. See `FIRST_PERSISTENT_SUITE`. */
-  readonly isPersistent: boolean;
+  readonly suite: number;
   readonly silences: SilenceBudget;
   readonly recent: RecentRequests = new RecentRequests();
   /** The last request of `ask` that worked, or the first one of a call that failed. Undefined if that call sent none. */
@@ -59,16 +59,16 @@ export class Links {
   readonly #unanswered = new Map<string, Outgoing>();
   #correlationId = 0;
 
-  constructor(target: BrokerTarget, isPersistent = false) {
+  constructor(target: BrokerTarget, suite = 1) {
     this.target = target;
-    this.isPersistent = isPersistent;
+    this.suite = suite;
     this.silences = new SilenceBudget(target.timeoutMs);
   }
 
   /** Asks for the versions. It takes any ApiVersions version that works, because the checks find the others. */
   async start(): Promise<void> {
     // kafkajs begins with v2.
-    const versions = this.isPersistent ? [0, 2, 3, 4] : [0, 3, 4];
+    const versions = suiteHas(this.suite, "detours") ? [0, 2, 3, 4] : [0, 3, 4];
     const body = await this.ask("ApiVersions", SOFTWARE, this.target.endpoint, versions);
     if (body.errorCode !== 0)
       throw new KwireError(`ApiVersions failed with error ${body.errorCode}`, {
@@ -152,7 +152,7 @@ export class Links {
 
   /** Reads the responses to requests that are already sent. Without a purpose, it waits for the whole timeout. */
   async read(channel: Channel, requests: readonly Outgoing[], purpose?: RequestPurpose): Promise<BrokerReply> {
-    const reply = await (this.isPersistent
+    const reply = await (suiteHas(this.suite, "tolerantReading")
       ? this.#readInBudget(channel, requests, purpose)
       : readReply(channel, requests));
     this.recent.noteExchange(requests[0]!, !reply.missing, purpose);
@@ -199,7 +199,7 @@ export class Links {
       firstAsked ??= { endpoint, request, reply };
       this.lastAsked = firstAsked;
       const { frame, fault, missing } = reply;
-      const hasOtherVersions = this.isPersistent && version !== versions.at(-1);
+      const hasOtherVersions = suiteHas(this.suite, "detours") && version !== versions.at(-1);
       if (hasOtherVersions && frame?.body.errorCode === errorCodes.UNSUPPORTED_VERSION) continue;
       // Bytes after the end leave the values whole.
       if (frame?.version === version && (!fault || frame.error?.code === "leftover")) {
@@ -211,7 +211,7 @@ export class Links {
         if (!reply.wasRushed || reply === firstAsked.reply)
           error = missing ?? new KwireError(fault!.reason, { code: "malformed", location });
         // A request that is only slow may still take effect, so it isn't sent twice.
-        if (this.isPersistent && !effectOf(request)) continue;
+        if (suiteHas(this.suite, "detours") && !effectOf(request)) continue;
         throw error;
       }
       if (fault) this.#broken.set(`${api} ${version}`, { endpoint, request, reply });

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../../core/error/index.ts";
-import { type BrokerCrash, describeCrash, describeEnding, isFamiliar, nameSuspects } from "../process/crash.ts";
+import { type BrokerCrash, describeCrash, describeEnding, isToBlame, nameSuspects } from "../process/crash.ts";
 import { PROCESS_TIMEOUTS, type StopSignal } from "../process/managed-broker.ts";
 import { type FaultFacts, IGNORES_SIGTERM } from "../results/durability-fault.ts";
 import type { CheckOutcome } from "../results/judge.ts";
@@ -56,8 +56,7 @@ export async function playTogether(
     await attempt.play(() => onRound(plays));
     const { crash, suspect } = attempt;
     if (!crash) break;
-    if (suspect && (suspects.has(suspect.plan) || isFamiliar(crash, run.supervisor!.crashes)))
-      blameForCrash(suspect, crash);
+    if (suspect && isToBlame(crash, suspects.has(suspect.plan), run.supervisor!.crashes)) blameForCrash(suspect, crash);
     else if (suspect) suspects.add(suspect.plan);
     plays = plays.map((play) => (play.outcome ? play : new DurabilityPlay(context, play.plan)));
   }

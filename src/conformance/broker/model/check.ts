@@ -161,6 +161,10 @@ export interface CheckStep extends CheckSubject, Action<ApiName, Body, Body> {
 export interface CheckSeries<Step = CheckStep> {
   /** The start of the ID of each check. */
   id: string;
+  /** For `bytes`, any response that decodes is right. Only the steps of a `behaviour` depend on each other. */
+  kind: "bytes" | "manners" | "behaviour";
+  /** Whether other requests could change its result by delaying it. */
+  measuresTime?: true;
   /** The page of the site that explains its checks. */
   page: string;
   steps: readonly Step[];

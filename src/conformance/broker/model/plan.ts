@@ -1,22 +1,5 @@
 import type { CheckSeries, CheckStep } from "./check.ts";
-
-/**
- * From this suite on, a step runs although an earlier one had a wrong field or was put off.
- * In older suites, that would give a broker with known failures new ones.
- */
-export const FIRST_THOROUGH_SUITE = 3;
-
-/**
- * From this suite on, a check only depends on what it tests: Fetch waits as a real client's does, a missing API only
- * hides the checks that need it, and a harmless difference is a note. Older suites keep their requests and results.
- */
-export const FIRST_FAIR_SUITE = 4;
-
-/**
- * From this suite on, one fault hides no other: a run goes on wherever a client would, and a use that can't finish stops.
- * Older suites skip those checks, or call the use unclear, because a new failure would turn a green run red.
- */
-export const FIRST_PERSISTENT_SUITE = 5;
+import { suiteHas } from "./suites.ts";
 
 /** These rules are about requests that are wrong in any state of the cluster. */
 const RULES_OF_INVALID_REQUESTS =
@@ -49,7 +32,7 @@ export function planRun(
   const logins: PlannedSeries[] = [];
   const invalid: PlannedSeries[] = [];
   for (const [index, series] of allSeries.entries()) {
-    const canBeSplit = suite >= FIRST_THOROUGH_SUITE || !hasDependentSteps(series);
+    const canBeSplit = suiteHas(suite, "stages") || !hasDependentSteps(series);
     const isPutOff = (step: CheckStep): boolean => canBeSplit && isInvalidRequest(step);
     const isReported = (step: CheckStep): boolean =>
       step.connection?.kind !== "background" && isWanted(`${series.id}/${step.name}`);
@@ -69,13 +52,12 @@ export function planRun(
  * When any topic is deleted, Kafka 3 drops a group that a member is about to join. The checks of waiting measure time.
  */
 export function canOverlap({ series }: PlannedSeries): boolean {
-  const measuresTime = /^behaviour\/wa(?:it|k)ing/.test(series.id);
-  return hasDependentSteps(series) && !measuresTime && !series.steps.some(({ api }) => api === "DeleteTopics");
+  return hasDependentSteps(series) && !series.measuresTime && !series.steps.some(({ api }) => api === "DeleteTopics");
 }
 
 /** Whether each step of a series needs those before it. */
-export function hasDependentSteps({ id }: CheckSeries): boolean {
-  return id.startsWith("behaviour");
+export function hasDependentSteps({ kind }: CheckSeries): boolean {
+  return kind === "behaviour";
 }
 
 function addSeries(

@@ -76,8 +76,9 @@ function listUnexplained(crashes: readonly BrokerCrash[]): BrokerCrash[] {
   return crashes.filter((crash) => !crash.blamedId && !crashes.some((other) => explains(other, crash)));
 }
 
-/** Whether a check has already failed for a crash after the same API. Then this one needn't be repeated. */
-export function isFamiliar(crash: BrokerCrash, crashes: readonly BrokerCrash[]): boolean {
+/** A check is to blame if it crashes the broker again. Once is enough if another has failed for a crash after the same API. */
+export function isToBlame(crash: BrokerCrash, isRepeated: boolean, crashes: readonly BrokerCrash[]): boolean {
+  if (isRepeated) return true;
   return (
     crash.unanswered.length === 1 &&
     crashes.some((other) => other.blamedId && other.unanswered.length > 0 && shareSuspect(other, crash))

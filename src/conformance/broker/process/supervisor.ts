@@ -94,3 +94,15 @@ export class Supervisor {
     }
   }
 }
+
+/** Repeats kwire's own requests. After two crashes, they take another version. */
+export async function repeatAfterCrash<Result>(
+  supervisor: Supervisor | undefined,
+  work: () => Promise<Result>,
+): Promise<Result> {
+  if (!supervisor) return work();
+  for (;;) {
+    const { result, crash } = await supervisor.watch(undefined, work, () => false);
+    if (!crash || supervisor.failure) return result;
+  }
+}

@@ -1,5 +1,6 @@
 import { ZERO_UUID } from "../../../core/wire/index.ts";
-import type { Claims, Relation } from "./claims.ts";
+import type { Relation } from "../results/relation.ts";
+import type { Claims } from "./claims.ts";
 
 const THROTTLE: Relation = { suite: 2, text: "A throttle time is never negative." };
 const ECHO: Relation = {

@@ -1,6 +1,7 @@
 import { errorCodes } from "../../../core/messages/index.ts";
-import { FIRST_PERSISTENT_SUITE } from "../model/plan.ts";
-import { AT_LEAST, AT_MOST, type Claims, type Relation } from "./claims.ts";
+import { suiteHas } from "../model/suites.ts";
+import type { Relation } from "../results/relation.ts";
+import { AT_LEAST, AT_MOST, type Claims } from "./claims.ts";
 import { MessageField } from "./field.ts";
 
 const MEMBER: Relation = {
@@ -60,7 +61,7 @@ function relateJoin(claims: Claims): void {
   noteMember(claims, response.value.memberId);
   const requiresId = exchange.response.version >= FIRST_WITH_REQUIRED_ID;
   const isDirect = requiresId && !memberId && !request.value.groupInstanceId && !response.value.errorCode;
-  if (isDirect && claims.suite >= FIRST_PERSISTENT_SUITE) seen.hasDirectJoins = true;
+  if (isDirect && suiteHas(claims.suite, "detours")) seen.hasDirectJoins = true;
   for (const member of response.list("members")) {
     relateMember(claims, groupId, member);
     if (requiresId && !seen.hasDirectJoins && !member.value.groupInstanceId)

@@ -1,5 +1,6 @@
-import { FIRST_FAIR_SUITE } from "../model/plan.ts";
-import type { Claims, Relation, ValueComparison } from "./claims.ts";
+import { suiteHas } from "../model/suites.ts";
+import type { Relation } from "../results/relation.ts";
+import type { Claims, ValueComparison } from "./claims.ts";
 import type { MessageField } from "./field.ts";
 import type { ValueSubject } from "./sightings.ts";
 
@@ -88,5 +89,5 @@ function relateNode(claims: Claims, node: MessageField): void {
 /** Each listener has its own addresses, so another listener's Metadata doesn't excuse a leak. */
 function findAddressPart({ seen, exchange, suite }: Claims, nodeId: number, part: "host" | "port"): ValueSubject {
   const atListener = seen.nodeAtListener(exchange.address, nodeId, part);
-  return suite >= FIRST_FAIR_SUITE && atListener.list().length > 0 ? atListener : seen.node(nodeId, part);
+  return suiteHas(suite, "listeners") && atListener.list().length > 0 ? atListener : seen.node(nodeId, part);
 }

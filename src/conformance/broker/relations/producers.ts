@@ -1,4 +1,5 @@
-import { type Claims, type Relation, UNUSED } from "./claims.ts";
+import type { Relation } from "../results/relation.ts";
+import { type Claims, UNUSED } from "./claims.ts";
 import { listPartitions } from "./topics.ts";
 
 const NEW_ID: Relation = { suite: 2, ruleId: "new-producer-id", text: "Each producer gets its own ID." };

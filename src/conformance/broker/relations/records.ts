@@ -1,6 +1,7 @@
 import { type RecordValue, readBatches } from "../../../core/records/index.ts";
 import { formatHeaders } from "../model/observe.ts";
-import { AT_LEAST, type Claims, type Relation } from "./claims.ts";
+import type { Relation } from "../results/relation.ts";
+import { AT_LEAST, type Claims } from "./claims.ts";
 import type { MessageField } from "./field.ts";
 import type { ValueSubject } from "./sightings.ts";
 import { listPartitions, relateLeaderEpoch } from "./topics.ts";

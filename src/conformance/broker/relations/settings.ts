@@ -1,4 +1,5 @@
-import type { Claims, Relation } from "./claims.ts";
+import type { Relation } from "../results/relation.ts";
+import type { Claims } from "./claims.ts";
 import type { MessageField } from "./field.ts";
 
 const SETTINGS: Relation = {

@@ -1,5 +1,6 @@
 import { ZERO_UUID } from "../../../core/wire/index.ts";
-import { AT_LEAST, AT_MOST, type Claims, type Relation } from "./claims.ts";
+import type { Relation } from "../results/relation.ts";
+import { AT_LEAST, AT_MOST, type Claims } from "./claims.ts";
 import type { MessageField } from "./field.ts";
 
 const TOPIC_ID: Relation = { suite: 1, text: "Kafka gives a topic the same ID in every response." };

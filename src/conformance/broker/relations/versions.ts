@@ -1,5 +1,6 @@
 import { errorCodesIn, type Observation } from "../model/observe.ts";
-import type { Claims, Relation } from "./claims.ts";
+import type { Relation } from "../results/relation.ts";
+import type { Claims } from "./claims.ts";
 import { MessageField } from "./field.ts";
 
 const SAME_RESULT: Relation = { suite: 2, text: "Kafka gives the same values in each version of this request." };

@@ -4,7 +4,7 @@ import { toHex } from "../../../core/wire/index.ts";
 import type { Reported } from "../../shared/index.ts";
 import type { BrokerCause } from "../causes/causes.ts";
 import { DURABILITY_CHECKS } from "../durability/checks.ts";
-import { FIRST_PERSISTENT_SUITE } from "../model/plan.ts";
+import { suiteHas } from "../model/suites.ts";
 import { nameSuspects, STAYS_UP } from "../process/crash.ts";
 import type { DurabilityStory } from "../results/durability-fault.ts";
 import type { CheckFailure, CheckResult } from "../results/judge.ts";
@@ -20,7 +20,7 @@ const formatBytes = (bytes: Uint8Array | undefined): string | null =>
 /** In older suites, each cause has a failed check, and programs rely on that. */
 export function causesToJson(causes: readonly BrokerCause<BrokerEntry>[], suite: number): object[] {
   return causes
-    .filter(({ checks }) => suite >= FIRST_PERSISTENT_SUITE || checks.length > 0)
+    .filter(({ checks }) => suiteHas(suite, "independentUses") || checks.length > 0)
     .map(({ example, checks, uses, blocked, hasTrait: _, ...cause }) => {
       const exchange = example.failure ?? example.obstacle?.exchange;
       return {

@@ -7,12 +7,13 @@ import { toHex } from "../../../core/wire/index.ts";
 import { type BrokerTarget, effectOf, pinTarget, splitRequests } from "../../../live/client/index.ts";
 import * as shared from "../../shared/index.ts";
 import { type BrokerCause, listCauses } from "../causes/causes.ts";
-import { LATEST_BROKER_SUITE, type ListedCheck, listChecks } from "../checks/all.ts";
+import { LATEST_BROKER_SUITE } from "../checks/all.ts";
 import { CrashError } from "../connections/crash-error.ts";
 import { UnreadableError } from "../connections/unreadable-error.ts";
 import type { UseCell } from "../imitation/problem.ts";
 import type { CheckStep } from "../model/check.ts";
 import { recordedExpectations } from "../model/expectations.ts";
+import { FIRST_SUITES, suiteHas } from "../model/suites.ts";
 import { SERVES_ONE_CONNECTION } from "../preparation/one-connection.ts";
 import { BrokerProcess } from "../process/broker-process.ts";
 import { STAYS_UP } from "../process/crash.ts";
@@ -20,9 +21,10 @@ import { BrokerStartError } from "../process/managed-broker.ts";
 import { hideSecretArguments, type ShownCommand } from "../process/secrets.ts";
 import type { UncomparedValue } from "../relations/run-relations.ts";
 import { type CheckFailure, type CheckResult, hasPassed } from "../results/judge.ts";
+import { type ListedCheck, listChecks } from "../run/list-checks.ts";
 import { runConformance } from "../run/run.ts";
 import { CELL_RESULTS } from "../uses/play-uses.ts";
-import { USE_CHECKS, USES_SUITE, type UseCheck } from "../uses/uses.ts";
+import { USE_CHECKS, type UseCheck } from "../uses/uses.ts";
 import type { BrokerEntry, UseEntry } from "./entries.ts";
 import { causesToJson, checkToJson, useToJson } from "./report-json.ts";
 
@@ -197,7 +199,7 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
 
   toJson(): object {
     const { pass, note, fail, absent, skipped } = shared.countResults(this.checks);
-    const hasUses = this.options.suite >= USES_SUITE;
+    const hasUses = suiteHas(this.options.suite, "uses");
     return {
       broker: this.address ?? null,
       controller: this.isController,
@@ -249,7 +251,7 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
 
 function listUse({ id, profile, use }: UseCheck): BrokerListing {
   const text = `kwire imitates ${profile.name} ${profile.release}, which ${use.text}.`;
-  return { id, rule: { ruleId: null, text, page: use.page }, suite: USES_SUITE };
+  return { id, rule: { ruleId: null, text, page: use.page }, suite: FIRST_SUITES.uses };
 }
 
 function canBeSentAlone({ connection, wait }: CheckStep): boolean {

@@ -8,9 +8,9 @@ import type { KafkaResponse } from "../model/expectations.ts";
 import { type Observation, showRows } from "../model/observe.ts";
 import type { BrokerCrash } from "../process/crash.ts";
 import type { FailedRestart } from "../process/managed-broker.ts";
-import type { Culprit, Relation } from "../relations/claims.ts";
 import type { DurabilityStory } from "./durability-fault.ts";
 import type { UseObstacle } from "./obstacle.ts";
+import type { Culprit, Relation } from "./relation.ts";
 
 /** The row that says whether a response came. */
 export const OUTCOME = "(outcome)";

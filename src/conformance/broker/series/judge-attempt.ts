@@ -7,8 +7,8 @@ import { VERSIONS_FALLBACK } from "../checks/manners.ts";
 import { findMalformedResponse, readableBodyOf } from "../connections/exchange.ts";
 import { type Body, type CheckStep, describeCheck, findSplit, type Rows } from "../model/check.ts";
 import { errorCodesIn, type Observation, observe, showRows } from "../model/observe.ts";
-import { FIRST_FAIR_SUITE, FIRST_THOROUGH_SUITE } from "../model/plan.ts";
 import { requestFrame } from "../model/request-frame.ts";
+import { suiteHas } from "../model/suites.ts";
 import type { RunContext } from "../preparation/run-context.ts";
 import { hasKnownEffect } from "../results/effects.ts";
 import {
@@ -25,6 +25,7 @@ import {
   SERVED,
   SILENT,
 } from "../results/judge.ts";
+import { skipForSilence } from "../results/skips.ts";
 import { findAftermath } from "./aftermath.ts";
 import type { CheckAttempt } from "./attempt.ts";
 import { findHarmlessDifference, type HarmlessDifference } from "./harmless.ts";
@@ -68,11 +69,12 @@ export async function judgeAttempt(
       canGoOn: false,
     });
   if (reply.wasRushed) return { ...skipForSilence(step.api), blockedBy: context.silences.get(step.api)?.at(-1) ?? id };
-  const { isPersistent } = context.links;
-  if (isPersistent && step.api === "Produce" && kafka) logEnds.noteWrite(attempt, kafka.rows);
+  const isTolerant = suiteHas(context.links.suite, "tolerantReading");
+  if (suiteHas(context.links.suite, "detours") && step.api === "Produce" && kafka)
+    logEnds.noteWrite(attempt, kafka.rows);
   // At the level `bytes`, any response is right, even in a version that neither recorded release has.
   const expected =
-    series.id === "bytes"
+    series.kind === "bytes"
       ? [RESPONDED, ...recorded.map((response) => response.rows[OUTCOME]!)].map((outcome) => ({ [OUTCOME]: outcome }))
       : recorded.map((response) => response.rows);
   const harmless = reply.fault ? undefined : findHarmlessDifference(step, rows, listDifferingRows(seen.rows, expected));
@@ -84,26 +86,16 @@ export async function judgeAttempt(
   });
   const progress = differences.length > 0 ? await findProgress(context, attempt, seen, expected, logEnds) : WORK_DONE;
   const rightRows = progress.hasDoneItsWork ? kafka?.rows : undefined;
-  const contradictions = await checkRelations(context, attempt, seen, isPersistent ? differences : [], rightRows);
+  const contradictions = await checkRelations(context, attempt, seen, isTolerant ? differences : [], rightRows);
   if (differences.length + contradictions.length > 0) {
     const faults = [...differences, ...contradictions];
-    return describeFailures(attempt, isPersistent ? faults : faults.slice(0, 1), { rows, kafka, ...progress });
+    return describeFailures(attempt, isTolerant ? faults : faults.slice(0, 1), { rows, kafka, ...progress });
   }
   if (context.relations.isFull) return { result: "skipped", reason: "the broker sent too many values to compare" };
   if (expected.length === 0) return { result: "skipped", reason: "no response of Kafka is recorded" };
   const request = requests[0]!.frame;
-  const note = context.suite >= FIRST_FAIR_SUITE && (harmless ?? attempt.confirms);
+  const note = suiteHas(context.suite, "notes") && (harmless ?? attempt.confirms);
   return note ? { result: "note", reason: note.reason, request } : { result: "pass", request };
-}
-
-/** Returns the result of a check that would change the broker. Older suites keep the flag's older name. */
-export function skipForConsent({ isPersistent }: RunContext["links"]): CheckOutcome {
-  return { result: "skipped", reason: `needs ${isPersistent ? "--allow-changes" : "--write"}`, needsConsent: true };
-}
-
-/** Returns the result of a check that kwire doesn't wait for. */
-export function skipForSilence(api: string): CheckOutcome {
-  return { result: "skipped", reason: `the broker didn't respond to earlier ${api} requests` };
 }
 
 async function findProgress(
@@ -118,11 +110,11 @@ async function findProgress(
   const isOverdue = response !== undefined && step.until?.(response, state) === false;
   const expectedEffects = expected.map((kafkaRows) => keepRows(kafkaRows, EFFECT_ROWS));
   const hasSameEffects = listDifferingRows(seen.rows, expectedEffects).length === 0;
-  if (!links.isPersistent) {
+  if (!suiteHas(links.suite, "detours")) {
     const isAccepted = hasSameEffects && !isOverdue && !reply.fault;
     // A wrong field may be one that the step keeps.
     const hasDoneItsWork = isAccepted && !step.keep;
-    return { isOverdue, hasDoneItsWork, canGoOn: isAccepted && suite >= FIRST_THOROUGH_SUITE };
+    return { isOverdue, hasDoneItsWork, canGoOn: isAccepted && suiteHas(suite, "stages") };
   }
   const isDoubtfulWrite = step.api === "Produce" && response && !hasSameEffects;
   const surplusRecords = isDoubtfulWrite ? await logEnds.countSurplus(links, attempt) : undefined;
@@ -195,7 +187,7 @@ async function checkRelations(
     wrongRows.flatMap((row) => (seen.paths.has(row) ? [[seen.paths.get(row)!, rightRows?.[row]]] : [])),
   );
   const timestampType = series.settings?.["message.timestamp.type"] ?? "CreateTime";
-  const known = series.id === "bytes" ? { repeated: seen } : { wrongFields, timestampType };
+  const known = series.kind === "bytes" ? { repeated: seen } : { wrongFields, timestampType };
   const contradictions = await relations.check(endpoint, request, reply.frame, known);
   const wrongNames = new Set(Array.from(wrongFields.keys(), nameField));
   // An entry that should have an error has no right values, and a record at a wrong offset is held against another one.

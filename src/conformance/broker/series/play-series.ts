@@ -3,11 +3,13 @@ import { KwireError } from "../../../core/error/index.ts";
 import type { CheckSeries, CheckStep } from "../model/check.ts";
 import { hasDependentSteps, isInvalidRequest } from "../model/plan.ts";
 import { isReading } from "../model/state-parts.ts";
+import { suiteHas } from "../model/suites.ts";
 import type { RunContext } from "../preparation/run-context.ts";
-import { type BrokerCrash, describeCrash, isFamiliar } from "../process/crash.ts";
+import { type BrokerCrash, describeCrash, isToBlame } from "../process/crash.ts";
 import { type CheckResult, CRASHED, OUTCOME } from "../results/judge.ts";
+import { skipFor } from "../results/skips.ts";
 import { listDetours } from "./detours.ts";
-import { SeriesRun, skipFor } from "./series-run.ts";
+import { SeriesRun } from "./series-run.ts";
 import type { PausingTask } from "./take-turns.ts";
 
 const AFTER_DEATH = "the broker is gone. If a check crashes it, leave that out with --skip";
@@ -85,7 +87,7 @@ class SeriesPlayer {
       if (crash) return this.#judgeCrash(crash, result, index);
       if (index < this.#doneCount) continue;
       this.#suspicion = undefined;
-      if (links.isPersistent && run.hasStopped && !wasStopped && index < length - 1)
+      if (suiteHas(links.suite, "detours") && run.hasStopped && !wasStopped && index < length - 1)
         run = (yield* this.#takeDetour(run, index, result, hasLostState)) ?? run;
       this.#series = run.series;
       this.#doneCount++;
@@ -96,9 +98,9 @@ class SeriesPlayer {
   #judgeCrash(crash: BrokerCrash, result: CheckResult, stepIndex: number): void {
     const earlier = this.#suspicion;
     const isRepeated = earlier !== undefined && [0, 1].includes(earlier.stepIndex - stepIndex);
-    const isToBlame = isRepeated || isFamiliar(crash, this.#context.supervisor!.crashes);
-    this.#suspicion = isToBlame ? undefined : { crash, stepIndex };
-    if (!isToBlame) return;
+    const isBlamed = isToBlame(crash, isRepeated, this.#context.supervisor!.crashes);
+    this.#suspicion = isBlamed ? undefined : { crash, stepIndex };
+    if (!isBlamed) return;
     const { id, failure, api, version } = result;
     crash.blamedId = id;
     if (isRepeated) earlier.crash.blamedId = id;
@@ -158,7 +160,7 @@ class SeriesPlayer {
   *#pauseBefore(run: SeriesRun, step: CheckStep): Generator<number, void> {
     if (step.wait && !run.findLack(step)) yield step.wait.pauseMs;
     // This series is long, and others may have a heartbeat to send.
-    else if (this.#series.id === "bytes") yield 0;
+    else if (this.#series.kind === "bytes") yield 0;
   }
 
   async #runStep(run: SeriesRun, step: CheckStep): Promise<Watched<CheckResult>> {

@@ -11,18 +11,19 @@ import {
   type MakeFrame,
   type SeriesState,
 } from "../model/check.ts";
-import { FIRST_FAIR_SUITE } from "../model/plan.ts";
 import { needsTopicId, requestFrame } from "../model/request-frame.ts";
 import { findSubject, isReading, listNeeds, type StatePart } from "../model/state-parts.ts";
+import { suiteHas } from "../model/suites.ts";
 import { createTraces, noteChanges, noteRequest, type Traces } from "../preparation/clean-up.ts";
 import { NEEDS_CONNECTIONS } from "../preparation/one-connection.ts";
 import type { RunContext } from "../preparation/run-context.ts";
 import { createSeriesTopics } from "../preparation/series-topics.ts";
 import { findBlamedId } from "../process/crash.ts";
 import { type CheckOutcome, type CheckResult, type EarlierStep, hasPassed } from "../results/judge.ts";
+import { skipFor, skipForConsent, skipForSilence } from "../results/skips.ts";
 import type { CheckAttempt } from "./attempt.ts";
 import { findSecondMember, isAskingForId, isAskingForSecondId } from "./direct-joins.ts";
-import { judgeAttempt, skipForConsent, skipForSilence } from "./judge-attempt.ts";
+import { judgeAttempt } from "./judge-attempt.ts";
 import { LogEnds } from "./log-end.ts";
 import { sentText } from "./sent-text.ts";
 
@@ -74,7 +75,7 @@ export class SeriesRun {
       missing: named("missing"),
       topicId: newTopicId(),
       mayWrite: shared.links.target.write,
-      maxWaitMs: shared.suite >= FIRST_FAIR_SUITE ? FETCH_WAIT_MS : 0,
+      maxWaitMs: suiteHas(shared.suite, "waitingFetch") ? FETCH_WAIT_MS : 0,
       // Earlier than any timestamp of the broker, but too recent for retention.
       time: Date.now() - 60_000,
       memberId: "",
@@ -124,12 +125,12 @@ export class SeriesRun {
 
   async #findObstacle(): Promise<CheckOutcome | undefined> {
     const { cluster, links, suite } = this.#shared;
-    const { id, steps, topic, feature, settings, partitionCount, needsLogin, needsSecondBroker } = this.series;
-    const changesCluster = topic === "needed" || id.startsWith("behaviour");
+    const { kind, steps, topic, feature, settings, partitionCount, needsLogin, needsSecondBroker } = this.series;
+    const changesCluster = topic === "needed" || kind === "behaviour";
     if (changesCluster && links.isController) return { result: "absent", reason: "needs a broker, not a controller" };
     const lacking = steps.filter((step) => step.stopsSeries && this.#versionOf(step) === undefined);
     // The steps before it can still run. But a broker without transactions needn't accept a transactional ID.
-    const obstacle = lacking.find(({ api }) => suite < FIRST_FAIR_SUITE || api.includes("Txn"));
+    const obstacle = lacking.find(({ api }) => !suiteHas(suite, "optionalApis") || api.includes("Txn"));
     if (obstacle) return this.#describeAbsence(obstacle);
     if ((settings || partitionCount) && links.versionsOf("CreateTopics").length === 0)
       return this.#describeAbsence({ api: "CreateTopics" });
@@ -146,7 +147,7 @@ export class SeriesRun {
     const id = `${this.series.id}/${step.name}`;
     const version = this.#versionOf(step);
     if (version === undefined) {
-      if (this.#shared.links.isPersistent && isAskingForId(step)) this.#joinsDirectly = true;
+      if (suiteHas(this.#shared.links.suite, "detours") && isAskingForId(step)) this.#joinsDirectly = true;
       else if (step.stopsSeries) this.#block(step, this.#describeAbsence(step));
       return { id, ...(step.outcome ?? this.#describeAbsence(step)), api: step.api };
     }
@@ -175,7 +176,7 @@ export class SeriesRun {
   #block(step: CheckStep, outcome: CheckOutcome): void {
     const part = findSubject(step);
     // Without a feature or a permission, the rest of the series has no point.
-    if (!this.#shared.links.isPersistent || !outcome.blockedBy) this.#rest ??= outcome;
+    if (!suiteHas(this.#shared.links.suite, "detours") || !outcome.blockedBy) this.#rest ??= outcome;
     else if (!this.#lacks.has(part)) this.#lacks.set(part, outcome);
   }
 
@@ -232,7 +233,7 @@ export class SeriesRun {
   #noteChangingStep(step: CheckStep, requests: readonly Outgoing[], reply: BrokerReply | undefined): void {
     const isRefused = Boolean(reply && readableBodyOf(reply)?.errorCode);
     const isNew = step.connection?.kind !== "awaited";
-    if (this.series.id.startsWith("behaviour") && isNew && !isRefused && requests.some(effectOf))
+    if (this.series.kind === "behaviour" && isNew && !isRefused && requests.some(effectOf))
       this.#changingSteps.push({ name: step.name, api: step.api, sent: sentText(requests, undefined) });
   }
 
@@ -253,7 +254,7 @@ export class SeriesRun {
     const hasFrames = connection?.kind === "frames";
     const maySendAnything = links.target.write || (hasFrames && connection.isProbe);
     if (!maySendAnything && requests.some(effectOf)) return skipForConsent(links);
-    if (!links.isPersistent && (silences.get(api) ?? []).length >= MAX_SILENCES && !hasFrames)
+    if (!suiteHas(links.suite, "tolerantReading") && (silences.get(api) ?? []).length >= MAX_SILENCES && !hasFrames)
       return skipForSilence(api);
     const crashedId =
       links.recent.keepsCrashing(requests[0]!, "check") && findBlamedId(this.#shared.supervisor!.crashes, requests[0]!);
@@ -267,7 +268,7 @@ export class SeriesRun {
     requests: readonly Outgoing[],
   ): Promise<{ endpoint: Endpoint; reply: BrokerReply | undefined }> {
     const { links, cluster } = this.#shared;
-    const shouldSucceed = this.series.id !== "bytes" || SUCCEED_AS_BYTES.includes(step.api);
+    const shouldSucceed = this.series.kind !== "bytes" || SUCCEED_AS_BYTES.includes(step.api);
     const canRepeat = step.connection?.kind !== "awaited" && step.connection?.kind !== "login";
     const waits = links.target.write && shouldSucceed && canRepeat;
     return cluster.patiently(
@@ -301,12 +302,14 @@ export class SeriesRun {
   /** Notes what later steps need. */
   #learnFrom({ id, step, reply }: CheckAttempt): void {
     const { silences, links } = this.#shared;
-    const isSilent = links.isPersistent ? reply.wasRushed === false : reply.missing?.kind === "silent";
+    const isSilent = suiteHas(links.suite, "tolerantReading")
+      ? reply.wasRushed === false
+      : reply.missing?.kind === "silent";
     if (isSilent && !step.connection) silences.set(step.api, [...(silences.get(step.api) ?? []), id]);
     const response = readableBodyOf(reply);
     if (!response) return;
     Object.assign(this.#state, step.keep?.(response, this.#state));
-    if (!links.isPersistent || step.api !== "JoinGroup" || response.errorCode) return;
+    if (!suiteHas(links.suite, "detours") || step.api !== "JoinGroup" || response.errorCode) return;
     if (isAskingForId(step)) this.#shared.directJoin = id;
     if (this.#joinsDirectly) this.#state.secondMemberId = findSecondMember(response, this.#state);
   }
@@ -338,11 +341,6 @@ export class SeriesRun {
 }
 
 const NEEDS_SECOND_BROKER: CheckOutcome = { result: "absent", reason: "needs a second broker" };
-
-/** Returns the result of a check that needs a failed one. */
-export function skipFor(failedId: string): { result: "skipped"; reason: string; blockedBy: string } {
-  return { result: "skipped", reason: `${failedId} failed`, blockedBy: failedId };
-}
 
 /** Whether sending the requests again wouldn't help. */
 function isSettled(step: CheckStep, reply: BrokerReply | undefined, state: SeriesState): boolean {

@@ -1,5 +1,5 @@
 import type { RunContext } from "../preparation/run-context.ts";
-import { describeCrash, isFamiliar } from "../process/crash.ts";
+import { describeCrash, isToBlame } from "../process/crash.ts";
 import type { CheckResult } from "../results/judge.ts";
 import { type PlayedUses, type PlayOptions, playUses } from "./play-uses.ts";
 import type { UseCheck } from "./uses.ts";
@@ -21,7 +21,7 @@ export async function playUsesPastCrashes(
     const againOptions = { ...options, prefix: `${options.prefix}-r${attempt}`, onResult: () => {} };
     const { result, crash } = await supervisor.watch(id, () => playUses(context, [check], againOptions));
     if (!crash) return result.results[0]!;
-    if (attempt === 1 && !supervisor.failure && !isFamiliar(crash, supervisor.crashes)) return playAlone(check, 2);
+    if (!supervisor.failure && !isToBlame(crash, attempt > 1, supervisor.crashes)) return playAlone(check, 2);
     crash.blamedId = id;
     return { id, result: "fail", reason: describeCrash(crash), crashes: [crash] };
   };

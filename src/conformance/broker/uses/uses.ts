@@ -33,9 +33,6 @@ export interface UseCheck {
   use: BrokerUse;
 }
 
-/** The first suite with the uses. */
-export const USES_SUITE = 4;
-
 const WRITING = { role: "producer", clientCount: 1, partitionCount: 1 } as const;
 // biome-ignore format: a table
 const READING = {

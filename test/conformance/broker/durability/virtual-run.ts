@@ -8,7 +8,7 @@ import type {
   ManagedBroker,
   StopSignal,
 } from "../../../../src/conformance/broker/process/managed-broker.ts";
-import type { RunOptions } from "../../../../src/conformance/broker/run/run.ts";
+import type { RunOptions } from "../../../../src/conformance/broker/run/options.ts";
 import { compilePatterns } from "../../../../src/conformance/shared/index.ts";
 import { type Channel, targetOf } from "../../../../src/live/client/index.ts";
 import { inVirtualTime } from "../../cluster/virtual-time.ts";

@@ -53,3 +53,8 @@ test("each step of a released suite sends and reads what it did in its release",
   }
   expect(changes, ADVICE).toEqual([]);
 });
+
+test("each released series has the kind that its ID names, and those about waiting measure time", () => {
+  for (const { id, kind, measuresTime = false } of listSeries({ errorCode: 0, apiKeys: [] }, LAST_RELEASED_SUITE))
+    expect([kind, measuresTime], id).toEqual([id.split("/")[0], /^behaviour\/wa(?:it|k)ing/.test(id)]);
+});

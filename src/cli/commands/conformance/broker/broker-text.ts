@@ -2,7 +2,7 @@ import {
   type BrokerCause,
   type BrokerEntry,
   type BrokerReport,
-  USES_SUITE,
+  suiteHas,
 } from "../../../../conformance/broker/index.ts";
 import { countResults, listMistakeLines, type Reported } from "../../../../conformance/shared/index.ts";
 import { groupsByKey } from "../../../../core/collections/index.ts";
@@ -31,7 +31,7 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
   const { address, checks, error, isController, prefix } = report;
   const wrapped = (text: string): string => wrap(text, columns);
   const { pass, note, fail, absent, skipped } = countResults(checks);
-  const isSinceUses = report.options.suite >= USES_SUITE;
+  const isSinceUses = suiteHas(report.options.suite, "uses");
   const uses = report.listUses();
   const unclear = uses.filter(({ cell }) => cell === "unclear").length;
   const otherCounts = [

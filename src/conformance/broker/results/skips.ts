@@ -1,0 +1,22 @@
+import type { Links } from "../connections/links.ts";
+import { suiteHas } from "../model/suites.ts";
+import type { CheckOutcome } from "./judge.ts";
+
+/** Returns the result of a check that needs a failed one. */
+export function skipFor(failedId: string): { result: "skipped"; reason: string; blockedBy: string } {
+  return { result: "skipped", reason: `${failedId} failed`, blockedBy: failedId };
+}
+
+/** Returns the result of a check that would change the broker. Older suites keep the flag's older name. */
+export function skipForConsent({ suite }: Links): CheckOutcome {
+  return {
+    result: "skipped",
+    reason: `needs ${suiteHas(suite, "allowChangesFlag") ? "--allow-changes" : "--write"}`,
+    needsConsent: true,
+  };
+}
+
+/** Returns the result of a check that kwire doesn't wait for. */
+export function skipForSilence(api: string): CheckOutcome {
+  return { result: "skipped", reason: `the broker didn't respond to earlier ${api} requests` };
+}

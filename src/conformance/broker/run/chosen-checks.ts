@@ -1,0 +1,262 @@
+import { randomBytes } from "node:crypto";
+import { KwireError } from "../../../core/error/index.ts";
+import type { ApiName } from "../../../core/messages/index.ts";
+import { listSeries } from "../checks/all.ts";
+import { DURABILITY_CHECKS } from "../durability/checks.ts";
+import { runDurability } from "../durability/run-durability.ts";
+import type { CheckSeries, CheckStep } from "../model/check.ts";
+import { canOverlap, type PlannedSeries, planRun } from "../model/plan.ts";
+import { suiteHas } from "../model/suites.ts";
+import { cleanUp, type Traces } from "../preparation/clean-up.ts";
+import { SERVES_ONE_CONNECTION } from "../preparation/one-connection.ts";
+import type { RunContext } from "../preparation/run-context.ts";
+import { judgeStayingUp, STAYS_UP } from "../process/crash.ts";
+import { repeatAfterCrash } from "../process/supervisor.ts";
+import { type CheckOutcome, type CheckResult, hasPassed } from "../results/judge.ts";
+import { skipForConsent } from "../results/skips.ts";
+import { playSeries } from "../series/play-series.ts";
+import type { SeriesRun } from "../series/series-run.ts";
+import { type PausingTask, takeTurns } from "../series/take-turns.ts";
+import { playUsesPastCrashes } from "../uses/past-crashes.ts";
+import { USE_CHECKS } from "../uses/uses.ts";
+import type { ConformanceReport, RunOptions } from "./options.ts";
+
+const PASSED_AT_FIRST = ". It passed at first, and only failed when it ran again before the invalid requests";
+const BANNED = { result: "skipped", reason: "left out with --skip", isIntended: true } as const;
+/** `--list` has these after the series. */
+const LATER_CHECKS = [STAYS_UP, ...DURABILITY_CHECKS];
+
+/** Runs the checks that the user has chosen, one kind after the other, and collects their results. */
+export class ChosenChecks {
+  readonly #context: RunContext;
+  readonly #options: RunOptions;
+  readonly #isBanned: (id: string) => boolean;
+  readonly #allSeries: readonly CheckSeries[];
+  readonly #stages: PlannedSeries[][];
+  readonly #uses: typeof USE_CHECKS;
+  readonly #laterIds: ReadonlySet<string>;
+  readonly #total: number;
+  readonly #prefix = `kwire-conformance-${randomBytes(4).toString("hex")}`;
+  readonly #results = new Map<string, CheckResult>();
+  readonly #runs: SeriesRun[] = [];
+  readonly #traces: Traces[] = [];
+  #leftovers: string[] = [];
+
+  constructor(context: RunContext, options: RunOptions) {
+    const { links, suite } = context;
+    const { isWanted = () => true, isBanned = () => false } = options;
+    this.#context = context;
+    this.#options = options;
+    this.#isBanned = isBanned;
+    this.#allSeries = listSeries(links.advertised, suite);
+    this.#stages = planRun(this.#allSeries, suite, isWanted);
+    this.#uses = suiteHas(suite, "uses") ? USE_CHECKS.filter(({ id }) => isWanted(id)) : [];
+    this.#laterIds = new Set(LATER_CHECKS.flatMap((check) => (check.suite <= suite ? check.id : [])).filter(isWanted));
+    this.#total = this.#stages
+      .flat()
+      .reduce((sum, { reported }) => sum + reported.size, this.#uses.length + this.#laterIds.size);
+  }
+
+  /** A run that needs one connection only doesn't test whether the broker serves more. */
+  get needsSeveralConnections(): boolean {
+    const { write } = this.#context.links.target;
+    const { broker, jobs = 1, isWanted = () => true } = this.#options;
+    const stepIds = listStepIds(
+      this.#allSeries.filter(({ kind }) => write || kind === "manners"),
+      ({ connection }) => connection !== undefined,
+    );
+    const imitations = [...this.#uses, ...DURABILITY_CHECKS.filter(({ id }) => this.#laterIds.has(id))];
+    const ids = [...stepIds.filter(isWanted), ...(write ? imitations.map(({ id }) => id) : [])];
+    return broker !== undefined || (write && jobs > 1) || !ids.every(this.#isBanned);
+  }
+
+  async run(): Promise<ConformanceReport> {
+    const { links, cluster, relations, supervisor } = this.#context;
+    const hasApi = (api: ApiName): boolean => links.versionsOf(api).length > 0;
+    this.#options.onStart?.({ prefix: this.#prefix, isController: links.isController, hasApi });
+    try {
+      // The uses follow every advertised address, even one that leads past a proxy or to another cluster.
+      if (this.#uses.length > 0) await relations.withoutLearning(() => this.#runUses());
+      await this.#runStages();
+    } finally {
+      await this.#removeTraces();
+    }
+    await this.#judgeStayingUp();
+    const ids = [
+      ...this.#uses.map(({ id }) => id),
+      ...listStepIds(this.#allSeries),
+      ...LATER_CHECKS.map(({ id }) => id),
+    ];
+    return {
+      checks: ids.flatMap((id) => this.#results.get(id) ?? []),
+      prefix: this.#prefix,
+      leftovers: this.#leftovers,
+      detour: cluster.findDetour()?.text,
+      restartCount: supervisor?.restartCount ?? 0,
+      crashCount: supervisor?.crashes.length ?? 0,
+      uncompared: relations.listUncompared(),
+      error: this.#context.death,
+    };
+  }
+
+  async #runUses(): Promise<void> {
+    const { links } = this.#context;
+    const findObstacle = (id: string): Omit<CheckResult, "id"> | undefined => {
+      if (this.#isBanned(id)) return BANNED;
+      if (links.isController) return { result: "absent", reason: "needs a broker, not a controller" };
+      return links.target.write ? undefined : skipForConsent(links);
+    };
+    const playable = this.#uses.filter(({ id }) => !findObstacle(id));
+    const onResult = (result: CheckResult): void => {
+      if (!this.#results.has(result.id)) this.#report(result);
+    };
+    const played = await playUsesPastCrashes(this.#context, playable, {
+      prefix: this.#prefix,
+      signal: this.#options.signal,
+      allTraces: this.#traces,
+      onResult,
+    });
+    for (const { id } of this.#uses)
+      onResult(played.results.find((result) => result.id === id) ?? { id, ...findObstacle(id)! });
+    if (played.death) {
+      const reason = `the broker stopped responding to the imitated clients: ${played.death}. To find the check that does it, add --only`;
+      this.#context.death = new KwireError(reason, { code: "invalid-value", location: links.target.endpoint.text });
+    }
+    this.#options.onUsesDone?.(played.answered);
+  }
+
+  async #runStages(): Promise<void> {
+    const { links, relations, suite, supervisor } = this.#context;
+    const { jobs = 1 } = this.#options;
+    const runSeries = (planned: PlannedSeries): PausingTask => this.#runSeries(planned);
+    const together = jobs > 1 && !links.hasOneConnection ? this.#stages[0]!.filter(canOverlap) : [];
+    this.#context.isOverlapping = !supervisor?.crashes.length;
+    await takeTurns(together.map(runSeries), this.#isOver, () => (supervisor?.crashes.length ? 1 : jobs));
+    this.#context.isOverlapping = false;
+    for (const stage of this.#stages) {
+      // The next stage may crash the broker, or lock the account.
+      if (suiteHas(suite, "stages")) await this.#removeTraces();
+      await takeTurns(stage.filter((planned) => !together.includes(planned)).map(runSeries), this.#isOver);
+      if (stage !== this.#stages[0] || this.#laterIds.size === 0) continue;
+      // A broker with fewer topics restarts sooner.
+      await this.#removeTraces();
+      await relations.withoutLearning(() => this.#runDurabilityChecks());
+    }
+  }
+
+  #runSeries({ series, number, reported }: PlannedSeries): PausingTask {
+    const ban = (step: CheckStep): CheckStep => ({
+      ...step,
+      outcome: BANNED,
+      ...(suiteHas(this.#context.suite, "stages") &&
+        (step.keep || step.connection?.kind === "awaited") && { stopsSeries: true }),
+    });
+    const steps = series.steps.map((step) => (this.#isBanned(`${series.id}/${step.name}`) ? ban(step) : step));
+    let hasFailedStep = false;
+    const onResult = (outcome: CheckResult, index: number, isBlocking: boolean): void => {
+      const { id } = outcome;
+      // After an interruption, kwire no longer waits for a broker that isn't ready.
+      const isCutShort = this.#options.signal?.aborted && !hasPassed(outcome);
+      const result: CheckResult = isCutShort ? { id, result: "skipped", reason: "interrupted" } : outcome;
+      const earlierResult = this.#results.get(id)?.result;
+      const isNewFailure = result.result === "fail" && earlierResult !== "fail";
+      // A check that was asked for mustn't be skipped silently because of one that wasn't.
+      const blocksOthers = isNewFailure && isBlocking;
+      // An invalid request that the broker has accepted can explain the failures after it.
+      const failsInRerun = isNewFailure && earlierResult !== undefined && !hasFailedStep;
+      hasFailedStep ||= result.result === "fail";
+      if (!reported.has(series.steps[index]!) && !blocksOthers && !failsInRerun && !result.crashes) return;
+      if (isNewFailure && earlierResult && hasPassed({ result: earlierResult }) && !result.crashes)
+        result.reason += PASSED_AT_FIRST;
+      this.#report(result);
+    };
+    const onRun = (run: SeriesRun): void => void this.#runs.push(run);
+    return playSeries(
+      this.#context,
+      { ...series, steps },
+      { name: `${this.#prefix}-${number}`, isOver: this.#isOver, onRun, onResult },
+    );
+  }
+
+  /** A check with restarts needs its variant without them, which is only reported if it is wanted or fails. */
+  async #runDurabilityChecks(): Promise<void> {
+    const wanted = DURABILITY_CHECKS.filter(({ id }) => this.#laterIds.has(id));
+    for (const { id } of wanted) if (this.#isBanned(id)) this.#report({ id, ...BANNED });
+    const restarted = new Set(
+      this.#context.supervisor && wanted.filter(({ id }) => !this.#isBanned(id)).map(({ script }) => script),
+    );
+    const plans = DURABILITY_CHECKS.filter(
+      ({ id, script, signals }) =>
+        !this.#isBanned(id) && (this.#laterIds.has(id) || (signals.length === 0 && restarted.has(script))),
+    );
+    this.#noteReasonToEnd();
+    await runDurability(this.#context, plans, {
+      prefix: this.#prefix,
+      signal: this.#options.signal,
+      allTraces: this.#traces,
+      hasUsePassed: (id) => this.#results.get(id)?.result === "pass",
+      onResult: (result) => {
+        if (this.#laterIds.has(result.id) || result.result === "fail") this.#report(result);
+      },
+    });
+  }
+
+  async #judgeStayingUp(): Promise<void> {
+    const { supervisor } = this.#context;
+    if (!this.#options.signal?.aborted) await supervisor?.watch(undefined, async () => {});
+    if (supervisor || this.#laterIds.size > 0) this.#noteReasonToEnd();
+    const outcome = judgeProcess(this.#context, [...this.#results.values()], this.#isBanned(STAYS_UP.id));
+    if (this.#laterIds.has(STAYS_UP.id) || outcome.result === "fail") this.#report({ id: STAYS_UP.id, ...outcome });
+  }
+
+  async #removeTraces(): Promise<void> {
+    const { links, cluster, supervisor } = this.#context;
+    for (const run of this.#runs) run.close();
+    const traces = [...this.#traces.splice(0), ...this.#runs.splice(0).map((run) => run.traces)];
+    if (!links.target.write || this.#options.keep || traces.length === 0) return;
+    this.#leftovers = this.#leftovers.concat(await repeatAfterCrash(supervisor, () => cleanUp(links, cluster, traces)));
+  }
+
+  #report(result: CheckResult): void {
+    this.#results.set(result.id, result);
+    this.#options.onResult?.(result, this.#total);
+  }
+
+  #noteReasonToEnd(): void {
+    const context = this.#context;
+    const { silences, target } = context.links;
+    if (this.#options.signal?.aborted) context.death ??= new KwireError("interrupted", { code: "invalid-value" });
+    context.death ??= context.supervisor?.failure;
+    if (silences.reasonToEnd)
+      context.death ??= new KwireError(silences.reasonToEnd, { code: "limit", location: target.endpoint.text });
+  }
+
+  readonly #isOver = (): boolean => {
+    this.#noteReasonToEnd();
+    return this.#context.death !== undefined;
+  };
+}
+
+function listStepIds(allSeries: readonly CheckSeries[], isListed: (step: CheckStep) => boolean = () => true): string[] {
+  return allSeries.flatMap(({ id, steps }) => steps.filter(isListed).map(({ name }) => `${id}/${name}`));
+}
+
+/** Returns the result of `manners/stays-up`. `--skip` doesn't hide what would otherwise end the run without an entry. */
+function judgeProcess(
+  { links, supervisor, death }: RunContext,
+  results: readonly CheckResult[],
+  isBanned: boolean,
+): CheckOutcome {
+  const ofCrashes = judgeStayingUp(supervisor?.crashes, death !== undefined || results.length === 0);
+  const evidence = ofCrashes.crashes && { crashes: ofCrashes.crashes };
+  const failedRestart = supervisor?.failedRestart;
+  if (failedRestart && !results.some((result) => result.failedRestart))
+    return {
+      result: "fail",
+      reason: `the broker doesn't start again: ${failedRestart.reason}`,
+      failedRestart,
+      ...evidence,
+    };
+  if (links.hasOneConnection && !(isBanned && supervisor)) return { ...SERVES_ONE_CONNECTION, ...evidence };
+  return isBanned ? BANNED : ofCrashes;
+}
