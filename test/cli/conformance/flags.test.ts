@@ -107,3 +107,12 @@ test("a command quotes each word that a shell would change", () => {
     "kwire a-b=c:1/d.e 'a b' '*/x' 'x;' 'it'\\''s' ''",
   );
 });
+
+test("test client --serve needs no adapter, so it gets as far as choosing the check", async () => {
+  const { stderr } = await kwire(["test", "client", "--serve", "--only", "no-such-check"]);
+  expect(stderr).toMatchInlineSnapshot(`
+    "--only: no check matches "no-such-check". --list prints the IDs
+      see kwire test client --help
+    "
+  `);
+});

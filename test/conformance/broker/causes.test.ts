@@ -364,3 +364,10 @@ test.each([
   const details = { surplusRecords: -1, earlierSteps: [{ name: "earlier", api, sent: api }] };
   expect(findCauses(fail("a/b", "Produce", ["baseOffset", "3", "2"], details))).toMatchObject([{ losesData }]);
 });
+
+test("a bad entry has one cause, whether it is alone or follows a valid entry", () => {
+  const [none, invalid] = ["NONE (0)", "INVALID_PARTITIONS (37)"];
+  const alone = fail("alone", "CreateTopics", ["topics[0].errorCode", invalid, none], withInnerErrors(invalid));
+  const second = fail("second", "CreateTopics", ["topics[1].errorCode", invalid, none], withInnerErrors(none, invalid));
+  expect(listGroups(alone, second)).toEqual(["alone second"]);
+});

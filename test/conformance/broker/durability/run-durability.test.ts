@@ -46,3 +46,17 @@ test("with durability/kill skipped, the broker gets no SIGKILL", async () => {
   expect(passed).toEqual(["term/records"]);
   expect(broker.receivedSignals).toEqual(["SIGTERM", "SIGTERM"]);
 });
+
+test("a failure after the second restart has the steps between the restarts", async () => {
+  const broker = new VirtualProcess(["kill-loses-last-batch"]);
+  const { checks } = await runVirtually("kill/after-term/records", broker, { timeoutMs: 500 });
+  expect(checks[0]!.story!.steps).toMatchInlineSnapshot(`
+    [
+      "A producer wrote offset 0.",
+      "A producer wrote offset 1.",
+      "kwire sent SIGTERM, and started your broker again.",
+      "A producer wrote offset 2.",
+      "kwire sent SIGKILL, and started your broker again.",
+    ]
+  `);
+});
