@@ -1,5 +1,7 @@
 // `npm run bench -- broker-mutants [--count N] [--seed N] [--suite N]…`: plants one bug at a time in the scripted cluster,
 // runs the checks of a broker on it, and prints each bug that the last suite misses. By default, it tries suites 3 and 4.
+//
+// A bug only counts as caught if a check fails repeatedly. Checks that the cluster fails on purpose are skipped.
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { parseArgs } from "node:util";

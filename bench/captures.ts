@@ -3,6 +3,10 @@
 // or with the recording of a busy cluster. KIND is a name in COMPARISONS. INPUT is a name in `busy-inputs.ts` or `capture-inputs.ts`,
 // which make the file, or a file of your own.
 // You need the built package, GNU time and tshark; for logs, Java and Maven; for the recording, what `record-busy.sh` needs.
+//
+// The first run records the input `busy`, which needs root. For `log-records`, name an input: `segment-lz4` has JSON of
+// 100 B, and `segment-zstd` of 1 KB. tshark 4.0 only decodes the records of older clients.
+// `ipv6`, `connections`, `tenth` and `contains` compare kwire with itself. They print ratios of speed, not of time.
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";

@@ -1,6 +1,9 @@
 // Lets a proxy change one field in all responses of one API, and counts the changes that fail a check.
 // Needs a single test broker on this machine: see test/e2e/kafka/broker.sh.
 // Run: npm run bench -- changed-fields 127.0.0.1:PORT [SEED=1] [COUNT=200] [CHECKOUT whose checks run]
+//
+// It leaves out the changes in `changed-fields/harmless.ts` (model-labelled). A fault in only one version or on only
+// one node is harder to catch, and isn't measured.
 import { resolve } from "node:path";
 import * as current from "../src/conformance/broker/index.ts";
 import { targetOf } from "../src/live/client/index.ts";

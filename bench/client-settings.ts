@@ -1,6 +1,8 @@
 // Tries settings against the lost and duplicated records that the client checks find, and writes the results for the
 // site's page of each library. Each check runs with the shipped adapter, and with a copy that has the setting.
 // Needs Python 3. Run: node bench/client-settings.ts
+//
+// A setting only counts if the check passes three of three runs with it, and fails three of three without it.
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";

@@ -1,6 +1,10 @@
 // Runs `kwire conformance --client` on the libraries with a shipped adapter, and writes the data of the site's pages.
 // Needs Java 17, Maven, Python 3 and Go. With names or --only, the other libraries and checks keep their results.
 // Run: node bench/clients.ts [--only ID]... [LIBRARY...]
+//
+// Each failure and timeout needs its cause in `site/src/clients/confirmations.json`, or the site doesn't build. Write a
+// title that says what a user sees, a place in the source of that version, and one neutral sentence. `results.ts` in
+// that folder describes the format. If you can't find a cause, suspect the adapter or the check.
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

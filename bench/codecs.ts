@@ -2,6 +2,8 @@
 // Needs `npm run build -- --package`, GNU time, Python 3.11, Go and Rust.
 // Run: node bench/codecs.ts [LIBRARY...] [--baseline COMMAND]
 // With --baseline, kwire and that command take five turns each, and you get the ratio of their median times.
+//
+// A bug counts as found if the expected test vector fails in the expected way.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { parseArgs } from "node:util";

@@ -2,6 +2,8 @@
 // matches: a late start, an early end, one host, one broker, and lost packets. It prints each wrong problem, each problem
 // that the two cuts of bench/README.md lose, and how many problems stay. `--kind` picks cuts by their kind or title, and
 // `--show` prints all their findings.
+//
+// In a loopback recording, all clients share one IP address, so "one host" is selected by its client ID.
 import { parseArgs } from "node:util";
 import { CutRecording, FEW_LOST, FILES, LATE } from "../test/troubleshoot/diagnosis/cuts.ts";
 

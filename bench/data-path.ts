@@ -1,6 +1,15 @@
 // Records in Produce and Fetch, end to end: kwire next to Java, franz-go and @platformatic/kafka.
-// `README.md` has the method. You need the built package, Java 17, Maven and Go.
+// `README.md` has the figures. You need the built package, Java 17, Maven and Go.
 // `--rows REGEX` and `--columns REGEX` choose a part of the table. `--package FOLDER` adds a column for another build of kwire.
+//
+// A batch has 128 records of 100 B, or 64 of 1 KB. `100B+headers` has batches of 64 records with two headers each.
+// `1KB-single` has 256 batches of one record.
+// Produce has a partition for each batch, and Java verifies each library's records and CRCs. The column "into" uses
+// `encodeBatchInto`.
+// Fetch reads a response that Java wrote, checks the CRCs, and uses each offset, timestamp, key, value and header. The
+// JavaScript libraries receive it in chunks of 64 KiB. Java and Go copy the frame once.
+// Each library has one process, which warms up on all workloads. A turn lasts 400 ms, so it includes garbage
+// collection.
 import { equal } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -1,6 +1,10 @@
 // `npm run bench -- durability-random HOST:PORT SECONDS[:SEED] [--timeout SECONDS] -- COMMAND...`: plays random scripts
 // on the broker that COMMAND starts, and prints the shortest story for each kind of failure.
 // It leaves its topics, so give the broker an empty folder. The last round can end after SECONDS.
+//
+// Each round plays 80 new scripts, and shorter variants of those that have failed. A script has two restarts or none,
+// and never writes during a stop. One cause can give several kinds of failure, and two causes can share one. To add a
+// check, copy the printed phases into the durability checks.
 import { randomBytes } from "node:crypto";
 import { setMaxListeners } from "node:events";
 import { inspect, parseArgs } from "node:util";

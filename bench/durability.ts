@@ -2,6 +2,9 @@
 //   runs VERSIONS COUNT [--busy]   COUNT whole runs on each version, such as 3.9.2,4.4.0. --busy adds two busy threads per core.
 //   alone VERSION [SHARD/COUNT]    each check in a run of its own. 1/4 takes every fourth check, from the first.
 //   speed VERSION [PAIRS=3]        the time and memory of `--only durability` and `--suite 4`
+//
+// Any result other than a pass is a false alarm. `alone` exists because other checks can make Kafka save its state
+// sooner. Its runs share one data folder, and a broker's session lasts 2 s instead of 9 s.
 import { spawn } from "node:child_process";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";

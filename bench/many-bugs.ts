@@ -8,6 +8,11 @@
 //   --fresh                     reuse no report of an earlier run
 //   --choose                    replace the stored mutants that no longer exist, or that the suite misses
 //   --jobs N                    how many runs overlap
+//
+// Each report is compared with the solo runs of its four faults. A mutant is still named if an entry has one of its
+// symptoms, and no small fault's solo run explains that entry. One mutant often has several entries by itself.
+// The runs skip the uses, the checks that the cluster fails on purpose, and most repeats in other versions or codecs.
+// Entries that only come from the checks of waking a Fetch are ignored, because they vary.
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { sumOf } from "../src/core/collections/index.ts";

@@ -8,6 +8,9 @@
 //
 // Stryker makes the mutants, but doesn't run them: it would run all covering tests again for each survivor.
 // `mutants/runner.ts` tries many mutants in one run of a test.
+//
+// Some mutants are harmless, so read an uncaught one before you write a test for it. A test's child process runs the
+// unchanged code, so it catches no mutant.
 import { existsSync, globSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { parseArgs } from "node:util";

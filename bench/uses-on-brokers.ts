@@ -1,6 +1,8 @@
 // `npm run bench -- uses-on-brokers [BROKERS=kfake-2026,librdkafka,noida-db]`: compares the table of uses with the real
 // libraries, on other implementations of a broker. You need Java 17, Maven, Python and Go.
 // For other brokers, add `--start COMMAND`. The shell runs it with NAME, PORT and an empty folder DIR in its environment.
+//
+// Use an idle machine, because a slow library counts as stopped.
 import { parseArgs } from "node:util";
 import { USE_CHECKS } from "../src/conformance/broker/uses/uses.ts";
 import type { RealOutcome } from "../test/e2e/clients/uses/real-clients.ts";

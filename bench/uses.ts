@@ -2,6 +2,9 @@
 // real libraries, on a Kafka 4.4 behind a proxy that changes one field of its responses. It draws the changes at random.
 // Each `--except-seed` leaves out those of an earlier run, and `--only` keeps those that match a regular expression.
 // You need Java 17, Maven, Python and Go.
+//
+// For the README's figure, add `--seed 3 --except-seed 1 --except-seed 2`, which leaves out the changes used for
+// tuning. ApiVersions is never changed, and the use `two members` isn't tried.
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import type { UseCheck } from "../src/conformance/broker/uses/uses.ts";
