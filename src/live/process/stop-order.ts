@@ -8,7 +8,7 @@
 
 import type { RunningProcess } from "./descendants.ts";
 
-/** The child of a process that died of the signal rarely has it too, as under `timeout`. It gets this long to show that. */
+/** A wrapper such as `timeout` signals its whole group. So an orphan may already be stopping, and gets this long to exit. */
 const DOUBT_MS = 3000;
 
 /** Processes that start during the stop are a part of it, and get no signal. */

@@ -110,7 +110,7 @@ export class Links {
     return this.#idleChannels.get(text)?.at(-1);
   }
 
-  /** Closes a connection when the next one opens. A first broker may die of that, so the checks before it get their turn. */
+  /** Closes a connection when the next one opens. Closing it sooner could crash an unfinished broker before any check has run. */
   closeLater(channel: Channel | undefined): void {
     this.#spareChannel?.close();
     this.#spareChannel = channel;

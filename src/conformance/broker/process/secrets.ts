@@ -15,7 +15,7 @@ const NAME_OF_NO_SECRET = /^-*(?:no|disable)-|(?:file|path|dir|location|enabled?
 const VALUE_OF_NO_SECRET = /^(?:|true|false|none|plain|sasl|scram(?:-sha-\d+)?|on|off)$/i;
 /** A shorter secret would match ordinary output. */
 const SHORTEST_SEARCHED = 4;
-/** Places inside what looks like the mark of a secret or like an escape, but is the usual evidence of a broker's crash. */
+/** Texts such as `api_key=18` explain a crash. A separator at these places keeps them from being hidden or unescaped. */
 const INSIDE_EVIDENCE =
   /(?<=(?:[aA]pi|API|[uU]nknown)[ _-]?[kK])(?=ey\W{1,3}(?:\d{1,5}|(?:[A-Z][a-z]{2,14}){1,5})\b)|(?<=Unexpected t)(?=oken)|(?<=\\)(?=x[\da-f]{2})/g;
 const SEPARATOR = "\ue000";
@@ -79,11 +79,11 @@ function listValues(word: string, previousWord: string): NamedRange[] {
   }
   for (const { 0: password, index } of word.matchAll(URL_PASSWORD))
     ranges.push({ name: "url-password", start: index, end: index + password.length });
-  // A script may only say where its secret comes from.
+  // In a script, `$NAME` and `$(…)` aren't the secret itself.
   return ranges.filter(({ start }) => !isScript || !"$`".includes(word[start]!)).sort((a, b) => a.start - b.start);
 }
 
-/** Without its dashes, `-p` is no mark. For a broker, it is the port. */
+/** Removes the name's dashes, because a broker's `-p` is a port and not a password. */
 function isSecret(name: string, value: string): boolean {
   const isPath = /[./]/.test(value) && existsSync(value);
   if (isPath || NAME_OF_NO_SECRET.test(name) || VALUE_OF_NO_SECRET.test(value)) return false;

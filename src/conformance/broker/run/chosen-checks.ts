@@ -57,7 +57,7 @@ export class ChosenChecks {
       .reduce((sum, { reported }) => sum + reported.size, this.#uses.length + this.#laterIds.size);
   }
 
-  /** A run that needs one connection only doesn't test whether the broker serves more. */
+  /** kwire only tests a second connection if a chosen check needs one. */
   get needsSeveralConnections(): boolean {
     const { write } = this.#context.links.target;
     const { broker, jobs = 1, isWanted = () => true } = this.#options;

@@ -30,7 +30,7 @@ export async function runConformance(target: BrokerTarget, options: RunOptions):
       reportUses(describeFailedStart(links));
       throw error;
     });
-    const relations = new RunRelations(links, options.suite ?? 1);
+    const relations = new RunRelations(links, links.suite);
     const cluster = new Cluster(links, options.signal);
     const { expectations, suite = 1, versionsBack = 0, broker } = options;
     const context: RunContext = { links, cluster, relations, expectations, suite, versionsBack, silences: new Map() };

@@ -172,7 +172,7 @@ class SeriesPlayer {
         await sleep(AFTER_SERIES_MS);
       return stepResult;
     };
-    // kwire's own look at the broker can end it. A step without a version has sent nothing, and mustn't be blamed for that.
+    // kwire's own probe can crash the broker. A step without a version has sent nothing, and mustn't be blamed for that.
     const { result, crash } = await this.#attempt(
       id,
       work,

@@ -11,6 +11,7 @@ import {
   type MakeFrame,
   type SeriesState,
 } from "../model/check.ts";
+import { hasDependentSteps } from "../model/plan.ts";
 import { needsTopicId, requestFrame } from "../model/request-frame.ts";
 import { findSubject, isReading, listNeeds, type StatePart } from "../model/state-parts.ts";
 import { suiteHas } from "../model/suites.ts";
@@ -233,7 +234,7 @@ export class SeriesRun {
   #noteChangingStep(step: CheckStep, requests: readonly Outgoing[], reply: BrokerReply | undefined): void {
     const isRefused = Boolean(reply && readableBodyOf(reply)?.errorCode);
     const isNew = step.connection?.kind !== "awaited";
-    if (this.series.kind === "behaviour" && isNew && !isRefused && requests.some(effectOf))
+    if (hasDependentSteps(this.series) && isNew && !isRefused && requests.some(effectOf))
       this.#changingSteps.push({ name: step.name, api: step.api, sent: sentText(requests, undefined) });
   }
 

@@ -46,7 +46,7 @@ export function listProcessCaveats(report: BrokerReport): string[] {
       `kwire had to skip ${counted(unplayed.length, "durability check")}, such as ${unplayed[0]!.id}.`,
     hasCommands &&
       shownCommand.secrets.size > 0 &&
-      `kwire hides the secrets in your command. To run a command of this report, set ${joinWords([...shownCommand.secrets.keys()])}.`,
+      `kwire hides the secrets in your command. To run a command from this report, set ${joinWords([...shownCommand.secrets.keys()])}.`,
     isErrorAFailure &&
       "Before you run kwire again, move your broker's data aside, so that it starts with an empty folder.",
   ];
