@@ -63,7 +63,7 @@ test("the examples teach kwire test, and the manual names kwire conformance once
   const pages = manual.map(({ file }) => file).filter((file) => !["CHANGELOG.md", "docs/upgrading.md"].includes(file));
   const files = ["README.md", ...pages, ...filesBelow("adapters", /\.\w+$/), ...filesBelow("examples", /\.ts$/)];
   const mentions = files.flatMap((file) => Array.from(readText(file).matchAll(/kwire conformance/g), () => file));
-  expect(mentions).toEqual(["docs/conformance-reference.md"]);
+  expect(mentions).toEqual(["docs/broker-checks.md"]);
   const outdated = /kwire conformance [^`"<\n]*(?: -- |localhost:|--print-adapter)|kwire test [^`"<\n]*--suite latest/;
   const siteFiles = filesBelow("site/src", /\.(?:ts|astro|txt)$/);
   expect([...files, ...siteFiles].filter((file) => outdated.test(readText(file)))).toEqual([]);

@@ -99,7 +99,7 @@ posixTest("the first command works in a shell", () => {
 
 test("kwire test broker really names a failure, and prints its details", async () => {
   using broker = await startExample("mock-broker", (source) => source.replace("producerId !== -1n", "false"));
-  const [, named, details] = blocks("text", read("docs/conformance-reference.md"));
+  const [, named, details] = blocks("text", read("docs/broker-checks.md"));
   const [, command, shown] = /^\$ (.*)\n([\s\S]*)$/.exec(details!)!;
   const { stdout, stderr } = await runOnBroker(command!, broker);
   expect(stderr).toContain(named);
@@ -108,7 +108,7 @@ test("kwire test broker really names a failure, and prints its details", async (
 
 test("a run without consent really begins with what it left out", async () => {
   using broker = await startExample();
-  const [shown] = blocks("text", read("docs/conformance-reference.md"));
+  const [shown] = blocks("text", read("docs/broker-checks.md"));
   expect(elided((await runOnBroker(TEST_COMMANDS.broker, broker)).stdout, shown!)).toBe(shown);
 });
 
@@ -128,7 +128,7 @@ posixTest("a durability check really tells its story", async () => {
 
 test("the tap really prints its verdict, and reads its scenario", async () => {
   using broker = await startExample();
-  const [verdict] = blocks("text", read("docs/verdict-reference.md"));
+  const [verdict] = blocks("text", read("docs/tap-verdicts.md"));
   const [scenario] = blocks("text", read("docs/scenarios.md"));
   const producer = [process.execPath, `${ROOT}test/troubleshoot/tap/producer.ts`];
   const args = ["tap", "--to", broker.to, "--scenario", "lost-responses", "--quiet", "--", ...producer];

@@ -33,7 +33,7 @@ import { redirects } from "../src/lib/redirects.ts";
 import { referencePages } from "../src/lib/reference-markdown.ts";
 import { formatApiRules } from "../src/lib/rules.ts";
 import { commandPages } from "../src/manual/command-pages.ts";
-import { FORMERLY_LINKED_FILES } from "../src/manual/moved.ts";
+import { FORMERLY_LINKED_FILES, listSlugs, REMOVED_PAGES } from "../src/manual/moved.ts";
 import { manual } from "../src/manual/pages.ts";
 import { publishedName } from "../src/manual/render-page.ts";
 import { absentFieldsMarkdown } from "../src/message/absent-fields.ts";
@@ -57,7 +57,10 @@ for (const { name, version, make } of pages) {
 }
 for (const { folder, markdown } of referencePages) writeFile(`${folder}index.md`, markdown);
 for (const guide of guides) writeFile(`guides/${guide.slug}/index.md`, guideMarkdown(guide));
-for (const { slug, linkedMarkdown } of [...manual, ...commandPages]) writeFile(`docs/${slug}/index.md`, linkedMarkdown);
+for (const page of [...manual, ...commandPages])
+  for (const slug of listSlugs(page)) writeFile(`docs/${slug}/index.md`, page.linkedMarkdown);
+for (const { slug, address } of REMOVED_PAGES)
+  writeFile(`docs/${slug}/index.md`, `# Moved\n\n[This page has moved.](../../${address})\n`);
 for (const { folder, html } of redirects) writeFile(`${folder}index.html`, html);
 // Pages can only link to their preview if the address of the site is known.
 if (process.env.KWIRE_URL) await writePreviews(DIST);

@@ -41,7 +41,7 @@ export function groupChecksByRule(): Map<string, RuleChecks[]> {
     const needsCommand =
       ids.includes(STAYS_UP.id) || DURABILITY_CHECKS.some(({ id, signals }) => ids.includes(id) && signals.length > 0);
     const command = `kwire test broker localhost:9092 --allow-changes ${onlyFlags}${needsCommand ? " -- ./broker" : ""}`;
-    return { ruleId, subject: "broker", ids, stories, command, manual: "docs/conformance/" };
+    return { ruleId, subject: "broker", ids, stories, command, manual: "docs/test-a-broker/" };
   });
   return groupsByKey([...forClients, ...listCodecChecks(), ...forBrokers], ({ ruleId }) => ruleId);
 }

@@ -1,3 +1,4 @@
+import { REMOVED_PAGES } from "../manual/moved.ts";
 import { subjects } from "./catalog.ts";
 import { recordFormats } from "./record-formats.ts";
 
@@ -11,6 +12,7 @@ const MOVED: Readonly<Record<string, readonly string[]>> = {
 
 /** Pages that only lead to another one, by path. They work on any static host. */
 export const redirects: readonly { folder: string; html: string }[] = [
+  ...REMOVED_PAGES.map(({ slug, address }) => redirect(`docs/${slug}/`, `../../${address}`)),
   ...Object.entries(MOVED).flatMap(([to, slugs]) => slugs.map((slug) => redirect(`library/${slug}/`, `../${to}`))),
   // People guess these addresses from those of the messages. A fork's message keeps its name.
   ...recordFormats

@@ -33,9 +33,9 @@ export const GROUPS: readonly Group[] = [
   {
     title: "Look up a message",
     about: "See what each byte means.",
-    guides: [listPage("learn", "Where to start", "Your first steps with the protocol.")],
+    guides: [],
     reference: [
-      listPage("command-reference", "Looking up, decoding and encoding", "What `show`, `explain`, `decode`, `encode` and `diff` take and find."),
+      listPage("look-up-decode-encode", "Looking up, decoding and encoding", "What `show`, `explain`, `decode`, `encode` and `diff` take and find."),
       listPage("schemas", "Forks and custom schemas", "Use your own messages with `--add-schemas` or `--schemas`."),
     ],
   },
@@ -43,7 +43,7 @@ export const GROUPS: readonly Group[] = [
     title: "Find the wrong byte",
     about: "Decode your own bytes, or a broker's response.",
     guides: [
-      listPage("command", "Fix an encoder", "Find two mistakes in a request's bytes, and keep them fixed."),
+      listPage("fix-an-encoder", "Fix an encoder", "Find two mistakes in a request's bytes, and keep them fixed."),
       listPage("send", "Ask a broker", "Send a request with `kwire send`, and see what a broker supports."),
       listPage("wireshark", "Wireshark", "Set up the plugin, and filter Kafka traffic."),
     ],
@@ -53,20 +53,20 @@ export const GROUPS: readonly Group[] = [
     title: "Test your implementation",
     about: "Check a broker, a codec or a client, in any language.",
     guides: [
-      listPage("conformance", "Test a broker", "Check whether your broker, proxy or mock responds like Kafka."),
+      listPage("test-a-broker", "Test a broker", "Check whether your broker, proxy or mock responds like Kafka."),
       listPage("codecs", "Test a codec", "Run test vectors through your encoder and decoder."),
       listPage("clients", "Test a client", "Check whether your producer and consumer keep their records when Kafka fails."),
       listPage("adapters", "Write an adapter", "Connect a client library to the checks."),
       listPage("write", "Write a client or a broker", "What to read, build and check in each step."),
     ],
     reference: [
-      listPage("conformance-reference", "Broker checks", "Results, suites, time limits, and what isn't checked."),
+      listPage("broker-checks", "Broker checks", "Results, suites, time limits, and what isn't checked."),
       listPage("durability", "Restarts and crashes", "What a broker must keep after SIGTERM and SIGKILL."),
       listPage("codecs-reference", "Codec checks", "A codec adapter's replies, and the format of test vectors."),
       listPage("clients-reference", "Client checks", "Results, random faults with `--explore`, and limits."),
       listPage("adapters-reference", "The adapter contract", "What a client's adapter reads and prints."),
       listPage("cases", "Case files", "Describe faults for a client in a few lines."),
-      listPage("implement", "Checks in CI", "Baselines, known failures and suites, for all three kinds of test."),
+      listPage("ci", "Checks in CI", "Baselines, known failures and suites, for all three kinds of test."),
     ],
   },
   {
@@ -80,11 +80,11 @@ export const GROUPS: readonly Group[] = [
       listPage("records", "Follow a record", "Find a record by its key, and decode JSON, Avro and Protobuf."),
       listPage("tls", "Read TLS traffic", "Decrypt TLS with a key log."),
       listPage("log-files", "Read a broker's files", "Check segments and indexes with `kwire log`."),
-      listPage("verdict", "Run an application under faults", "See whether your service loses or repeats records when Kafka fails."),
+      listPage("test-an-application", "Run an application under faults", "See whether your service loses or repeats records when Kafka fails."),
       listPage("tap-in-tests", "The tap in your tests", "Give each test its own faults, in vitest, JUnit or pytest."),
     ],
     reference: [
-      listPage("verdict-reference", "Verdicts of the tap", "Expectations, and when a verdict is unknown."),
+      listPage("tap-verdicts", "Verdicts of the tap", "Expectations, and when a verdict is unknown."),
       listPage("scenarios", "Scenarios", "Choose the failures: outages, rebalances, crashes or many at once."),
       listPage("tap", "Inject faults", "Watch traffic with `kwire tap`, and inject errors, latency or outages."),
       listPage("client-faults", "What clients do", "Four producers under ten faults, measured.", "bench/client-faults.md"),
@@ -103,7 +103,7 @@ export const GROUPS: readonly Group[] = [
     reference: [
       listPage("terms", "Terms and exit codes", "What kwire's words and exit codes mean."),
       listPage("connect", "Connect to a cluster", "Set addresses, certificates and logins with `--config`."),
-      listPage("tables", "Output formats", "The keys of `--json`, and the columns of `--ndjson` and `--parquet`."),
+      listPage("output-formats", "Output formats", "The keys of `--json`, and the columns of `--ndjson` and `--parquet`."),
       listPage("security", "Security", "What kwire sends, what it hides, and its limits.", "SECURITY.md"),
       listPage("performance", "Benchmarks", "Figures for performance and accuracy, with their methods.", "bench/README.md"),
     ],

@@ -1,34 +1,55 @@
 // Keeps the addresses of released manuals working.
 import type { ManualPage } from "./pages.ts";
 
-/** The address from the site's root of each section that has moved, by its old page and ID. */
+/** The released slug of each renamed page, by today's slug. */
+const FORMER_SLUGS: Readonly<Record<string, string>> = {
+  "fix-an-encoder": "command",
+  "look-up-decode-encode": "command-reference",
+  "test-a-broker": "conformance",
+  "broker-checks": "conformance-reference",
+  ci: "implement",
+  "output-formats": "tables",
+  "test-an-application": "verdict",
+  "tap-verdicts": "verdict-reference",
+};
+
+/** Returns the folders of `docs/` that show a page. A former one has the whole page, because an HTML redirect loses the anchor. */
+export function listSlugs({ slug }: ManualPage): string[] {
+  const former = FORMER_SLUGS[slug];
+  return former ? [slug, former] : [slug];
+}
+
+/** The pages that were removed. Each redirects to an address from the site's root. */
+export const REMOVED_PAGES: readonly { slug: string; address: string }[] = [{ slug: "learn", address: "guides/" }];
+
+/** The address from the site's root of each section that has moved, by today's slug of its old page, and its ID. */
 const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   captures: {
-    "export-exchanges": "docs/tables/#exchanges",
+    "export-exchanges": "docs/output-formats/#exchanges",
     "mistakes-of-a-client-or-a-broker": "docs/captures/#find-mistakes-in-your-traffic",
   },
   cluster: {
-    "scripts-and-programs": "docs/tables/#findings",
+    "scripts-and-programs": "docs/output-formats/#findings",
   },
-  command: {
+  "fix-an-encoder": {
     "flags-that-several-commands-have": "docs/connect/#flags-that-depend-on-the-command",
     "use-kwire-from-a-program": "docs/codecs-reference/#compare-your-codec-with-kwires",
     "use-other-schemas": "docs/schemas/",
   },
-  conformance: {
+  "test-a-broker": {
     "how-far-you-can-trust-it": "docs/performance/#conformance",
     "where-the-expectations-come-from": "docs/performance/#conformance",
   },
   diagnose: {
     "diagnose-a-copy": "docs/diagnosis/#copies",
     "how-well-it-works": "docs/performance/#diagnosing-captures",
-    "json-and-the-library": "docs/tables/#findings",
+    "json-and-the-library": "docs/output-formats/#findings",
   },
   errors: {
-    "in-scripts": "docs/tables/#explanations",
+    "in-scripts": "docs/output-formats/#explanations",
     secrets: "docs/security/#secrets-in-explained-errors",
   },
-  implement: {
+  ci: {
     "compare-your-codec-with-kwires": "docs/codecs-reference/#compare-your-codec-with-kwires",
     "find-mistakes-in-your-traffic": "docs/captures/#find-mistakes-in-your-traffic",
   },
@@ -40,7 +61,7 @@ const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>>
   },
   "log-files": {
     "agreement-with-kafka": "docs/performance/#damaged-log-files",
-    "export-records": "docs/tables/#records",
+    "export-records": "docs/output-formats/#records",
   },
   performance: {
     "the-scripted-cluster-and-kafka": "docs/performance/#the-simulated-cluster-and-kafka",
@@ -48,7 +69,7 @@ const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>>
     "tests-of-the-conformance-judges": "docs/performance/#mutants",
   },
   records: {
-    "json-lines": "docs/tables/#decoded-keys-and-values",
+    "json-lines": "docs/output-formats/#decoded-keys-and-values",
   },
   send: {
     "how-the-file-is-read": "docs/config/",
@@ -57,7 +78,7 @@ const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>>
     "tls-and-login": "docs/connect/#tls-and-login",
     "truststores-and-keystores": "docs/connect/#truststores-and-keystores",
   },
-  tables: {
+  "output-formats": {
     "folders-with-older-tables": "docs/upgrading/#folders-with-older-tables",
   },
   tap: {
@@ -75,14 +96,18 @@ const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>>
     "logins-and-tls": "docs/changelog/",
     "other-commands-and-the-library": "docs/changelog/",
   },
-  verdict: {
-    "the-report": "docs/tables/#the-taps-report",
+  "test-an-application": {
+    "the-report": "docs/output-formats/#the-taps-report",
   },
 };
 
-/** Returns the IDs of a page that lead elsewhere. A guide `X` also forwards each heading that only `X-reference` has. */
+/**
+ * Returns the IDs of a page that lead elsewhere. A guide `X` also forwards each heading that only `X-reference` has,
+ * even after both were renamed.
+ */
 export function listMovedSections(page: ManualPage, pages: readonly ManualPage[]): [id: string, address: string][] {
-  const reference = pages.find(({ slug }) => slug === `${page.slug}-reference`);
+  const referenceSlug = `${FORMER_SLUGS[page.slug] ?? page.slug}-reference`;
+  const reference = pages.find((other) => listSlugs(other).includes(referenceSlug));
   const inReference = reference
     ? listHeadingIds(reference).map((id) => [id, `docs/${reference.slug}/#${id}`] as const)
     : [];

@@ -28,7 +28,7 @@ export interface ClientEntry extends ClientResult {
   capture: string | undefined;
   /** The path of its bug report. */
   report?: string | undefined;
-  /** What `--explore` knows about it. `docs/tables.md` has the keys. */
+  /** What `--explore` knows about it. `docs/output-formats.md` has the keys. */
   explored?: {
     cases: number;
     replays: { failed: number; total: number } | undefined;

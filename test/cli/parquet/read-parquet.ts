@@ -8,9 +8,9 @@ export function readParquet(file: Uint8Array): Promise<Record<string, unknown>[]
   return parquetReadObjects({ file: buffer, compressors: { GZIP: (input) => Uint8Array.from(gunzipSync(input)) } });
 }
 
-/** The columns that a section of docs/tables.md lists. */
+/** The columns that a section of docs/output-formats.md lists. */
 export function documentedColumns(title: string): string[] {
-  const section = readText("docs/tables.md")
+  const section = readText("docs/output-formats.md")
     .split("\n## ")
     .find((text) => text.startsWith(title))!;
   return Array.from(section.matchAll(/^\| `(\w+)`/gm), ([, name]) => name!);

@@ -9,12 +9,12 @@ test.each([
   ["docs/", "light", 700],
   ["docs/", "light", 320],
   ["docs/", "dark", 601],
-  ["docs/command/", "light", 1440],
-  ["docs/conformance/", "light", 390],
-  ["docs/conformance/", "dark", 1440],
+  ["docs/fix-an-encoder/", "light", 1440],
+  ["docs/test-a-broker/", "light", 390],
+  ["docs/test-a-broker/", "dark", 1440],
   ["docs/commands/", "dark", 390],
   ["docs/commands/tap/", "light", 320],
-  ["docs/tables/", "dark", 390],
+  ["docs/output-formats/", "dark", 390],
   ["docs/writes/", "light", 320],
   ["docs/tap/", "light", 390],
   ["wireshark/", "dark", 390],
@@ -44,8 +44,8 @@ test("the index and the menu keep guides and reference apart", async () => {
 test.each([
   ["test/", 320],
   ["test/", 390],
-  ["docs/conformance/", 320],
-  ["docs/conformance/", 390],
+  ["docs/test-a-broker/", 320],
+  ["docs/test-a-broker/", 390],
 ])("%s shows all four clients at %i px, each above its results", async (path, width) => {
   const page = await open(path, { viewport: { width, height: 800 } });
   const block = page.locator("pre:has(.output-row)").first();
@@ -59,7 +59,7 @@ test.each([
 });
 
 test("on a laptop, a report's lines need no scrolling", async () => {
-  const page = await open("docs/conformance/");
+  const page = await open("docs/test-a-broker/");
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.locator(".snippet button").first().waitFor();
   const overflows = await page.$$eval("pre:has(samp)", (blocks) =>
@@ -69,7 +69,7 @@ test("on a laptop, a report's lines need no scrolling", async () => {
 });
 
 test("you can select a line of a diff without its sign", async () => {
-  const page = await open("docs/conformance/");
+  const page = await open("docs/test-a-broker/");
   await page.locator("ins").first().selectText();
   expect(await page.evaluate(() => String(getSelection()))).toMatch(/^ +const name/);
 });
@@ -108,7 +108,7 @@ test("each block has a Copy button, which leaves out the prompt and the output",
 });
 
 test("Copy takes every command of a block", async () => {
-  const page = await open("docs/conformance/", { permissions: ["clipboard-read", "clipboard-write"] });
+  const page = await open("docs/test-a-broker/", { permissions: ["clipboard-read", "clipboard-write"] });
   const block = page.locator(".snippet:has(code ~ code)").first();
   await block.locator("button").click();
   await page.waitForSelector('button:text-is("Copied")');
@@ -133,12 +133,18 @@ test("the address of a moved section leads to its new place", async () => {
 });
 
 test("a guide forwards a heading of its reference page", async () => {
-  const page = await open("docs/command/#text-encodings");
-  await page.waitForURL("**/docs/command-reference/#text-encodings");
+  const page = await open("docs/fix-an-encoder/#text-encodings");
+  await page.waitForURL("**/docs/look-up-decode-encode/#text-encodings");
   expect(await page.textContent(":target")).toBe("Text encodings");
 });
 
 test("without scripts, that address shows a link", async () => {
   const page = await open("docs/send/#oauth", { javaScriptEnabled: false });
   expect(await page.locator(".moved-section a:visible").getAttribute("href")).toBe("../../docs/connect/#oauth");
+});
+
+test("without scripts, the former address of a page shows its section, and names today's address", async () => {
+  const page = await open("docs/tables/#exchanges", { javaScriptEnabled: false });
+  expect(await page.textContent("h2#exchanges")).toBe("Exchanges");
+  expect(await page.getAttribute("link[rel=canonical]", "href")).toBe("../output-formats/");
 });

@@ -20,7 +20,7 @@ export type Columns = Pick<
 > &
   Record<"errors" | "warnings", readonly string[]>;
 
-/** Returns the columns in the order of docs/tables.md. */
+/** Returns the columns in the order of docs/output-formats.md. */
 export function columnsOf(row: ExchangeRow): Columns {
   return {
     number: row.number,

@@ -7,7 +7,7 @@ import { columnsOf } from "./capture-columns.ts";
 import { type MessageOptions, messageWriter, type WriteMessage } from "./capture-json.ts";
 import type { CaptureOutput, OnDamage } from "./capture-output.ts";
 
-/** The columns have the names and the content of `--ndjson`. docs/tables.md describes them. */
+/** The columns have the names and the content of `--ndjson`. docs/output-formats.md describes them. */
 const COLUMNS = {
   time: "timestamp",
   number: "int64",

@@ -5,7 +5,7 @@ import { readRecords } from "../../../core/protocol/index.ts";
 import { createParquet } from "../../io/parquet-file.ts";
 import type { BatchOutput, ShownSegment } from "./log-batches.ts";
 
-/** A row is a record. docs/tables.md describes the columns. */
+/** A row is a record. docs/output-formats.md describes the columns. */
 const COLUMNS = {
   partition: "string",
   offset: "int64",

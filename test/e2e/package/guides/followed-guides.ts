@@ -1,10 +1,10 @@
 /** The pages whose steps a test follows with the installed package. `test/manual.test.ts` runs the commands of the others. */
 export const FOLLOWED_GUIDES: readonly string[] = [
-  "command",
-  "conformance",
+  "fix-an-encoder",
+  "test-a-broker",
   "codecs",
   "clients",
   "adapters",
   "library",
-  "verdict",
+  "test-an-application",
 ].map((name) => `docs/${name}.md`);
