@@ -77,12 +77,8 @@ export function findMistakes(
 ): MistakeReport | undefined {
   const isSized = reading.kind === "frame" && reading.sizePrefix;
   if (isSized && bytes.length <= 4) return undefined;
-  if (
-    reading.kind === "frame" &&
-    reading.version > 0 &&
-    isApiVersionsFallback({ ...reading, name: reading.api }, bytes)
-  )
-    return undefined;
+  const mayFallBack = reading.kind === "frame" && reading.version > 0;
+  if (mayFallBack && isApiVersionsFallback({ ...reading, name: reading.api }, bytes)) return undefined;
   const decode = (message: Uint8Array, maxNodes: number): DecodedBytes | undefined =>
     decodeWithinLimit(catalog, reading, isSized ? withOwnSize(message) : message, maxNodes);
   const decoded = options.decoded ?? decode(bytes, MAX_NODES);
@@ -91,26 +87,23 @@ export function findMistakes(
   const { intended } = options;
   if (intended && endsEarly(bytes, intended) && !canLeadTo(bytes, answer?.changes ?? [], intended)) {
     const faults = [`The bytes are right, but they end ${counted(intended.length - bytes.length, "byte")} early.`];
-    return { faults, remaining: [], mistakes: [], fix: undefined, bits: Infinity };
+    return reportWithoutFix(faults, Infinity);
   }
   if (!answer) return undefined;
-  const { bits, lead, changes, ties } = answer;
-  const withoutFix = lead.length > 0 ? { faults: lead, remaining: [], mistakes: [], fix: undefined, bits } : undefined;
+  const { bits, mistakeBits, lead, changes, ties } = answer;
+  const withoutFix = lead.length > 0 ? reportWithoutFix(lead, bits) : undefined;
   if (changes.length === 0 && (decoded.error || !isSized || hasOwnSize(bytes))) return withoutFix;
-  const fixed =
-    changes.length > 0 ? decode(applyChanges(bytes, changes), bits < Infinity ? CONFIRMED_NODES : MAX_NODES) : decoded;
+  const nodesToConfirm = bits < Infinity ? CONFIRMED_NODES : MAX_NODES;
+  const fixed = changes.length > 0 ? decode(applyChanges(bytes, changes), nodesToConfirm) : decoded;
   if (!fixed || (fixed.error && fixed.error.code !== "limit")) return withoutFix;
   const mistakes = [...listMistakes(changes), ...(isSized ? findSizeMistakes(bytes, fixed.bytes) : [])];
   const remaining = decodingFaults({ ...fixed, error: undefined });
   const faults = [...lead, ...mistakes.map(({ text }) => text), ...ties, ...remaining];
-  return {
-    faults,
-    remaining,
-    mistakes,
-    fix: createFix(bytes, changes, isSized),
-    bits,
-    mistakeBits: answer.mistakeBits,
-  };
+  return { faults, remaining, mistakes, fix: createFix(bytes, changes, isSized), bits, mistakeBits };
+}
+
+function reportWithoutFix(faults: string[], bits: number): MistakeReport {
+  return { faults, remaining: [], mistakes: [], fix: undefined, bits };
 }
 
 /** Returns undefined for more batches than a tree may have. */
@@ -152,13 +145,19 @@ function findChanges(
   const priced = options.priced ?? new PricedBytes(modelOf(catalog).prices, bytes);
   const corrector = new Corrector(bytes, correctRecords);
   const cause = `${JSON.stringify(reading)} ${error?.path?.replace(/\[\d+\]/g, "")}`;
-  budget.waysByCause ??= new Map();
-  const knownWays = budget.waysByCause.get(cause) ?? new Set();
-  budget.waysByCause.set(cause, knownWays);
+  const knownWays = findKnownWays(budget, cause);
   return explainFields(
     { parts, bytes: priced, start, end: bytes.length, budget, isGuess: !source, knownWays },
     { catalog, reading, corrector, source, isIntended: intended && ((changes) => canLeadTo(bytes, changes, intended)) },
   );
+}
+
+/** Returns the wrong ways of earlier bytes that failed alike. A search adds its own to this set. */
+function findKnownWays(budget: SearchBudget, cause: string): Set<Way> {
+  budget.waysByCause ??= new Map();
+  const knownWays = budget.waysByCause.get(cause) ?? new Set();
+  budget.waysByCause.set(cause, knownWays);
+  return knownWays;
 }
 
 function findSizeMistakes(frame: Uint8Array, corrected: Uint8Array): EncoderMistake[] {

@@ -32,15 +32,19 @@ export function findSimplest(
   const preferred = isPreferred ? credible.filter(isPreferred) : [];
   const found = preferred.length > 0 ? preferred : credible;
   if (found.length === 0 || task.budget.steps <= 0) return { attempts: [], truncated };
-  const attempts = [dropNeedlessMistakes(task, found[0]!)];
-  for (const attempt of found.filter(
-    (other) => priceAttempt(other) < priceAttempt(attempts[0]!) + measureTie(attempts[0]!),
-  )) {
-    const hasWay = (way: Way): boolean => attempt.encoder.wrongWays.includes(way);
-    if (!attempts.some(({ encoder }) => encoder.wrongWays.every(hasWay))) attempts.push(attempt);
-  }
+  const attempts = listTies(dropNeedlessMistakes(task, found[0]!), found);
   for (const way of attempts.flatMap(({ encoder }) => encoder.wrongWays)) task.knownWays?.add(way);
   return { attempts, truncated };
+}
+
+/** Returns the best attempt and those that cost about as much. One that only adds mistakes to another is left out. */
+function listTies(best: Attempt, found: readonly Attempt[]): Attempt[] {
+  const ties = [best];
+  for (const attempt of found.filter((other) => priceAttempt(other) < priceAttempt(best) + measureTie(best))) {
+    const hasWay = (way: Way): boolean => attempt.encoder.wrongWays.includes(way);
+    if (!ties.some(({ encoder }) => encoder.wrongWays.every(hasWay))) ties.push(attempt);
+  }
+  return ties;
 }
 
 function searchKnownWays(task: SearchTask): SearchResult | undefined {
