@@ -9,9 +9,9 @@ import { randomBytes } from "node:crypto";
 import { setMaxListeners } from "node:events";
 import { inspect, parseArgs } from "node:util";
 import { findStoryKey } from "../src/conformance/broker/causes/stories.ts";
+import { LATEST_BROKER_SUITE } from "../src/conformance/broker/checks/all.ts";
 import { Cluster } from "../src/conformance/broker/connections/cluster.ts";
 import { Links } from "../src/conformance/broker/connections/links.ts";
-import { DURABILITY_SUITE } from "../src/conformance/broker/durability/checks.ts";
 import { fitProfile } from "../src/conformance/broker/durability/client.ts";
 import { FaultPatience } from "../src/conformance/broker/durability/patience.ts";
 import { playTogether } from "../src/conformance/broker/durability/play-together.ts";
@@ -55,7 +55,7 @@ async function createContext(
 ): Promise<DurabilityContext> {
   const cluster = new Cluster(links, signal);
   await cluster.describe();
-  const relations = new RunRelations(links, DURABILITY_SUITE);
+  const relations = new RunRelations(links);
   const supervisor = new Supervisor(broker, links, async () => relations.forget());
   const { timeoutMs } = links.target;
   const clock = { deadline: Infinity, lastingMs: 2 * timeoutMs, pulse, signal };
@@ -66,7 +66,6 @@ async function createContext(
     relations,
     supervisor,
     expectations: () => [],
-    suite: DURABILITY_SUITE,
     versionsBack: 0,
     silences: new Map(),
   };
@@ -164,7 +163,7 @@ if (!to || !(Number(seconds) > 0) || command.length === 0)
 await loadCodecs();
 const target = targetOf({ to, write: true, timeoutMs: 1000 * Number(values.timeout) });
 await withBroker(command, target, async (broker, signal) => {
-  const links = new Links(target, DURABILITY_SUITE);
+  const links = new Links(target, LATEST_BROKER_SUITE);
   await links.start();
   const pulse = new BrokerPulse(links);
   const context = await createContext(links, pulse, broker, signal);

@@ -11,15 +11,20 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
-import { DURABILITY_CHECKS, DURABILITY_SUITE } from "../src/conformance/broker/durability/checks.ts";
-import { type CheckResult, recordedExpectations, runConformance } from "../src/conformance/broker/index.ts";
+import { DURABILITY_CHECKS } from "../src/conformance/broker/durability/checks.ts";
+import {
+  type CheckResult,
+  LATEST_BROKER_SUITE,
+  recordedExpectations,
+  runConformance,
+} from "../src/conformance/broker/index.ts";
 import { targetOf } from "../src/live/client/index.ts";
 import { prepareKafka, SHORT_SESSION } from "./durability/fresh-kafka.ts";
 import { withBroker } from "./durability/with-broker.ts";
 
 const KWIRE = join(import.meta.dirname, "../dist/bin/kwire.cjs");
 const PRINT_PEAK = `data:text/javascript,process.on("exit",()=>console.error("peak",process.resourceUsage().maxRSS))`;
-const ONLY_DURABILITY = ["--suite", `${DURABILITY_SUITE}`, "--only", "durability"];
+const ONLY_DURABILITY = ["--suite", `${LATEST_BROKER_SUITE}`, "--only", "durability"];
 const SUITE_4 = ["--suite", "4"];
 
 interface MeasuredRun {
@@ -90,7 +95,7 @@ async function runEachAlone(version: string, share = "1/1"): Promise<void> {
   await withBroker(kafka.command, target, async (broker, signal) => {
     for (const { id } of chosen) {
       const startTime = performance.now();
-      const options = { expectations, suite: DURABILITY_SUITE, broker, signal };
+      const options = { expectations, suite: LATEST_BROKER_SUITE, broker, signal };
       const { checks, restartCount, error } = await runConformance(target, {
         ...options,
         isWanted: (other) => other === id,

@@ -3,7 +3,7 @@ import { Cluster } from "../../src/conformance/broker/connections/cluster.ts";
 import { Links } from "../../src/conformance/broker/connections/links.ts";
 import { CLIENT_PROFILES } from "../../src/conformance/broker/imitation/profiles.ts";
 import { FIRST_SUITES } from "../../src/conformance/broker/model/suites.ts";
-import type { CheckResult } from "../../src/conformance/broker/results/judge.ts";
+import type { NamedOutcome } from "../../src/conformance/broker/results/judge.ts";
 import { playUses } from "../../src/conformance/broker/uses/play-uses.ts";
 import type { UseCheck } from "../../src/conformance/broker/uses/uses.ts";
 import { targetOf } from "../../src/live/client/index.ts";
@@ -29,14 +29,10 @@ async function connect(to: string): Promise<{ links: Links; cluster: Cluster } &
 }
 
 /** Returns the cells of kwire's table. */
-export async function imitate(checks: readonly UseCheck[], to: string): Promise<CheckResult[]> {
+export async function imitate(checks: readonly UseCheck[], to: string): Promise<NamedOutcome[]> {
   using connection = await connect(to);
-  return (
-    await playUses({ ...connection, suite: FIRST_SUITES.independentUses }, checks, {
-      prefix: `imitated-${process.pid}-${++runCount}`,
-      allTraces: [],
-    })
-  ).results;
+  const prefix = `imitated-${process.pid}-${++runCount}`;
+  return (await playUses(connection, checks, { prefix, allTraces: [] })).results;
 }
 
 /** Runs the real libraries side by side. kwire prepares their topics at `to`, and they connect to `bootstrap`. */
@@ -59,7 +55,7 @@ export class CellTally {
   readonly #counts = { right: 0, wrong: 0, unclear: 0 };
 
   /** Prints each cell that isn't right, with kwire's reason and the library's last errors. */
-  add(title: string, cells: readonly CheckResult[], outcomes: readonly RealOutcome[]): void {
+  add(title: string, cells: readonly NamedOutcome[], outcomes: readonly RealOutcome[]): void {
     const finishedCount = outcomes.filter(({ isFinished }) => isFinished).length;
     console.log(`${title}: the libraries finish ${finishedCount} of ${outcomes.length}`);
     for (const [index, { id, result, reason = "" }] of cells.entries()) {

@@ -95,11 +95,14 @@ export abstract class SuiteReport<
     return result === "skipped" && isIntended === true;
   }
 
-  /** @param total how many checks run, if this is one of them */
-  protected add(result: Result, total?: number): void {
+  /**
+   * @param total how many checks run, if this is one of them
+   * @param mayBeKnown whether a baseline or a file of known failures can excuse it
+   */
+  protected add(result: Result, total?: number, mayBeKnown = true): void {
     const isListed = result.result === "note" ? this.#isKnownNote(result.id) : this.isKnown(result.id);
     const isExcusable = hasFailed(result) || (result.wasFailure === true && result.result !== "pass");
-    const isKnown = isListed || (isExcusable && this.mustPass?.has(result.id) === false);
+    const isKnown = mayBeKnown && (isListed || (isExcusable && this.mustPass?.has(result.id) === false));
     const isMissed = this.options.strict === true && result.result === "skipped" && !result.isIntended;
     const isFailedNote = this.options.failOnNotes === true && result.result === "note";
     this.checks.push({ isKnown, isProblem: !isKnown && (hasFailed(result) || isMissed || isFailedNote), ...result });

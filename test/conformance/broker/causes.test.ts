@@ -22,6 +22,7 @@ type WrongRow = [row: string, expected: string, got: string];
 type Details = Partial<Omit<CheckFailure, "step">> & { step?: Partial<CheckStep> };
 
 const INVALID = { step: { rule: "reject-invalid-batch" } };
+const IN_SERIES_C = { series: { id: "behaviour/c" } };
 const REFUSED: WrongRow = ["errorCode", "NONE (0)", "CORRUPT_MESSAGE (2)"];
 const ACCEPTED: WrongRow = ["errorCode", "MESSAGE_TOO_LARGE (10)", "NONE (0)"];
 const OTHER_ERROR: WrongRow = ["errorCode", "NOT_COORDINATOR (16)", "GROUP_ID_NOT_FOUND (69)"];
@@ -38,10 +39,17 @@ function fail(name: string, api: ApiName, [row, expected, got]: WrongRow, detail
     kafka: { release: "4.4", rows: { [OUTCOME]: RESPONDED, [row]: expected } },
     hasDoneItsWork: row !== "errorCode",
     earlierSteps: [],
+    series: { id: `behaviour/${name.split("/")[0]}` },
     ...details,
     step: { api, rule: name, ...details.step },
   };
-  return { id: `behaviour/${name}`, result: "fail", api, failure: failure as unknown as CheckFailure };
+  return {
+    id: `behaviour/${name}`,
+    kind: "behaviour",
+    result: "fail",
+    api,
+    failure: failure as unknown as CheckFailure,
+  };
 }
 
 function findCauses(...checks: CheckResult[]): BrokerCause[] {
@@ -272,8 +280,9 @@ describe("the senders", () => {
       requestFrame("JoinGroup", version, { correlationId: 1, clientId: "c" }, fields),
     );
   }
-  const pass = (version: number, body: Body = {}, id = "behaviour/b"): CheckResult => ({
-    id,
+  const pass = (version: number, body: Body = {}, kind: CheckResult["kind"] = "behaviour"): CheckResult => ({
+    id: `${kind}/b`,
+    kind,
     result: "pass",
     request: makeJoin(version, body),
   });
@@ -288,14 +297,18 @@ describe("the senders", () => {
     [9, ["Java", "franz-go"]],
   ])("are the clients that send what only the failed requests have, and their v%i", (version, senders) => {
     const failed = { ...failJoin(), request: makeJoin(version, STATIC) };
-    const { shapes, clients } = findCauses(failed, pass(version), pass(version, STATIC, "bytes/JoinGroup"))[0]!;
+    const { shapes, clients } = findCauses(failed, pass(version), pass(version, STATIC, "bytes"))[0]!;
     expect(shapes).toEqual(["JoinGroup groupInstanceId is not empty"]);
     expect(clients).toEqual(senders);
   });
 
   test("must send both of two shapes", () => {
     const older = { ...failJoin(), request: makeJoin(5, STATIC) };
-    const failed = { ...failJoin(), id: "behaviour/c", request: makeJoin(9, { ...STATIC, reason: "why" }) };
+    const failed = {
+      ...failJoin(REFUSED, IN_SERIES_C),
+      id: "behaviour/c",
+      request: makeJoin(9, { ...STATIC, reason: "why" }),
+    };
     const { shapes, clients } = findCauses(older, failed, pass(9))[0]!;
     expect(shapes).toHaveLength(1);
     const both = findCauses(failed, pass(9))[0]!;
@@ -310,7 +323,7 @@ describe("the senders", () => {
       return decodeRequest(defaultCatalog(), requestFrame("OffsetFetch", 7, { correlationId: 1, clientId: "c" }, body));
     });
     const failed = { ...fail("a", "OffsetFetch", REFUSED), request: second };
-    const passed: CheckResult = { id: "behaviour/b", result: "pass", request: first };
+    const passed: CheckResult = { id: "behaviour/b", kind: "behaviour", result: "pass", request: first };
     expect(findCauses(failed, passed)).toMatchObject([{ shapes: [], clients: [] }]);
   });
 
@@ -326,11 +339,11 @@ describe("the senders", () => {
     ["it goes to the wrong broker", [failJoin(REFUSED, { step: { sendTo: "wrong-broker" } }), pass(7)]],
     [
       "only one of the failed requests is valid",
-      [failJoin(), { ...failJoin(REFUSED, INVALID), id: "behaviour/c" }, pass(7)],
+      [failJoin(), { ...failJoin(REFUSED, { ...INVALID, ...IN_SERIES_C }), id: "behaviour/c" }, pass(7)],
     ],
     [
       "another failed request lacks the shape",
-      [failJoin(), { ...failJoin(), id: "behaviour/c", request: makeJoin(7, {}) }, pass(7)],
+      [failJoin(), { ...failJoin(REFUSED, IN_SERIES_C), id: "behaviour/c", request: makeJoin(7, {}) }, pass(7)],
     ],
     ["three shapes differ", [failJoin(), pass(7, { groupId: "", protocolType: "" })]],
     ["the request is invalid", [failJoin(REFUSED, INVALID), pass(7)]],
@@ -347,7 +360,7 @@ test("each fact of a check has its own sentence", async () => {
 
 test("a use that gets no records joins a short log, but not null records", () => {
   const obstacle = { symptom: { kind: "value", field: "records" }, exchange: undefined } as const;
-  const use: CheckResult = { id: "uses/a", result: "fail", api: "Fetch", reason: "no records", obstacle };
+  const use: CheckResult = { id: "uses/a", kind: "uses", result: "fail", api: "Fetch", reason: "no records", obstacle };
   const nullRecords = fail("a/b", "Fetch", ["records", "empty records", "null"], NOT_NULL);
   const shortLog = fail("c/d", "Produce", ["baseOffset", "3", "1"], { surplusRecords: -2 });
   const causes = findCauses(use, nullRecords, shortLog);

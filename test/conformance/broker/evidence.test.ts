@@ -46,7 +46,7 @@ test("an earlier step that runs in each version is named once", async () => {
 test("of many earlier steps, the last six are named", () => {
   const earlierSteps = Array.from("abcdefgh", (name) => ({ name, sent: "X" }));
   const failure = { earlierSteps, rule: {}, step: {} };
-  const check = { id: "behaviour/a", failure, command: "", checkCommand: "" };
+  const check = { id: "behaviour/a", kind: "behaviour", failure, command: "", checkCommand: "" };
   const cause = { example: check, checks: [check], uses: [] } as unknown as BrokerCause<BrokerEntry>;
   expect(failureText(cause, "", 80)).toContain("Earlier steps: 2 more, c (X), d (X), e (X), f (X), g (X), h (X).\n");
 });

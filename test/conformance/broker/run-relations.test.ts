@@ -31,9 +31,9 @@ async function findDifference(
     return turn ? { brokers: [], topics: [], responses: [], controllerId: -1, ...turn[2] } : new Uint8Array(1);
   };
   new MadeUpBroker("Metadata").replies = Object.fromEntries([...history, ["Metadata"]].map(([api]) => [api, reply]));
-  const links = new Links(targetOf({ to: ADDRESS, write: true }));
+  const links = new Links(targetOf({ to: ADDRESS, write: true }), suite);
   links.advertised.apiKeys = catalog.apis.map(({ apiKey }) => ({ apiKey, minVersion: 0, maxVersion: 99 }));
-  const relations = new RunRelations(links, suite);
+  const relations = new RunRelations(links);
   for (const [api, body] of history.slice(0, -1)) await links.ask(api, body);
   const [api, body] = history.at(-1)!;
   const request = outgoingOf(requestFrame(api, links.versionsOf(api).at(-1)!, links.nextHeader(), body));

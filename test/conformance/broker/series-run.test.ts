@@ -58,9 +58,8 @@ async function resultsOf(links: Links, own: Partial<CheckSeries>, versionsBack =
     {
       links,
       cluster,
-      relations: new RunRelations(links, 1),
+      relations: new RunRelations(links),
       expectations,
-      suite: 1,
       versionsBack,
       silences: new Map(),
     },

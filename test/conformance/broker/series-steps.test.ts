@@ -31,9 +31,9 @@ const SKIP_LOGIN = { kind: "login", insteadOfLogin: async () => ({ "(login)": "l
 function runSeries(allSeries: OwnSeries | OwnSeries[], { write = true, hasLogin, kafka, isFull }: Setup = {}) {
   return withoutWaiting(async () => {
     const login = hasLogin ? { sasl: { username: "a", password: "b" } } : {};
-    const links = new Links(targetOf({ to: ADDRESS, write, ...login }));
+    const links = new Links(targetOf({ to: ADDRESS, write, ...login }), 3);
     await links.start();
-    const relations = new RunRelations(links, 3);
+    const relations = new RunRelations(links);
     if (isFull) Object.defineProperty(relations, "isFull", { value: true });
     const cluster = new Cluster(links, undefined);
     await cluster.describe().catch(() => {});
@@ -43,7 +43,6 @@ function runSeries(allSeries: OwnSeries | OwnSeries[], { write = true, hasLogin,
       cluster,
       relations,
       expectations,
-      suite: 3,
       versionsBack: 0,
       silences: new Map(),
     };

@@ -88,10 +88,10 @@ function play(use: string, suite: number, ...faults: Fault[]): Promise<PlayedUse
   const broker = startBroker();
   for (const fault of faults) fault(broker);
   return withoutWaiting(async () => {
-    const links = new Links(targetOf({ to: ADDRESS, write: true }));
+    const links = new Links(targetOf({ to: ADDRESS, write: true }), suite);
     await links.start();
     const checks = USE_CHECKS.filter(({ id }) => id === `uses/${use}`);
-    return playUses({ links, cluster: new Cluster(links, undefined), suite }, checks, { prefix: "t", allTraces: [] });
+    return playUses({ links, cluster: new Cluster(links, undefined) }, checks, { prefix: "t", allTraces: [] });
   });
 }
 

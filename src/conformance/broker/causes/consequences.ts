@@ -26,18 +26,7 @@ const COMPARED_SPARE_BYTES = 32;
 /** Returns the origin of each finding that is only a consequence. The findings are in the order of their steps. */
 export function findOrigins<Found extends CheckFinding>(findings: readonly Found[]): Map<Found, Found> {
   const origins = findMisreadValues(findings);
-  // Only the steps of a behaviour depend on each other.
-  const dependent = findings.filter(({ check }) => check.id.startsWith("behaviour"));
-  const sequels = new Map<Found, Found>();
-  for (const ofSeries of groupsByKey(dependent, ({ check }) => check.id.split("/", 2).join()).values()) {
-    const earlier: Found[] = [];
-    for (const finding of ofSeries.filter((candidate) => !origins.has(candidate))) {
-      const origin = earlier.findLast((candidate) => leadsTo(candidate, finding));
-      if (origin) sequels.set(finding, origin);
-      // The first wrong value of a response is the most harmful one.
-      if (earlier.at(-1)?.check.id !== finding.check.id || earlier.at(-1)!.failure.spareBytes) earlier.push(finding);
-    }
-  }
+  const sequels = findSequels(findings.filter((finding) => !origins.has(finding)));
   const independent = findings.filter((finding) => !origins.has(finding) && !sequels.has(finding));
   const byKey = groupsByKey(independent, ({ symptom }) => symptom.key);
   for (const [sequel, origin] of sequels) {
@@ -51,6 +40,22 @@ export function findOrigins<Found extends CheckFinding>(findings: readonly Found
   }
   for (const [finding, origin] of origins) origins.set(finding, origins.get(origin) ?? origin);
   return origins;
+}
+
+/** Returns the origin of each finding that follows from an earlier step. Only the steps of a behaviour depend on each other. */
+function findSequels<Found extends CheckFinding>(findings: readonly Found[]): Map<Found, Found> {
+  const dependent = findings.filter(({ check }) => check.kind === "behaviour");
+  const sequels = new Map<Found, Found>();
+  for (const ofSeries of groupsOf(dependent, ({ failure }) => failure.series.id)) {
+    const earlier: Found[] = [];
+    for (const finding of ofSeries) {
+      const origin = earlier.findLast((candidate) => leadsTo(candidate, finding));
+      if (origin) sequels.set(finding, origin);
+      // The first wrong value of a response is the most harmful one.
+      if (earlier.at(-1)?.check.id !== finding.check.id || earlier.at(-1)!.failure.spareBytes) earlier.push(finding);
+    }
+  }
+  return sequels;
 }
 
 /** Some symptoms say less than one that another series shows. */
@@ -68,15 +73,10 @@ function findOriginElsewhere<Found extends CheckFinding>(
       ofApi.find((other) => other.symptom.harm === "refused" && other.failure.row === "errorCode")
     );
   }
-  if (
-    LOG_POSITIONS.includes(`${api} ${symptom.field}`) &&
-    (isTooLow(failure) || (failure.relation && api === "Produce"))
-  ) {
-    // A short log only explains other series if it shows after a plain write.
-    return findings.find(
-      (other) => other.symptom.field === SHORT_LOG && other.check.id.startsWith("behaviour/records"),
-    );
-  }
+  const mayLackRecords = isTooLow(failure) || (failure.relation && api === "Produce");
+  // A short log only explains other series if it shows after a plain write.
+  if (mayLackRecords && LOG_POSITIONS.includes(`${api} ${symptom.field}`))
+    return findings.find((other) => other.symptom.field === SHORT_LOG && other.failure.series.hasPlainWrites);
   // An extra topic also has a name that the request doesn't have.
   if (failure.relation && symptom.field === "name" && failure.field!.startsWith("topics["))
     return findings.find(
@@ -98,7 +98,7 @@ function findMisreadValues<Found extends CheckFinding>(findings: readonly Found[
     `${api} v${check.version} ${toHex(failure.spareBytes!.subarray(0, COMPARED_SPARE_BYTES))}`;
   const isStructural = ({ failure: { row = "" } }: Found): boolean => isErrorRow(row) || row.endsWith(".length");
   const witnesses = responses.filter(
-    (ofResponse) => ofResponse[0].check.id.startsWith("behaviour") && !ofResponse.some(isStructural),
+    (ofResponse) => ofResponse[0].check.kind === "behaviour" && !ofResponse.some(isStructural),
   );
   const harmlessEnds = new Set(witnesses.map(([spare]) => describeEnd(spare)));
   const misread = responses.filter(([spare]) => !harmlessEnds.has(describeEnd(spare)));

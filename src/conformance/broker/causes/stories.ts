@@ -22,7 +22,7 @@ export function findStoryKey({ title, key = title, signals }: DurabilityStory): 
 export function groupStories<Check extends CheckResult>(results: readonly Check[]): StoryGroup<Check>[] {
   const failed = results.filter(({ story, crashes, failedRestart }) => story && !crashes && !failedRestart);
   // A marker is a record too, so a broker that loses small logs' records loses markers.
-  const losses = failed.filter(({ id, story }) => story!.key === LOST && id.endsWith("/records"));
+  const losses = failed.filter(({ story }) => story!.key === LOST && story!.hasPlainWrites);
   const isExplained = ({ story }: Check): boolean =>
     story!.needsMarker === true && losses.some((loss) => loss.story!.signals.at(-1) === story!.signals.at(-1));
   const groups = groupsOf(failed, ({ story }) => findStoryKey(story!));

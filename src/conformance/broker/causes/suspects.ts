@@ -29,8 +29,7 @@ export function findSuspectShapes(
   const failedIds = new Set(failed.map(({ id }) => id));
   const passed = allChecks
     .flatMap(
-      (check) =>
-        (wasHandled(check) && !failedIds.has(check.id) && !check.id.startsWith("bytes/") && check.request) || [],
+      (check) => (wasHandled(check) && !failedIds.has(check.id) && check.kind !== "bytes" && check.request) || [],
     )
     .concat(answered)
     .filter(({ api }) => api.name === requests[0]!.api.name);

@@ -1,4 +1,4 @@
-import { counted } from "../../../core/text/index.ts";
+import { capital, counted } from "../../../core/text/index.ts";
 import { splitRequests } from "../../../live/client/index.ts";
 import type { CheckFailure } from "../results/judge.ts";
 import type { BrokerFinding } from "./findings.ts";
@@ -14,7 +14,7 @@ export function formatTitle(
   if (preparation && symptom.harm === "missing-api") return `The broker doesn't advertise ${api}`;
   if (preparation) return `${api} ${symptom.text} when kwire creates a topic`;
   if (!failure && symptom.harm === "crash") return `The broker ${symptom.text}`;
-  if (!failure) return reason!.charAt(0).toUpperCase() + reason!.slice(1);
+  if (!failure) return capital(reason!);
   const subject = failure.step.connection?.kind === "frames" && !failure.isUnwanted ? nameFrames(failure) : api;
   const otherApis = listApis(sharing.filter((other) => other.api !== api && other.symptom.text === symptom.text));
   return `${subject} ${symptom.text}${otherApis ? ` (also ${otherApis})` : ""}`;

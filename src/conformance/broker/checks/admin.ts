@@ -38,9 +38,7 @@ export const ADMIN: readonly CheckSeries<BrokerCheck>[] = [
       { name: "more-partitions", rule: "partitions-only-grow", api: "CreatePartitions",
         body: (series) => to.growTo(series.name, 3),
         text: "Kafka raises the number of partitions." },
-      { name: "delete", rule: "delete-topic", api: "DeleteTopics", body: (series) => to.deleteTopics([series.name]),
-        stopsSeries: true, only: NAME_AND_SIZE,
-        text: "Kafka deletes a topic." },
+      { ...shared.deleteTopic, only: NAME_AND_SIZE },
       { ...shared.awaitDeletion, name: "metadata-after-delete", until: hasPartitions(0) },
     ],
   },
@@ -96,9 +94,7 @@ export const ADMIN: readonly CheckSeries<BrokerCheck>[] = [
   {
     id: "behaviour/settings", kind: "behaviour", topic: "needed", page: "guides/errors-and-retries/",
     steps: [
-      { name: "set", rule: "change-named-settings", api: "IncrementalAlterConfigs",
-        body: (series) => to.retention(series, "86400001"), stopsSeries: true,
-        text: "Kafka changes a topic's retention.ms." },
+      shared.setRetention,
       { name: "describe", rule: "change-named-settings", api: "DescribeConfigs", body: to.retention,
         until: hasSetting("86400001"),
         text: "Kafka returns the new value of a setting." },

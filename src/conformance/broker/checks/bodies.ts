@@ -2,6 +2,7 @@ import { message } from "../../../core/messages/index.ts";
 import { encodeBatch, type NewBatch } from "../../../core/records/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
 import type { Body, RequestTo, SeriesState } from "../model/check.ts";
+import { describeAddedPartition } from "../model/request-frame.ts";
 
 /** No topic of a run has this partition. */
 export const NO_PARTITION = 9999;
@@ -276,13 +277,10 @@ export function producerOf({ name, producerId, producerEpoch }: SeriesState): Re
 
 /** An AddPartitionsToTxn request. From v4 on, only brokers send it. */
 export function addPartition(series: SeriesState): RequestTo<"AddPartitionsToTxn"> {
-  const topics = [{ name: series.name, partitions: [0] }];
+  const ofClient = describeAddedPartition(producerOf(series), series.name);
   return {
-    transactions: [{ ...producerOf(series), verifyOnly: true, topics }],
-    v3AndBelowTransactionalId: series.name,
-    v3AndBelowProducerId: series.producerId,
-    v3AndBelowProducerEpoch: series.producerEpoch,
-    v3AndBelowTopics: topics,
+    transactions: [{ ...producerOf(series), verifyOnly: true, topics: ofClient.v3AndBelowTopics }],
+    ...ofClient,
   };
 }
 

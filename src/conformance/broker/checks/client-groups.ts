@@ -62,9 +62,7 @@ function joinWith(
 /** A member commits its offsets in a transaction. The second transaction protocol needs no AddOffsetsToTxn. */
 function commitInTransaction(versions: StepVersions, start: BrokerCheck[], end: BrokerCheck): BrokerCheck[] {
   return [
-    shared.askId,
-    shared.join,
-    shared.sync,
+    ...shared.FORM_GROUP,
     shared.initTransactions,
     { ...shared.initTransactions, name: "init-again", text: "A known transactional ID gets a higher epoch." },
     ...start,
@@ -103,8 +101,7 @@ export const CLIENT_GROUPS: readonly CheckSeries<BrokerCheck>[] = [
       { name: "committed", rule: "each-entry", api: "OffsetFetch", versions: [1, 7],
         body: (series) => ({ groupId: series.name, topics: listTopics(series) }),
         text: "Before v8 too, Kafka returns each partition's own committed offset, or -1." },
-      { name: "all-committed", rule: "null-asks-for-all", api: "OffsetFetch", versions: [2, 7],
-        body: (series) => to.fetchOffsets(series, { all: true }),
+      { ...shared.fetchAllOffsets, name: "all-committed", versions: [2, 7],
         text: "Before v8 too, a null list of topics returns all offsets of the group." },
       { ...shared.listGroup, versions: [4],
         body: () => ({ statesFilter: ["Empty", "Other", "Stable"], typesFilter: ["Consumer", "Other", "Classic"] }),

@@ -36,6 +36,10 @@ function joinWith(check: BrokerCheck<"JoinGroup">, fields: RequestTo<"JoinGroup"
   };
 }
 
+function joinFirst(fields: RequestTo<"JoinGroup">): BrokerCheck[] {
+  return [joinWith(shared.askId, fields), joinWith(shared.join, fields)];
+}
+
 /** Waits until the member is unknown. A wrong generation shows that, and doesn't extend the session. */
 function awaitRemoval(rule: string, pauseMs: number, text: string): BrokerCheck<"Heartbeat"> {
   return {
@@ -87,8 +91,7 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
   {
     id: "behaviour/session-timeout", kind: "behaviour", suite: 3, page: MEMBERS_PAGE,
     steps: [
-      joinWith(shared.askId, SHORT_SESSION),
-      joinWith(shared.join, SHORT_SESSION),
+      ...joinFirst(SHORT_SESSION),
       shared.sync,
       awaitRemoval("expire-session", SESSION_MS + 500,
         "Kafka removes a member that is silent for its session timeout."),
@@ -106,17 +109,14 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
   {
     id: "behaviour/session-timeout-rebalance", kind: "behaviour", suite: 3, page: MEMBERS_PAGE,
     steps: [
-      joinWith(shared.askId, LONG_SESSION),
-      joinWith(shared.join, LONG_SESSION),
+      ...joinFirst(LONG_SESSION),
       shared.sync,
       joinWith(shared.askSecondId, SHORT_SESSION),
       joinWith(shared.joinSecond, SHORT_SESSION),
       shared.hearOfRebalance,
-      { ...joinWith(shared.join, LONG_SESSION), name: "rejoin",
-        text: "After a rebalance, the leader gets both members." },
+      joinWith(shared.rejoin, LONG_SESSION),
       { ...shared.sync, name: "sync-again" },
-      { name: "follower-syncs", rule: "pass-assignment", api: "SyncGroup", stopsSeries: true,
-        body: (series) => to.syncGroup(to.asSecondMember(series)),
+      { ...shared.syncSecond, stopsSeries: true,
         text: "A member that the leader left out gets empty bytes." },
       // After the rebalance timeout, the first member is gone too.
       { ...shared.hearOfRebalance, name: "others-rejoin", rule: "expire-session",
@@ -127,8 +127,7 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
   {
     id: "behaviour/session-kept", kind: "behaviour", suite: 3, page: MEMBERS_PAGE,
     steps: [
-      joinWith(shared.askId, SHORT_SESSION),
-      joinWith(shared.join, SHORT_SESSION),
+      ...joinFirst(SHORT_SESSION),
       shared.sync,
       { ...keepAlive, name: "heartbeat/1" },
       { ...keepAlive, name: "heartbeat/2" },
@@ -138,8 +137,7 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
   {
     id: "behaviour/rebalance-timeout", kind: "behaviour", suite: 3, page: MEMBERS_PAGE,
     steps: [
-      joinWith(shared.askId, SHORT_REBALANCE),
-      joinWith(shared.join, SHORT_REBALANCE),
+      ...joinFirst(SHORT_REBALANCE),
       { ...shared.sync, findExemption: exemptLateHeartbeat(REBALANCE_MS) },
       joinWith(shared.askSecondId, SHORT_REBALANCE),
       joinWith(shared.joinSecond, SHORT_REBALANCE),
@@ -151,8 +149,7 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
   {
     id: "behaviour/sync-timeout", kind: "behaviour", suite: 3, page: MEMBERS_PAGE,
     steps: [
-      joinWith(shared.askId, SHORT_REBALANCE),
-      joinWith(shared.join, SHORT_REBALANCE),
+      ...joinFirst(SHORT_REBALANCE),
       awaitRemoval("expire-rebalance", REBALANCE_MS + 500,
         "Kafka removes a leader that doesn't sync within the rebalance timeout."),
     ],

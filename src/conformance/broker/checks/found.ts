@@ -102,9 +102,7 @@ export const FOUND: readonly CheckSeries<BrokerCheck>[] = [
   {
     id: "behaviour/found-leader-rejoins", kind: "behaviour", suite: 3, page: "guides/consumer-groups/#member",
     steps: [
-      shared.askId,
-      shared.join,
-      shared.sync,
+      ...shared.FORM_GROUP,
       { name: "rebalance", rule: "new-generation", api: "JoinGroup", body: to.joinGroup, facts: countGenerations,
         text: "If a stable group's leader joins again unchanged, Kafka rebalances, so that it can assign new partitions." },
     ],

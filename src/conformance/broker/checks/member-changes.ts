@@ -37,10 +37,6 @@ const joinSecondMember = {
 } as const;
 
 // biome-ignore format: a table of checks
-const rejoin: BrokerCheck<"JoinGroup"> =
-  { ...shared.join, name: "rejoin", text: "After a rebalance, the leader gets both members." };
-
-// biome-ignore format: a table of checks
 /** Members that commit in a rebalance, change their topics, restart or leave. */
 export const MEMBER_CHANGES: readonly CheckSeries<BrokerCheck>[] = [
   {
@@ -49,7 +45,7 @@ export const MEMBER_CHANGES: readonly CheckSeries<BrokerCheck>[] = [
       ...shared.REBALANCE,
       { name: "commit", rule: "commit-before-rejoin", api: "OffsetCommit", body: (series) => to.commit(series, 7),
         text: "Kafka accepts a member's commit until it has joined again, so that it can save what it has processed." },
-      rejoin,
+      shared.rejoin,
       { ...shared.sync, name: "sync-again", body: syncBoth },
       { name: "former-generation", rule: "check-generation", api: "OffsetCommit",
         body: (series) => to.commit(inFormerGeneration(series), 9),
@@ -76,18 +72,16 @@ export const MEMBER_CHANGES: readonly CheckSeries<BrokerCheck>[] = [
     id: "behaviour/new-subscription", kind: "behaviour", suite: 4, page: CLASSIC_PAGE,
     steps: [
       ...shared.REBALANCE,
-      { ...rejoin, name: "leader-changes", rule: "follow-new-subscription", body: joinWithSecondTopic,
+      { ...shared.rejoin, name: "leader-changes", rule: "follow-new-subscription", body: joinWithSecondTopic,
         text: "The leader gets the subscription with which each member has joined last." },
       { ...shared.sync, name: "sync-again", body: syncBoth },
       { ...shared.joinSecond, name: "second-changes",
         body: (series) => joinWithSecondTopic(to.asSecondMember(series)) },
       { ...shared.hearOfRebalance, name: "follower-changes", rule: "follow-new-subscription",
         text: "If a follower joins again with another subscription, Kafka starts a rebalance." },
-      { ...rejoin, name: "both-changed", rule: "follow-new-subscription", body: joinWithSecondTopic,
+      { ...shared.rejoin, name: "both-changed", rule: "follow-new-subscription", body: joinWithSecondTopic,
         text: "The leader gets the subscription with which each member has joined last." },
-      { name: "follower-syncs", rule: "pass-assignment", api: "SyncGroup", connection: IN_BACKGROUND, stopsSeries: true,
-        body: (series) => to.syncGroup(to.asSecondMember(series)),
-        text: "A follower's sync waits for the leader's." },
+      { ...shared.syncSecond, connection: IN_BACKGROUND, stopsSeries: true },
       // A slow request, so that the sync arrives first. A later one would get the same response.
       { name: "leader-leaves", rule: "leave-group", api: "LeaveGroup", body: to.leaveGroup, stopsSeries: true,
         connection: sendFrames((make) => [make()], { split: 16 }),
@@ -105,7 +99,7 @@ export const MEMBER_CHANGES: readonly CheckSeries<BrokerCheck>[] = [
       shared.askSecondId,
       shared.joinSecond,
       shared.hearOfRebalance,
-      { ...rejoin, ...AS_STATIC_MEMBER },
+      { ...shared.rejoin, ...AS_STATIC_MEMBER },
       { ...shared.sync, name: "sync-again", body: syncBoth },
       { ...shared.join, name: "restarts", rule: "replace-static-member", versions: [5], only: /^errorCode$/,
         body: (series) => AS_STATIC_MEMBER.body(to.asOutsider(series)),

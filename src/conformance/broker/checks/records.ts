@@ -61,7 +61,7 @@ const WRITE_AND_READ: readonly BrokerCheck[] = [
 /** Producing, fetching and offsets. */
 export const RECORDS: readonly CheckSeries<BrokerCheck>[] = [
   {
-    id: "behaviour/records", kind: "behaviour", topic: "needed", page: "guides/read-records/",
+    id: "behaviour/records", kind: "behaviour", hasPlainWrites: true, topic: "needed", page: "guides/read-records/",
     steps: [
       { name: "fetch-empty", rule: "fetch-at-end", api: "Fetch", body: (series) => to.fetchFrom(series, 0),
         text: "An empty partition returns no records and no error." },
@@ -101,7 +101,7 @@ export const RECORDS: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
   {
-    id: "behaviour/records-oldest", kind: "behaviour", topic: "needed", oldest: true, page: "guides/read-records/",
+    id: "behaviour/records-oldest", kind: "behaviour", hasPlainWrites: true, topic: "needed", oldest: true, page: "guides/read-records/",
     steps: WRITE_AND_READ,
   },
   {

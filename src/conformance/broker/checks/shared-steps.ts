@@ -26,6 +26,16 @@ export const growTopic: BrokerCheck<"CreatePartitions"> =
 export const awaitDeletion: BrokerCheck<"Metadata"> =
   { name: "metadata", rule: "delete-topic", api: "Metadata", body: to.describeTopic, versions: [4], until: hasAnyError,
     text: "Kafka returns an error for a deleted topic." };
+/** Deletes the series' topic. */
+export const deleteTopic: BrokerCheck<"DeleteTopics"> =
+  { name: "delete", rule: "delete-topic", api: "DeleteTopics", body: (series) => to.deleteTopics([series.name]),
+    stopsSeries: true,
+    text: "Kafka deletes a topic." };
+/** Sets the topic's `retention.ms`. */
+export const setRetention: BrokerCheck<"IncrementalAlterConfigs"> =
+  { name: "set", rule: "change-named-settings", api: "IncrementalAlterConfigs",
+    body: (series) => to.retention(series, "86400001"), stopsSeries: true,
+    text: "Kafka changes a topic's retention.ms." };
 /** Commits offset 7. */
 export const commitWithoutMember: BrokerCheck<"OffsetCommit"> =
   { name: "commit", rule: "commit-without-member", api: "OffsetCommit", body: (series) => to.commit(series, 7),
@@ -46,6 +56,8 @@ export const sync: BrokerCheck<"SyncGroup"> =
   { name: "sync", rule: "pass-assignment", api: "SyncGroup", body: (series) => to.syncGroup(series, [series.memberId]),
     stopsSeries: true,
     text: "A member gets the assignment that the leader sent for it." };
+/** One member joins a classic group, and gets its assignment. */
+export const FORM_GROUP: readonly BrokerCheck[] = [askId, join, sync];
 /** Looks for the series' group among all groups. */
 export const listGroup: BrokerCheck<"ListGroups"> =
   { name: "list", rule: "describe-groups", api: "ListGroups", body: () => ({}), only: selectOwn("groups", "groupId"),
@@ -68,6 +80,23 @@ export const hearOfRebalance: BrokerCheck<"Heartbeat"> =
 /** A second member joins a classic group. */
 export const REBALANCE: readonly BrokerCheck[] =
   [{ ...askId, stopsSeries: true }, join, sync, askSecondId, joinSecond, hearOfRebalance];
+/** Ends that rebalance. */
+export const rejoin: BrokerCheck<"JoinGroup"> =
+  { ...join, name: "rejoin", text: "After a rebalance, the leader gets both members." };
+/** Sends the second member's sync. */
+export const syncSecond: BrokerCheck<"SyncGroup"> =
+  { name: "follower-syncs", rule: "pass-assignment", api: "SyncGroup",
+    body: (series) => to.syncGroup(to.asSecondMember(series)),
+    text: "A follower's sync waits for the leader's." };
+/** Describes a group with one member. */
+export const describeGroup: BrokerCheck<"DescribeGroups"> =
+  { name: "describe", rule: "describe-groups", api: "DescribeGroups", body: (series) => ({ groups: [series.name] }),
+    text: "Kafka describes the group as Stable, with its member and assignment." };
+/** Asks for the group's offsets in all topics. */
+export const fetchAllOffsets: BrokerCheck<"OffsetFetch"> =
+  { name: "all-topics", rule: "null-asks-for-all", api: "OffsetFetch",
+    body: (series) => to.fetchOffsets(series, { all: true }), versions: [2],
+    text: "If the list of topics is null, Kafka returns all offsets of the group." };
 
 /** Joins a consumer group. Kafka may compute the assignment later. */
 export const joinConsumerGroup: BrokerCheck<"ConsumerGroupHeartbeat"> =
@@ -103,6 +132,11 @@ export const writeFirstBatch: BrokerCheck<"Produce"> =
   { name: "first-batch", rule: "check-sequence", api: "Produce", body: (series) => to.produceWithSequence(series, 0),
     stopsSeries: true,
     text: "Kafka accepts a producer's first batch, with sequence 0." };
+/** Sends that batch again. */
+export const repeatFirstBatch: BrokerCheck<"Produce"> =
+  { name: "retry", rule: "store-once", api: "Produce", body: (series) => to.produceWithSequence(series, 0),
+    stopsSeries: true,
+    text: "Kafka doesn't store a repeated batch again, and returns the offset that it already has." };
 
 // The later versions of these APIs belong to the second transaction protocol.
 /** Gets the producer ID of the transactional ID. */

@@ -54,9 +54,7 @@ export const TOPIC_CHANGES: readonly CheckSeries<BrokerCheck>[] = [
     id: "behaviour/other-settings", kind: "behaviour", suite: 2, topic: "needed", settings: { "retention.bytes": "1000000001" },
     page: "guides/build-a-broker/#topics",
     steps: [
-      { name: "set", rule: "change-named-settings", api: "IncrementalAlterConfigs",
-        body: (series) => to.retention(series, "86400001"), stopsSeries: true,
-        text: "Kafka changes a topic's retention.ms." },
+      shared.setRetention,
       { name: "others-stay", rule: "change-named-settings", ...describeOverrides(2),
         text: "After a change of retention.ms, the topic keeps its retention.bytes." },
       { name: "delete", rule: "change-named-settings", api: "IncrementalAlterConfigs", stopsSeries: true,

@@ -102,12 +102,10 @@ export const WAKING: readonly CheckSeries<BrokerCheck>[] = [
     id: "behaviour/waking-follower", kind: "behaviour", measuresTime: true, suite: 3, page: "guides/consumer-groups/#member",
     steps: [
       ...shared.REBALANCE,
-      { ...shared.join, name: "rejoin", text: "After a rebalance, the leader gets both members." },
+      shared.rejoin,
       { name: "by-last-join", rule: "new-generation", api: "JoinGroup", body: to.joinGroup, connection: AWAITED,
         text: "A waiting join gets its response once the last member has joined." },
-      { name: "follower-syncs", rule: "pass-assignment", api: "SyncGroup", connection: IN_BACKGROUND, stopsSeries: true,
-        body: (series) => to.syncGroup(to.asSecondMember(series)),
-        text: "A follower's sync waits for the leader's." },
+      { ...shared.syncSecond, connection: IN_BACKGROUND, stopsSeries: true },
       // A slow sync, instead of a pause in which the members could expire.
       { name: "leader-syncs", rule: "pass-assignment", api: "SyncGroup", stopsSeries: true,
         body: (series) => to.syncGroup(series, [series.secondMemberId]),

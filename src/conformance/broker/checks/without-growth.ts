@@ -14,11 +14,9 @@ export function startWithAllPartitions(series: CheckSeries): CheckSeries {
   return { ...series, partitionCount: series.steps[growthAt]!.growsTo!, steps: series.steps.map(adapt) };
 }
 
-/** Kafka's recorded response has only that one. */
-function selectFirstPartition(response: Body): Body {
-  const keepFirst = (topic: Body): Body => ({
-    ...topic,
-    partitions: topic.partitions.filter(({ partitionIndex }: Body) => partitionIndex === 0),
-  });
-  return { ...response, topics: response.topics.map(keepFirst) };
+/** Keeps partition 0 of each topic, because Kafka's recorded response has no others. */
+export function selectFirstPartition(response: Body): Body {
+  const isFirst = ({ partitionIndex }: Body): boolean => partitionIndex === 0;
+  const topics = response.topics?.map((topic: Body) => ({ ...topic, partitions: topic.partitions.filter(isFirst) }));
+  return { ...response, topics };
 }

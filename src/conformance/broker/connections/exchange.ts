@@ -15,8 +15,8 @@ export interface ReplyFault {
   /** `order` is the response to another request. After a fault in `content`, such as a CRC, all fields are still read. */
   kind: "order" | "layout" | "content";
   reason: string;
-  field: string | undefined;
-  byteOffset: number | undefined;
+  field?: string | undefined;
+  byteOffset?: number | undefined;
   /** The bytes after the last field, if nothing else is wrong with the layout. */
   spareBytes?: Uint8Array;
   /** Whether it is the response to a Produce request with acks=0. */

@@ -247,6 +247,11 @@ export class Links {
   }
 }
 
+/** For `catch`, if the caller can do without a response or a connection. Any other error is a bug. */
+export function ignoreKwireError(error: unknown): undefined {
+  if (!(error instanceof KwireError)) throw error;
+}
+
 /** Whether nothing listens on the port. While a process ends, the system resets the connections that wait for it. */
 function isRefusal(error: unknown): boolean {
   return error instanceof ConnectError && (error.failure === "refused" || error.failure === "reset");

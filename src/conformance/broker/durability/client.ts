@@ -7,7 +7,7 @@ import { BEFORE_TRANSACTION_V2 } from "../imitation/produce.ts";
 import type { WireProfile } from "../imitation/profile.ts";
 import type { UseStage } from "../imitation/stage.ts";
 import type { Body } from "../model/check.ts";
-import { isFlexible } from "../model/request-frame.ts";
+import { FIRST_VERSIONS, isFlexible } from "../model/request-frame.ts";
 
 /** A partition on the broker. */
 export interface PartitionAddress {
@@ -37,13 +37,7 @@ const HIGHEST_VERSIONS: Partial<Record<ApiName, number>> = {
   OffsetFetch: 9,
 };
 /** Earlier versions have no record batches, or no single offset for a time. */
-const LOWEST_VERSIONS: Partial<Record<ApiName, number>> = {
-  Produce: 3,
-  Fetch: 4,
-  ListOffsets: 1,
-  OffsetCommit: 1,
-  OffsetFetch: 1,
-};
+const LOWEST_VERSIONS: Partial<Record<ApiName, number>> = { ...FIRST_VERSIONS, OffsetCommit: 1 };
 const FETCH_WAIT_MS = 50;
 
 /** Returns a client's profile with the versions that the durability checks can send. */

@@ -161,15 +161,8 @@ class SharedAttempt {
     for (const play of plays.filter(({ outcome }) => !outcome)) {
       const { failedRestart } = supervisor;
       play.noteRestart(signal, wasEnough);
-      if (failedRestart) {
-        play.fail({
-          title: "the broker doesn't start again",
-          found: `Then ${failedRestart.reason}.`,
-          expected: "Kafka starts, with its data.",
-          isRefusal: true,
-        });
-        play.outcome!.failedRestart = failedRestart;
-      } else if (!wasEnough) play.fail(describeIgnoredSignal(run.links.target.timeoutMs));
+      if (failedRestart) play.fail(describeFailedRestart(failedRestart.reason), { failedRestart });
+      else if (!wasEnough) play.fail(describeIgnoredSignal(run.links.target.timeoutMs));
     }
     if (wasEnough) return;
     // kwire doesn't wait for an ignored SIGTERM a second time.
@@ -180,6 +173,11 @@ class SharedAttempt {
     };
     for (const play of this.#plays) if (play.plan.signals.includes("SIGTERM")) play.outcome ??= blocked;
   }
+}
+
+function describeFailedRestart(reason: string): FaultFacts {
+  const title = "the broker doesn't start again";
+  return { title, found: `Then ${reason}.`, expected: "Kafka starts, with its data.", isRefusal: true };
 }
 
 function describeIgnoredSignal(timeoutMs: number): FaultFacts {
@@ -194,12 +192,8 @@ function describeIgnoredSignal(timeoutMs: number): FaultFacts {
 
 function blameForCrash(play: DurabilityPlay, crash: BrokerCrash): void {
   const after = nameSuspects(crash).join(" or ");
-  play.fail({
-    title: describeCrash(crash),
-    found: `Your broker ${describeEnding(crash)} after ${after}.`,
-    expected: "Kafka responds.",
-  });
-  play.outcome!.crashes = [crash];
+  const found = `Your broker ${describeEnding(crash)} after ${after}.`;
+  play.fail({ title: describeCrash(crash), found, expected: "Kafka responds." }, { crashes: [crash] });
   // After a control, another client may still get through.
   if (play.plan.isControl) play.scene.context.run.links.recent.giveUp(after, "closed");
   else crash.blamedId = play.plan.id;

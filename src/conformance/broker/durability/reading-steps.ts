@@ -1,14 +1,13 @@
 /** The steps that ask the broker for its data, and let the model judge it. @module */
 
 import { errorCodes } from "../../../core/messages/index.ts";
+import { EARLIEST, LATEST } from "../checks/bodies.ts";
 import { DurabilityFault, REUSED_OFFSET } from "../results/durability-fault.ts";
 import type { DurabilityClient, FetchWish } from "./client.ts";
 import { findErrorCodeOf } from "./patience.ts";
 import { findChangedField } from "./records.ts";
 import type { Scene, ScenePartition } from "./scene.ts";
 
-const EARLIEST = -2;
-const LATEST = -1;
 const MAX_BYTES = 1 << 20;
 /** Responses with only markers bring no record. A broker can't keep a reader busy with more than these. */
 const SPARE_FETCHES = 100;

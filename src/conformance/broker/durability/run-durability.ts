@@ -5,14 +5,12 @@ import type { WireProfile } from "../imitation/profile.ts";
 import { CLIENT_PROFILES } from "../imitation/profiles.ts";
 import { TurnQueue } from "../imitation/turn-queue.ts";
 import { listSharedVersions } from "../imitation/versions.ts";
-import type { Traces } from "../preparation/clean-up.ts";
 import { NEEDS_CONNECTIONS } from "../preparation/one-connection.ts";
-import type { RunContext } from "../preparation/run-context.ts";
-import { NEEDS_COMMAND } from "../process/crash.ts";
+import type { PlayOptions, RunContext } from "../preparation/run-context.ts";
 import { OpenAddressError } from "../process/managed-broker.ts";
 import { KEEPS_NOTHING, LOST } from "../results/durability-fault.ts";
-import { type CheckOutcome, type CheckResult, hasPassed } from "../results/judge.ts";
-import { skipFor, skipForConsent } from "../results/skips.ts";
+import { type CheckOutcome, hasPassed } from "../results/judge.ts";
+import { NEEDS_BROKER, NEEDS_COMMAND, skipFor, skipForConsent } from "../results/skips.ts";
 import { USE_CHECKS } from "../uses/uses.ts";
 import { fitProfile } from "./client.ts";
 import { FaultPatience } from "./patience.ts";
@@ -32,14 +30,9 @@ import {
 const LEAST_EMPTY_CHECKS = 5;
 
 /** How the durability checks talk to their run. */
-export interface DurabilityOptions {
-  prefix: string;
-  signal?: AbortSignal | undefined;
-  /** Gets what the checks leave, even after an error. */
-  allTraces: Traces[];
+export interface DurabilityOptions extends Required<PlayOptions> {
   /** Whether a use has passed. */
   hasUsePassed(id: string): boolean;
-  onResult(result: CheckResult): void;
 }
 
 /** Runs the controls, then the checks without restarts, and then those with restarts. Each rules out causes for the next. */
@@ -128,7 +121,7 @@ function findObstacle(
   { script, signals }: DurabilityPlan,
   hasClient: boolean,
 ): CheckOutcome | undefined {
-  if (links.isController) return { result: "absent", reason: "needs a broker, not a controller" };
+  if (links.isController) return NEEDS_BROKER;
   if (signals.length > 0 && !supervisor) return NEEDS_COMMAND;
   const missingSignal = signals.find((signal) => !supervisor!.broker.signals.includes(signal));
   if (missingSignal) return { result: "absent", reason: `this system has no ${missingSignal}` };

@@ -2,7 +2,7 @@ import type { WireProfile } from "../imitation/profile.ts";
 import type { UseStage } from "../imitation/stage.ts";
 import type { TurnQueue } from "../imitation/turn-queue.ts";
 import { createTraces, type Traces } from "../preparation/clean-up.ts";
-import type { RunContext } from "../preparation/run-context.ts";
+import type { PlayOptions, RunContext } from "../preparation/run-context.ts";
 import { DurabilityClient, type PartitionAddress } from "./client.ts";
 import type { LogModel, ModelRecord } from "./model.ts";
 import type { FaultPatience } from "./patience.ts";
@@ -10,19 +10,15 @@ import type { ProducerIds } from "./producer-ids.ts";
 import type { PartitionName } from "./steps.ts";
 
 /** What the durability checks of a run share. */
-export interface DurabilityContext {
+export interface DurabilityContext extends Pick<PlayOptions, "prefix" | "allTraces"> {
   run: RunContext;
   stage: UseStage;
   patience: FaultPatience;
   producerIds: ProducerIds;
   /** Checks take turns to create and delete topics, so that a race there only fails the check that looks for it. */
   topicChanges: TurnQueue;
-  /** Gets what the checks leave in the broker. */
-  allTraces: Traces[];
   /** Whether a high watermark was too low even without a restart. Other checks report that. */
   hasLowWatermarks?: boolean;
-  /** Starts the names of the topics and groups. */
-  prefix: string;
 }
 
 /** A partition on the broker, with what it must hold. */

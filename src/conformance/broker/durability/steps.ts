@@ -56,6 +56,8 @@ export interface DurabilityScript {
   duringStop?: readonly DurabilityStep[];
   /** Whether the steps after a restart come before any reading, as with a log that is only loaded on demand. */
   readsLast?: boolean;
+  /** Whether it only writes a few ordinary records. Their loss explains a lost transaction marker. */
+  hasPlainWrites?: true;
   /** If it also makes a check without restarts: its rule, its text, and how its failure's title begins. */
   running?: { rule: string; text: string; occasion?: string };
   /** Steps that lack what such a check is about, if that is neither volume nor concurrency. */

@@ -2,6 +2,7 @@ import { type ApiName, errorCodes } from "../../../core/messages/index.ts";
 import { encodeBatch } from "../../../core/records/index.ts";
 import { UseProblem } from "../imitation/problem.ts";
 import type { Body } from "../model/check.ts";
+import { describeAddedPartition } from "../model/request-frame.ts";
 import { DurabilityFault } from "../results/durability-fault.ts";
 import type { DurabilityClient } from "./client.ts";
 import type { LogModel, ModelCommit, ModelRecord, ModelTransaction } from "./model.ts";
@@ -245,12 +246,7 @@ export class WritingSteps {
   ): Promise<void> {
     const { ids } = producer;
     if (!ids.transactionalId || this.#begin(producer).logs.has(log)) return;
-    await this.#callCoordinator(client, ids, "AddPartitionsToTxn", {
-      v3AndBelowTransactionalId: ids.transactionalId,
-      v3AndBelowProducerId: ids.producerId,
-      v3AndBelowProducerEpoch: ids.producerEpoch,
-      v3AndBelowTopics: [{ name: topic, partitions: [index] }],
-    });
+    await this.#callCoordinator(client, ids, "AddPartitionsToTxn", describeAddedPartition(ids, topic, index));
     producer.transaction!.logs.add(log);
   }
 

@@ -23,6 +23,9 @@ export interface BrokerNode {
   advertisedBy?: UseCall;
 }
 
+/** The part of a library that a client imitates. */
+export type ClientRole = "producer" | "consumer" | "admin";
+
 interface CallOptions {
   /** Whether the script handles the errors after which a member joins again. */
   isMember?: boolean;
@@ -64,7 +67,7 @@ export class ImitatedClient {
   doubt: UseProblem | undefined;
   /** Whether it went on where suite 4 gives up. In that suite, nothing after that may stop the use. */
   hasGoneFurther = false;
-  readonly #role: "producer" | "consumer" | "admin";
+  readonly #role: ClientRole;
   readonly #clientId: string;
   readonly #connections = new Map<string, ImitatedConnection>();
   /** Like a real client, it keeps its leaders and its coordinator until a step fails. */
@@ -73,13 +76,7 @@ export class ImitatedClient {
   #lastMetadata: CallResult | undefined;
   #isClosed = false;
 
-  constructor(
-    stage: UseStage,
-    profile: WireProfile,
-    name: string,
-    role: "producer" | "consumer" | "admin",
-    number = 1,
-  ) {
+  constructor(stage: UseStage, profile: WireProfile, name: string, role: ClientRole, number = 1) {
     this.stage = stage;
     this.profile = profile;
     this.name = name;

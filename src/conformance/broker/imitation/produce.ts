@@ -2,7 +2,7 @@ import type { ApiName } from "../../../core/messages/index.ts";
 import { BATCH, encodeBatch } from "../../../core/records/index.ts";
 import { crc32c, encodeUtf8, ZERO_UUID } from "../../../core/wire/index.ts";
 import type { Body } from "../model/check.ts";
-import { needsTopicId } from "../model/request-frame.ts";
+import { describeAddedPartition, needsTopicId } from "../model/request-frame.ts";
 import type { BrokerNode, ImitatedClient } from "./imitated-client.ts";
 import { UseProblem } from "./problem.ts";
 import { chooseVersion, listSharedVersions } from "./versions.ts";
@@ -43,12 +43,7 @@ export async function commitTransaction(client: ImitatedClient): Promise<void> {
   const identity = await initProducerId(client, findCoordinator, name);
   const isV2 = client.has("usesTransactionV2") && client.findFeatureLevel("transaction.version") >= 2;
   if (!isV2) {
-    const request = {
-      v3AndBelowTransactionalId: name,
-      v3AndBelowProducerId: identity.producerId,
-      v3AndBelowProducerEpoch: identity.producerEpoch,
-      v3AndBelowTopics: [{ name, partitions: [0] }],
-    };
+    const request = describeAddedPartition({ transactionalId: name, ...identity }, name);
     await client.persist(async () => {
       const { body, lacks } = await client.call(await findCoordinator(), "AddPartitionsToTxn", request);
       if (!body.resultsByTopicV3AndBelow.find(client.isOwnTopic)?.resultsByPartition.length)

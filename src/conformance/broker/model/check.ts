@@ -165,6 +165,8 @@ export interface CheckSeries<Step = CheckStep> {
   kind: "bytes" | "manners" | "behaviour";
   /** Whether other requests could change its result by delaying it. */
   measuresTime?: true;
+  /** Whether it only writes ordinary batches. A fault in those explains failures in other series. */
+  hasPlainWrites?: true;
   /** The page of the site that explains its checks. */
   page: string;
   steps: readonly Step[];

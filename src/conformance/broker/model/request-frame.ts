@@ -4,6 +4,15 @@ import type { ApiName } from "../../../core/messages/index.ts";
 import { encodeFrame } from "../../../core/protocol/index.ts";
 import type { Body } from "./check.ts";
 
+/** Kafka 4 has removed the versions below these. Only the level `bytes` sends them. */
+export const FIRST_VERSIONS: Partial<Record<ApiName, number>> = {
+  Produce: 3,
+  Fetch: 4,
+  ListOffsets: 1,
+  OffsetCommit: 2,
+  OffsetFetch: 1,
+};
+
 /** Writes a request from values for all versions of its API. */
 export function requestFrame(name: ApiName, version: number, header: Body, values: Body): Uint8Array {
   const catalog = defaultCatalog();
@@ -23,6 +32,16 @@ export function needsTopicId(name: ApiName, version: number): boolean {
     absentFields.some(({ counterpart }) => counterpart?.key === "topicId") ||
     fields.some(({ type }) => structOf(type) && lacksName(structOf(type)!));
   return lacksName(defaultCatalog().layout(`${name}Request`, version).struct);
+}
+
+/** Returns the fields with which a client adds a partition to its transaction, in AddPartitionsToTxn. */
+export function describeAddedPartition(producer: Body, topic: string, index = 0): Body {
+  return {
+    v3AndBelowTransactionalId: producer.transactionalId,
+    v3AndBelowProducerId: producer.producerId,
+    v3AndBelowProducerEpoch: producer.producerEpoch,
+    v3AndBelowTopics: [{ name: topic, partitions: [index] }],
+  };
 }
 
 function fitted(layout: StructLayout, values: Body): Body {

@@ -1,9 +1,8 @@
 /** Recognizes a broker that serves one connection at a time. Each further connection would look like a crash. @module */
 
-import { KwireError } from "../../../core/error/index.ts";
 import { type Channel, outgoingOf, SOFTWARE } from "../../../live/client/index.ts";
 import { readReply, writeRequests } from "../connections/exchange.ts";
-import type { Links } from "../connections/links.ts";
+import { ignoreKwireError, type Links } from "../connections/links.ts";
 import { requestFrame } from "../model/request-frame.ts";
 import { STAYS_UP } from "../process/crash.ts";
 import type { CheckOutcome } from "../results/judge.ts";
@@ -12,11 +11,11 @@ import type { CheckOutcome } from "../results/judge.ts";
 const WAITS = [0.2, 1];
 
 /** The result of `manners/stays-up` for such a broker. */
-export const SERVES_ONE_CONNECTION: CheckOutcome = {
+export const SERVES_ONE_CONNECTION = {
   result: "fail",
   reason: "the broker serves one connection at a time",
   obstacle: { symptom: { kind: "one-connection" }, exchange: undefined },
-};
+} as const;
 
 /** The result of a check that needs more. */
 export const NEEDS_CONNECTIONS: CheckOutcome & { reason: string } = {
@@ -35,11 +34,7 @@ export async function servesOneConnection(links: Links): Promise<boolean> {
     await writeRequests(channel, requests);
     return !(await readReply(channel, requests, waitMs)).missing;
   };
-  const tryToOpen = (): Promise<Channel | undefined> =>
-    links.open(endpoint, { login: false }).catch((error) => {
-      if (!(error instanceof KwireError)) throw error;
-      return undefined;
-    });
+  const tryToOpen = (): Promise<Channel | undefined> => links.open(endpoint, { login: false }).catch(ignoreKwireError);
   const shared = links.findIdle(endpoint);
   const first = shared ?? (await tryToOpen());
   try {

@@ -5,7 +5,8 @@ import type { Links } from "../connections/links.ts";
 import type { Expectations } from "../model/expectations.ts";
 import type { Supervisor } from "../process/supervisor.ts";
 import type { RunRelations } from "../relations/run-relations.ts";
-import type { CheckOutcome } from "../results/judge.ts";
+import type { CheckOutcome, NamedOutcome } from "../results/judge.ts";
+import type { Traces } from "./clean-up.ts";
 
 /** What the series of a run share. */
 export interface RunContext {
@@ -13,7 +14,6 @@ export interface RunContext {
   cluster: Cluster;
   relations: RunRelations;
   expectations: Expectations;
-  suite: number;
   /** How many versions to go below the highest. */
   versionsBack: number;
   /** For each API, the checks that got no response. */
@@ -32,4 +32,15 @@ export interface RunContext {
   suspectedDeath?: KwireError | undefined;
   /** Why the run can't go on. */
   death?: KwireError | undefined;
+}
+
+/** How the uses and the durability checks talk to their run. */
+export interface PlayOptions {
+  /** Starts the names of the topics and groups. */
+  prefix: string;
+  signal?: AbortSignal | undefined;
+  /** Gets what the checks leave, even after an error. */
+  allTraces: Traces[];
+  /** Gets a result at once, unless a crash of the broker could still change it. */
+  onResult?(result: NamedOutcome): void;
 }

@@ -23,12 +23,6 @@ export const STAYS_UP = {
   suite: 5,
 } as const;
 
-/** The result of a check that needs kwire to run the broker. */
-export const NEEDS_COMMAND = {
-  result: "absent",
-  reason: "needs the command that starts your broker, after --",
-} as const;
-
 /** Returns the last requests before a crash. */
 export function listSuspects({ unanswered, lastAnswered }: BrokerCrash): readonly Outgoing[] {
   return unanswered.length > 0 || !lastAnswered ? unanswered : [lastAnswered];
@@ -50,26 +44,8 @@ export function describeCrash(crash: BrokerCrash): string {
   return `the broker ${describeEnding(crash)}${suspects.length > 0 ? ` after ${suspects.join(" or ")}` : ""}`;
 }
 
-/** Returns the result of `manners/stays-up`. If other checks fail for all crashes, it waits for those. */
-export function judgeStayingUp(
-  crashes: readonly BrokerCrash[] | undefined,
-  isIncomplete: boolean,
-): {
-  blockedBy?: string;
-  result: "pass" | "fail" | "absent" | "skipped";
-  reason?: string;
-  crashes?: BrokerCrash[];
-} {
-  if (!crashes) return NEEDS_COMMAND;
-  const unexplained = listUnexplained(crashes);
-  if (unexplained[0]) return { result: "fail", reason: describeCrash(unexplained[0]), crashes: unexplained };
-  if (isIncomplete) return { result: "skipped", reason: "it needs other checks that run to their end" };
-  const blockedBy = crashes.find(({ blamedId }) => blamedId)?.blamedId;
-  return blockedBy ? { result: "skipped", reason: `${blockedBy} failed`, blockedBy } : { result: "pass" };
-}
-
 /** Leaves out each crash that shares a suspect with a check's crash, or with one that has fewer suspects. */
-function listUnexplained(crashes: readonly BrokerCrash[]): BrokerCrash[] {
+export function listUnexplained(crashes: readonly BrokerCrash[]): BrokerCrash[] {
   const explains = (other: BrokerCrash, crash: BrokerCrash): boolean =>
     (other.blamedId !== undefined || listSuspects(other).length < listSuspects(crash).length) &&
     shareSuspect(other, crash);

@@ -49,6 +49,9 @@ export interface DecodedExchange extends CheckFacts {
   address: string;
 }
 
+/** Takes the place of the suite for a response that the run only learns from. */
+export const NOT_JUDGED = 0;
+
 /** Holds what one response claims against the run's sightings. Each method ignores a field that the version lacks. */
 export class Claims {
   readonly exchange: DecodedExchange;
@@ -63,7 +66,6 @@ export class Claims {
   readonly suite: number;
   readonly #findSentByte: ByteFinder;
 
-  /** @param suite 0 for a response that isn't judged */
   constructor(seen: ValueSightings, exchange: DecodedExchange, suite: number) {
     this.exchange = exchange;
     this.api = exchange.response.api.name;
@@ -77,7 +79,12 @@ export class Claims {
 
   /** Whether kwire asked for this Metadata to find its way. Such a response says how the cluster is now. */
   get isReference(): boolean {
-    return this.suite === 0 && this.api === "Metadata";
+    return this.suite === NOT_JUDGED && this.api === "Metadata";
+  }
+
+  /** Whether the suite has a relation. */
+  judges(relation: Relation): boolean {
+    return relation.suite <= this.suite;
   }
 
   /** Whether a field of the response is known to differ from Kafka's. */
@@ -153,7 +160,7 @@ export class Claims {
   }
 
   #claim(relation: Relation, field: MessageField, test: (text: string) => string | undefined): void {
-    if (field.value === undefined || relation.suite > this.suite || this.mismatches.length >= MAX_MISMATCHES) return;
+    if (field.value === undefined || !this.judges(relation) || this.mismatches.length >= MAX_MISMATCHES) return;
     const { text, path } = field;
     const reason = test(text);
     if (reason)

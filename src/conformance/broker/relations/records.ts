@@ -99,7 +99,7 @@ function noteProduced(claims: Claims, name: string, partition: MessageField, sen
   // For a repeated batch, Kafka returns the batch's own timestamp as the append time.
   const isOwnTime = producerId >= 0n && Number(time.value) === Number(batch.value.maxTimestamp);
   const mayHaveTime = isOwnTime || (time.value > 0n && claims.exchange.timestampType !== "CreateTime");
-  const hasWrongTime = time.value !== -1n && !mayHaveTime && claims.suite >= NO_APPEND_TIME.suite;
+  const hasWrongTime = time.value !== -1n && !mayHaveTime && claims.judges(NO_APPEND_TIME);
   if (claims.exchange.timestampType !== "LogAppendTime")
     claims.require(NO_APPEND_TIME, time, "-1", () => !hasWrongTime);
   if (claims.isWrong(returned) && rightOffset === undefined) return;

@@ -6,7 +6,7 @@ import type { Endpoint } from "../../../traffic/capture/index.ts";
 import type { Links } from "../connections/links.ts";
 import { type Difference, nameField } from "../results/judge.ts";
 import { relateCommonFields } from "./any-api.ts";
-import { type CheckFacts, Claims, type Mismatch } from "./claims.ts";
+import { type CheckFacts, Claims, type Mismatch, NOT_JUDGED } from "./claims.ts";
 import { relateGroups } from "./groups.ts";
 import { relateNodes } from "./nodes.ts";
 import { relateProducers } from "./producers.ts";
@@ -40,13 +40,11 @@ export interface UncomparedValue {
 export class RunRelations {
   #sightings = new ValueSightings();
   readonly #links: Links;
-  readonly #suite: number;
 
   /** From now on, it also learns from the responses that aren't checks. */
-  constructor(links: Links, suite: number) {
+  constructor(links: Links) {
     this.#links = links;
-    this.#suite = suite;
-    links.onAsked = (endpoint, request, response) => void this.#read(endpoint, request, response, 0);
+    links.onAsked = (endpoint, request, response) => void this.#read(endpoint, request, response, NOT_JUDGED);
   }
 
   /** Whether the run has seen more values than it can compare. */
@@ -85,7 +83,7 @@ export class RunRelations {
     response: DecodedFrame,
     known: CheckFacts = {},
   ): Promise<Difference[]> {
-    const claims = this.#read(endpoint, request, response, this.#suite, known);
+    const claims = this.#read(endpoint, request, response, this.#links.suite, known);
     if (!claims) return [];
     if (known.repeated) relateVersions(claims, known.repeated);
     const mismatches = await this.#reviewMismatches(endpoint, claims);
@@ -93,9 +91,7 @@ export class RunRelations {
       const reason = findReason();
       if (!reason) return [];
       const { culprit } = relation;
-      return [
-        { reason, field, byteOffset: claims.findByte(field), row: field, fault: undefined, relation, culprit, isNull },
-      ];
+      return [{ reason, field, byteOffset: claims.findByte(field), row: field, relation, culprit, isNull }];
     });
     return groupsOf(differences, ({ field }) => nameField(field!)).map(([first]) => first);
   }

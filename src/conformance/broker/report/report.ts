@@ -164,7 +164,9 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
       onResult: (outcome, total) => {
         // A fault mustn't hide behind a check that can't fail the run.
         const wouldHide = outcome.blockedBy === STAYS_UP.id && (this.isKnown(STAYS_UP.id) || isBanned(STAYS_UP.id));
-        const result = wouldHide ? { id: outcome.id, ...SERVES_ONE_CONNECTION } : outcome;
+        const result: CheckResult = wouldHide
+          ? { id: outcome.id, kind: outcome.kind, ...SERVES_ONE_CONNECTION }
+          : outcome;
         const checkCommand = this.#formatCheckCommand(result, flags);
         const exchange = result.failure ?? (result.preparation ?? result).obstacle?.exchange;
         const needsItsCheck = broker || (result.failure && !canBeSentAlone(result.failure.step));
@@ -174,8 +176,8 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
         // Without a command, `manners/stays-up` never passes, so a baseline can't watch it.
         const isUnwatched =
           result.id === STAYS_UP.id && result.result === "fail" && !broker && !this.isKnown(result.id);
-        const verdict = result.failedRestart || isUnwatched ? { isKnown: false, isProblem: true } : {};
-        this.add({ ...result, ...verdict, command, checkCommand }, earlierIndex < 0 ? total : undefined);
+        const mayBeKnown = !result.failedRestart && !isUnwatched;
+        this.add({ ...result, command, checkCommand }, earlierIndex < 0 ? total : undefined, mayBeKnown);
       },
     }).catch(async (startError) => {
       if (startError instanceof UnreadableError) await shared.addMistakes(defaultCatalog(), [startError]);

@@ -42,6 +42,8 @@ export interface DurabilityStory extends FaultFacts {
   client: string;
   /** Begins the title if there was no restart. */
   occasion?: string | undefined;
+  /** Whether the check only writes a few ordinary records. */
+  hasPlainWrites?: true | undefined;
   /** Another check whose restarts the failure may need. */
   repeatWith?: string;
 }

@@ -3,13 +3,13 @@ import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import type { MistakeEvidence } from "../../shared/index.ts";
 import type { BrokerReply, ReplyFault } from "../connections/exchange.ts";
 import { type ByteFinder, createByteFinder } from "../model/byte-finder.ts";
-import type { CheckStep, KafkaBehaviour, Rows } from "../model/check.ts";
+import type { CheckSeries, CheckStep, KafkaBehaviour, Rows } from "../model/check.ts";
 import type { KafkaResponse } from "../model/expectations.ts";
 import { type Observation, showRows } from "../model/observe.ts";
 import type { BrokerCrash } from "../process/crash.ts";
 import type { FailedRestart } from "../process/managed-broker.ts";
 import type { DurabilityStory } from "./durability-fault.ts";
-import type { UseObstacle } from "./obstacle.ts";
+import type { UseExchange, UseObstacle } from "./obstacle.ts";
 import type { Culprit, Relation } from "./relation.ts";
 
 /** The row that says whether a response came. */
@@ -27,9 +27,8 @@ export const SERVED = "(serves the request)";
 
 const NAME_ROW = /\[\d+\]\.(?:name|topic|topicId|index|partitionIndex)$/;
 
-/** The outcome of a check. */
-export interface CheckResult extends MistakeEvidence {
-  id: string;
+/** What a result has, whatever its evidence is. */
+interface Verdict extends MistakeEvidence {
   /** A note never fails a run. Only suite 4 and later have notes. */
   result: "pass" | "note" | "fail" | "absent" | "skipped";
   api?: string;
@@ -42,42 +41,58 @@ export interface CheckResult extends MistakeEvidence {
   needsConsent?: true;
   /** The failed check that it is skipped for. */
   blockedBy?: string;
-  failure?: CheckFailure;
+  /** The request whose response was judged, if kwire can decode it. */
+  request?: DecodedFrame | undefined;
+}
+
+interface EvidenceParts {
+  /** The most harmful difference from Kafka's response. */
+  failure: CheckFailure;
   /** What else is wrong in the same response, once for each field. Older suites only have `failure`. */
   otherFailures?: readonly CheckFailure[];
   /** How a durability check has failed. */
-  story?: DurabilityStory;
+  story: DurabilityStory;
   /** The crashes that it fails for, if kwire runs the broker. */
   crashes?: readonly BrokerCrash[];
   /** Is set if the broker no longer starts. */
   failedRestart?: FailedRestart;
   /** Why it has no topic. */
-  preparation?: FailedPreparation;
+  preparation: FailedPreparation;
   /** Why a use stops, or is unclear. If kwire's time was up, it has none. */
   obstacle?: UseObstacle | undefined;
-  /** The request whose response was judged, if kwire can decode it. */
-  request?: DecodedFrame | undefined;
 }
 
+type Only<Part extends keyof EvidenceParts> = Pick<EvidenceParts, Part> & Without<Exclude<keyof EvidenceParts, Part>>;
+type Without<Part extends string> = Partial<Record<Part, undefined>>;
+
+/** The parts that occur together. To narrow a result, test one of them, as in `if (result.story)`. */
+type Evidence =
+  | Only<"failure" | "otherFailures" | "crashes">
+  | Only<"story" | "crashes" | "failedRestart">
+  // A broker that serves one connection at a time can crash too.
+  | Only<"obstacle" | "crashes">
+  // A cause's example has the obstacle of its preparation.
+  | Only<"preparation" | "obstacle">
+  | Only<"crashes" | "failedRestart">;
+
+/** What a check has found. */
+export type CheckOutcome = Verdict & Evidence;
+
+/** An outcome with its check's ID. */
+export type NamedOutcome = CheckOutcome & { id: string };
+
+/** An outcome as a run reports it. */
+export type CheckResult = NamedOutcome & { kind: CheckSeries["kind"] | "uses" | "durability" };
+
 /** A request of kwire's own that went wrong, in the form of a use that it stops. */
-export type FailedPreparation = Pick<
-  CheckResult,
-  "api" | "version" | "request" | "obstacle" | "malformed" | "mistakes"
->;
+export type FailedPreparation = Pick<CheckOutcome, "api" | "version" | "request" | "obstacle" | keyof MistakeEvidence>;
 
-/** A result without its ID. */
-export type CheckOutcome = Omit<CheckResult, "id">;
-
-/** Where a check failed. */
-export interface CheckFailure extends Difference {
+/** Where a check failed. Its `request` has all frames that were sent. */
+export interface CheckFailure extends Difference, UseExchange {
   /** The requests in words. */
   sent: string;
   rule: KafkaBehaviour;
-  address: string;
-  /** All frames that were sent. */
-  request: Uint8Array;
   split: number | undefined;
-  response: Uint8Array | undefined;
   kafka: KafkaResponse | undefined;
   rows: Rows;
   /** Whether the request had the same effect as on Kafka, although a field is wrong. */
@@ -90,6 +105,7 @@ export interface CheckFailure extends Difference {
   surplusRecords?: number | undefined;
   /** Whether the step waited in vain for what Kafka does later. */
   isOverdue?: boolean;
+  series: Pick<CheckSeries, "id" | "hasPlainWrites">;
   step: CheckStep;
   /** The steps before it that can have changed what it reads. */
   earlierSteps: readonly EarlierStep[];
@@ -104,16 +120,13 @@ export interface EarlierStep {
 }
 
 /** Something that is wrong in a reply. */
-export interface Difference extends Pick<ReplyFault, "spareBytes" | "isUnwanted"> {
-  reason: string;
-  field: string | undefined;
-  byteOffset: number | undefined;
+export interface Difference extends Omit<ReplyFault, "kind"> {
   /** The key of its row. */
   row: string | undefined;
   /** The keys of all rows that differ from Kafka's, if the response can be read. */
   differingRows?: readonly string[];
   /** Undefined if the response can be read, but has another value. */
-  fault: ReplyFault["kind"] | undefined;
+  fault?: ReplyFault["kind"] | undefined;
   /** What the value breaks, if it is held against the run and not against a recording. */
   relation?: Relation;
   /** For a crash: whether other checks were running too. */

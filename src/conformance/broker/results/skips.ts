@@ -2,6 +2,15 @@ import type { Links } from "../connections/links.ts";
 import { suiteHas } from "../model/suites.ts";
 import type { CheckOutcome } from "./judge.ts";
 
+/** The result of a check that needs kwire to run the broker. */
+export const NEEDS_COMMAND = {
+  result: "absent",
+  reason: "needs the command that starts your broker, after --",
+} as const;
+
+/** The result of a check that a controller can't serve. */
+export const NEEDS_BROKER = { result: "absent", reason: "needs a broker, not a controller" } as const;
+
 /** Returns the result of a check that needs a failed one. */
 export function skipFor(failedId: string): { result: "skipped"; reason: string; blockedBy: string } {
   return { result: "skipped", reason: `${failedId} failed`, blockedBy: failedId };

@@ -7,13 +7,13 @@ import { runDurability } from "../durability/run-durability.ts";
 import type { CheckSeries, CheckStep } from "../model/check.ts";
 import { canOverlap, type PlannedSeries, planRun } from "../model/plan.ts";
 import { suiteHas } from "../model/suites.ts";
-import { cleanUp, type Traces } from "../preparation/clean-up.ts";
+import { cleanUp } from "../preparation/clean-up.ts";
 import { SERVES_ONE_CONNECTION } from "../preparation/one-connection.ts";
-import type { RunContext } from "../preparation/run-context.ts";
-import { judgeStayingUp, STAYS_UP } from "../process/crash.ts";
+import type { PlayOptions, RunContext } from "../preparation/run-context.ts";
+import { type BrokerCrash, describeCrash, listUnexplained, STAYS_UP } from "../process/crash.ts";
 import { repeatAfterCrash } from "../process/supervisor.ts";
-import { type CheckOutcome, type CheckResult, hasPassed } from "../results/judge.ts";
-import { skipForConsent } from "../results/skips.ts";
+import { type CheckOutcome, type CheckResult, hasPassed, type NamedOutcome } from "../results/judge.ts";
+import { NEEDS_BROKER, NEEDS_COMMAND, skipFor, skipForConsent } from "../results/skips.ts";
 import { playSeries } from "../series/play-series.ts";
 import type { SeriesRun } from "../series/series-run.ts";
 import { type PausingTask, takeTurns } from "../series/take-turns.ts";
@@ -39,16 +39,17 @@ export class ChosenChecks {
   readonly #prefix = `kwire-conformance-${randomBytes(4).toString("hex")}`;
   readonly #results = new Map<string, CheckResult>();
   readonly #runs: SeriesRun[] = [];
-  readonly #traces: Traces[] = [];
+  readonly #playOptions: Omit<Required<PlayOptions>, "onResult">;
   #leftovers: string[] = [];
 
   constructor(context: RunContext, options: RunOptions) {
-    const { links, suite } = context;
+    const { advertised, suite } = context.links;
     const { isWanted = () => true, isBanned = () => false } = options;
     this.#context = context;
     this.#options = options;
     this.#isBanned = isBanned;
-    this.#allSeries = listSeries(links.advertised, suite);
+    this.#playOptions = { prefix: this.#prefix, signal: options.signal, allTraces: [] };
+    this.#allSeries = listSeries(advertised, suite);
     this.#stages = planRun(this.#allSeries, suite, isWanted);
     this.#uses = suiteHas(suite, "uses") ? USE_CHECKS.filter(({ id }) => isWanted(id)) : [];
     this.#laterIds = new Set(LATER_CHECKS.flatMap((check) => (check.suite <= suite ? check.id : [])).filter(isWanted));
@@ -101,21 +102,16 @@ export class ChosenChecks {
 
   async #runUses(): Promise<void> {
     const { links } = this.#context;
-    const findObstacle = (id: string): Omit<CheckResult, "id"> | undefined => {
+    const findObstacle = (id: string): CheckOutcome | undefined => {
       if (this.#isBanned(id)) return BANNED;
-      if (links.isController) return { result: "absent", reason: "needs a broker, not a controller" };
+      if (links.isController) return NEEDS_BROKER;
       return links.target.write ? undefined : skipForConsent(links);
     };
     const playable = this.#uses.filter(({ id }) => !findObstacle(id));
-    const onResult = (result: CheckResult): void => {
-      if (!this.#results.has(result.id)) this.#report(result);
+    const onResult = (result: NamedOutcome): void => {
+      if (!this.#results.has(result.id)) this.#report("uses", result);
     };
-    const played = await playUsesPastCrashes(this.#context, playable, {
-      prefix: this.#prefix,
-      signal: this.#options.signal,
-      allTraces: this.#traces,
-      onResult,
-    });
+    const played = await playUsesPastCrashes(this.#context, playable, { ...this.#playOptions, onResult });
     for (const { id } of this.#uses)
       onResult(played.results.find((result) => result.id === id) ?? { id, ...findObstacle(id)! });
     if (played.death) {
@@ -126,7 +122,7 @@ export class ChosenChecks {
   }
 
   async #runStages(): Promise<void> {
-    const { links, relations, suite, supervisor } = this.#context;
+    const { links, relations, supervisor } = this.#context;
     const { jobs = 1 } = this.#options;
     const runSeries = (planned: PlannedSeries): PausingTask => this.#runSeries(planned);
     const together = jobs > 1 && !links.hasOneConnection ? this.#stages[0]!.filter(canOverlap) : [];
@@ -135,7 +131,7 @@ export class ChosenChecks {
     this.#context.isOverlapping = false;
     for (const stage of this.#stages) {
       // The next stage may crash the broker, or lock the account.
-      if (suiteHas(suite, "stages")) await this.#removeTraces();
+      if (suiteHas(links.suite, "stages")) await this.#removeTraces();
       await takeTurns(stage.filter((planned) => !together.includes(planned)).map(runSeries), this.#isOver);
       if (stage !== this.#stages[0] || this.#laterIds.size === 0) continue;
       // A broker with fewer topics restarts sooner.
@@ -148,16 +144,16 @@ export class ChosenChecks {
     const ban = (step: CheckStep): CheckStep => ({
       ...step,
       outcome: BANNED,
-      ...(suiteHas(this.#context.suite, "stages") &&
+      ...(suiteHas(this.#context.links.suite, "stages") &&
         (step.keep || step.connection?.kind === "awaited") && { stopsSeries: true }),
     });
     const steps = series.steps.map((step) => (this.#isBanned(`${series.id}/${step.name}`) ? ban(step) : step));
     let hasFailedStep = false;
-    const onResult = (outcome: CheckResult, index: number, isBlocking: boolean): void => {
+    const onResult = (outcome: NamedOutcome, index: number, isBlocking: boolean): void => {
       const { id } = outcome;
       // After an interruption, kwire no longer waits for a broker that isn't ready.
       const isCutShort = this.#options.signal?.aborted && !hasPassed(outcome);
-      const result: CheckResult = isCutShort ? { id, result: "skipped", reason: "interrupted" } : outcome;
+      const result: NamedOutcome = isCutShort ? { id, result: "skipped", reason: "interrupted" } : outcome;
       const earlierResult = this.#results.get(id)?.result;
       const isNewFailure = result.result === "fail" && earlierResult !== "fail";
       // A check that was asked for mustn't be skipped silently because of one that wasn't.
@@ -168,7 +164,7 @@ export class ChosenChecks {
       if (!reported.has(series.steps[index]!) && !blocksOthers && !failsInRerun && !result.crashes) return;
       if (isNewFailure && earlierResult && hasPassed({ result: earlierResult }) && !result.crashes)
         result.reason += PASSED_AT_FIRST;
-      this.#report(result);
+      this.#report(series.kind, result);
     };
     const onRun = (run: SeriesRun): void => void this.#runs.push(run);
     return playSeries(
@@ -181,7 +177,7 @@ export class ChosenChecks {
   /** A check with restarts needs its variant without them, which is only reported if it is wanted or fails. */
   async #runDurabilityChecks(): Promise<void> {
     const wanted = DURABILITY_CHECKS.filter(({ id }) => this.#laterIds.has(id));
-    for (const { id } of wanted) if (this.#isBanned(id)) this.#report({ id, ...BANNED });
+    for (const { id } of wanted) if (this.#isBanned(id)) this.#report("durability", { id, ...BANNED });
     const restarted = new Set(
       this.#context.supervisor && wanted.filter(({ id }) => !this.#isBanned(id)).map(({ script }) => script),
     );
@@ -191,12 +187,10 @@ export class ChosenChecks {
     );
     this.#noteReasonToEnd();
     await runDurability(this.#context, plans, {
-      prefix: this.#prefix,
-      signal: this.#options.signal,
-      allTraces: this.#traces,
+      ...this.#playOptions,
       hasUsePassed: (id) => this.#results.get(id)?.result === "pass",
       onResult: (result) => {
-        if (this.#laterIds.has(result.id) || result.result === "fail") this.#report(result);
+        if (this.#laterIds.has(result.id) || result.result === "fail") this.#report("durability", result);
       },
     });
   }
@@ -206,18 +200,20 @@ export class ChosenChecks {
     if (!this.#options.signal?.aborted) await supervisor?.watch(undefined, async () => {});
     if (supervisor || this.#laterIds.size > 0) this.#noteReasonToEnd();
     const outcome = judgeProcess(this.#context, [...this.#results.values()], this.#isBanned(STAYS_UP.id));
-    if (this.#laterIds.has(STAYS_UP.id) || outcome.result === "fail") this.#report({ id: STAYS_UP.id, ...outcome });
+    if (this.#laterIds.has(STAYS_UP.id) || outcome.result === "fail")
+      this.#report("manners", { id: STAYS_UP.id, ...outcome });
   }
 
   async #removeTraces(): Promise<void> {
     const { links, cluster, supervisor } = this.#context;
     for (const run of this.#runs) run.close();
-    const traces = [...this.#traces.splice(0), ...this.#runs.splice(0).map((run) => run.traces)];
+    const traces = [...this.#playOptions.allTraces.splice(0), ...this.#runs.splice(0).map((run) => run.traces)];
     if (!links.target.write || this.#options.keep || traces.length === 0) return;
     this.#leftovers = this.#leftovers.concat(await repeatAfterCrash(supervisor, () => cleanUp(links, cluster, traces)));
   }
 
-  #report(result: CheckResult): void {
+  #report(kind: CheckResult["kind"], outcome: NamedOutcome): void {
+    const result = { ...outcome, kind };
     this.#results.set(result.id, result);
     this.#options.onResult?.(result, this.#total);
   }
@@ -247,7 +243,7 @@ function judgeProcess(
   results: readonly CheckResult[],
   isBanned: boolean,
 ): CheckOutcome {
-  const ofCrashes = judgeStayingUp(supervisor?.crashes, death !== undefined || results.length === 0);
+  const ofCrashes = judgeCrashes(supervisor?.crashes, death !== undefined || results.length === 0);
   const evidence = ofCrashes.crashes && { crashes: ofCrashes.crashes };
   const failedRestart = supervisor?.failedRestart;
   if (failedRestart && !results.some((result) => result.failedRestart))
@@ -259,4 +255,14 @@ function judgeProcess(
     };
   if (links.hasOneConnection && !(isBanned && supervisor)) return { ...SERVES_ONE_CONNECTION, ...evidence };
   return isBanned ? BANNED : ofCrashes;
+}
+
+/** If other checks fail for all crashes, `manners/stays-up` waits for those. */
+function judgeCrashes(crashes: readonly BrokerCrash[] | undefined, isIncomplete: boolean): CheckOutcome {
+  if (!crashes) return NEEDS_COMMAND;
+  const unexplained = listUnexplained(crashes);
+  if (unexplained[0]) return { result: "fail", reason: describeCrash(unexplained[0]), crashes: unexplained };
+  if (isIncomplete) return { result: "skipped", reason: "it needs other checks that run to their end" };
+  const blamedId = crashes.find((crash) => crash.blamedId)?.blamedId;
+  return blamedId ? skipFor(blamedId) : { result: "pass" };
 }

@@ -22,7 +22,7 @@ export async function runConformance(target: BrokerTarget, options: RunOptions):
   const links = new Links(target, options.suite);
   const reportUses = (outcome: CheckOutcome | undefined): void => {
     const uses = USE_CHECKS.filter(({ id }) => options.isWanted?.(id) !== false && !options.isBanned?.(id));
-    if (outcome) for (const { id } of uses) options.onResult?.({ id, ...outcome }, uses.length);
+    if (outcome) for (const { id } of uses) options.onResult?.({ id, kind: "uses", ...outcome }, uses.length);
   };
   try {
     await links.start().catch(async (error) => {
@@ -30,10 +30,10 @@ export async function runConformance(target: BrokerTarget, options: RunOptions):
       reportUses(describeFailedStart(links));
       throw error;
     });
-    const relations = new RunRelations(links, links.suite);
+    const relations = new RunRelations(links);
     const cluster = new Cluster(links, options.signal);
-    const { expectations, suite = 1, versionsBack = 0, broker } = options;
-    const context: RunContext = { links, cluster, relations, expectations, suite, versionsBack, silences: new Map() };
+    const { expectations, versionsBack = 0, broker } = options;
+    const context: RunContext = { links, cluster, relations, expectations, versionsBack, silences: new Map() };
     const checks = new ChosenChecks(context, options);
     if (checks.needsSeveralConnections) links.hasOneConnection = await servesOneConnection(links);
     if (broker) context.supervisor = new Supervisor(broker, links, () => meetNewBroker(context));

@@ -1,7 +1,7 @@
 import { startWithAllPartitions } from "../checks/without-growth.ts";
 import type { CheckSeries, CheckStep } from "../model/check.ts";
 import { isFlexible } from "../model/request-frame.ts";
-import { type CheckResult, isErrorRow, nameError, OUTCOME } from "../results/judge.ts";
+import { isErrorRow, type NamedOutcome, nameError, OUTCOME } from "../results/judge.ts";
 
 /** Another way to the state that the rest of a series needs. */
 export interface Detour {
@@ -17,7 +17,7 @@ export interface Detour {
 export function listDetours(
   series: CheckSeries,
   failedAt: number,
-  result: CheckResult,
+  result: NamedOutcome,
   versions: readonly number[],
 ): Detour[] {
   return [...avoidGrowth(series, failedAt), ...useOlderVersions(series, result, versions)];
@@ -35,7 +35,7 @@ function avoidGrowth(series: CheckSeries, failedAt: number): Detour[] {
 
 function useOlderVersions(
   series: CheckSeries,
-  { version, failure }: CheckResult,
+  { version, failure }: NamedOutcome,
   versions: readonly number[],
 ): Detour[] {
   if (!failure || version === undefined || failure.step.wait) return [];

@@ -4,6 +4,7 @@ import { errorCodes } from "../../../core/messages/index.ts";
 import { outgoingOf } from "../../../live/client/index.ts";
 import { READABLE_RESPONSE } from "../checks/bytes.ts";
 import { VERSIONS_FALLBACK } from "../checks/manners.ts";
+import { selectFirstPartition } from "../checks/without-growth.ts";
 import { findMalformedResponse, readableBodyOf } from "../connections/exchange.ts";
 import { type Body, type CheckStep, describeCheck, findSplit, type Rows } from "../model/check.ts";
 import { errorCodesIn, type Observation, observe, showRows } from "../model/observe.ts";
@@ -40,13 +41,7 @@ type StepProgress = Pick<CheckFailure, "hasDoneItsWork" | "canGoOn" | "isOverdue
 
 const WORK_DONE: StepProgress = { hasDoneItsWork: true, canGoOn: true };
 
-const BROKER_GONE: Difference = {
-  reason: "the broker stopped responding",
-  field: undefined,
-  byteOffset: undefined,
-  row: OUTCOME,
-  fault: undefined,
-};
+const BROKER_GONE: Difference = { reason: "the broker stopped responding", row: OUTCOME };
 
 /** Compares a reply with the recorded responses of Kafka, and with the rest of the run. */
 export async function judgeAttempt(
@@ -94,12 +89,12 @@ export async function judgeAttempt(
   if (context.relations.isFull) return { result: "skipped", reason: "the broker sent too many values to compare" };
   if (expected.length === 0) return { result: "skipped", reason: "no response of Kafka is recorded" };
   const request = requests[0]!.frame;
-  const note = suiteHas(context.suite, "notes") && (harmless ?? attempt.confirms);
+  const note = suiteHas(context.links.suite, "notes") && (harmless ?? attempt.confirms);
   return note ? { result: "note", reason: note.reason, request } : { result: "pass", request };
 }
 
 async function findProgress(
-  { links, suite }: RunContext,
+  { links }: RunContext,
   attempt: CheckAttempt,
   seen: Observation,
   expected: readonly Rows[],
@@ -114,7 +109,7 @@ async function findProgress(
     const isAccepted = hasSameEffects && !isOverdue && !reply.fault;
     // A wrong field may be one that the step keeps.
     const hasDoneItsWork = isAccepted && !step.keep;
-    return { isOverdue, hasDoneItsWork, canGoOn: isAccepted && suiteHas(suite, "stages") };
+    return { isOverdue, hasDoneItsWork, canGoOn: isAccepted && suiteHas(links.suite, "stages") };
   }
   const isDoubtfulWrite = step.api === "Produce" && response && !hasSameEffects;
   const surplusRecords = isDoubtfulWrite ? await logEnds.countSurplus(links, attempt) : undefined;
@@ -150,12 +145,6 @@ function isServed(response: Body | undefined): boolean {
   );
 }
 
-function keepFirstPartitions(response: Body): Body {
-  const isFirst = ({ partitionIndex }: Body): boolean => partitionIndex === 0;
-  const topics = response.topics?.map((topic: Body) => ({ ...topic, partitions: topic.partitions.filter(isFirst) }));
-  return { ...response, topics };
-}
-
 function observeReply({ step, state, reply, body: request }: CheckAttempt): Observation {
   const { frame, missing, fault, loginFacts } = reply;
   const response: Body | undefined = frame?.body;
@@ -164,7 +153,7 @@ function observeReply({ step, state, reply, body: request }: CheckAttempt): Obse
   if (!frame) return { rows: { [OUTCOME]: outcome }, paths: new Map() };
   const { struct } = defaultCatalog().layout(frame.api.response.name, frame.version);
   const isTooWide = !fault && state.hasExtraPartitions && ["Metadata", "DescribeTopicPartitions"].includes(step.api);
-  const compared = isTooWide ? keepFirstPartitions(frame.body) : frame.body;
+  const compared = isTooWide ? selectFirstPartition(frame.body) : frame.body;
   const body = !fault && typeof step.only === "function" ? step.only(compared, state) : compared;
   const firstOffset = BigInt(request.topics?.[0]?.partitions?.[0]?.fetchOffset ?? 0);
   const { rows, ...places } = observe(struct, body, state, firstOffset);
@@ -245,6 +234,7 @@ function describeFailure(
     ...difference,
     ...evidence,
     kafka: difference.relation ? undefined : evidence.kafka,
+    series,
     step,
     earlierSteps,
     sent: sentText(requests, findSplit(step)),

@@ -1,14 +1,11 @@
-import { KwireError } from "../../../core/error/index.ts";
 import { readBatches } from "../../../core/records/index.ts";
 import { fetchFrom, LATEST, listOffsets } from "../checks/bodies.ts";
-import type { Links } from "../connections/links.ts";
+import { ignoreKwireError, type Links } from "../connections/links.ts";
 import type { Body, Rows } from "../model/check.ts";
-import { needsTopicId } from "../model/request-frame.ts";
+import { FIRST_VERSIONS, needsTopicId } from "../model/request-frame.ts";
 import type { CheckAttempt } from "./attempt.ts";
 
 const OWN_TOPIC = ['"<name>"', "<the topic's ID>"];
-/** ListOffsets v0 has another layout, and Kafka 4 has removed Fetch before v4. */
-const FIRST_VERSIONS = { ListOffsets: 1, Fetch: 4 };
 
 /** Follows where Kafka's logs of a series end. That tells a wrong number in a Produce response from a wrong log. */
 export class LogEnds {
@@ -47,12 +44,9 @@ export class LogEnds {
 
 /** It asks in two ways, because one may have a bug of its own. */
 async function askForEnds(links: Links, { state, endpoint }: CheckAttempt, partition: number): Promise<number[]> {
-  const ask = (api: keyof typeof FIRST_VERSIONS, body: Body): Promise<Body | undefined> => {
-    const fits = (version: number): boolean => version >= FIRST_VERSIONS[api] && !needsTopicId(api, version);
-    return links.ask(api, body, endpoint, links.versionsOf(api).filter(fits).reverse()).catch((error) => {
-      if (!(error instanceof KwireError)) throw error;
-      return undefined;
-    });
+  const ask = (api: "ListOffsets" | "Fetch", body: Body): Promise<Body | undefined> => {
+    const fits = (version: number): boolean => version >= FIRST_VERSIONS[api]! && !needsTopicId(api, version);
+    return links.ask(api, body, endpoint, links.versionsOf(api).filter(fits).reverse()).catch(ignoreKwireError);
   };
   const listed = (await ask("ListOffsets", listOffsets(state, LATEST, {}, partition)))?.topics[0]?.partitions[0];
   const fetched = (await ask("Fetch", fetchFrom(state, 0, {}, { partition })))?.responses[0]?.partitions[0];

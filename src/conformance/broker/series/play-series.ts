@@ -6,7 +6,7 @@ import { isReading } from "../model/state-parts.ts";
 import { suiteHas } from "../model/suites.ts";
 import type { RunContext } from "../preparation/run-context.ts";
 import { type BrokerCrash, describeCrash, isToBlame } from "../process/crash.ts";
-import { type CheckResult, CRASHED, OUTCOME } from "../results/judge.ts";
+import { CRASHED, type NamedOutcome, OUTCOME } from "../results/judge.ts";
 import { skipFor } from "../results/skips.ts";
 import { listDetours } from "./detours.ts";
 import { SeriesRun } from "./series-run.ts";
@@ -26,7 +26,7 @@ export interface SeriesHooks {
   /** Gets everything that may leave something in the cluster. */
   onRun(run: SeriesRun): void;
   /** @param isBlocking whether later steps lack something */
-  onResult(result: CheckResult, stepIndex: number, isBlocking: boolean): void;
+  onResult(result: NamedOutcome, stepIndex: number, isBlocking: boolean): void;
 }
 
 /** What a step or a preparation has given. After a crash, the result may only be a consequence. */
@@ -95,16 +95,16 @@ class SeriesPlayer {
     }
   }
 
-  #judgeCrash(crash: BrokerCrash, result: CheckResult, stepIndex: number): void {
+  #judgeCrash(crash: BrokerCrash, result: NamedOutcome, stepIndex: number): void {
     const earlier = this.#suspicion;
     const isRepeated = earlier !== undefined && [0, 1].includes(earlier.stepIndex - stepIndex);
     const isBlamed = isToBlame(crash, isRepeated, this.#context.supervisor!.crashes);
     this.#suspicion = isBlamed ? undefined : { crash, stepIndex };
     if (!isBlamed) return;
-    const { id, failure, api, version } = result;
+    const { id, api, version } = result;
     crash.blamedId = id;
     if (isRepeated) earlier.crash.blamedId = id;
-    const isOwnRequest = failure?.rows[OUTCOME] === CRASHED;
+    const isOwnRequest = result.failure !== undefined && result.failure.rows[OUTCOME] === CRASHED;
     const evidence = isOwnRequest ? result : { id, ...(api && { api, version: version! }) };
     const step = leaveOutCrash(this.#series, stepIndex, id);
     this.#series = { ...this.#series, steps: this.#series.steps.with(stepIndex, step) };
@@ -163,10 +163,10 @@ class SeriesPlayer {
     else if (this.#series.kind === "bytes") yield 0;
   }
 
-  async #runStep(run: SeriesRun, step: CheckStep): Promise<Watched<CheckResult>> {
+  async #runStep(run: SeriesRun, step: CheckStep): Promise<Watched<NamedOutcome>> {
     const id = `${this.#series.id}/${step.name}`;
     const reason = this.#context.links.silences.reasonToEnd ?? AFTER_DEATH;
-    const work = async (): Promise<CheckResult> => {
+    const work = async (): Promise<NamedOutcome> => {
       const stepResult = await run.run(step);
       if (this.#context.supervisor && step === run.series.steps.at(-1) && stepResult.request)
         await sleep(AFTER_SERIES_MS);
@@ -184,7 +184,7 @@ class SeriesPlayer {
   async *#takeDetour(
     blocked: SeriesRun,
     failedAt: number,
-    result: CheckResult,
+    result: NamedOutcome,
     hasLostState: () => boolean,
   ): AsyncGenerator<number, SeriesRun | undefined> {
     const { failure } = result;

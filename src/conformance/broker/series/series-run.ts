@@ -12,7 +12,7 @@ import {
   type SeriesState,
 } from "../model/check.ts";
 import { hasDependentSteps } from "../model/plan.ts";
-import { needsTopicId, requestFrame } from "../model/request-frame.ts";
+import { FIRST_VERSIONS, needsTopicId, requestFrame } from "../model/request-frame.ts";
 import { findSubject, isReading, listNeeds, type StatePart } from "../model/state-parts.ts";
 import { suiteHas } from "../model/suites.ts";
 import { createTraces, noteChanges, noteRequest, type Traces } from "../preparation/clean-up.ts";
@@ -20,22 +20,14 @@ import { NEEDS_CONNECTIONS } from "../preparation/one-connection.ts";
 import type { RunContext } from "../preparation/run-context.ts";
 import { createSeriesTopics } from "../preparation/series-topics.ts";
 import { findBlamedId } from "../process/crash.ts";
-import { type CheckOutcome, type CheckResult, type EarlierStep, hasPassed } from "../results/judge.ts";
-import { skipFor, skipForConsent, skipForSilence } from "../results/skips.ts";
+import { type CheckOutcome, type EarlierStep, hasPassed, type NamedOutcome } from "../results/judge.ts";
+import { NEEDS_BROKER, skipFor, skipForConsent, skipForSilence } from "../results/skips.ts";
 import type { CheckAttempt } from "./attempt.ts";
 import { findSecondMember, isAskingForId, isAskingForSecondId } from "./direct-joins.ts";
 import { judgeAttempt } from "./judge-attempt.ts";
 import { LogEnds } from "./log-end.ts";
 import { sentText } from "./sent-text.ts";
 
-/** Kafka 4 has removed the versions below these. Only the level `bytes` sends them. */
-const FIRST_VERSIONS: Partial<Record<ApiName, number>> = {
-  Produce: 3,
-  Fetch: 4,
-  ListOffsets: 1,
-  OffsetCommit: 2,
-  OffsetFetch: 1,
-};
 /** At the level `bytes`, any error code is fine. A run only waits for these APIs, which should succeed. */
 const SUCCEED_AS_BYTES: readonly ApiName[] = ["Produce", "InitProducerId", "OffsetCommit", "OffsetFetch"];
 /** After this many timeouts, older suites skip the other checks of an API. */
@@ -76,7 +68,7 @@ export class SeriesRun {
       missing: named("missing"),
       topicId: newTopicId(),
       mayWrite: shared.links.target.write,
-      maxWaitMs: suiteHas(shared.suite, "waitingFetch") ? FETCH_WAIT_MS : 0,
+      maxWaitMs: suiteHas(shared.links.suite, "waitingFetch") ? FETCH_WAIT_MS : 0,
       // Earlier than any timestamp of the broker, but too recent for retention.
       time: Date.now() - 60_000,
       memberId: "",
@@ -125,13 +117,13 @@ export class SeriesRun {
   }
 
   async #findObstacle(): Promise<CheckOutcome | undefined> {
-    const { cluster, links, suite } = this.#shared;
+    const { cluster, links } = this.#shared;
     const { kind, steps, topic, feature, settings, partitionCount, needsLogin, needsSecondBroker } = this.series;
     const changesCluster = topic === "needed" || kind === "behaviour";
-    if (changesCluster && links.isController) return { result: "absent", reason: "needs a broker, not a controller" };
+    if (changesCluster && links.isController) return NEEDS_BROKER;
     const lacking = steps.filter((step) => step.stopsSeries && this.#versionOf(step) === undefined);
     // The steps before it can still run. But a broker without transactions needn't accept a transactional ID.
-    const obstacle = lacking.find(({ api }) => !suiteHas(suite, "optionalApis") || api.includes("Txn"));
+    const obstacle = lacking.find(({ api }) => !suiteHas(links.suite, "optionalApis") || api.includes("Txn"));
     if (obstacle) return this.#describeAbsence(obstacle);
     if ((settings || partitionCount) && links.versionsOf("CreateTopics").length === 0)
       return this.#describeAbsence({ api: "CreateTopics" });
@@ -142,7 +134,7 @@ export class SeriesRun {
     return changesCluster && !links.target.write ? skipForConsent(links) : undefined;
   }
 
-  async run(usual: CheckStep): Promise<CheckResult> {
+  async run(usual: CheckStep): Promise<NamedOutcome> {
     const alternatives = (usual.alternatives ?? []).map((changes) => ({ ...usual, ...changes }));
     const step = [usual, ...alternatives].find((choice) => this.#versionOf(choice) !== undefined) ?? usual;
     const id = `${this.series.id}/${step.name}`;

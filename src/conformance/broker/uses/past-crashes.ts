@@ -1,7 +1,7 @@
-import type { RunContext } from "../preparation/run-context.ts";
+import type { PlayOptions, RunContext } from "../preparation/run-context.ts";
 import { describeCrash, isToBlame } from "../process/crash.ts";
-import type { CheckResult } from "../results/judge.ts";
-import { type PlayedUses, type PlayOptions, playUses } from "./play-uses.ts";
+import type { NamedOutcome } from "../results/judge.ts";
+import { type PlayedUses, playUses } from "./play-uses.ts";
 import type { UseCheck } from "./uses.ts";
 
 /** Plays the uses side by side. If they crash a broker that kwire runs, the unfinished ones run again, one by one. */
@@ -16,7 +16,7 @@ export async function playUsesPastCrashes(
     playUses(context, checks, options),
   );
   if (!firstCrash) return played;
-  const playAlone = async (check: UseCheck, attempt = 1): Promise<CheckResult> => {
+  const playAlone = async (check: UseCheck, attempt = 1): Promise<NamedOutcome> => {
     const { id } = check;
     const againOptions = { ...options, prefix: `${options.prefix}-r${attempt}`, onResult: () => {} };
     const { result, crash } = await supervisor.watch(id, () => playUses(context, [check], againOptions));

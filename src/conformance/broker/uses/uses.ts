@@ -1,5 +1,5 @@
 import type { ApiName } from "../../../core/messages/index.ts";
-import type { ImitatedClient } from "../imitation/imitated-client.ts";
+import type { ClientRole, ImitatedClient } from "../imitation/imitated-client.ts";
 import { commitTransaction, produce, writeIdempotently } from "../imitation/produce.ts";
 import type { WireProfile } from "../imitation/profile.ts";
 import { CLIENT_PROFILES } from "../imitation/profiles.ts";
@@ -17,7 +17,7 @@ export interface BrokerUse {
   text: string;
   /** The guide that explains its requests. */
   page: string;
-  role: "producer" | "consumer" | "admin";
+  role: ClientRole;
   clientCount: number;
   /** How many partitions kwire gives its topic. With 0, the script creates the topic. */
   partitionCount: number;

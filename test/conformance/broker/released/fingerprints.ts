@@ -70,8 +70,11 @@ function describeStep(step: CheckStep): string {
 export function takeFingerprints(allSeries: readonly CheckSeries[]): Fingerprints {
   const fingerprints: Fingerprints = {};
   // The number of a series is in the name of its topic, and two series can have the same ID.
-  // released.test.ts compares the two other keys with the ID.
-  for (const [number, { steps, kind: _kind, measuresTime: _measuresTime, ...series }] of allSeries.entries())
+  // released.test.ts compares the three other keys with the ID.
+  for (const [
+    number,
+    { steps, kind: _kind, measuresTime: _time, hasPlainWrites: _writes, ...series },
+  ] of allSeries.entries())
     fingerprints[`${number} ${series.id}`] = [hash(series), ...steps.map(describeStep)];
   return fingerprints;
 }

@@ -58,3 +58,10 @@ test("each released series has the kind that its ID names, and those about waiti
   for (const { id, kind, measuresTime = false } of listSeries({ errorCode: 0, apiKeys: [] }, LAST_RELEASED_SUITE))
     expect([kind, measuresTime], id).toEqual([id.split("/")[0], /^behaviour\/wa(?:it|k)ing/.test(id)]);
 });
+
+test("of the released series, only the two about records have plain writes", () => {
+  const plain = listSeries({ errorCode: 0, apiKeys: [] }, LAST_RELEASED_SUITE).filter(
+    (series) => series.hasPlainWrites,
+  );
+  expect(plain.map(({ id }) => id)).toEqual(["behaviour/records", "behaviour/records-oldest"]);
+});

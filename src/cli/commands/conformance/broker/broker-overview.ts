@@ -17,7 +17,7 @@ import { failureText } from "./failure-text.ts";
 import { listProcessCaveats, listUnplayed, quoteOutput, summarizeCrash } from "./process-text.ts";
 import { describeSurvival } from "./survival-text.ts";
 
-const ROWS: Readonly<Record<string, string>> = {
+const ROWS: Partial<Record<BrokerEntry["kind"], string>> = {
   bytes: "bytes: responses decode",
   manners: "manners: frames and connections",
   behaviour: "behaviour: values and errors",
@@ -48,7 +48,7 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
     ({ use, profile, check }): PlacedCheck => ({ row: use.title, column: profile.name, check, isAlone: true }),
   );
   const ofLevels = checks.flatMap((check) => {
-    const row = ROWS[check.id.split("/")[0]!];
+    const row = ROWS[check.kind];
     return row ? { row, column: "", check } : [];
   });
   const legend = causes.some((cause) => cause.uses.length > 0) ? " Numbers point to the list below." : "";
@@ -81,10 +81,10 @@ function explainCause({ effect, example, harm, hasTrait, losesData }: BrokerCaus
   if (example.failedRestart) return effect + quoteOutput(example.failedRestart.output);
   if (example.crashes) return summarizeCrash(example.crashes[0]!);
   if (hasTrait) return effect;
-  const { id, failure } = example;
+  const { kind, failure } = example;
   const consequence = joinMistakes(example) || effect;
   // The rule describes the situation, which doesn't matter for a crash or a broken response.
-  const needsSituation = !["crash", "unreadable"].includes(harm) && !id.startsWith("bytes/");
+  const needsSituation = !["crash", "unreadable"].includes(harm) && kind !== "bytes";
   if (!failure || !(needsSituation || failure.relation)) return consequence;
   const rule = failure.relation ? failure.rule.text : `Expected: ${failure.rule.text}`;
   return losesData ? `${consequence} ${rule}` : rule;

@@ -50,7 +50,7 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
       ? style("red", `${counted(failed.length, "check")} failed, ${pass} passed${known}`)
       : style(error || missed > 0 ? "yellow" : "green", `${counted(pass, "check")} passed, none failed${known}`);
   const causes = report.listCauses();
-  const levels = [...groupsByKey(checks, ({ id }) => id.split("/")[0]!)].map(([level, results]) => {
+  const levels = [...groupsByKey(checks, ({ kind }) => kind)].map(([level, results]) => {
     const { note: notes, timeout: _timeout, ...counts } = countResults(results);
     return { level, ...counts, ...(isSinceUses && { note: notes }) };
   });
@@ -97,7 +97,7 @@ function describeUncompared({ uncompared }: BrokerReport): string[] {
 
 /** The table of uses has the reasons of its own notes. */
 export function formatNotes(checks: readonly BrokerEntry[]): string[] {
-  const notes = checks.filter(({ id, result }) => result === "note" && !id.startsWith("uses/"));
+  const notes = checks.filter(({ kind, result }) => result === "note" && kind !== "uses");
   return [...groupsByKey(notes, ({ reason }) => reason!)].map(([reason, sharing]) =>
     prose(`${style("yellow", "NOTE")} ${listSome(sharing.map(({ id }) => id))}: ${oneLine(reason)}`),
   );
@@ -124,7 +124,7 @@ export function listLeftovers({ leftovers, prefix }: BrokerReport): string[] {
 
 /** Absent checks and known failures count as skipped. With `--strict`, skipped checks fail. */
 export function toJunitCase(check: Reported<BrokerEntry>): JunitCase {
-  return { classname: check.id.split("/")[0]!, name: check.id, result: toJunitResult(check) };
+  return { classname: check.kind, name: check.id, result: toJunitResult(check) };
 }
 
 function toJunitResult(check: Reported<BrokerEntry>): JunitCase["result"] {

@@ -20,6 +20,8 @@ const ROWS_AROUND = 4;
 const MAX_EARLIER_STEPS = 6;
 const PIPE_WIDTH = 120;
 
+type FailedField = Pick<CheckResult, "api" | "version" | "reason" | "failure">;
+
 /** Returns the evidence for a cause. Checks with the same mistake are printed once. */
 export function failureText(
   cause: BrokerCause<BrokerEntry>,
@@ -44,7 +46,7 @@ function formatFailure(
   columns: number | undefined,
   showsRequest: boolean,
 ): string {
-  const { id, version, failure, mistakes, command, checkCommand } = first;
+  const { id, kind, version, failure, mistakes, command, checkCommand } = first;
   const paragraph = (text: string): string => wrap(`  ${prose(text)}`, columns);
   const lines = [
     `${style("red", "FAIL")} ${style("bold", id)}${label}`,
@@ -58,7 +60,7 @@ function formatFailure(
     ...(mistakes ? [wrap(formatMistakes(mistakes, "  "), columns)] : []),
     ...listCheckOutput(first).map((line) => `  ${line}`),
     // A behaviour needs the steps before it.
-    formatToCopy(command!.length <= LONGEST_COMMAND && !id.startsWith("behaviour") ? command! : checkCommand),
+    formatToCopy(command!.length <= LONGEST_COMMAND && kind !== "behaviour" ? command! : checkCommand),
     formatToCopy(formatSiteLink("Guide", failure!.rule.page)),
   ];
   const { step } = failure!;
@@ -84,7 +86,7 @@ export function ruleLine({ sent, rule }: CheckFailure): string {
 }
 
 /** Says in one line where a check failed, and why. */
-export function failureLine({ api, version, reason, failure }: CheckResult): string {
+export function failureLine({ api, version, reason, failure }: FailedField): string {
   const { byteOffset, field } = failure!;
   const place = [api && `${api} v${version}`, byteOffset !== undefined && `byte 0x${byteOffset.toString(16)}`, field];
   return oneLine([place.filter(Boolean).join(", "), reason].filter(Boolean).join(": "));

@@ -26,9 +26,7 @@ export const joinWords = (words: readonly string[]): string => new Intl.ListForm
 export function listUnplayed({ checks, error }: BrokerReport): BrokerEntry[] {
   const isAccountedFor = ({ isIntended, needsConsent, blockedBy, preparation }: BrokerEntry): boolean =>
     Boolean(isIntended || needsConsent || blockedBy || preparation || error);
-  return checks.filter(
-    (check) => check.id.startsWith("durability/") && check.result === "skipped" && !isAccountedFor(check),
-  );
+  return checks.filter((check) => check.kind === "durability" && check.result === "skipped" && !isAccountedFor(check));
 }
 
 /** Returns the sentences on restarts, and on durability checks that couldn't run. */
@@ -36,7 +34,7 @@ export function listProcessCaveats(report: BrokerReport): string[] {
   const { checks, crashCount, ignoresSigterm, isErrorAFailure, shownCommand } = report;
   const hasCommands = checks.some(({ isProblem, needsConsent }) => isProblem || needsConsent);
   const unplayed = listUnplayed(report);
-  const refusal = checks.find(({ id, result, reason }) => id.startsWith("durability/") && result === "pass" && reason);
+  const refusal = checks.find(({ kind, result, reason }) => kind === "durability" && result === "pass" && reason);
   const caveats = [
     refusal !== undefined && `${refusal.reason}.`,
     crashCount > 0 &&

@@ -18,7 +18,7 @@ interface Sighting {
 /** Says what survived which signal, or else how to find that out. */
 export function describeSurvival({ checks, options }: BrokerReport): string | undefined {
   const results = new Map(checks.map((check) => [check.id, check]));
-  const withRestarts = DURABILITY_CHECKS.filter(({ signals }) => signals.length > 0);
+  const withRestarts = DURABILITY_CHECKS.filter(({ signals, suite }) => signals.length > 0 && suite <= options.suite);
   if (!withRestarts.some(({ id }) => results.has(id)) || checks.some(({ needsConsent }) => needsConsent))
     return undefined;
   if (!options.command?.length) return "To test restarts too, add -- and the command that starts your broker.";
