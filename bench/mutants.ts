@@ -2,6 +2,7 @@
 // the source, and prints each one that the fast and the slow tests don't catch.
 //
 //   --since COMMIT  only in the lines of `src/` that changed since this commit, also in the working tree
+//   --until COMMIT  not in the lines that changed after this commit
 //   PATH            only in this file or folder
 //   --test PATH     only with the tests in this file or folder
 //   --quick         without the slow pass, which tries the mutants in constants and hooks
@@ -29,21 +30,24 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     since: { type: "string" },
+    until: { type: "string" },
     sample: { type: "string" },
     seed: { type: "string", default: "1" },
     test: { type: "string", multiple: true, default: [] },
     quick: { type: "boolean", default: false },
   },
 });
-const { since } = values;
+const { since, until } = values;
 if (since === undefined && positionals.length === 0) fail("expected --since COMMIT or a path, such as --since HEAD");
-if (since !== undefined && !isCommit(ROOT, since)) fail(`--since: expected a commit, got "${since}"`);
+for (const [flag, commit] of Object.entries({ since, until }))
+  if (commit !== undefined && !isCommit(ROOT, commit)) fail(`--${flag}: expected a commit, got "${commit}"`);
 const sampleSize = values.sample === undefined ? undefined : parseCount("--sample", values.sample);
 const seed = parseCount("--seed", values.seed);
 process.env.KWIRE_TIER = "slow";
 
 const tests = keepInside(values.test, listTestFiles("all"), "tests outside test/e2e");
 const changedLines = since === undefined ? undefined : findChangedLines(ROOT, since);
+const laterLines = until === undefined ? undefined : findChangedLines(ROOT, until);
 const files = keepInside(positionals, globSync("src/**/*.ts", { cwd: ROOT }).sort(), "TypeScript files of src/").filter(
   (file) => changedLines?.has(file) ?? true,
 );
@@ -57,7 +61,7 @@ for (const file of files) {
 }
 const mutants = [...instrumented.values()]
   .flatMap((file) => file.mutants)
-  .filter(({ file, line }) => changedLines?.get(file)?.has(line) ?? true);
+  .filter(({ file, line }) => (changedLines?.get(file)?.has(line) ?? true) && !laterLines?.get(file)?.has(line));
 if (mutants.length === 0) stop(`The chosen lines of ${where} have no code in which to plant a bug.`);
 
 const chosen = new Set(shuffled(mutants, new Dice(seed)).slice(0, sampleSize));
