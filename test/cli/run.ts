@@ -1,8 +1,15 @@
 import { spawnSync } from "node:child_process";
 import { Readable, Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
+import { setFlagsFromString } from "node:v8";
+import { limitHeap } from "../../src/cli/io/limit-heap.ts";
 import { Terminal } from "../../src/cli/io/terminal.ts";
 import { run } from "../../src/cli/run.ts";
+
+// The command limits its process's heap once. Test files share a process, and all later ones would run much slower.
+// So let it happen now, and restore V8's defaults.
+limitHeap();
+setFlagsFromString("--semi-space-growth-factor=2 --heap-growing-percent=0");
 
 /** What a run of the command came to. */
 export interface Run {
