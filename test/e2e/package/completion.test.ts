@@ -1,9 +1,8 @@
 import { spawn } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { afterAll, beforeAll, expect, inject, onTestFinished, test } from "vitest";
-import { outputOf } from "./packed.ts";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { copyInstalledProject } from "./installed-project.ts";
 
 const SHELLS = [
   { shell: "bash", args: ["--norc", "-i"], setup: "source <(kwire completion bash)" },
@@ -31,10 +30,8 @@ const LINES = [
 
 let folder: string;
 
-beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), "kwire-completion-"));
-  mkdirSync(join(folder, "node_modules"));
-  await outputOf("npm", ["install", "--no-audit", "--no-fund", inject("tarball")], { cwd: folder });
+beforeAll(() => {
+  folder = copyInstalledProject();
   for (const name of ["broker.pcap", "two words.pcap"]) writeFileSync(join(folder, name), "");
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,12 +1,13 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { readVectors } from "../../core/vectors/vectors.ts";
+import { copyInstalledProject } from "./installed-project.ts";
 import { outputOf, ROOT } from "./packed.ts";
 
 const FOLDER = join(ROOT, "examples");
@@ -20,11 +21,9 @@ let directory: string;
 /** A folder with the package installed, and the examples. */
 let consumer: string;
 
-beforeAll(async () => {
+beforeAll(() => {
   directory = mkdtempSync(join(tmpdir(), "kwire-examples-"));
-  consumer = join(directory, "consumer");
-  mkdirSync(consumer);
-  await outputOf("npm", ["install", "--no-audit", "--no-fund", inject("tarball")], { cwd: consumer });
+  consumer = copyInstalledProject(join(directory, "consumer"));
   writeFileSync(join(consumer, "package.json"), JSON.stringify({ private: true, type: "module" }));
   for (const program of [...programs, "broker.pcap.gz"]) copyFileSync(join(FOLDER, program), join(consumer, program));
 });

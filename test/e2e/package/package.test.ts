@@ -10,6 +10,7 @@ import { ENTRY_POINTS } from "../../../scripts/lib/entry-points.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { generateWireshark } from "../../../src/generate/index.ts";
 import { readVectors, type Vector } from "../../core/vectors/vectors.ts";
+import { copyInstalledProject } from "./installed-project.ts";
 import { bytesBelow, outputOf, ROOT } from "./packed.ts";
 import { startServing } from "./serving.ts";
 
@@ -21,11 +22,9 @@ let directory: string;
 /** A folder with the package installed, and nothing else. */
 let consumer: string;
 
-beforeAll(async () => {
+beforeAll(() => {
   directory = mkdtempSync(join(tmpdir(), "kwire-package-"));
-  consumer = join(directory, "consumer");
-  mkdirSync(consumer);
-  await outputOf("npm", ["install", "--no-audit", "--no-fund", tarball], { cwd: consumer });
+  consumer = copyInstalledProject(join(directory, "consumer"));
 });
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 

@@ -1,11 +1,12 @@
 import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { parquetReadObjects } from "hyparquet";
-import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
-import { outputOf, ROOT } from "../packed.ts";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { copyInstalledProject } from "../installed-project.ts";
+import { ROOT } from "../packed.ts";
 import { freePort, printed, type Result, resultOf } from "./processes.ts";
 import { PROCESS_TIMEOUT_MS, WINDOWS_NODE, Wine, windowsPath } from "./wine.ts";
 
@@ -23,9 +24,9 @@ let wine: Wine;
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "kwire-wine-"));
   wine = new Wine(directory);
-  project = join(directory, "café project");
-  mkdirSync(project);
-  await Promise.all([wine.install(), installPackage()]);
+  project = copyInstalledProject(join(directory, "café project"));
+  writeFileSync(join(project, "package.json"), JSON.stringify({ private: true, type: "module" }));
+  await wine.install();
   writeFileSync(join(project, CAPTURE), CAPTURE_BYTES);
   for (const partition of ["__consumer_offsets-0", "java-gzip-0", "java-txn-0"])
     cpSync(join(ROOT, "test/cli/logdir", partition), join(project, LOGS, partition), { recursive: true });
@@ -38,11 +39,6 @@ afterAll(async () => {
     rmSync(directory, { recursive: true, force: true });
   }
 });
-
-async function installPackage(): Promise<void> {
-  writeFileSync(join(project, "package.json"), JSON.stringify({ private: true, type: "module" }));
-  await outputOf("npm", ["install", "--no-audit", "--no-fund", inject("tarball")], { cwd: project });
-}
 
 function startOnLinux(args: readonly string[]): ChildProcessWithoutNullStreams {
   // As under Wine, links follow package.json.
