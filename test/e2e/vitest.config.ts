@@ -7,6 +7,8 @@ import { NATIVE_SOURCE } from "../native-source.ts";
 
 const MINUTE_MS = 60_000;
 const ALONE = { maxWorkers: 1, sequence: { groupOrder: 1 } };
+/** In CI, these tests stand still while others need the CPU. */
+const IN_BACKGROUND = { testTimeout: 20 * MINUTE_MS, hookTimeout: 20 * MINUTE_MS };
 
 /** The options of some files. All others run side by side. */
 const OPTIONS: Record<string, object> = {
@@ -17,6 +19,8 @@ const OPTIONS: Record<string, object> = {
   "troubleshoot/cluster/**": ALONE,
   // These fill all cores by themselves.
   clients: ALONE,
+  "oracle/**": IN_BACKGROUND,
+  "tools/**": IN_BACKGROUND,
   "package/**": { globalSetup: "test/e2e/package/pack-once.ts" },
 };
 
@@ -59,6 +63,9 @@ function project(name: string, options: object) {
       env: {
         // This saves compiling the source again for each process.
         NODE_COMPILE_CACHE: `${ROOT}.cache/compiled`,
+        // pip compiles nothing, because the tests import few of its files. Python keeps those here.
+        PYTHONPYCACHEPREFIX: `${ROOT}.cache/python`,
+        PYTHONDONTWRITEBYTECODE: "",
         // Expected texts link to `kwire serve`, whether or not package.json has a home page.
         KWIRE_URL: "",
       },

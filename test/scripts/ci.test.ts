@@ -1,6 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
+import { FOLDERS } from "../../scripts/lib/ci-jobs.ts";
+import { planStages } from "../../scripts/lib/ci-stages.ts";
+import { measureCpuSince } from "../../scripts/lib/cpu-time.ts";
 import { ROOT } from "../../scripts/lib/repository.mjs";
 import { readText } from "../source-file.ts";
 
@@ -12,11 +15,42 @@ test("each folder of test/e2e is a part of .ci/run, of its script and of the wor
   const parts = ["fast", "check", "slow", ...folders].sort();
   expect(listWords(".ci/run", /^all_parts=\((.*)\)/m)).toEqual(parts);
   expect(listWords(".github/workflows/all-tests.yml", /part: \[(.*)\]/)).toEqual(parts);
-  expect(
-    readText("scripts/ci.ts")
-      .match(/(?<=^ {2})\w+(?=: \[")/gm)!
-      .sort(),
-  ).toEqual(folders.sort());
+  expect(Object.keys(FOLDERS).sort()).toEqual(folders.sort());
+});
+
+const LATER_PARTS = ["check", "slow", ...Object.keys(FOLDERS)];
+const listInOrder = (parts: string[]) => planStages(parts).map((stage) => [...stage.foreground, ...stage.background]);
+
+test("each job runs once", () => {
+  const jobs = [...LATER_PARTS, "downloads", "build-package", "build-site"];
+  expect(listInOrder(LATER_PARTS).flat().sort()).toEqual(jobs.sort());
+});
+
+test.each(LATER_PARTS)("%s runs in a later stage than all that it needs", (part) => {
+  expect(listInOrder([part]).at(-1)).toEqual([part]);
+});
+
+test("a part alone runs in the foreground, and only gets what it needs", () => {
+  expect(planStages(["oracle"])).toEqual(
+    ["downloads", "build-package", "oracle"].map((job) => ({ foreground: [job], background: [] })),
+  );
+});
+
+test("the parts that judge waits run in the foreground", () => {
+  expect(planStages(LATER_PARTS).flatMap(({ foreground }) => foreground)).toEqual(
+    expect.arrayContaining(["slow", "kafka", "troubleshoot", "clients", "package"]),
+  );
+});
+
+test("the kernel's time is shared between the foreground and the background", () => {
+  const core = (user: number, nice: number, sys: number, idle: number) => ({
+    model: "",
+    speed: 0,
+    times: { user, nice, sys, idle, irq: 0 },
+  });
+  const before = [core(1000, 1000, 1000, 1000), core(0, 0, 0, 0)];
+  const now = [core(21_000, 1000, 5000, 3000), core(10_000, 10_000, 0, 6000)];
+  expect(measureCpuSince(before, now)).toEqual({ foreground: 33, background: 11, idle: 8 });
 });
 
 test.runIf(process.platform === "linux")("an unknown part gets the list of parts, and nothing runs", () => {

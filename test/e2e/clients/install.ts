@@ -51,7 +51,7 @@ export async function preparePython(file: string, packages: Packages, ...morePat
 export async function installWithPip(name: string, requirements: string[]): Promise<string> {
   const folder = join(CACHE, name);
   await buildOnce(folder, requirements, () =>
-    run("python3", ["-m", "pip", "install", "--upgrade", "--target", folder, ...requirements]),
+    run("python3", ["-m", "pip", "install", "--no-compile", "--upgrade", "--target", folder, ...requirements]),
   );
   return folder;
 }

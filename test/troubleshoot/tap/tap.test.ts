@@ -165,7 +165,7 @@ posixTest("the command takes rules over HTTP, and lists their hits at SIGTERM", 
   expect(stderr).toContain("1 hit: error=6\n0 hits: disconnect\n");
 });
 
-// test/e2e/troubleshoot/tap/closing.test.ts gets the same result from Kafka.
+// test/e2e/troubleshoot/tap/closing.ts gets the same result from Kafka.
 posixTest.each(CLOSING_FAULTS)("after %s with acks=%i, the client's second write fails", async (rule, acks) => {
   await using tap = await startTap({ to, faults: [rule], onWarning: () => {} });
   expect(await aftermathOf(tap.address, produce(1, [batch()], acks))).toEqual({ reading: "end", writes: 1 });

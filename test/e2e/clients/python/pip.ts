@@ -8,7 +8,9 @@ import { existsSync, renameSync, rmSync } from "node:fs";
 export function installPackages(folder: string, args: readonly string[]): void {
   if (existsSync(folder)) return;
   const partial = `${folder}.${process.pid}`;
-  execFileSync("python3", ["-m", "pip", "install", "--upgrade", "--target", partial, ...args], { stdio: "pipe" });
+  execFileSync("python3", ["-m", "pip", "install", "--no-compile", "--upgrade", "--target", partial, ...args], {
+    stdio: "pipe",
+  });
   try {
     renameSync(partial, folder);
   } catch (error) {

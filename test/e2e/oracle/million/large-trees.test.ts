@@ -58,7 +58,6 @@ describe.each([
   { topicCount: 250_000, capMb: 600, forms: sample(FORMS, { slow: 1 }) },
 ])(
   "explain takes less than $capMb MB for $topicCount partitions",
-  { timeout: 300_000 },
   ({ topicCount, capMb, forms }) => {
     test.each(forms)("%s", async (_title, write, flags) => {
       const { code, lines, peakMb } = await measured(
@@ -80,7 +79,7 @@ describe.each([
   },
 );
 
-test("diff takes less than 600 MB for two requests of 1 MB", { timeout: 300_000 }, async () => {
+test("diff takes less than 600 MB for two requests of 1 MB", async () => {
   const older = requestWith(25_000);
   const newer = Buffer.from(older.toString("hex").replaceAll("03e8", "03e9"), "hex");
   const { code, lines, peakMb } = await measured("diff", "--bytes", saved("older", older), saved("newer", newer));

@@ -6,7 +6,7 @@ const VERSIONS = PACKAGES.map((name) => name.split("==")[1]);
 /** The folder with the installed packages. */
 export const ENGINES: string = join(import.meta.dirname, "../../../../.cache", `analytics-${VERSIONS.join("-")}`);
 
-/** Installs DuckDB, pyarrow and Spark. The tests import few of their files, so pip doesn't compile them. */
+/** Installs DuckDB, pyarrow and Spark. */
 export function installEngines(): void {
-  installPackages(ENGINES, ["--no-compile", ...PACKAGES]);
+  installPackages(ENGINES, PACKAGES);
 }

@@ -24,7 +24,8 @@ export async function install(): Promise<void> {
   const python = join(INSTALLED, "python");
   mkdirSync(INSTALLED, { recursive: true });
   await Promise.all([
-    existsSync(python) || run("python3", ["-m", "pip", "install", "--target", python, ...PYTHON_PACKAGES]),
+    existsSync(python) ||
+      run("python3", ["-m", "pip", "install", "--no-compile", "--target", python, ...PYTHON_PACKAGES]),
     existsSync(join(INSTALLED, "node_modules")) ||
       run("npm", ["install", "--no-audit", "--prefix", INSTALLED, ...NODE_PACKAGES]),
   ]);

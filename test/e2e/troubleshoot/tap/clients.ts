@@ -55,7 +55,7 @@ export async function installLibraries(): Promise<void> {
   mkdirSync(partial, { recursive: true });
   await Promise.all([
     execute("npm", ["install", "--no-audit", "--prefix", partial, `kafkajs@${VERSIONS.kafkajs}`]),
-    execute("python3", ["-m", "pip", "install", "--target", join(partial, "python"), ...packages]),
+    execute("python3", ["-m", "pip", "install", "--no-compile", "--target", join(partial, "python"), ...packages]),
   ]);
   try {
     renameSync(partial, INSTALLED);

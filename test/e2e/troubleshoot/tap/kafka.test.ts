@@ -9,6 +9,7 @@ import { ask } from "../../../troubleshoot/tap/sockets.ts";
 import { Cluster } from "../../kafka/cluster.ts";
 import { makeCertificate } from "./certificate.ts";
 import { CLIENT_ENV, CLIENT_NAMES, type Clients, RECORD_COUNT, startClients } from "./clients.ts";
+import { testClosing } from "./closing.ts";
 import { INTACT, produceDuring, produceUnder, RETRIABLE } from "./experiments.ts";
 
 const ROOT = join(import.meta.dirname, "../../../..");
@@ -23,6 +24,8 @@ afterAll(async () => {
   clients?.[Symbol.dispose]();
   await cluster[Symbol.asyncDispose]();
 });
+
+testClosing(cluster);
 
 describe.concurrent.each(CLIENT_NAMES)("%s", (name) => {
   test.each(RETRIABLE)("writes each record once and in order under %s", async (rule) => {

@@ -1,0 +1,29 @@
+// The order of CI's jobs. Many tests wait for a broker or a client, and jobs that only compute use that time.
+import { listJobs } from "./ci-jobs.ts";
+
+/** Two lists of jobs that run side by side. The next stage starts when both have ended. */
+export interface Stage {
+  foreground: string[];
+  /** These only get the CPU time that the foreground leaves. So they must not judge a wait. */
+  background: string[];
+}
+
+const STAGES: readonly Stage[] = [
+  // Nothing is built yet, which shows that `slow` and `check` need no build.
+  { foreground: ["slow"], background: ["downloads", "check"] },
+  { foreground: ["build-package"], background: [] },
+  { foreground: ["kafka", "troubleshoot", "clients"], background: ["build-site", "oracle"] },
+  { foreground: ["package"], background: ["tools"] },
+  { foreground: ["browser"], background: [] },
+];
+
+/** Returns the stages with the jobs that these parts need. */
+export function planStages(parts: readonly string[]): Stage[] {
+  const jobs = listJobs(parts);
+  return STAGES.flatMap((stage) => {
+    const foreground = stage.foreground.filter((job) => jobs.has(job));
+    const background = stage.background.filter((job) => jobs.has(job));
+    if (foreground.length > 0) return { foreground, background };
+    return background.length > 0 ? { foreground: background, background: [] } : [];
+  });
+}
