@@ -21,7 +21,7 @@ let site: LocalServer;
  */
 export function useSite(directory: string = fileURLToPath(new URL("site/dist", ROOT))): void {
   beforeAll(async () => {
-    site = await serveDirectory(directory, { port: 0 });
+    site = await serveDirectory(directory, { port: 0, compresses: false });
     browser = await launchBrowser();
   });
   afterEach(async () => {
