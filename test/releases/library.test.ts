@@ -7,8 +7,8 @@ import manifest from "../../package.json" with { type: "json" };
 import { ENTRY_POINTS } from "../../scripts/lib/entry-points.ts";
 import { kwire } from "../cli/run.ts";
 import { chooseByTier } from "../sample.ts";
-import { ROOT, testPrograms, writePrograms } from "./library.ts";
-import { readReleases, writeProject } from "./release.ts";
+import { listReleases, ROOT, runNode, testPrograms, writePrograms } from "./library.ts";
+import { type Release, readReleases, writeProject } from "./release.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "kwire-releases-"));
 /** A package with today's entry points that leads to the source, so that nothing has to be built. */
@@ -23,14 +23,22 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
+function createProject(project: string, release: Release): void {
+  writePrograms(project, release);
+  mkdirSync(join(project, "node_modules"));
+  symlinkSync(unbuilt, join(project, "node_modules", release.packageName), "junction");
+}
+
+test("every export of the last release can be imported", () => {
+  const project = join(folder, "last");
+  createProject(project, listReleases().at(-1)![1]);
+  expect(runNode(project, "uses-exports.ts")).toBe("");
+});
+
 // `.ci/run` takes a sample of the same programs with the tarball, in `package/releases.test.ts`.
 describe.each(chooseByTier({ all: readReleases(), slow: [] }))("release %s", (name, release) => {
   const project = join(folder, name);
-  beforeAll(() => {
-    writePrograms(project, release);
-    mkdirSync(join(project, "node_modules"));
-    symlinkSync(unbuilt, join(project, "node_modules", release.packageName), "junction");
-  });
+  beforeAll(() => createProject(project, release));
   testPrograms(project, name, release);
 });
 

@@ -51,16 +51,19 @@ export function writePrograms(folder: string, release: Release): void {
   writeProject(folder, { ...release.programs, "uses-exports.ts": usesExports(release), "tsconfig.json": tsconfig });
 }
 
+/** Runs Node, which must succeed, and returns its output. */
+export function runNode(cwd: string, ...args: string[]): string {
+  const { stdout, stderr, status } = spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
+  expect(status, stderr || stdout).toBe(0);
+  return stdout;
+}
+
 /**
  * Adds the tests of a release's programs.
  * @param cwd has the programs, and today's package under the release's name
  */
 export function testPrograms(cwd: string, name: string, release: Release): void {
-  const node = (...args: string[]): string => {
-    const { stdout, stderr, status } = spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
-    expect(status, stderr || stdout).toBe(0);
-    return stdout;
-  };
+  const node = (...args: string[]): string => runNode(cwd, ...args);
 
   test("every export can be imported", () => {
     expect(node("uses-exports.ts")).toBe("");
