@@ -7,14 +7,15 @@ import { NODE } from "./lib/repository.mjs";
 import { run } from "./lib/run.mjs";
 import { formatTally, sumTallies, type Tally, tallyStep } from "./lib/tally.ts";
 
-const BACKGROUND_LIMIT_MS = 90 * 60_000;
+const BACKGROUND_LIMIT_MS = 35 * 60_000;
 
 const parts = process.argv.slice(2);
 
 /** Prints the job's output at its end, so that it doesn't mix with the foreground's. */
 async function runInBackground(job: string): Promise<Tally> {
+  console.log(`Starting ${job} in the background.`);
   let tally: Tally | undefined;
-  const { code, output } = await run(NODE, ["scripts/lib/ci-background.ts", job, ...parts], {
+  const { code, output, isLate } = await run(NODE, ["scripts/lib/ci-background.ts", job, ...parts], {
     capture: true,
     // With a limit, the process also gets a session of its own.
     limitMs: BACKGROUND_LIMIT_MS,
@@ -24,8 +25,9 @@ async function runInBackground(job: string): Promise<Tally> {
       }),
   });
   console.log(output);
-  if (tally === undefined) console.log(`✗ ${job} ended early, with exit code ${code}`);
-  return tally ?? tallyStep(false);
+  if (tally && !isLate) return tally;
+  console.log(isLate ? `✗ ${job} didn't end in time` : `✗ ${job} ended early, with exit code ${code}`);
+  return tallyStep(false);
 }
 
 async function runInTurn(stage: Stage, priority: keyof Stage): Promise<Tally> {

@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [fast, check, slow, kafka, oracle, troubleshoot, clients, tools, browser, package]
+        part: [fast, check, slow, kafka, oracle, troubleshoot, clients, limits, tools, browser, package]
     # .ci/run installs Debian's packages. Tests that kill processes need an init process to collect them.
     container:
       image: node:24-bookworm

@@ -40,6 +40,7 @@ export const FOLDERS: Record<string, Preparation[]> = {
   oracle: ["package", "kafka", "oracles"],
   troubleshoot: ["package", "kafka", "goClients", "tapClients", "adviceClients"],
   clients: ["package", "kafka", "tapClients", "adviceClients", "serializers", "registry"],
+  limits: ["package"],
   tools: ["package", "tshark", "engines"],
   browser: ["package", "site"],
   package: ["package", "site"],

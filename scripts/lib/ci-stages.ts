@@ -4,7 +4,7 @@ import { listJobs } from "./ci-jobs.ts";
 /** Two lists of jobs that run side by side. The next stage starts when both have ended. */
 export interface Stage {
   foreground: string[];
-  /** These only get the CPU time that the foreground leaves. So they must not judge a wait. */
+  /** These only get the CPU time that the foreground leaves. So they must not judge a wait, or rely on a timeout. */
   background: string[];
 }
 
@@ -12,9 +12,9 @@ const STAGES: readonly Stage[] = [
   // Nothing is built yet, which shows that `slow` and `check` need no build.
   { foreground: ["slow"], background: ["downloads", "check"] },
   { foreground: ["build-package"], background: [] },
-  { foreground: ["kafka", "troubleshoot", "clients"], background: ["build-site", "oracle"] },
-  { foreground: ["package"], background: ["tools"] },
-  { foreground: ["browser"], background: [] },
+  { foreground: ["kafka", "troubleshoot"], background: ["build-site", "oracle"] },
+  // `kwire test client` runs fewer checks at once if the cores are busy, even with work of low priority.
+  { foreground: ["clients", "limits", "tools", "browser", "package"], background: [] },
 ];
 
 /** Returns the stages with the jobs that these parts need. */

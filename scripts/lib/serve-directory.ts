@@ -7,7 +7,10 @@ import { siteListener } from "../../src/cli/server/site-listener.ts";
  * Serves a folder with the server of `kwire serve`, for tests and benchmarks.
  * With `compresses: false`, it saves the time of gzip, which adds up over hundreds of pages.
  */
-export function serveDirectory(directory: string, { compresses = true, ...options }: PortOptions & { compresses?: boolean }): Promise<LocalServer> {
+export function serveDirectory(
+  directory: string,
+  { compresses = true, ...options }: PortOptions & { compresses?: boolean },
+): Promise<LocalServer> {
   const paths = new Set(sitePaths(directory));
   const listener = siteListener({ has: (path) => paths.has(path), get: (path) => readFileSync(directory + path) });
   return startLocalServer((request, response) => {

@@ -7,8 +7,6 @@ import { NATIVE_SOURCE } from "../native-source.ts";
 
 const MINUTE_MS = 60_000;
 const ALONE = { maxWorkers: 1, sequence: { groupOrder: 1 } };
-/** In CI, these tests stand still while others need the CPU. */
-const IN_BACKGROUND = { testTimeout: 20 * MINUTE_MS, hookTimeout: 20 * MINUTE_MS };
 
 /** The options of some files. All others run side by side. */
 const OPTIONS: Record<string, object> = {
@@ -19,8 +17,8 @@ const OPTIONS: Record<string, object> = {
   "troubleshoot/cluster/**": ALONE,
   // These fill all cores by themselves.
   clients: ALONE,
-  "oracle/**": IN_BACKGROUND,
-  "tools/**": IN_BACKGROUND,
+  // In CI, these stand still while other tests need the CPU.
+  "oracle/**": { testTimeout: 15 * MINUTE_MS },
   "package/**": { globalSetup: "test/e2e/package/pack-once.ts" },
 };
 
@@ -29,9 +27,9 @@ const LONGEST = [
   "browser/reading",
   "browser/workbench",
   "kafka/durability",
-  "oracle/million/large-trees",
-  "oracle/million/large-response",
-  "oracle/million/payload-limits",
+  "limits/large-trees",
+  "limits/large-response",
+  "limits/payload-limits",
   "oracle/codec-vectors",
   "package/guides/guides",
   "package/git-install",

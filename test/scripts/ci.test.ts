@@ -36,9 +36,9 @@ test("a part alone runs in the foreground, and only gets what it needs", () => {
   );
 });
 
-test("the parts that judge waits run in the foreground", () => {
+test("the parts that judge waits or rely on timeouts run in the foreground", () => {
   expect(planStages(LATER_PARTS).flatMap(({ foreground }) => foreground)).toEqual(
-    expect.arrayContaining(["slow", "kafka", "troubleshoot", "clients", "package"]),
+    expect.arrayContaining(["slow", "kafka", "troubleshoot", "clients", "limits", "tools", "package"]),
   );
 });
 

@@ -47,7 +47,7 @@ test("DuckDB and Spark give the same answers about the same captures", async () 
   // The broker's request log has 34 client IDs. One is its own connection to the controller, which is older than the captures.
   expect(answers).toContain('{"software": "apache-kafka-java 4.4.0", "clients": 33}');
   expect(run("examples/spark/questions.py", captures, join(directory, "table"))).toEqual(answers);
-});
+}, 600_000);
 
 test("a folder with tables of release e8d0598 and of today is one table in DuckDB, pyarrow and Spark", () => {
   const data = `${ROOT}test/releases/data/`;
@@ -63,7 +63,7 @@ test("a folder with tables of release e8d0598 and of today is one table in DuckD
   // pyarrow gives these figures for the old files alone, one by one. The capture is there twice now.
   const expected = ["142 71 1796074337728255", "39 22 1796076753391000"];
   expect(lines).toEqual(expected.flatMap((text) => ["DuckDB", "pyarrow", "Spark"].map((name) => `${name} ${text}`)));
-});
+}, 600_000);
 
 const RELEASES = `${ROOT}test/releases/data/`;
 

@@ -1,10 +1,10 @@
-// `node test/e2e/oracle/million/payload-bombs.ts NAME` decodes one hostile value or schema in every way. It prints the outcome and the
+// `node test/e2e/limits/payload-bombs.ts NAME` decodes one hostile value or schema in every way. It prints the outcome and the
 // peak of memory as JSON.
-import { decodePayload, loadPayloadReaders, PayloadSchemas, payloadLines } from "../../../../src/core/payload/index.ts";
-import { readBatches } from "../../../../src/core/records/index.ts";
-import { encodeUtf8, joinBytes, Writer } from "../../../../src/core/wire/index.ts";
-import { treeTextLines } from "../../../../src/inspect/render/index.ts";
-import { batchOf, hex, recordOf } from "../../../core/payload/helpers.ts";
+import { decodePayload, loadPayloadReaders, PayloadSchemas, payloadLines } from "../../../src/core/payload/index.ts";
+import { readBatches } from "../../../src/core/records/index.ts";
+import { encodeUtf8, joinBytes, Writer } from "../../../src/core/wire/index.ts";
+import { treeTextLines } from "../../../src/inspect/render/index.ts";
+import { batchOf, hex, recordOf } from "../../core/payload/helpers.ts";
 
 /** A value that is repeated in a batch, and the files of its schemas. `outcome` is the error, problem or format to expect. */
 interface Bomb {

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { sample } from "../../../sample.ts";
+import { sample } from "../../sample.ts";
 
 const REPORT = 'process.on("exit", () => console.error("peak", process.resourceUsage().maxRSS * 0.001024))';
 /** A Fetch v11 request up to its topics: correlation ID 1, no client ID, and no session. */
@@ -58,6 +58,7 @@ describe.each([
   { topicCount: 250_000, capMb: 600, forms: sample(FORMS, { slow: 1 }) },
 ])(
   "explain takes less than $capMb MB for $topicCount partitions",
+  { timeout: 300_000 },
   ({ topicCount, capMb, forms }) => {
     test.each(forms)("%s", async (_title, write, flags) => {
       const { code, lines, peakMb } = await measured(
@@ -79,7 +80,7 @@ describe.each([
   },
 );
 
-test("diff takes less than 600 MB for two requests of 1 MB", async () => {
+test("diff takes less than 600 MB for two requests of 1 MB", { timeout: 300_000 }, async () => {
   const older = requestWith(25_000);
   const newer = Buffer.from(older.toString("hex").replaceAll("03e8", "03e9"), "hex");
   const { code, lines, peakMb } = await measured("diff", "--bytes", saved("older", older), saved("newer", newer));

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { inWorker } from "../../../core/compression/in-worker.ts";
-import type { Tally } from "../../../core/compression/inflate-worker.ts";
-import { SEED } from "../../../random.ts";
-import { chooseByTier } from "../../../sample.ts";
+import { inWorker } from "../../core/compression/in-worker.ts";
+import type { Tally } from "../../core/compression/inflate-worker.ts";
+import { SEED } from "../../random.ts";
+import { chooseByTier } from "../../sample.ts";
 
 /** Of each type: a twentieth of `KWIRE_FUZZ_COUNT`. */
 const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? chooseByTier({ all: 200_000, slow: 40_000 })) / 20;

@@ -6,10 +6,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { afterAll, expect, test } from "vitest";
-import { requests } from "../../../../src/core/messages/index.ts";
-import { MAX_KEY_LOG_BYTES } from "../../../../src/traffic/tls/index.ts";
-import { SEED } from "../../../random.ts";
-import { ACK, PCAP_HEAD, TcpScript } from "../../../traffic/capture/tcp-script.ts";
+import { requests } from "../../../src/core/messages/index.ts";
+import { MAX_KEY_LOG_BYTES } from "../../../src/traffic/tls/index.ts";
+import { SEED } from "../../random.ts";
+import { ACK, PCAP_HEAD, TcpScript } from "../../traffic/capture/tcp-script.ts";
 
 /** SECURITY.md has this cap. */
 const CAP_MB = 600;

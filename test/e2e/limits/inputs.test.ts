@@ -1,17 +1,17 @@
 import { expect, test } from "vitest";
-import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
-import { codecOf, loadCodecs } from "../../../../src/core/compression/index.ts";
-import { KwireError } from "../../../../src/core/error/index.ts";
-import { decodeFrame, decodeMessage, decodeRecords } from "../../../../src/core/protocol/index.ts";
-import { encodeBatch, encodeMessageSet } from "../../../../src/core/records/index.ts";
-import { fromHex } from "../../../../src/core/wire/index.ts";
-import { readInput } from "../../../../src/inspect/input/index.ts";
-import { explain } from "../../../../src/troubleshoot/explain/index.ts";
-import { readRecordsVectors } from "../../../core/records/vectors.ts";
-import { readVectors } from "../../../core/vectors/vectors.ts";
-import { damaged, randomOf, SEED } from "../../../random.ts";
-import { chooseByTier } from "../../../sample.ts";
-import { tilingProblems } from "../../../trace.ts";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { codecOf, loadCodecs } from "../../../src/core/compression/index.ts";
+import { KwireError } from "../../../src/core/error/index.ts";
+import { decodeFrame, decodeMessage, decodeRecords } from "../../../src/core/protocol/index.ts";
+import { encodeBatch, encodeMessageSet } from "../../../src/core/records/index.ts";
+import { fromHex } from "../../../src/core/wire/index.ts";
+import { readInput } from "../../../src/inspect/input/index.ts";
+import { explain } from "../../../src/troubleshoot/explain/index.ts";
+import { readRecordsVectors } from "../../core/records/vectors.ts";
+import { readVectors } from "../../core/vectors/vectors.ts";
+import { damaged, randomOf, SEED } from "../../random.ts";
+import { chooseByTier } from "../../sample.ts";
+import { tilingProblems } from "../../trace.ts";
 
 /** A million takes too long for CI: set `KWIRE_FUZZ_COUNT` for that. */
 const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? chooseByTier({ all: 200_000, slow: 40_000 }));

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { expect, test } from "vitest";
-import { startServer } from "../../../live/client/brokers.ts";
+import { startServer } from "../../live/client/brokers.ts";
 
 /** SECURITY.md has this cap. */
 const CAP_MB = 600;
@@ -45,7 +45,7 @@ test.each([
   expect(stderr).toMatch(/^Metadata response v0, byte 0x36ee83, topics\[399998\]: .*limit.*\n {2}kwire prints at most/);
 });
 
-test("390,000 topics are printed, as a tree and as JSON", async () => {
+test("390,000 topics are printed, as a tree and as JSON", { timeout: 600_000 }, async () => {
   const response = responseWith(390_000);
   // Each topic has five lines in both forms.
   expect(await capped("send", response)).toMatchObject({ code: 0, lines: 5 * 390_000 + 10 });
