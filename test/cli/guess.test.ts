@@ -5,6 +5,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { searchMeanings } from "../../src/cli/guess/find-meanings.ts";
 import { identify } from "../../src/cli/guess/identify.ts";
 import { lookUp } from "../../src/cli/guess/index.ts";
 import { listMeanings } from "../../src/cli/guess/meanings.ts";
@@ -57,6 +58,7 @@ test.each([
   ["linger.ms", /Java +linger.ms +5 ms.*franz-go +ProducerLinger +10 ms/s],
   ["min.insync.replicas", /topic setting.*Default +1\n.*#min-in-sync.*kwire explain/s],
   ["socket.request.max.bytes", /A broker setting. Default: 104857600 bytes/],
+  ["RecordBatch", /^RecordBatch \(magic 2\).*\nAttributes\n.*guides\/record-batches\//s],
   ["rules", /^kwire show rule min-in-sync$/m],
 ])("show finds %s", async (name, text) => {
   expect(await kwire(["show", ...name.split(" ")])).toEqual({
@@ -64,6 +66,10 @@ test.each([
     stderr: "",
     stdout: expect.stringMatching(text),
   });
+});
+
+test("a part of any name finds its meaning", () => {
+  expect(searchMeanings(defaultCatalog(), ["Kafka", "3.9"]).map(({ names }) => names[0])).toContain("3.9");
 });
 
 test("the command of each meaning is unambiguous", () => {

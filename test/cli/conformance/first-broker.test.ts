@@ -1,5 +1,6 @@
 // An unfinished broker is only blamed for what it does.
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import type { Socket } from "node:net";
 import { describe, expect, test } from "vitest";
 import { StoredBroker } from "../../conformance/broker/durability/stored-broker.ts";
@@ -10,14 +11,16 @@ import { kwire } from "../run.ts";
 
 const { file } = temporaryFiles();
 
-async function testFirstBroker(ids: string, habit = "") {
+async function testFirstBroker(ids: string, habit = "", ...flags: string[]) {
   const port = await freePort();
   const command = [process.execPath, "test/conformance/broker/process/first-broker.ts", `${port}`, habit];
-  return kwire(["test", "broker", `127.0.0.1:${port}`, "--allow-changes", "--only", ids, "--", ...command]);
+  return kwire(["test", "broker", `127.0.0.1:${port}`, "--allow-changes", "--only", ids, ...flags, "--", ...command]);
 }
 
 test("a death before the first check has its exit code and its output", async () => {
-  const { code, stdout, stderr } = await testFirstBroker("uses", "dies-at-close");
+  const junit = file("");
+  const { code, stdout, stderr } = await testFirstBroker("uses", "dies-at-close", "--junit", junit);
+  expect(readFileSync(junit, "utf8")).toMatch(/^RangeError: expected 4 bytes/m);
   expect(stderr).toMatch(/exited with code 1 before the first check.*RangeError: expected 4 bytes/s);
   expect([code, stdout]).toEqual([1, ""]);
 });

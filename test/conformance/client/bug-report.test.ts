@@ -249,6 +249,11 @@ test("the diagram marks the request that has made the check fail", async () => {
   expect(steps.filter((step) => step.includes("<-"))).toEqual(["Produce v2 to node 1 <- The failure shows here"]);
 });
 
+test("the diagram of a record shows where its producer got an ID", async () => {
+  const steps = await trace(makeProducer("a-0"), [(client) => client.askCoordinator("InitProducerId", 4), write([0])]);
+  expect(steps.slice(1).map((step) => step.split(" ")[0])).toEqual(["InitProducerId", "Produce"]);
+});
+
 test("a stall has no mark", async () => {
   const steps = await trace(makeProducer("a-0"), [write([0])]);
   expect(steps.map((step) => step.replace(/^Produce .*? a-0 /, ""))).toEqual([

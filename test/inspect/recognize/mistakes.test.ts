@@ -240,6 +240,16 @@ test("a guessed response with a repeated mistake isn't certain", () => {
   expect(examine(writeProduceResponse(100, () => "", true)).certainty).toBe("likely");
 });
 
+test("a varint in place of an int32 can also be 0", () => {
+  const start = `0008 0000 00000007 0004 73686f70 0009${HOST} 00000001 0006${ORDERS} 00000002`;
+  const commit = (...indexes: string[]) =>
+    toFrame(start + indexes.map((index) => `${index} 0000000000000021 ffff`).join(""));
+  expect(examine(commit("ac02", "00"))).toMatchObject({
+    faults: [expect.stringMatching(/^PartitionIndex is a varint/)],
+    corrected: commit("0000012c", "00000000").toString("hex"),
+  });
+});
+
 test("five bytes with their highest bit set aren't a varint", () => {
   const start = "00000002 00000000 0000 454158a9";
   const partition = `01000000010003 ${"ff".repeat(17)} 80808080 ${"ff".repeat(12)} 0000ff00`;

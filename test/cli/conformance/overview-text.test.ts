@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import { formatOverview } from "../../../src/cli/commands/conformance/overview/overview-text.ts";
+
+const PASSED = { result: "pass" };
+const SKIPPED = { result: "skipped" };
+
+function format(results: object[], facts: object = {}): string[] {
+  const report = { scope: "suite 1", checks: results.map((result, index) => ({ id: `${index}`, ...result })) };
+  const overview = { subject: "It", entries: [], caveats: [], table: [], ...facts };
+  return formatOverview(report as never, overview as never, {} as never, 200).split("\n");
+}
+
+test.each<[string, object[], object?]>([
+  ["has no failure", [PASSED, SKIPPED]],
+  ["has no failure in the checks that ran", [PASSED], { hasGaps: true }],
+  ["has no new failure", [PASSED, { result: "fail", isKnown: true }]],
+  ["wasn't checked", [SKIPPED, { result: "absent" }]],
+  ["wasn't checked completely", [PASSED, { ...SKIPPED, isProblem: true }]],
+  [
+    "has failed",
+    [
+      { ...SKIPPED, isProblem: true },
+      { result: "fail", isProblem: true },
+    ],
+  ],
+  ["no longer passes 2 checks of its baseline", [PASSED], { lostCount: 2 }],
+])("the first line says: %s", (answer, results, facts = {}) => {
+  expect(format(results, facts)[0]).toContain(`It ${answer} (suite 1).`);
+});
+
+test("--strict is only named if a skipped check fails the run", () => {
+  expect(format([PASSED, { ...SKIPPED, isProblem: true }])[1]).toContain("With --strict, a skipped check fails");
+  expect(format([SKIPPED, { result: "fail", isProblem: true }])[1]).not.toContain("--strict");
+});
