@@ -3,13 +3,13 @@ import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { responses } from "../../../src/core/messages/index.ts";
+import { PRINT_PEAK, readPeakBytes } from "../../peak-memory.ts";
 import { startScripted } from "./brokers.ts";
 import { temporaryFiles } from "./temporary-files.ts";
 
 const { file } = temporaryFiles();
 const MAIN = fileURLToPath(new URL("../../../src/cli/main.ts", import.meta.url));
-const REPORT = 'data:text/javascript,process.on("exit",()=>console.error("peak",process.resourceUsage().maxRSS))';
-const CAPPED = [process.execPath, "--max-old-space-size=256", "--import", REPORT, MAIN];
+const CAPPED = [process.execPath, "--max-old-space-size=256", ...PRINT_PEAK, MAIN];
 
 async function expectRefusal([command, ...args]: string[], exitCode: number, reason: string): Promise<void> {
   const child = spawn(command!, args);
@@ -18,7 +18,7 @@ async function expectRefusal([command, ...args]: string[], exitCode: number, rea
   const [code] = await once(child, "close");
   expect(output).toContain(reason);
   expect(code).toBe(exitCode);
-  expect(Number(/peak (\d+)/.exec(output)![1]) * 1024).toBeLessThan(600e6);
+  expect(readPeakBytes(output)).toBeLessThan(600e6);
 }
 
 /** Starts a broker whose ApiVersions v4 has 14 million APIs. */

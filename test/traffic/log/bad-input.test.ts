@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { crc32c } from "../../../src/core/wire/index.ts";
+import { PRINT_PEAK, readPeakBytes } from "../../peak-memory.ts";
 import { SEED } from "../../random.ts";
 import { LOGS } from "./damage.ts";
 import { folderWith, log } from "./folders.ts";
@@ -43,13 +44,12 @@ function segmentOf(length: number, batchAt: (i: number) => [batch: Buffer, produ
 
 describe("with a heap of 128 MiB, and less than 400 MB in all", () => {
   function capped(...args: string[]): string {
-    const peak = "data:text/javascript,process.on('exit',()=>console.error(process.resourceUsage().maxRSS))";
     const { stdout, stderr } = spawnSync(
       process.execPath,
-      ["--max-old-space-size=128", "--import", peak, MAIN, "log", ...args],
+      ["--max-old-space-size=128", ...PRINT_PEAK, MAIN, "log", ...args],
       { encoding: "utf8" },
     );
-    expect(Number(stderr.trimEnd().split("\n").at(-1)) * 1024, stderr).toBeLessThan(400e6);
+    expect(readPeakBytes(stderr), stderr).toBeLessThan(400e6);
     return stdout + stderr;
   }
 
