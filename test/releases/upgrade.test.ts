@@ -36,6 +36,10 @@ test.concurrent.for(runs)(`kwire test $kind keeps the reports of ${LAST_RELEASE}
 });
 
 test.concurrent.for(cases)("a $kind with one more bug fails with the $flag of $release", async (entry, { expect }) => {
-  const worse = { ...entry, source: entry.source.replace(...NEW_BUGS[entry.kind]) };
-  expect((await runWithFile(MAIN, worse, [entry.flag], entry.content)).code).toBe(3);
+  // One series shows the broker's bug, in a small part of the suite's time.
+  const flags = [...entry.flags, ...(entry.kind === "broker" ? ["--only", "behaviour/records"] : [])];
+  const runSource = async (source: string) =>
+    (await runWithFile(MAIN, { ...entry, flags, source }, [entry.flag], entry.content)).code;
+  if (entry.kind === "broker") expect(await runSource(entry.source)).toBe(0);
+  expect(await runSource(entry.source.replace(...NEW_BUGS[entry.kind]))).toBe(3);
 });
