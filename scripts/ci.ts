@@ -7,7 +7,7 @@ import { NODE } from "./lib/repository.mjs";
 import { run } from "./lib/run.mjs";
 import { formatTally, sumTallies, type Tally, tallyStep } from "./lib/tally.ts";
 
-const BACKGROUND_LIMIT_MS = 35 * 60_000;
+const BACKGROUND_LIMIT_MS = 60 * 60_000;
 
 const parts = process.argv.slice(2);
 
