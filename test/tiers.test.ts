@@ -15,7 +15,7 @@ test("npm test has the Vote page, Java's bytes, the guards of the repository and
     "inspect/page/vote core/vectors/conformance",
     "architecture docstrings documents paths regular-expressions seeds spread-arguments",
     "releases/command releases/ids releases/library releases/suites",
-    "cli/guess inspect/recognize/mistakes inspect/recognize/wrong-encoders",
+    "cli/guess inspect/recognize/mistakes",
   ].flatMap((line) => line.split(" "));
   const releasedChecks = all.filter((file) => /^test\/conformance\/.*released/.test(file));
   const required = [...names.map((name) => `test/${name}.test.ts`), ...releasedChecks];

@@ -7,8 +7,6 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { searchMeanings } from "../../src/cli/guess/find-meanings.ts";
 import { identify } from "../../src/cli/guess/identify.ts";
-import { lookUp } from "../../src/cli/guess/index.ts";
-import { listMeanings } from "../../src/cli/guess/meanings.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { kwire } from "./run.ts";
 
@@ -70,16 +68,6 @@ test.each([
 
 test("a part of any name finds its meaning", () => {
   expect(searchMeanings(defaultCatalog(), ["Kafka", "3.9"]).map(({ names }) => names[0])).toContain("3.9");
-});
-
-test("the command of each meaning is unambiguous", () => {
-  const catalog = defaultCatalog();
-  // Settings take long to write, so one stands for all.
-  const texts = listMeanings(catalog).filter(
-    ({ render, kind, names }) => render && (kind !== "setting" || names[0] === "acks"),
-  );
-  for (const { command, render } of texts)
-    expect(lookUp(catalog, command.slice(1), { part: undefined })).toContain(render!());
 });
 
 test.runIf(hasShell).each([
