@@ -56,5 +56,6 @@ test.each([
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
     `kwire gave up comparing these values, so a check may have passed with a wrong one: ${subject}: ${reason}`,
   );
+  expect(stdout).not.toContain("more, which --json lists");
   expect(code).toBe(0);
 });

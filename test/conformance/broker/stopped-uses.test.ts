@@ -194,6 +194,7 @@ test.each<[string, string, string, Fault[]]>([
   ["kafkajs/write", "no throttle in ApiVersions", "pass", [shortVersions(SHORT_VERSIONS)]],
   ["franz-go/idempotent-write", "no producer IDs", "note InitProducerId missing-api", []],
   ["java/idempotent-write", "no producer IDs", "fail InitProducerId missing-api", []],
+  ["kafkajs/read-in-group", "a broker without a host", "note Metadata value host", [edit("Metadata", (usual) => ({ ...usual, brokers: [{ nodeId: 1, host: "", port: 1 }] }))]],
   ["java/write", "a long throttle", "note Produce value throttleTimeMs", [respond("Produce", { throttleTimeMs: 30_001 })]],
   ["java/write", "an error for members in ApiVersions", "fail ApiVersions error UNKNOWN_MEMBER_ID", [edit("ApiVersions", (_, { version }) => ({ errorCode: version === 5 ? 25 : 0 }))]],
   ["java/read-in-group", "a cluster ID on only one node", "pass", [edit("Metadata", (_, { nodeId }) => ({ clusterId: nodeId === 1 ? "one" : null })), respond("FindCoordinator", { port: 2 })]],

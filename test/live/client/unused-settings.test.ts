@@ -35,7 +35,7 @@ test.each([
   ["security option", "KAFKA_CA=a KAFKA_TRUSTSTORE=a KAFKA_KEY_STORE=a KAFKA_SSL_VERIFY=a KAFKA_TLS=a:9093"],
   [
     "ignored",
-    "KAFKA_AUTHOR=a KAFKA_BROKER_ID=1 KAFKA_TOPIC_USER=a KAFKA_REGISTRY_URL=a DB_SSL=1 USE_TLS=no USE_TLS_FOR_DB=1 DB_USE_TLS=1 DIR=/sasl_ssl MODE=SASL_SSL_2 logging.kafka.url=a kafka.linger.ms=1 KAFKA_SSL!=1",
+    "KAFKA_AUTHOR=a KAFKA_BROKER_ID=1 KAFKA_TOPIC_USER=a KAFKA_REGISTRY_URL=a KAFKA_SCHEMAREGISTRY_SSL=true DB_SSL=1 USE_TLS=no USE_TLS_FOR_DB=1 DB_USE_TLS=1 DIR=/sasl_ssl MODE=SASL_SSL_2 logging.kafka.url=a kafka.linger.ms=1 KAFKA_SSL!=1",
   ],
 ])("these settings are judged as %s", (expected, lines) => {
   const judged = lines.split(" ").map((line) => [line, describeSetting(pickConnectionSettings(toProperties(line))[0])]);
