@@ -60,6 +60,8 @@ function countable(pattern: string): string {
 
 /** Finds a text that needs more steps than linear time would, or returns undefined. */
 function slowText(pattern: string, flags: string): string | undefined {
+  // Without a repetition, the steps at each place don't depend on the length of the text.
+  if (!/[*+{]/.test(pattern)) return undefined;
   const search = countable(pattern);
   // A sticky expression doesn't search: it looks at one place.
   const whole = flags.includes("y") ? `^(?:(?:${search})|[^]*)` : `(?:${search})|${END}`;
@@ -89,6 +91,7 @@ test("steps are counted", () => {
 
 test("no regular expression of the sources takes quadratic time", { timeout: 60_000 }, () => {
   const slow: string[] = [];
+  const linear = new Set<string>();
   const files = ["src", "site/src"].flatMap((folder) => filesBelow(folder, /\.ts$/));
   for (const file of files) {
     const text = readText(file);
@@ -96,9 +99,11 @@ test("no regular expression of the sources takes quadratic time", { timeout: 60_
       Literal: (literal) => {
         if (!("regex" in literal)) return;
         const { pattern, flags } = literal.regex;
+        if (linear.has(`${pattern}/${flags}`)) return;
         const found = slowText(pattern, flags);
         const line = text.slice(0, literal.start).split("\n").length;
-        if (found !== undefined) slow.push(`${file}:${line} /${pattern}/${flags} for ${JSON.stringify(found)}`);
+        if (found === undefined) linear.add(`${pattern}/${flags}`);
+        else slow.push(`${file}:${line} /${pattern}/${flags} for ${JSON.stringify(found)}`);
       },
     }).visit(parseSource(file, text).program);
   }
