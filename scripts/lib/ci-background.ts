@@ -1,4 +1,5 @@
-// `ci-background.ts JOB PART…`: runs a job of `scripts/ci.ts` at the lowest priority, and sends its tally to that script.
+// Runs a job of `scripts/ci.ts` at the lowest priority, and sends its tally to that script.
+// Don't start it from a terminal: it lowers the priority of its whole session.
 import { writeFileSync } from "node:fs";
 import { constants, setPriority } from "node:os";
 import { runJob } from "./ci-jobs.ts";

@@ -10,7 +10,7 @@ export interface CpuSeconds {
 
 /**
  * Measures the whole machine, because brokers and browsers aren't the children of their tests. The kernel's time has no
- * priority, so it is shared in proportion.
+ * priority, so it is split between the foreground and the background like the programs' time.
  */
 export function measureCpuSince(before: readonly CpuInfo[], now: readonly CpuInfo[] = cpus()): CpuSeconds {
   const sumSeconds = (kind: keyof CpuInfo["times"]): number =>

@@ -6,8 +6,8 @@ import { limitHeap } from "../../src/cli/io/limit-heap.ts";
 import { Terminal } from "../../src/cli/io/terminal.ts";
 import { run } from "../../src/cli/run.ts";
 
-// The command limits its process's heap once. Test files share a process, and all later ones would run much slower.
-// So let it happen now, and restore V8's defaults.
+// The command's heap limit would slow down every later test file in this process.
+// Only the first call of `limitHeap` sets it. So make that call here, and then restore V8's defaults.
 limitHeap();
 setFlagsFromString("--semi-space-growth-factor=2 --heap-growing-percent=0");
 

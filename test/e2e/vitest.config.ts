@@ -61,7 +61,7 @@ function project(name: string, options: object) {
       env: {
         // This saves compiling the source again for each process.
         NODE_COMPILE_CACHE: `${ROOT}.cache/compiled`,
-        // pip compiles nothing, because the tests import few of its files. Python keeps those here.
+        // pip compiles nothing, because the tests import few of its files. Python caches their bytecode here.
         PYTHONPYCACHEPREFIX: `${ROOT}.cache/python`,
         PYTHONDONTWRITEBYTECODE: "",
         // Expected texts link to `kwire serve`, whether or not package.json has a home page.

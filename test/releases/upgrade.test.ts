@@ -36,7 +36,7 @@ test.concurrent.for(runs)(`kwire test $kind keeps the reports of ${LAST_RELEASE}
 });
 
 test.concurrent.for(cases)("a $kind with one more bug fails with the $flag of $release", async (entry, { expect }) => {
-  // One series shows the broker's bug, in a small part of the suite's time.
+  // One series shows the broker's bug, and is much faster than the whole suite.
   const flags = [...entry.flags, ...(entry.kind === "broker" ? ["--only", "behaviour/records"] : [])];
   const runSource = async (source: string) =>
     (await runWithFile(MAIN, { ...entry, flags, source }, [entry.flag], entry.content)).code;

@@ -1,10 +1,7 @@
-import { readFileSync } from "node:fs";
+import { readText } from "../source-file.ts";
 
 /** The manual's addresses in release 0.8.0, from the site's root. A line of the file has a path, then its anchors. */
-export const RELEASED_ADDRESSES: readonly string[] = readFileSync(
-  new URL("released-manual.txt", import.meta.url),
-  "utf8",
-)
+export const RELEASED_ADDRESSES: readonly string[] = readText("test/site/released-manual.txt")
   .trim()
   .split(/\r?\n/)
   .flatMap((line) => {

@@ -80,7 +80,7 @@ export const hearOfRebalance: BrokerCheck<"Heartbeat"> =
 /** A second member joins a classic group. */
 export const REBALANCE: readonly BrokerCheck[] =
   [{ ...askId, stopsSeries: true }, join, sync, askSecondId, joinSecond, hearOfRebalance];
-/** Ends that rebalance. */
+/** The first member joins again, which ends the rebalance. */
 export const rejoin: BrokerCheck<"JoinGroup"> =
   { ...join, name: "rejoin", text: "After a rebalance, the leader gets both members." };
 /** Sends the second member's sync. */
@@ -132,7 +132,7 @@ export const writeFirstBatch: BrokerCheck<"Produce"> =
   { name: "first-batch", rule: "check-sequence", api: "Produce", body: (series) => to.produceWithSequence(series, 0),
     stopsSeries: true,
     text: "Kafka accepts a producer's first batch, with sequence 0." };
-/** Sends that batch again. */
+/** Sends the producer's first batch again. */
 export const repeatFirstBatch: BrokerCheck<"Produce"> =
   { name: "retry", rule: "store-once", api: "Produce", body: (series) => to.produceWithSequence(series, 0),
     stopsSeries: true,

@@ -4,7 +4,7 @@ import type { ApiName } from "../../../core/messages/index.ts";
 import { encodeFrame } from "../../../core/protocol/index.ts";
 import type { Body } from "./check.ts";
 
-/** Kafka 4 has removed the versions below these. Only the level `bytes` sends them. */
+/** The oldest versions that Kafka 4 still has. */
 export const FIRST_VERSIONS: Partial<Record<ApiName, number>> = {
   Produce: 3,
   Fetch: 4,
