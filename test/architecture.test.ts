@@ -12,6 +12,7 @@ const LAYERS: Record<string, readonly string[]> = {
   trace: ["wire", "layout"],
   schema: [],
   "error-traits": ["messages"],
+  "library-outcomes": [],
   advice: [],
   situations: ["advice", "catalog"],
   capture: ["compression"],

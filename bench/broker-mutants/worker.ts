@@ -1,7 +1,6 @@
 // Runs checks on the scripted cluster, with the mutant of each job that its parent sends.
 
 import { recordedExpectations, runConformance } from "../../src/conformance/broker/index.ts";
-import { suiteHas } from "../../src/conformance/broker/model/suites.ts";
 import { listChecks } from "../../src/conformance/broker/run/list-checks.ts";
 import { USE_CHECKS } from "../../src/conformance/broker/uses/uses.ts";
 import { compilePatterns } from "../../src/conformance/shared/index.ts";
@@ -51,7 +50,7 @@ async function run({ suite, series, mutant }: Job): Promise<Outcome> {
   if (!series) {
     const checks = [
       ...listChecks().filter((check) => check.suite <= suite),
-      ...(suiteHas(suite, "uses") ? USE_CHECKS : []),
+      ...USE_CHECKS.filter((check) => check.suite <= suite),
     ];
     return { reached: [], series: [...new Set(checks.map(({ id }) => findSeries(id)))] };
   }

@@ -1,7 +1,8 @@
 /** Checks whether a broker responds like Kafka. @module */
 
-export type { BrokerCause } from "./causes/causes.ts";
+export type { BrokerCause } from "./causes/cause.ts";
 export { listSymptomKeys } from "./causes/findings.ts";
+export { isInRemovedVersions, listFailedUses } from "./causes/ranking.ts";
 export { listVersionSenders } from "./census/senders.ts";
 export { LATEST_BROKER_SUITE } from "./checks/all.ts";
 export { DURABILITY_CHECKS } from "./durability/checks.ts";
@@ -12,6 +13,8 @@ export type { BrokerEntry, UseEntry } from "./report/entries.ts";
 export { BrokerReport } from "./report/report.ts";
 export { IGNORES_SIGTERM } from "./results/durability-fault.ts";
 export type { CheckFailure, CheckResult } from "./results/judge.ts";
+export { findSymptom } from "./results/symptom.ts";
 export { describeUncheckedRules, type ListedCheck, listChecks } from "./run/list-checks.ts";
 export type { ConformanceReport } from "./run/options.ts";
 export { runConformance } from "./run/run.ts";
+export { USE_CHECKS } from "./uses/uses.ts";

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { type BrokerCause, listCauses } from "../../../src/conformance/broker/causes/causes.ts";
+import type { BrokerCause } from "../../../src/conformance/broker/causes/cause.ts";
+import { listCauses } from "../../../src/conformance/broker/causes/causes.ts";
 import { listSenders } from "../../../src/conformance/broker/census/senders.ts";
 import { sendFrames } from "../../../src/conformance/broker/checks/connections.ts";
 import type { Body, CheckStep } from "../../../src/conformance/broker/model/check.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { findOddValue } from "../../../src/conformance/broker/imitation/odd-values.ts";
+import { findOddValue } from "../../../src/conformance/broker/imitation/pinned-values.ts";
 import { CLIENT_PROFILES } from "../../../src/conformance/broker/imitation/profiles.ts";
 import { chooseVersion, listSharedVersions } from "../../../src/conformance/broker/imitation/versions.ts";
 import "../../../src/cli/commands/conformance/conformance.ts";

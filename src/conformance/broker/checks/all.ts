@@ -34,7 +34,7 @@ import { WAKING } from "./waking.ts";
 import { startWithAllPartitions } from "./without-growth.ts";
 
 /** The number of the suite that has all checks. */
-export const LATEST_BROKER_SUITE = 5;
+export const LATEST_BROKER_SUITE = 6;
 
 /** Returns the series for a broker. */
 export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_BROKER_SUITE): CheckSeries[] {

@@ -3,9 +3,9 @@ import type { ApiName } from "../../../core/messages/index.ts";
 import { readPartition } from "../../../core/records/index.ts";
 import { findPartition } from "../imitation/fetcher.ts";
 import { type BrokerNode, type CallResult, ImitatedClient } from "../imitation/imitated-client.ts";
-import { BEFORE_TRANSACTION_V2 } from "../imitation/produce.ts";
 import type { WireProfile } from "../imitation/profile.ts";
 import type { UseStage } from "../imitation/stage.ts";
+import { BEFORE_TRANSACTION_V2 } from "../imitation/transactional-producer.ts";
 import type { Body } from "../model/check.ts";
 import { FIRST_VERSIONS, isFlexible } from "../model/request-frame.ts";
 
@@ -22,7 +22,7 @@ export interface FetchWish {
   maxBytes: number;
 }
 
-/** No use sends these APIs, so the profiles lack them. A client gets their first flexible version, or the one before. */
+/** Whatever its profile says, a client sends these APIs in their first flexible version, or the one before. */
 const FIRST_FLEXIBLE = {
   CreatePartitions: 2,
   DeleteTopics: 4,
@@ -49,7 +49,7 @@ export function fitProfile(profile: WireProfile): WireProfile {
     [LOWEST_VERSIONS[api as ApiName] ?? lowest, Math.min(highest, HIGHEST_VERSIONS[api as ApiName] ?? highest)],
   ]);
   const habits = profile.habits.filter((habit) => habit !== "ignoresLowestVersion");
-  return { ...profile, habits, versions: Object.fromEntries([...added, ...limited]) };
+  return { ...profile, habits, versions: Object.fromEntries([...limited, ...added]) };
 }
 
 /** Sends one request at a time, in the versions of an imitated client. Its methods throw `UseProblem`. */

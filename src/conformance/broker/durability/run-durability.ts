@@ -5,6 +5,7 @@ import type { WireProfile } from "../imitation/profile.ts";
 import { CLIENT_PROFILES } from "../imitation/profiles.ts";
 import { TurnQueue } from "../imitation/turn-queue.ts";
 import { listSharedVersions } from "../imitation/versions.ts";
+import { suiteHas } from "../model/suites.ts";
 import { NEEDS_CONNECTIONS } from "../preparation/one-connection.ts";
 import type { PlayOptions, RunContext } from "../preparation/run-context.ts";
 import { OpenAddressError } from "../process/managed-broker.ts";
@@ -109,10 +110,12 @@ async function playChecks(
       if (hasPassed(outcomes.get(id)!)) onResult({ id, result: "skipped", reason: failure.reason });
 }
 
-/** The client that has passed the most uses comes first. */
+/** The client that has passed the most basic uses comes first. */
 function rankProfiles(hasUsePassed: (id: string) => boolean): WireProfile[] {
   const countPasses = (profile: WireProfile): number =>
-    USE_CHECKS.filter((use) => use.profile === profile && hasUsePassed(use.id)).length;
+    USE_CHECKS.filter(
+      (use) => use.profile === profile && !suiteHas(use.suite, "applicationUses") && hasUsePassed(use.id),
+    ).length;
   return CLIENT_PROFILES.toSorted((a, b) => countPasses(b) - countPasses(a)).map(fitProfile);
 }
 

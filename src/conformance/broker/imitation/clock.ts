@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Links } from "../connections/links.ts";
 
-/** How long an imitated client waits before it tries again, and between heartbeats. */
+/** How long an imitated client waits before it tries again. */
 export const PAUSE_MS = 200;
+/** The default time between heartbeats, in all four libraries. */
+export const HEARTBEAT_MS = 3000;
 const BEATS_PER_TIMEOUT = 10;
 /** With fewer of the beats that are due, the machine is too busy for a wait to prove anything. */
 const LEAST_SHARE_OF_BEATS = 0.5;

@@ -2,40 +2,58 @@ import { KwireError } from "../../../core/error/index.ts";
 import { readPartition } from "../../../core/records/index.ts";
 import type { Body } from "../model/check.ts";
 import type { CallResult, ImitatedClient } from "./imitated-client.ts";
+import { blame, type UseProblem } from "./problem.ts";
 
-const EARLIEST = -2n;
+/** The timestamps that have a meaning of their own in ListOffsets. */
+export const SPECIAL_TIMESTAMPS = { latest: -1n, earliest: -2n, newest: -3n } as const;
 const READ_COMMITTED = 1;
+
+interface FetchedRecord {
+  value: string;
+  offset: bigint;
+  timestamp: bigint;
+}
 
 /** Reads one partition from its leader. */
 export class ImitatedFetcher {
   position = 0n;
   leaderEpoch = -1;
+  /** The first record with each value that `read` has expected. */
+  readonly records: FetchedRecord[] = [];
   readonly #client: ImitatedClient;
-  readonly #index: number;
+  readonly index: number;
   readonly #written = new Set<string>();
   #session: { sessionId: number; sessionEpoch: number } | undefined;
 
   constructor(client: ImitatedClient, index: number) {
     this.#client = client;
-    this.#index = index;
+    this.index = index;
   }
 
   async seekToStart(): Promise<void> {
-    const client = this.#client;
-    this.position = await client.persist(async () => {
-      const { leader, leaderEpoch } = (await client.findPartitions(this.#index + 1))[this.#index]!;
-      const partitions = [{ partitionIndex: this.#index, currentLeaderEpoch: leaderEpoch, timestamp: EARLIEST }];
-      const request = {
-        replicaId: -1,
-        isolationLevel: READ_COMMITTED,
-        timeoutMs: 30_000,
-        topics: [{ name: client.name, partitions }],
-      };
-      const result = await client.call(leader, "ListOffsets", request);
-      const { offset, oldStyleOffsets = [offset] } = findPartition(client, result, result.body.topics, this.#index);
-      if (!(oldStyleOffsets[0] >= 0n)) throw result.lacks("offset", "an offset");
-      return oldStyleOffsets[0];
+    this.position = await this.#client.persist(async () => {
+      const { offset, result } = await this.listOffset(SPECIAL_TIMESTAMPS.earliest);
+      if (offset < 0n) throw result.lacks("offset", "an offset");
+      return offset;
     });
+  }
+
+  /** Sends one ListOffsets request. */
+  async listOffset(timestamp: bigint): Promise<{ offset: bigint; result: CallResult }> {
+    const client = this.#client;
+    const { leader, leaderEpoch } = (await client.findPartitions(this.index + 1))[this.index]!;
+    const { currentLeaderEpoch = leaderEpoch, ...ofAdmin } = client.role === "admin" ? client.profile.adminLookup : {};
+    const partitions = [{ partitionIndex: this.index, currentLeaderEpoch, timestamp }];
+    const request = {
+      replicaId: -1,
+      isolationLevel: READ_COMMITTED,
+      timeoutMs: 30_000,
+      ...ofAdmin,
+      topics: [{ name: client.name, partitions }],
+    };
+    const result = await client.call(leader, "ListOffsets", request);
+    const { offset, oldStyleOffsets = [offset] } = findPartition(client, result, result.body.topics, this.index);
+    return { offset: oldStyleOffsets[0] ?? -1n, result };
   }
 
   /** Fetches until it has these values. */
@@ -45,7 +63,9 @@ export class ImitatedFetcher {
     let withOtherValues: CallResult | undefined;
     await this.#client.persist(async () => {
       const result = await this.#fetch();
-      for (const value of this.#readValues(result)) {
+      for (const record of this.#readRecords(result)) {
+        const { value } = record;
+        if (missing.has(value)) this.records.push(record);
         const [next] = missing;
         if (value === next) missing.delete(value);
         // A producer without idempotence can write a record twice.
@@ -63,15 +83,63 @@ export class ImitatedFetcher {
     });
   }
 
+  /** Fetches from an offset until it has these values. Any other record is one that no transaction has committed. */
+  async readCommitted(start: bigint, expected: readonly string[]): Promise<void> {
+    const missing = [...expected];
+    const reader = `a \`read_committed\` reader from offset ${start}`;
+    this.position = start;
+    this.#session = undefined;
+    await this.#client.persist(async () => {
+      const { position } = this;
+      const result = await this.#fetch();
+      const misleads = (field: string, text: string): UseProblem =>
+        blame(result.call, "stops", text, { symptom: { kind: "value", field, losesData: true } });
+      const records = this.#readRecords(result);
+      const withAborted = this.#readRecords(result, position, { abortedTransactions: [] });
+      const dropped = withAborted.find(
+        ({ value }) => missing.includes(value) && !records.some((record) => record.value === value),
+      );
+      if (dropped)
+        throw misleads(
+          "abortedTransactions",
+          `makes ${reader} drop the committed record at offset ${dropped.offset}, as if it were aborted`,
+        );
+      for (const { value, offset } of records) {
+        if (!expected.includes(value))
+          throw misleads(
+            "abortedTransactions",
+            `gives ${reader} the record at offset ${offset}, which isn't committed`,
+          );
+        if (value !== missing.shift())
+          throw misleads("records", `gives ${reader} the wrong record at offset ${offset}`);
+      }
+      if (missing.length > 0) throw result.lacks("records", `a committed record for ${reader}`, "later");
+    });
+  }
+
+  /** Fetches until it is at the end of the log, as an application does to restore its state. */
+  async readToEnd(): Promise<void> {
+    await this.#client.persist(async () => {
+      const { offset, result } = await this.listOffset(SPECIAL_TIMESTAMPS.latest);
+      if (this.position < offset) await this.readCommitted(this.position, []);
+      if (this.position !== offset)
+        throw result.stops(
+          "offset",
+          `ends the log at offset ${offset}, but Fetch takes a reader to ${this.position}`,
+          "later",
+        );
+    });
+  }
+
   async #fetch(): Promise<CallResult> {
     const client = this.#client;
-    const { leader, leaderEpoch } = (await client.findPartitions(this.#index + 1))[this.#index]!;
+    const { leader, leaderEpoch } = (await client.findPartitions(this.index + 1))[this.index]!;
     this.leaderEpoch = leaderEpoch;
     const session = this.#session ?? { sessionId: 0, sessionEpoch: client.has("usesFetchSessions") ? 0 : -1 };
     // After a failure, a client starts a new session.
     this.#session = undefined;
     const partition = {
-      partition: this.#index,
+      partition: this.index,
       currentLeaderEpoch: leaderEpoch,
       fetchOffset: this.position,
       partitionMaxBytes: 1 << 20,
@@ -95,17 +163,20 @@ export class ImitatedFetcher {
       throw lacks("preferredReadReplica", what, "later");
   }
 
-  #readValues(result: CallResult): string[] {
+  #readRecords(result: CallResult, start = this.position, changes: Body = {}): FetchedRecord[] {
     const { body, oddlyLacks } = result;
     const partitions: Body[] = body.responses.find(this.#client.isOwnTopic)?.partitions ?? [];
-    const partition = partitions.find(({ partitionIndex }) => partitionIndex === this.#index);
+    const partition = partitions.find(({ partitionIndex }) => partitionIndex === this.index);
     if (!partition) return [];
     if (partition.preferredReadReplica >= 0) this.#checkReadReplica(result, partition);
     try {
-      const consumed = readPartition(partition as Parameters<typeof readPartition>[0], this.position);
-      const values = Array.from(consumed.records, ({ value }) => Buffer.from(value ?? []).toString());
+      const consumed = readPartition({ ...partition, ...changes } as Parameters<typeof readPartition>[0], start);
       this.position = consumed.nextOffset;
-      return values;
+      return consumed.records.map(({ value, offset, timestamp }) => ({
+        value: Buffer.from(value ?? []).toString(),
+        offset,
+        timestamp,
+      }));
     } catch (error) {
       throw error instanceof KwireError ? oddlyLacks("records", `records that decode: ${error.reason}`) : error;
     }

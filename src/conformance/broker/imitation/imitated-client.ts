@@ -10,7 +10,7 @@ import type { Body } from "../model/check.ts";
 import { needsTopicId } from "../model/request-frame.ts";
 import { isOver } from "./clock.ts";
 import { ImitatedConnection } from "./connection.ts";
-import { findOddValue } from "./odd-values.ts";
+import { findOddValue } from "./pinned-values.ts";
 import { blame, persist, type UseCall, UseProblem } from "./problem.ts";
 import type { ClientHabit, WireProfile } from "./profile.ts";
 import type { UseStage } from "./stage.ts";
@@ -29,6 +29,8 @@ export type ClientRole = "producer" | "consumer" | "admin";
 interface CallOptions {
   /** Whether the script handles the errors after which a member joins again. */
   isMember?: boolean;
+  /** Other errors that the script handles. */
+  expectedErrors?: readonly number[];
   highestVersion?: number | undefined;
   /** Requests with different purposes have different connections. */
   purpose?: "group" | "fetch";
@@ -44,8 +46,8 @@ export interface CallResult {
   oddlyLacks(field: string, what: string, retry?: "later"): UseProblem;
   /** Makes the problem for something that a client needs to finish, unless its profile says otherwise. */
   lacks(field: string, what: string, retry?: "later"): UseProblem;
-  /** Makes the problem for a response that is in the client's `stopsAt`. */
-  stops(field: string, text: string): UseProblem;
+  /** Makes the problem for a response that stops the client, or gives it a wrong result. */
+  stops(field: string, text: string, retry?: "later"): UseProblem;
 }
 
 /** Some clients repeat these after any error, and others give up. */
@@ -67,11 +69,12 @@ export class ImitatedClient {
   doubt: UseProblem | undefined;
   /** Whether it went on where suite 4 gives up. In that suite, nothing after that may stop the use. */
   hasGoneFurther = false;
-  readonly #role: ClientRole;
+  readonly role: ClientRole;
   readonly #clientId: string;
   readonly #connections = new Map<string, ImitatedConnection>();
   /** Like a real client, it keeps its leaders and its coordinator until a step fails. */
-  #known: { partitions?: { leader: BrokerNode; leaderEpoch: number }[]; coordinator?: BrokerNode } = {};
+  #known: { partitions?: { leader: BrokerNode; leaderEpoch: number }[]; group?: BrokerNode; transaction?: BrokerNode } =
+    {};
   #advertised: ApiVersionsBody | undefined;
   #lastMetadata: CallResult | undefined;
   #isClosed = false;
@@ -80,7 +83,7 @@ export class ImitatedClient {
     this.stage = stage;
     this.profile = profile;
     this.name = name;
-    this.#role = role;
+    this.role = role;
     const { usual, consumer = usual } = profile.clientIds;
     this.#clientId = role === "consumer" ? consumer.replace("{group}", `${name}-${number}`) : usual;
     stage.clock.signal?.addEventListener("abort", this.close);
@@ -93,6 +96,13 @@ export class ImitatedClient {
   /** Whether both the client and the broker have a version of an API. */
   shares(api: ApiName): boolean {
     return listSharedVersions(this.profile, this.stage.links.advertised, api).length > 0;
+  }
+
+  /** @throws UseProblem if the broker only has versions that can't do a task */
+  requireVersion(api: ApiName, lowest: number, task: string): void {
+    const version = chooseVersion(this.profile, this.stage.links.advertised, api);
+    const reason = `${api} ends at v${version}, but a client needs v${lowest} to ${task}`;
+    if (version < lowest) throw new UseProblem("stops", reason, { api, symptom: { kind: "missing-api" } });
   }
 
   /** Returns the level of a feature that the broker has told this client, or 0. */
@@ -133,7 +143,7 @@ export class ImitatedClient {
    * @throws UseProblem if the response is missing, or has an error that the script doesn't expect
    */
   async call(node: BrokerNode, api: ApiName, request: Body, options: CallOptions = {}): Promise<CallResult> {
-    const { isMember = false, highestVersion = Infinity, purpose } = options;
+    const { isMember = false, expectedErrors = [], highestVersion = Infinity, purpose } = options;
     const connection = await this.#connect(node, purpose);
     const isUsable = (version: number): boolean =>
       version <= highestVersion && (this.topicId !== ZERO_UUID || !needsTopicId(api, version));
@@ -141,10 +151,11 @@ export class ImitatedClient {
     const kind = this.stage.links.recent.findGivenUp(`${api} v${version}`);
     if (kind) throw new UseProblem("stops", `${api} v${version} gets no response`, { api, version, symptom: { kind } });
     const { call, body: response } = await connection.send(api, version, request);
-    // A client only looks at its own topic, even if the broker lists others.
-    const body = api === "Metadata" ? { ...response, topics: response.topics.filter(this.isOwnTopic) } : response;
+    const body = this.#selectOwnEntries(api, response);
     if (request.topics !== null && findErrorCode(response, api, []) !== findErrorCode(body, api, [])) this.goOn();
-    const errorCode = this.#judge(call, body, { isMember, isListing: request.topics === null });
+    const errorCode =
+      expectedErrors.find((code) => code === findErrorCode(body, api, [])) ??
+      this.#judge(call, body, { isMember, isListing: request.topics === null });
     const lacks: CallResult["lacks"] = (field, what, retry) =>
       blame(call, this.profile.copesWithout.includes(`${api}.${field}`) ? "unclear" : "stops", `lacks ${what}`, {
         symptom: { kind: "value", field },
@@ -153,22 +164,29 @@ export class ImitatedClient {
       });
     const oddlyLacks: CallResult["lacks"] = (field, what, retry) =>
       blame(call, "unclear", `lacks ${what}`, { symptom: { kind: "value", field }, retry });
-    const stops: CallResult["stops"] = (field, text) =>
-      blame(call, "stops", text, { symptom: { kind: "value", field } });
+    const stops: CallResult["stops"] = (field, text, retry) =>
+      blame(call, "stops", text, { symptom: { kind: "value", field }, retry });
     return { body, errorCode, call, lacks, oddlyLacks, stops };
+  }
+
+  /** A client only looks at its own topic and group, even if the broker lists others. */
+  #selectOwnEntries(api: ApiName, response: Body): Body {
+    if (api === "Metadata") return { ...response, topics: response.topics.filter(this.isOwnTopic) };
+    if (api !== "ListGroups") return response;
+    return { ...response, groups: response.groups.filter(({ groupId }: Body) => groupId === this.name) };
   }
 
   readonly isOwnTopic = ({ name, topic = name, topicId }: Body): boolean =>
     topic === undefined || topic === null ? topicId === this.topicId : topic === this.name;
 
   /** Asks the first broker for metadata. `null` lists all topics. */
-  async askMetadata(topics: readonly string[] | null): Promise<CallResult> {
-    const kind = topics?.length ? this.#role : "list";
+  async askMetadata(topics: readonly string[] | null, options?: CallOptions): Promise<CallResult> {
+    const kind = topics?.length ? this.role : "list";
     const allowAutoTopicCreation = kind !== "admin" && this.profile.autoCreates.includes(kind);
     const request = { topics: topics?.map((name) => ({ name })) ?? null, allowAutoTopicCreation };
     // In v0, an empty list asks for all topics.
     const isV0 = listSharedVersions(this.profile, this.stage.links.advertised, "Metadata")[0] === 0;
-    const result = await this.call(this.bootstrap, "Metadata", isV0 && !topics ? { topics: [] } : request);
+    const result = await this.call(this.bootstrap, "Metadata", isV0 && !topics ? { topics: [] } : request, options);
     this.#lastMetadata = result;
     return result;
   }
@@ -212,7 +230,7 @@ export class ImitatedClient {
   }
 
   async findCoordinator(type: "group" | "transaction"): Promise<BrokerNode> {
-    if (this.#known.coordinator) return this.#known.coordinator;
+    if (this.#known[type]) return this.#known[type];
     const request = { keyType: KEY_TYPES[type], key: this.name, coordinatorKeys: [this.name] };
     const result = await this.call(this.bootstrap, "FindCoordinator", request);
     if (type === "transaction" && result.call.version === 0)
@@ -224,10 +242,10 @@ export class ImitatedClient {
     if (!entry) throw result.lacks("key", "the address of the coordinator", "later");
     const rule = this.profile.coordinatorsById[type];
     const isById = rule === "always" || (rule === "if listed" && this.findListed(entry.nodeId) !== undefined);
-    this.#known.coordinator = isById
+    this.#known[type] = isById
       ? await this.#lookUpCoordinator(result, entry)
       : toNode(result, entry, "the coordinator");
-    return this.#known.coordinator;
+    return this.#known[type];
   }
 
   /** Returns a broker's entry in the last Metadata response. */
@@ -263,8 +281,10 @@ export class ImitatedClient {
     const heededCode = findErrorCode(body, api, ignored);
     const errorCode = heededCode || findErrorCode(body, api, []);
     if (errorCode === 0) {
+      const { oddValues } = this.stage;
+      oddValues?.add(call, body);
       // Clients only log what LeaveGroup returns.
-      const odd = api !== "LeaveGroup" && findOddValue(api, body);
+      const odd = !oddValues && api !== "LeaveGroup" && findOddValue(api, body);
       if (odd) {
         const reason = `${api} v${version}: \`${odd.path}\` is ${odd.oddity}, unlike Kafka's`;
         const field = odd.path.split(".").at(-1)!;
@@ -318,7 +338,7 @@ export class ImitatedClient {
     this.#connections.set(key, connection);
     if (this.#isClosed) connection.close();
     if (this.#advertised && this.has("asksVersionsOnce")) return connection;
-    const habit = this.#role === "admin" ? "adminNamesNode" : "namesNode";
+    const habit = this.role === "admin" ? "adminNamesNode" : "namesNode";
     const clusterId = this.#lastMetadata?.body.clusterId;
     const namesNode = this.has(habit) && (nodeId ?? -1) >= 0 && clusterId;
     const [, highest] = this.profile.versions.ApiVersions!;

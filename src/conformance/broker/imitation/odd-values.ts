@@ -1,64 +1,79 @@
-// A client can crash on a value that Kafka never sends. An imitation wouldn't, so it looks for such values.
+// A library can crash on a value that Kafka never sends. An imitation wouldn't, so it looks up what the library did.
+import {
+  findLibraryOutcome,
+  isSentByKafka,
+  type LibraryOutcome,
+  type Oddity,
+} from "../../../core/library-outcomes/index.ts";
 import type { Body } from "../model/check.ts";
+import type { ApplicationStep } from "../results/application-steps.ts";
+import { blame, type UseCall, type UseProblem } from "./problem.ts";
 
-/** Clients accept any of these that is null, empty or negative. */
-const IGNORED_KEYS = /^(?:unknownTaggedFields|throttleTimeMs|\w*[eE]rrorMessage|\w+Operations|\w+Features(?:Epoch)?)$/;
+/** The first response with an odd value in some field. */
+interface OddSighting {
+  path: string;
+  field: string;
+  oddity: Oddity;
+  outcome: LibraryOutcome | undefined;
+  call: UseCall;
+  step: ApplicationStep | undefined;
+}
 
-// biome-ignore format: a table
-/** The fields in which Kafka 3.9 or 4.4 has these values in the uses. */
-const KAFKA_SENDS = {
-  null: `Metadata.brokers.rack DescribeCluster.brokers.rack JoinGroup.members.groupInstanceId
-    CreateTopics.topics.configs.value DescribeTopicPartitions.nextCursor`,
-  empty: `Metadata.topics Metadata.topics.partitions.offlineReplicas CreateTopics.topics.configs.value JoinGroup.members
-    Produce.nodeEndpoints Produce.responses.partitionResponses.recordErrors Fetch.nodeEndpoints Fetch.responses
-    Fetch.responses.partitions.abortedTransactions Fetch.responses.partitions.records
-    OffsetFetch.topics.partitions.metadata OffsetFetch.groups.topics.partitions.metadata
-    DescribeTopicPartitions.topics.partitions.offlineReplicas DescribeTopicPartitions.topics.partitions.lastKnownElr
-    DescribeTopicPartitions.topics.partitions.eligibleLeaderReplicas`,
-  negative: `ListOffsets.topics.partitions.timestamp Produce.responses.partitionResponses.logAppendTimeMs
-    Produce.responses.partitionResponses.currentLeader Fetch.responses.partitions.currentLeader
-    Fetch.responses.partitions.divergingEpoch Fetch.responses.partitions.snapshotId
-    Fetch.responses.partitions.preferredReadReplica
-    OffsetFetch.topics.partitions.committedOffset OffsetFetch.topics.partitions.committedLeaderEpoch
-    OffsetFetch.groups.topics.partitions.committedOffset OffsetFetch.groups.topics.partitions.committedLeaderEpoch`,
-};
+/** Collects the null, empty and negative values of one use, and judges them by the real library's recorded outcomes. */
+export class OddValues {
+  /** The step that the use is in. */
+  step: ApplicationStep | undefined;
+  readonly #library: string;
+  readonly #use: string;
+  readonly #sightings = new Map<string, OddSighting>();
+  /** The fields that have had an ordinary value too. */
+  readonly #ordinaryPaths = new Set<string>();
 
-// biome-ignore format: a table
-/** With these, the real clients finish their uses, apart from those that list the response in `stopsAt`. */
-const CLIENTS_ACCEPT = {
-  null: `Metadata.clusterId CreateTopics.topics.configs SyncGroup.protocolType SyncGroup.protocolName
-    JoinGroup.protocolType Fetch.responses.partitions.abortedTransactions
-    OffsetFetch.topics.partitions.metadata OffsetFetch.groups.topics.partitions.metadata`,
-  empty: "CreateTopics.topics.configs",
-  negative: `Metadata.topics.partitions.leaderEpoch ListOffsets.topics.partitions.leaderEpoch
-    Produce.responses.partitionResponses.logStartOffset DescribeTopicPartitions.topics.partitions.leaderEpoch
-    CreateTopics.topics.numPartitions CreateTopics.topics.replicationFactor Fetch.responses.partitions.lastStableOffset`,
-};
+  constructor(library: string, use: string) {
+    this.#library = library;
+    this.#use = use;
+  }
 
-type Oddity = keyof typeof KAFKA_SENDS;
+  /** Notes the values of a response without an error. */
+  add(call: UseCall, body: Body): void {
+    for (const [path, oddity] of classifyFields(body, call.api)) {
+      if (!oddity) this.#ordinaryPaths.add(path);
+      if (!oddity || this.#sightings.has(`${path} ${oddity}`) || isSentByKafka(path, oddity)) continue;
+      const outcome = findLibraryOutcome(path, oddity, this.#library, this.#use);
+      const field = path.split(".").at(-1)!;
+      this.#sightings.set(`${path} ${oddity}`, { path, field, oddity, outcome, call, step: this.step });
+    }
+  }
 
-const USUAL: ReadonlySet<string> = new Set(
-  [KAFKA_SENDS, CLIENTS_ACCEPT].flatMap((fields) =>
-    Object.entries(fields).flatMap(([oddity, paths]) => paths.split(/\s+/).map((path) => `${path} ${oddity}`)),
-  ),
-);
+  /** Returns the first value with which the real library didn't finish. */
+  findStop(): UseProblem | undefined {
+    const isStop = ({ path, outcome = "finishes" }: OddSighting): boolean =>
+      outcome === "stopsAtOne" || (outcome !== "finishes" && !this.#ordinaryPaths.has(path));
+    const sighting = [...this.#sightings.values()].find(isStop);
+    const effect = sighting?.outcome === "wrongResult" ? "gives the library a wrong result" : "stops the library";
+    return sighting && blameValue(sighting, "stops", `which ${effect}`);
+  }
 
-/** Finds the first value of a response that is null, empty or negative where Kafka's isn't. */
-export function findOddValue(api: string, value: unknown, path = ""): { path: string; oddity: Oddity } | undefined {
+  /** Returns the first value with which the real library isn't known to finish. */
+  findDoubt(): UseProblem | undefined {
+    const sighting = [...this.#sightings.values()].find(({ outcome }) => outcome !== "finishes");
+    return sighting && blameValue(sighting, "unclear", "unlike Kafka");
+  }
+}
+
+function blameValue({ call, field, oddity, step }: OddSighting, cell: UseProblem["cell"], ending: string): UseProblem {
+  const text = `returns ${oddity === "empty" ? "an" : "a"} ${oddity} \`${field}\`, ${ending}`;
+  return blame(call, cell, text, { symptom: { kind: "value", field }, step });
+}
+
+/** Yields the path of each field and list entry, with its oddity if it has one. */
+export function* classifyFields(value: unknown, path: string): Iterable<[path: string, oddity: Oddity | undefined]> {
   const oddity = classify(value);
-  if (oddity) {
-    // If the list names a struct, any of its fields may be negative.
-    const isUsual = [path, path.slice(0, path.lastIndexOf("."))].some(
-      (field, isParent) => USUAL.has(`${api}${field} ${oddity}`) && (!isParent || oddity === "negative"),
-    );
-    return isUsual ? undefined : { path: path.slice(1), oddity };
-  }
-  if (typeof value !== "object" || value instanceof Uint8Array) return undefined;
-  for (const [key, inner] of Object.entries(value as Body)) {
-    const found = !IGNORED_KEYS.test(key) && findOddValue(api, inner, Array.isArray(value) ? path : `${path}.${key}`);
-    if (found) return found;
-  }
-  return undefined;
+  // A list of negative numbers is no ordinary value.
+  if (oddity || !Array.isArray(value)) yield [path, oddity];
+  if (oddity || typeof value !== "object" || value instanceof Uint8Array) return;
+  for (const [key, inner] of Object.entries(value as Body))
+    if (key !== "unknownTaggedFields") yield* classifyFields(inner, Array.isArray(value) ? path : `${path}.${key}`);
 }
 
 function classify(value: unknown): Oddity | undefined {

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { ApiName } from "../../../core/messages/index.ts";
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import type { MalformedBytes } from "../../../inspect/malformed/index.ts";
+import type { ApplicationStep } from "../results/application-steps.ts";
 import type { UseExchange, UseSymptom } from "../results/obstacle.ts";
 import { isOver, PAUSE_MS, startWait, type UseClock } from "./clock.ts";
 
@@ -27,6 +28,8 @@ interface ProblemDetails extends Partial<UseCall> {
   malformed?: MalformedBytes | undefined;
   /** The request and its error, if that says that a permission is missing. */
   deniedCall?: string;
+  /** The step that has the call. By default, it is the one that the use has ended in. */
+  step?: ApplicationStep | undefined;
   /** Suite 4 lacks this reason to stop, so there the use is unclear. */
   isNewStop?: boolean;
   /** Why a client would try again: it waits for the broker to get ready, or opens another connection. */

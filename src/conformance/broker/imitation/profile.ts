@@ -28,6 +28,8 @@ export interface WireProfile {
   assignors: Readonly<Record<string, MemberBytes>>;
   assignment: MemberBytes;
   committedMetadata: "empty" | "null" | "member ID";
+  /** What its admin client sends in ListOffsets, unlike its consumer. */
+  adminLookup: { isolationLevel?: number; timeoutMs?: number; currentLeaderEpoch?: number };
   /** Which Metadata requests allow the broker to create a topic. A `list` names no topic. */
   autoCreates: readonly ("producer" | "consumer" | "list")[];
   /** What it gives as the reason in LeaveGroup. */
@@ -54,6 +56,12 @@ export type StoppingResponse =
   | "unknownController"
   /** CreateTopics describes the new topic, but its `configs` are null. */
   | "nullConfigs"
+  /** A setting has the source 0, which Kafka calls UNKNOWN. */
+  | "unknownConfigSource"
+  /** SyncGroup succeeds with an assignment of no bytes. */
+  | "emptyAssignment"
+  /** The response to LeaveGroup doesn't decode, so closing the consumer throws. */
+  | "undecodableLeave"
   /** A fetched batch doesn't match its CRC, or doesn't decode. */
   | "brokenBatch"
   /** Fetch names a preferred read replica, and the client drops the records of that response. */
@@ -89,6 +97,14 @@ export type ClientHabit =
   | "skipsLastTags"
   /** Without InitProducerId, its default producer writes without idempotence. */
   | "dropsIdempotence"
+  /** Its admin client resets offsets with a consumer that joins the group. */
+  | "resetsAsMember"
+  /** It refuses to send a version that lacks what the application asks for. Others send it anyway. */
+  | "refusesOldVersions"
+  /** If no record is as late as a time, its admin client returns the end of the log. */
+  | "findsEndForLateTime"
+  /** It only sends a transaction's offsets when it commits. */
+  | "abortsWithoutOffsets"
   | "usesFetchSessions"
   | "sendsLeaderEpochs"
   /** OffsetFetch has its member ID and generation. */

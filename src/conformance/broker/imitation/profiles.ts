@@ -14,7 +14,9 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
       ApiVersions: [0, 5], Metadata: [1, 13], Produce: [3, 13], Fetch: [4, 18], ListOffsets: [2, 11],
       FindCoordinator: [0, 6], JoinGroup: [0, 9], SyncGroup: [0, 5], Heartbeat: [0, 4], LeaveGroup: [0, 5],
       OffsetFetch: [1, 9], OffsetCommit: [2, 9], InitProducerId: [0, 5], AddPartitionsToTxn: [0, 3], EndTxn: [0, 5],
-      CreateTopics: [2, 7], DescribeCluster: [0, 2], DescribeTopicPartitions: [0, 0],
+      CreateTopics: [2, 7], DescribeCluster: [0, 2], DescribeTopicPartitions: [0, 0], DescribeConfigs: [1, 4],
+      IncrementalAlterConfigs: [0, 1], ListGroups: [0, 5], DescribeGroups: [0, 6], ConsumerGroupDescribe: [0, 1],
+      AddOffsetsToTxn: [0, 4], TxnOffsetCommit: [0, 6],
     },
     values: {
       ApiVersions: { clientSoftwareName: "apache-kafka-java", clientSoftwareVersion: "4.4.0" },
@@ -22,7 +24,10 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
       Fetch: { maxWaitMs: 500, maxBytes: 52_428_800 },
       JoinGroup: { sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 300_000, reason: "" },
       CreateTopics: { timeoutMs: 30_000 },
+      DescribeConfigs: { includeSynonyms: true },
+      ListGroups: { typesFilter: ["Classic", "Consumer"] },
     },
+    adminLookup: { isolationLevel: 0, timeoutMs: 60_000, currentLeaderEpoch: -1 },
     transactionTimeoutsMs: { idempotent: 2 ** 31 - 1, transactional: 60_000 },
     batch: { partitionLeaderEpoch: -1 },
     assignors: {
@@ -33,10 +38,14 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     committedMetadata: "empty", autoCreates: ["producer", "consumer", "list"], leaveReason: "the consumer is being closed",
     habits: [
       "namesNode", "fallsBackToV0", "usesTransactionV2", "usesFetchSessions", "sendsLeaderEpochs", "assumesTopicIds",
+      "refusesOldVersions",
     ],
     coordinatorsById: { transaction: "if listed" },
     copesWithout: ["OffsetFetch.partitions", "FindCoordinator.key"],
-    stopsAt: ["undecodable", "endlessThrottle", "nullConfigs", "brokenBatch"],
+    stopsAt: [
+      "undecodable", "endlessThrottle", "nullConfigs", "brokenBatch", "emptyAssignment", "undecodableLeave",
+      "unknownConfigSource",
+    ],
     ignoredErrors: ["Metadata.errorCode", PARTITION_ERROR, "DescribeTopicPartitions.topics.partitions.errorCode"],
   },
   {
@@ -45,7 +54,8 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
       ApiVersions: [0, 3], Metadata: [0, 13], Produce: [0, 10], Fetch: [0, 16], ListOffsets: [0, 7],
       FindCoordinator: [0, 2], JoinGroup: [0, 5], SyncGroup: [0, 3], Heartbeat: [0, 3], LeaveGroup: [0, 1],
       OffsetFetch: [1, 9], OffsetCommit: [1, 9], InitProducerId: [0, 4], AddPartitionsToTxn: [0, 0], EndTxn: [0, 1],
-      CreateTopics: [0, 4],
+      CreateTopics: [0, 4], DescribeConfigs: [0, 1], IncrementalAlterConfigs: [0, 1], ListGroups: [0, 5],
+      DescribeGroups: [0, 5], ConsumerGroupDescribe: [0, 0], AddOffsetsToTxn: [0, 0], TxnOffsetCommit: [0, 3],
     },
     values: {
       ApiVersions: { clientSoftwareName: "confluent-kafka-python", clientSoftwareVersion: "2.16.1-rdkafka-2.16.0" },
@@ -53,7 +63,9 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
       Fetch: { maxWaitMs: 500, maxBytes: 52_428_800 },
       JoinGroup: { sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 300_000 },
       CreateTopics: { timeoutMs: 60_000 },
+      DescribeConfigs: { includeSynonyms: true },
     },
+    adminLookup: { isolationLevel: 0 },
     transactionTimeoutsMs: { idempotent: -1, transactional: 60_000 },
     batch: { partitionLeaderEpoch: 0 },
     assignors: {
@@ -72,7 +84,8 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
       ApiVersions: [0, 2], Metadata: [0, 6], Produce: [0, 7], Fetch: [0, 11], ListOffsets: [0, 3],
       FindCoordinator: [0, 2], JoinGroup: [0, 5], SyncGroup: [0, 3], Heartbeat: [0, 3], LeaveGroup: [0, 3],
       OffsetFetch: [1, 4], OffsetCommit: [0, 5], InitProducerId: [0, 1], AddPartitionsToTxn: [0, 1], EndTxn: [0, 1],
-      CreateTopics: [0, 3],
+      CreateTopics: [0, 3], DescribeConfigs: [0, 2], AlterConfigs: [0, 1], ListGroups: [0, 2], DescribeGroups: [0, 2],
+      AddOffsetsToTxn: [0, 1], TxnOffsetCommit: [0, 1],
     },
     values: {
       Produce: { timeoutMs: 30_000 },
@@ -80,6 +93,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
       JoinGroup: { sessionTimeoutMs: 30_000, rebalanceTimeoutMs: 60_000 },
       CreateTopics: { timeoutMs: 5000 },
     },
+    adminLookup: {},
     transactionTimeoutsMs: { idempotent: 60_000, transactional: 60_000 },
     batch: { partitionLeaderEpoch: 0, producerEpoch: 0, baseSequence: 0 },
     assignors: { RoundRobinAssigner: { version: 0, end: EMPTY_USER_DATA } },
@@ -87,7 +101,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     committedMetadata: "null", autoCreates: ["producer", "consumer", "list"],
     habits: [
       "asksVersionsOnce", "stepsDownVersions", "ignoresLowestVersion", "listsAllTopics", "initsAtController",
-      "acceptsShortVersions",
+      "acceptsShortVersions", "resetsAsMember", "findsEndForLateTime",
     ],
     coordinatorsById: { group: "always", transaction: "always" },
     copesWithout: [
@@ -102,7 +116,8 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
       ApiVersions: [0, 5], Metadata: [0, 13], Produce: [0, 13], Fetch: [0, 18], ListOffsets: [0, 11],
       FindCoordinator: [0, 6], JoinGroup: [0, 9], SyncGroup: [0, 5], Heartbeat: [0, 4], LeaveGroup: [0, 5],
       OffsetFetch: [0, 10], OffsetCommit: [0, 10], InitProducerId: [0, 5], AddPartitionsToTxn: [0, 3], EndTxn: [0, 5],
-      CreateTopics: [0, 7],
+      CreateTopics: [0, 7], DescribeConfigs: [0, 4], IncrementalAlterConfigs: [0, 1], ListGroups: [0, 5],
+      DescribeGroups: [0, 6], AddOffsetsToTxn: [0, 4], TxnOffsetCommit: [0, 6],
     },
     values: {
       ApiVersions: { clientSoftwareName: "kgo", clientSoftwareVersion: "v1.22.3" },
@@ -110,7 +125,10 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
       Fetch: { maxWaitMs: 5000, maxBytes: 52_428_800 },
       JoinGroup: { sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 60_000, reason: "beginning to manage the group lifecycle" },
       CreateTopics: { timeoutMs: 15_000 },
+      DescribeConfigs: { includeSynonyms: true },
+      DescribeGroups: { includeAuthorizedOperations: true },
     },
+    adminLookup: { isolationLevel: 0, timeoutMs: 15_000, currentLeaderEpoch: -1 },
     transactionTimeoutsMs: { idempotent: 0, transactional: 40_000 },
     batch: { partitionLeaderEpoch: -1, baseSequence: 0 },
     assignors: { "cooperative-sticky": { version: 3, end: "00000004 00000000 00000000 ffffffff ffff" } },
@@ -118,7 +136,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     committedMetadata: "member ID", autoCreates: [], leaveReason: "client leaving group per normal operation",
     habits: [
       "stepsDownAfterReset", "namesNode", "adminNamesNode", "usesTransactionV2", "usesFetchSessions",
-      "sendsLeaderEpochs", "namesMemberInOffsetFetch", "dropsIdempotence",
+      "sendsLeaderEpochs", "namesMemberInOffsetFetch", "dropsIdempotence", "findsEndForLateTime", "abortsWithoutOffsets",
     ],
     coordinatorsById: { group: "always", transaction: "always" }, copesWithout: ["InitProducerId.producerId"],
     stopsAt: ["refusalNotInV0", "brokenBatch", "readReplica"], ignoredErrors: [PARTITION_ERROR],

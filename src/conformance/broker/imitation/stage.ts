@@ -2,6 +2,7 @@ import type { Links } from "../connections/links.ts";
 import { AnsweredRequests } from "./answered-requests.ts";
 import type { UseClock } from "./clock.ts";
 import { ClusterGuard } from "./cluster-guard.ts";
+import type { OddValues } from "./odd-values.ts";
 import type { UseProblem } from "./problem.ts";
 
 /** What an imitated client needs of its run. */
@@ -12,13 +13,15 @@ export interface UseStage {
   guard: ClusterGuard;
   /** Collects the requests that explain a failed use. */
   answered?: AnsweredRequests;
+  /** Collects the odd values of one use. Suites 4 and 5 have none. */
+  oddValues?: OddValues | undefined;
 }
 
 /** Gives a use its topic and the records to read, so that no use depends on another. Its methods throw `UseProblem`. */
 export interface UsePreparation {
   createTopic(name: string, partitionCount: number, onCreated: () => void): Promise<PreparedTopic>;
   /** Appends a record for each value to a partition, within the time of the use. */
-  append(name: string, index: number, values: readonly string[], clock: UseClock): Promise<void>;
+  append(name: string, index: number, values: readonly string[], clock: UseClock, spacingMs?: number): Promise<void>;
 }
 
 /** What is known of a use's topic. */
@@ -31,13 +34,7 @@ export interface PreparedTopic {
   isListed?: boolean;
 }
 
-/** What a script can do with its topic, apart from the requests of its clients. */
-export interface UseTopic extends PreparedTopic {
-  append(index: number, values: readonly string[]): Promise<void>;
-  onCreated(): void;
-}
-
 /** Makes the stage for some clients. To give one of them its own time, copy the stage with another clock. */
 export function createStage(links: Links, clock: UseClock): Required<UseStage> {
-  return { links, clock, guard: new ClusterGuard(links), answered: new AnsweredRequests() };
+  return { links, clock, guard: new ClusterGuard(links), answered: new AnsweredRequests(), oddValues: undefined };
 }

@@ -20,6 +20,10 @@ export const FIRST_SUITES = {
   independentUses: 5,
   /** Reasons say `--allow-changes` instead of `--write`. */
   allowChangesFlag: 5,
+  /** The table has rows for what applications do. */
+  applicationUses: 6,
+  /** The recorded outcomes of the real libraries decide what a null, empty or negative value does to a use. */
+  recordedOutcomes: 6,
 } as const;
 
 /** Whether a suite has a behaviour. */

@@ -7,7 +7,13 @@ const SETTINGS: Relation = {
   text: "Until you change it, a topic has the retention.ms that CreateTopics returned.",
 };
 
-const PARTS = ["value", "readOnly", "configSource", "isSensitive"];
+/** Whether Kafka could send a value in each part of retention.ms. */
+const PARTS: Readonly<Record<string, (value: unknown) => boolean>> = {
+  value: (value) => value !== null && value !== "",
+  readOnly: (value) => value === false,
+  configSource: (value) => Number(value) > 0,
+  isSensitive: (value) => value === false,
+};
 
 /** Makes the claims about the settings of topics. */
 export function relateSettings(claims: Claims): void {
@@ -23,7 +29,7 @@ function noteSettings(claims: Claims): void {
   for (const topic of claims.response.listSuccessful("topics"))
     for (const config of topic.list("configs")) {
       claims.note(claims.seen.settingName(topic.value.name), config.get("name"));
-      for (const part of PARTS)
+      for (const part of Object.keys(PARTS))
         claims.note(claims.seen.setting(topic.value.name, config.value.name, part), config.get(part));
     }
 }
@@ -33,8 +39,23 @@ function compareSettings(claims: Claims, result: MessageField): void {
   if (claims.seen.reconfiguredTopics.has(topic)) return;
   // The run only relies on this setting. CreateTopics leaves out internal ones.
   for (const config of result.list("configs").filter(({ value }) => value.name === "retention.ms")) {
-    claims.compare(SETTINGS, claims.seen.settingName(topic), config.get("name"));
-    for (const part of PARTS)
-      claims.compare(SETTINGS, claims.seen.setting(topic, config.value.name, part), config.get(part));
+    claims.compare(
+      blameCreation("leaves out settings of the new topic"),
+      claims.seen.settingName(topic),
+      config.get("name"),
+    );
+    for (const [part, isPossible] of Object.entries(PARTS)) {
+      const created = claims.seen.setting(topic, config.value.name, part);
+      const wasPossible = created.list().every(({ value = null }) => isPossible(value));
+      claims.compare(
+        wasPossible ? SETTINGS : blameCreation(`returns the wrong \`${part}\``),
+        created,
+        config.get(part),
+      );
+    }
   }
+}
+
+function blameCreation(text: string): Relation {
+  return { ...SETTINGS, culprit: { api: "CreateTopics", text } };
 }

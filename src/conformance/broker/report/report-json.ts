@@ -2,7 +2,7 @@
 
 import { toHex } from "../../../core/wire/index.ts";
 import type { Reported } from "../../shared/index.ts";
-import type { BrokerCause } from "../causes/causes.ts";
+import type { BrokerCause } from "../causes/cause.ts";
 import { DURABILITY_CHECKS } from "../durability/checks.ts";
 import { suiteHas } from "../model/suites.ts";
 import { nameSuspects, STAYS_UP } from "../process/crash.ts";

@@ -6,14 +6,15 @@ import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import { toHex } from "../../../core/wire/index.ts";
 import { type BrokerTarget, effectOf, pinTarget, splitRequests } from "../../../live/client/index.ts";
 import * as shared from "../../shared/index.ts";
-import { type BrokerCause, listCauses } from "../causes/causes.ts";
+import type { BrokerCause } from "../causes/cause.ts";
+import { listCauses } from "../causes/causes.ts";
 import { LATEST_BROKER_SUITE } from "../checks/all.ts";
 import { CrashError } from "../connections/crash-error.ts";
 import { UnreadableError } from "../connections/unreadable-error.ts";
 import type { UseCell } from "../imitation/problem.ts";
 import type { CheckStep } from "../model/check.ts";
 import { recordedExpectations } from "../model/expectations.ts";
-import { FIRST_SUITES, suiteHas } from "../model/suites.ts";
+import { suiteHas } from "../model/suites.ts";
 import { SERVES_ONE_CONNECTION } from "../preparation/one-connection.ts";
 import { BrokerProcess } from "../process/broker-process.ts";
 import { STAYS_UP } from "../process/crash.ts";
@@ -70,6 +71,8 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
   /** Is called before the other checks run. */
   onUsesDone: (() => void) | undefined;
   #answeredInUses: DecodedFrame[] = [];
+  /** The address and the flags that every suggested command needs. */
+  #targetFlags: string[] = [];
 
   /** Returns the table of uses. It is empty if kwire played none. */
   listUses(): UseEntry[] {
@@ -81,7 +84,7 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
     return entries.some(({ cell }) => cell !== "skipped") ? entries : [];
   }
 
-  /** Returns the things to fix, apart from known failures. */
+  /** Returns the causes of the failures that aren't known. */
   listCauses(): BrokerCause<BrokerEntry>[] {
     return listCauses(
       this.checks.filter(({ isKnown }) => !isKnown),
@@ -96,6 +99,18 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
     const needed = this.checks.flatMap(({ api, result }) => (api && result !== "skipped" ? [api as ApiName] : []));
     const ofChecks = groupsOf(needed, (api) => api).sort((a, b) => b.length - a.length);
     return [...new Set([...ofUses, ...ofChecks.flat()])].filter((api) => !this.hasApi(api));
+  }
+
+  /** Repeats the run, and writes its passed checks to a baseline. */
+  get baselineCommand(): string {
+    const { suite, testDefaultSuite, skip = [] } = this.options;
+    const words = [
+      ...this.#targetFlags,
+      ...(suite === testDefaultSuite ? [] : ["--suite", `${suite}`]),
+      ...skip.flatMap((patterns) => ["--skip", patterns]),
+      ...["--baseline", "baseline.txt", "--update-baseline"],
+    ];
+    return [this.formatCommand("broker", words), this.shownCommand.text].filter(Boolean).join(" -- ");
   }
 
   /** Repeats the request that crashed the broker, if it wasn't a check's. */
@@ -146,7 +161,7 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
     const { suite, keep, jobs, connectionFlags } = this.options;
     const only = shared.splitPatterns(this.options.only);
     const isBanned = shared.compilePatterns(shared.splitPatterns(this.options.skip).filter(Boolean));
-    const flags = [target.endpoint.text, ...connectionFlags, ...(target.write ? ["--allow-changes"] : [])];
+    this.#targetFlags = [target.endpoint.text, ...connectionFlags, ...(target.write ? ["--allow-changes"] : [])];
     const { checks, error, ...facts } = await runConformance(target, {
       expectations: await recordedExpectations(),
       suite,
@@ -167,7 +182,7 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
         const result: CheckResult = wouldHide
           ? { id: outcome.id, kind: outcome.kind, ...SERVES_ONE_CONNECTION }
           : outcome;
-        const checkCommand = this.#formatCheckCommand(result, flags);
+        const checkCommand = this.#formatCheckCommand(result);
         const exchange = result.failure ?? (result.preparation ?? result).obstacle?.exchange;
         const needsItsCheck = broker || (result.failure && !canBeSentAlone(result.failure.step));
         const command = exchange && (needsItsCheck ? checkCommand : this.#formatSend(exchange));
@@ -226,11 +241,14 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
     };
   }
 
-  #formatCheckCommand(result: CheckResult, flags: readonly string[]): string {
+  #formatCheckCommand(result: CheckResult): string {
     const skip = shared.splitPatterns(this.options.skip).filter(Boolean).join();
     const isOfSeveral = result.id === STAYS_UP.id || result.failedRestart;
     const ids = isOfSeveral ? this.#findSuspects(result) : [result.id, result.story?.repeatWith ?? []].flat().join();
-    const repeat = this.formatRepeat("broker", ids, [...flags, ...(isOfSeveral && skip ? ["--skip", skip] : [])]);
+    const repeat = this.formatRepeat("broker", ids, [
+      ...this.#targetFlags,
+      ...(isOfSeveral && skip ? ["--skip", skip] : []),
+    ]);
     return [repeat, this.shownCommand.text].filter(Boolean).join(" -- ");
   }
 
@@ -251,9 +269,9 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
   }
 }
 
-function listUse({ id, profile, use }: UseCheck): BrokerListing {
+function listUse({ id, profile, use, suite }: UseCheck): BrokerListing {
   const text = `kwire imitates ${profile.name} ${profile.release}, which ${use.text}.`;
-  return { id, rule: { ruleId: null, text, page: use.page }, suite: FIRST_SUITES.uses };
+  return { id, rule: { ruleId: null, text, page: use.page }, suite };
 }
 
 function canBeSentAlone({ connection, wait }: CheckStep): boolean {

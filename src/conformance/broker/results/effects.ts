@@ -46,7 +46,11 @@ const FIELD_EFFECTS: Meanings = [
   [/^Fetch lateResponse$/, "Consumers get records or errors late."],
   [/^Fetch earlyResponse$/, "Consumers send more requests than they need to."],
   [/Group lateResponse$/, "A rebalance ends late, or never."],
-  [/^ListOffsets offset$|^OffsetFetch committedOffset$/, "Consumers may start at the wrong offset."],
+  [/^ListOffsets offset$/, "Consumers may start at the wrong offset."],
+  [
+    /^OffsetFetch committedOffset$/,
+    "Consumers may start at the wrong offset. The fault can also be in the request that stored it.",
+  ],
   [/ expire-/, "A dead member may keep its partitions."],
   [/ abort-after-timeout$/, "A dead producer blocks its partitions for consumers with read_committed."],
   [/ move-leader$/, "Operators can't move a partition."],
@@ -56,7 +60,7 @@ const FIELD_EFFECTS: Meanings = [
   ],
 ];
 
-/** Says in one sentence what a fault breaks. */
+/** Says in one sentence what a fault breaks. If that isn't known, it says nothing. */
 export function describeEffect(api: string, symptom: FailureSymptom): string {
   const { harm, errors } = symptom;
   const activity = findMeaning(ACTIVITIES, api) ?? `use ${api}`;
@@ -70,18 +74,15 @@ export function describeEffect(api: string, symptom: FailureSymptom): string {
     return api === "Produce" && errors?.got === "NONE"
       ? "Consumers may get records that Kafka would have refused."
       : "It only matters for a request that Kafka refuses.";
-  if (harm === "unreadable") return `Clients may reject the response when they ${activity}.`;
   // One such response doesn't show that a member can't take part.
   const joinsAgain = hasTrait(defaultCatalog().findError(errors?.got ?? "")?.code ?? 0, "joinsAgain");
   if (harm === "refused" && /^(?:JoinGroup|SyncGroup|Heartbeat)$/.test(api) && joinsAgain)
     return "Clients have to join the group again.";
-  if (harm === "refused") return `Clients can't ${activity} in this case.`;
-  if (harm === "wrong-data")
-    return findFieldEffect(api, symptom) ?? `Clients get wrong information when they ${activity}.`;
+  if (harm === "wrong-data") return findFieldEffect(api, symptom) ?? "";
+  if (harm !== "wrong-error" || errors?.got === "NONE") return "";
   if (!errors) return "Without the closed connection, clients don't learn that the request has failed.";
-  if (errors.got === "NONE") return "Clients go on, although Kafka would have refused the request.";
   const [wouldRetry, retries] = [errors.expected, errors.got].map(isRetriable);
-  if (wouldRetry === retries) return "Clients may react in the wrong way, or report the wrong reason.";
+  if (wouldRetry === retries) return "";
   return retries ? "Clients may retry what can't succeed." : "Clients may give up where they should retry.";
 }
 

@@ -115,6 +115,7 @@ export interface CheckFailure extends Difference, UseExchange {
 export interface EarlierStep {
   name: string;
   api: CheckStep["api"];
+  version?: number | undefined;
   /** Its requests in words. */
   sent: string;
 }

@@ -1,3 +1,5 @@
+import type { ApplicationStep } from "./application-steps.ts";
+
 /** What the broker did to a use, as data. The result has the API and version of the request that is to blame. */
 export type UseSymptom =
   /** The broker doesn't advertise the API, or none of the client's versions. */
@@ -13,7 +15,7 @@ export type UseSymptom =
   /** `error` is the name of the error code. */
   | { kind: "error"; error: string }
   /** `field` is the last part of the field's path, such as `records` or `nodeId`. */
-  | { kind: "value"; field: string };
+  | { kind: "value"; field: string; losesData?: boolean };
 
 /** One request of an imitated client, with its response. */
 export interface UseExchange {
@@ -27,4 +29,6 @@ export interface UseObstacle {
   symptom: UseSymptom;
   /** The request that shows it. A missing API has none. */
   exchange: UseExchange | undefined;
+  /** The step that has failed, if real applications take it with the same library. */
+  step?: ApplicationStep;
 }

@@ -2,7 +2,7 @@ import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { counted } from "../../../core/text/index.ts";
 import type { ReplyFault } from "../connections/exchange.ts";
-import type { Rows } from "../model/check.ts";
+import type { Body, Rows } from "../model/check.ts";
 import { nameErrorKind } from "../model/error-names.ts";
 import { isInvalidRequest } from "../model/plan.ts";
 import { FACT_TEXTS } from "./fact-texts.ts";
@@ -19,6 +19,7 @@ import {
   SERVED,
   SILENT,
 } from "./judge.ts";
+import { showsLoss } from "./lost-data.ts";
 import type { UseSymptom } from "./obstacle.ts";
 
 /** What a broker's fault does, from the worst down. */
@@ -47,9 +48,11 @@ export interface FailureSymptom {
   text: string;
   /** The last part of a wrong field's path, or else `earlyResponse`, `lateResponse`, `fact` or a rule's ID. */
   field?: string;
+  /** Whether it only says that a field differs, which may have nothing to do with the check's rule. */
+  isPlainValue?: true;
   /** The names of both errors, if those differ. */
   errors?: { expected: string; got: string };
-  /** Whether something that the broker has confirmed is gone or changed. */
+  /** Whether something that the broker has confirmed is gone, repeated or changed. */
   losesData?: boolean;
 }
 
@@ -74,8 +77,8 @@ const MISSING_RESPONSES = { closed: "closes the connection", silent: "gets no re
 const ERRORS_OF_OMISSIONS: readonly (number | undefined)[] = [errorCodes.NONE, errorCodes.REBALANCE_IN_PROGRESS];
 
 /** Describes a failed check. */
-export function findSymptom({ api, failure }: CheckResult): FailureSymptom {
-  const symptom = describeDifference(api ?? failure!.step.api, failure!);
+export function findSymptom({ api, failure, request }: CheckResult): FailureSymptom {
+  const symptom = describeDifference(api ?? failure!.step.api, failure!, request?.body);
   // Bad bytes and contradictions have nothing to do with the request being invalid.
   const isReaction = !failure!.fault && !failure!.relation;
   return isInvalidRequest(failure!.step) && isReaction && symptom.harm !== "crash"
@@ -104,7 +107,11 @@ export function findObstacleSymptom(api: string, symptom: UseSymptom): FailureSy
     case "error":
       return describeError(api, "", "NONE", symptom.error);
     case "value":
-      return { ...createSymptom(api, "wrong-data", `returns the wrong \`${symptom.field}\``), field: symptom.field };
+      return {
+        ...createSymptom(api, "wrong-data", `returns the wrong \`${symptom.field}\``),
+        field: symptom.field,
+        losesData: symptom.losesData === true,
+      };
   }
 }
 
@@ -133,20 +140,7 @@ export function isTooLow({ row = "", rows, kafka }: CheckFailure): boolean {
   return Number(rows[row]) < Number(kafka?.rows[row]);
 }
 
-/** Fewer records alone aren't lost, because the next request may return them. */
-function showsLoss(api: string, { row = "", rows, kafka, differingRows = [] }: CheckFailure): boolean {
-  const field = nameField(row);
-  if (api === "OffsetFetch") return field === "committedOffset" && rows[row] === "-1";
-  if (api !== "Fetch") return false;
-  if (field === "records") {
-    const watermark = row.replace(/records\.length$/, "highWatermark");
-    const findShortfall = (key: string): number => Number(kafka?.rows[key]) - Number(rows[key]);
-    return findShortfall(row) > 0 && findShortfall(row) === findShortfall(watermark);
-  }
-  return ["key", "value", "headers"].includes(field) && !differingRows.some((key) => key.endsWith(".offset"));
-}
-
-function describeDifference(api: string, failure: CheckFailure): FailureSymptom {
+function describeDifference(api: string, failure: CheckFailure, request: Body | undefined): FailureSymptom {
   const { rows, row = "", fault, relation, kafka, step, culprit } = failure;
   const outcome = rows[OUTCOME];
   const isAwaited = step.connection?.kind === "awaited";
@@ -156,7 +150,8 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
   if (outcome === CRASHED) return findCrashSymptom(api);
   if (row === SERVED) return ofApi("open-access", "is served without a valid login");
   if (failure.isUnwanted) return createSymptom("Produce", "unreadable", "responds to a request with acks=0");
-  if (fault) return describeFault(api, fault, failure.spareBytes);
+  if (fault)
+    return { ...describeFault(api, fault, failure.spareBytes), losesData: fault === "content" && api === "Fetch" };
   if (culprit) return createSymptom(culprit.api, "wrong-data", culprit.text);
   if (row === OUTCOME && outcome === RESPONDED)
     return ofApi("wrong-error", "leaves the connection open, where Kafka closes it");
@@ -193,7 +188,7 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
     return { ...ofApi("wrong-data", FACT_TEXTS[row] ?? "responds unlike Kafka"), field: "fact" };
   }
   if (field === "baseOffset" && step.rule === "store-once" && failure.surplusRecords! > 0)
-    return { ...ofApi("wrong-data", "stores a repeated batch again"), field: step.rule };
+    return { ...ofApi("wrong-data", "stores a repeated batch again"), field: step.rule, losesData: true };
   // The end of the log confirms that the offset isn't just misreported. But a missing marker isn't a lost record.
   const mayLackMarker = failure.earlierSteps.some(({ api: earlierApi }) => earlierApi.endsWith("Txn"));
   if (field === "baseOffset" && failure.surplusRecords! < 0 && isTooLow(failure) && !mayLackMarker)
@@ -207,7 +202,8 @@ function describeDifference(api: string, failure: CheckFailure): FailureSymptom 
   return {
     ...ofApi(relation?.isUnreadable ? "unreadable" : "wrong-data", text),
     field,
-    losesData: !relation?.isUnreadable && showsLoss(api, failure),
+    isPlainValue: true,
+    losesData: !relation?.isUnreadable && showsLoss(api, failure, request),
   };
 }
 

@@ -51,7 +51,7 @@ export class ChosenChecks {
     this.#playOptions = { prefix: this.#prefix, signal: options.signal, allTraces: [] };
     this.#allSeries = listSeries(advertised, suite);
     this.#stages = planRun(this.#allSeries, suite, isWanted);
-    this.#uses = suiteHas(suite, "uses") ? USE_CHECKS.filter(({ id }) => isWanted(id)) : [];
+    this.#uses = USE_CHECKS.filter((check) => check.suite <= suite && isWanted(check.id));
     this.#laterIds = new Set(LATER_CHECKS.flatMap((check) => (check.suite <= suite ? check.id : [])).filter(isWanted));
     this.#total = this.#stages
       .flat()

@@ -227,7 +227,12 @@ export class SeriesRun {
     const isRefused = Boolean(reply && readableBodyOf(reply)?.errorCode);
     const isNew = step.connection?.kind !== "awaited";
     if (hasDependentSteps(this.series) && isNew && !isRefused && requests.some(effectOf))
-      this.#changingSteps.push({ name: step.name, api: step.api, sent: sentText(requests, undefined) });
+      this.#changingSteps.push({
+        name: step.name,
+        api: step.api,
+        version: requests[0]?.frame?.version,
+        sent: sentText(requests, undefined),
+      });
   }
 
   #requestsOf(step: CheckStep, version: number, body: Body): Outgoing[] {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { type ApiName, errorCodes } from "../../../core/messages/index.ts";
-import { isOver, PAUSE_MS } from "../imitation/clock.ts";
+import { HEARTBEAT_MS, isOver, PAUSE_MS } from "../imitation/clock.ts";
 import type { CallResult, ImitatedClient } from "../imitation/imitated-client.ts";
 import { blame, UseProblem } from "../imitation/problem.ts";
 import type { Body } from "../model/check.ts";
@@ -29,29 +29,65 @@ export class ImitatedMember {
   lastRebalance: UseProblem | undefined;
   /** How many responses it got from its coordinator. */
   responseCount = 0;
+  /** How many heartbeats and failed joins it has had. */
+  roundCount = 0;
+  /** It stays while the member joins again. */
+  lastMembership: Membership | undefined;
+  /** Whether it sends heartbeats far more often than a library. */
+  isHurried = false;
   isStopped = false;
+  /** Is called when a heartbeat announces a rebalance, before the member joins again. */
+  onRevoke: (() => Promise<void>) | undefined;
   readonly #partitionCount: number;
+  #nextPauseMs: number;
 
-  constructor(client: ImitatedClient, partitionCount: number) {
+  /** @param firstPauseMs the time between its first two heartbeats */
+  constructor(client: ImitatedClient, partitionCount: number, firstPauseMs: number) {
+    this.#nextPauseMs = firstPauseMs;
     this.client = client;
     this.#partitionCount = partitionCount;
   }
 
   /** Joins, sends heartbeats and joins again, until the member stops or the time is up. */
   async stayInGroup(): Promise<void> {
-    const staysOn = (): boolean => !this.isStopped && !isOver(this.client.stage.clock);
-    while (staysOn()) {
+    while (this.#staysOn) {
       const membership = await this.#join();
-      while (membership && staysOn()) {
+      while (membership && this.#staysOn) {
         const heartbeat = await this.call("Heartbeat", { generationId: membership.generationId });
         if (heartbeat.errorCode !== 0) break;
         this.membership = { ...membership, heartbeat };
-        await sleep(PAUSE_MS);
+        this.lastMembership = this.membership;
+        this.roundCount++;
+        await this.#awaitNextHeartbeat();
       }
       if (this.isStopped) return;
+      if (this.membership) await this.onRevoke?.();
       this.membership = undefined;
+      this.roundCount++;
       await sleep(PAUSE_MS / 2);
     }
+  }
+
+  get generationId(): number {
+    return this.lastMembership?.generationId ?? -1;
+  }
+
+  get #staysOn(): boolean {
+    return !this.isStopped && !isOver(this.client.stage.clock);
+  }
+
+  /** A member that learns of a rebalance from another response doesn't wait. */
+  async #awaitNextHeartbeat(): Promise<void> {
+    const { lastRebalance } = this;
+    const dueAt = Date.now() + this.#nextPauseMs;
+    this.#nextPauseMs = HEARTBEAT_MS;
+    do await sleep(Math.min(PAUSE_MS, dueAt - Date.now()));
+    while (Date.now() < dueAt && this.#staysOn && !this.isHurried && this.lastRebalance === lastRebalance);
+  }
+
+  /** Sends OffsetCommit in its last generation. */
+  commit(topics: readonly Body[]): Promise<CallResult> {
+    return this.call("OffsetCommit", { generationIdOrMemberEpoch: this.generationId, topics });
   }
 
   /** Sends a request to the coordinator. The result can have an error that makes the member join again. */
@@ -83,7 +119,7 @@ export class ImitatedMember {
     this.isStopped = true;
   }
 
-  /** Leaves the group. Like real clients, it ignores any error. */
+  /** Leaves the group. Like real clients, it ignores any error code. */
   async leave(): Promise<void> {
     const { client } = this;
     const { memberId } = client;
@@ -93,6 +129,8 @@ export class ImitatedMember {
       await client.call(await client.findCoordinator("group"), "LeaveGroup", request, { purpose: "group" });
     } catch (error) {
       if (!(error instanceof UseProblem)) throw error;
+      const isUndecodable = error.details.api === "LeaveGroup" && error.details.symptom?.kind === "unreadable";
+      if (isUndecodable && client.profile.stopsAt.includes("undecodableLeave")) throw error;
     }
   }
 
@@ -121,6 +159,8 @@ export class ImitatedMember {
       memberId,
       assignment: this.#writeAssignment(place, memberIds.length),
     }));
+    // A real leader needs time to assign, so the other member sends SyncGroup first.
+    if (memberIds.length > 1 && !this.isHurried) await sleep(PAUSE_MS / 2);
     const synced = await this.call("SyncGroup", { generationId, protocolType: "consumer", protocolName, assignments });
     if (synced.errorCode !== 0) return undefined;
     const isOtherProtocol =
@@ -141,9 +181,10 @@ export class ImitatedMember {
     return writeMemberBytes(profile.assignment, name, this.#listPartitions(place, memberCount));
   }
 
-  /** A broker may assign the partitions itself. A member that gets no bytes waits for the next rebalance. */
+  /** A broker may assign the partitions itself. Most libraries that get no bytes wait for the next rebalance. */
   #readAssignment({ body, lacks }: CallResult): number[] {
-    const partitions = body.assignment.length === 0 ? [] : readAssignedPartitions(body.assignment, this.client.name);
+    const waits = body.assignment.length === 0 && !this.client.profile.stopsAt.includes("emptyAssignment");
+    const partitions = waits ? [] : readAssignedPartitions(body.assignment, this.client.name);
     if (!partitions || partitions.some((index) => index < 0 || index >= this.#partitionCount))
       throw lacks("assignment", "the assignment that the leader sent");
     // A use has one or two members, so a leader can only have written three assignments.

@@ -32,11 +32,13 @@ export class SharedPreparation implements UsePreparation {
 
   /** Creates a topic. Without CreateTopics, the broker chooses how many partitions it has. */
   async createTopic(name: string, partitionCount: number, onCreated: () => void): Promise<PreparedTopic> {
-    await this.#takeTurn("create a topic", () => this.#cluster.createTopic(name, { partitionCount, onCreated }));
+    await this.#takeTurn("create a topic", this.#clock, () =>
+      this.#cluster.createTopic(name, { partitionCount, onCreated }),
+    );
     return {};
   }
 
-  async append(name: string, index: number, values: readonly string[]): Promise<void> {
+  async append(name: string, index: number, values: readonly string[], clock: UseClock): Promise<void> {
     const records = encodeBatch({
       records: values.map((value) => ({ value: encodeUtf8(value), timestamp: Date.now() })),
     });
@@ -52,15 +54,15 @@ export class SharedPreparation implements UsePreparation {
       };
       return this.#links.ask("Produce", request, this.#cluster.findNode(leaderId), versions);
     };
-    await this.#takeTurn("write the records to read", async () => {
+    await this.#takeTurn("write the records to read", clock, async () => {
       const response = await this.#cluster.patiently(write, (attempt) => !isCold(attempt));
       if (errorCodesIn(response).length > 0) throw new PreparationError("Produce", response);
     });
   }
 
-  #takeTurn<Result>(task: string, work: () => Promise<Result>): Promise<Result> {
+  #takeTurn<Result>(task: string, clock: UseClock, work: () => Promise<Result>): Promise<Result> {
     return this.turns.run(async () => {
-      if (isOver(this.#clock)) throw new UseProblem("unclear", `the time was up before kwire could ${task}`);
+      if (isOver(clock)) throw new UseProblem("unclear", `the time was up before kwire could ${task}`);
       return work().catch((error) => {
         if (!(error instanceof KwireError)) throw error;
         const cell = error instanceof PreparationError && error.isDenial ? "skipped" : "unclear";

@@ -1,11 +1,16 @@
 import type { ApiName } from "../../../core/messages/index.ts";
 import type { ClientRole, ImitatedClient } from "../imitation/imitated-client.ts";
-import { commitTransaction, produce, writeIdempotently } from "../imitation/produce.ts";
+import { produce, writeIdempotently } from "../imitation/produce.ts";
 import type { WireProfile } from "../imitation/profile.ts";
 import { CLIENT_PROFILES } from "../imitation/profiles.ts";
-import type { UseTopic } from "../imitation/stage.ts";
-import { readInGroup } from "./consume.ts";
+import { commitTransaction } from "../imitation/transactional-producer.ts";
+import { FIRST_SUITES } from "../model/suites.ts";
+import { commitInRebalance, readInGroup, sharePartitions } from "./consume.ts";
+import { manageGroup } from "./group-offsets.ts";
+import { readProcessWrite } from "./read-process-write.ts";
+import { manageSettings } from "./topic-settings.ts";
 import { createAndDescribe } from "./topics.ts";
+import type { UseScene } from "./use-scene.ts";
 
 /** Something that applications do with a client. One script plays it for every client. */
 export interface BrokerUse {
@@ -17,13 +22,21 @@ export interface BrokerUse {
   text: string;
   /** The guide that explains its requests. */
   page: string;
+  /** The first suite that has it, if that isn't the first with uses. */
+  suite?: number;
+  /** The IDs of the libraries that can do it. By default, all can. */
+  libraries?: readonly string[];
+  /** The use whose recorded outcomes count for it, because it gets the same fields. By default, it has its own. */
+  recordedAs?: string;
+  /** The role of its first client. */
   role: ClientRole;
+  /** How many clients with that role work together. */
   clientCount: number;
   /** How many partitions kwire gives its topic. With 0, the script creates the topic. */
   partitionCount: number;
-  /** The APIs that every client needs for it. */
+  /** The APIs that a client needs for it, if the library has them. */
   apis: readonly ApiName[];
-  play(clients: readonly [ImitatedClient, ...ImitatedClient[]], topic: UseTopic): Promise<void>;
+  play(client: ImitatedClient, scene: UseScene): Promise<unknown>;
 }
 
 /** One cell of the table. */
@@ -31,6 +44,8 @@ export interface UseCheck {
   id: string;
   profile: WireProfile;
   use: BrokerUse;
+  /** The first suite that has it. */
+  suite: number;
 }
 
 const WRITING = { role: "producer", clientCount: 1, partitionCount: 1 } as const;
@@ -39,27 +54,48 @@ const READING = {
   role: "consumer", page: "guides/consumer-groups/", play: readInGroup,
   apis: ["Metadata", "FindCoordinator", "JoinGroup", "SyncGroup", "Heartbeat", "OffsetFetch", "ListOffsets", "Fetch", "OffsetCommit"],
 } as const;
+const TWO_MEMBERS = { ...READING, clientCount: 2, partitionCount: 2, recordedAs: "read-in-group" } as const;
+const suite = FIRST_SUITES.applicationUses;
 
 // biome-ignore format: a table
 const USES: readonly BrokerUse[] = [
   { name: "write", title: "write", text: "writes records without idempotence", ...WRITING,
-    page: "guides/first-conversation/", apis: ["Metadata", "Produce"], play: ([client]) => produce(client) },
+    page: "guides/first-conversation/", apis: ["Metadata", "Produce"], play: (client) => produce(client) },
   { name: "read-in-group", title: "read in a group", text: "joins a group, reads records and commits its offset",
     ...READING, clientCount: 1, partitionCount: 1 },
   { name: "two-members", title: "two members", text: "shares two partitions with a second member",
-    ...READING, clientCount: 2, partitionCount: 2 },
+    ...TWO_MEMBERS, play: sharePartitions },
   { name: "idempotent-write", title: "idempotent write", text: "writes records with a producer ID", ...WRITING,
     page: "guides/transactions/", apis: ["Metadata", "Produce", "InitProducerId"],
-    play: ([client]) => writeIdempotently(client) },
+    play: writeIdempotently },
   { name: "transaction", title: "transaction", text: "writes records in a transaction and commits it", ...WRITING,
     page: "guides/transactions/", apis: ["Metadata", "Produce", "InitProducerId", "FindCoordinator", "EndTxn"],
-    play: ([client]) => commitTransaction(client) },
+    play: commitTransaction },
   { name: "topics", title: "create and describe", text: "creates a topic, lists it and describes it",
     role: "admin", clientCount: 1, partitionCount: 0, page: "guides/build-a-broker/", apis: ["Metadata", "CreateTopics"],
-    play: ([client], { onCreated }) => createAndDescribe(client, onCreated) },
+    play: createAndDescribe },
+  { name: "topic-settings", title: "topics with settings", suite, play: manageSettings,
+    text: "creates a topic with the settings of Kafka Streams, describes them and changes one",
+    role: "admin", clientCount: 1, partitionCount: 0, page: "guides/build-a-broker/",
+    apis: ["Metadata", "CreateTopics", "DescribeConfigs", "IncrementalAlterConfigs", "AlterConfigs"] },
+  { name: "group-offsets", title: "groups and offsets", suite, ...READING, play: manageGroup,
+    text: "lists and describes a group, looks up offsets by time, and resets the group's offset",
+    clientCount: 1, partitionCount: 1, apis: [...READING.apis, "LeaveGroup", "ListGroups", "DescribeGroups"] },
+  { name: "read-process-write", title: "read, process, write", suite, ...READING, play: readProcessWrite,
+    text: "replaces a producer, commits and aborts records together with offsets, and reads the committed ones",
+    clientCount: 1, partitionCount: 2, page: "guides/transactions/",
+    apis: [...READING.apis, "Produce", "InitProducerId", "EndTxn", "TxnOffsetCommit", "AddOffsetsToTxn"] },
+  // kafkajs has no callback before a rebalance, and franz-go only gives up partitions after one.
+  { name: "rebalance-commit", title: "commit in a rebalance", suite, ...TWO_MEMBERS, play: commitInRebalance,
+    text: "commits its offset while a second member joins", libraries: ["java", "librdkafka"] },
 ];
 
-/** Every use of every client. */
+/** Every use of every client that can do it. */
 export const USE_CHECKS: readonly UseCheck[] = CLIENT_PROFILES.flatMap((profile) =>
-  USES.map((use) => ({ id: `uses/${profile.id}/${use.name}`, profile, use })),
+  USES.filter(({ libraries }) => libraries?.includes(profile.id) ?? true).map((use) => ({
+    id: `uses/${profile.id}/${use.name}`,
+    profile,
+    use,
+    suite: use.suite ?? FIRST_SUITES.uses,
+  })),
 );

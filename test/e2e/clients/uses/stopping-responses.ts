@@ -60,6 +60,21 @@ export const STOPPING_RESPONSES: Readonly<Record<StoppingResponse, StoppingCase>
     edit: changeField("CreateTopics.topics.configs = null"),
     error: /NullPointerException/,
   },
+  unknownConfigSource: {
+    useName: "topic-settings",
+    edit: changeField("CreateTopics.topics.configs.configSource = 0"),
+    error: /Unexpected config source/,
+  },
+  emptyAssignment: {
+    useName: "group-offsets",
+    edit: changeField("SyncGroup.assignment = empty"),
+    error: /insufficient bytes/,
+  },
+  undecodableLeave: {
+    useName: "group-offsets",
+    edit: respondWith("LeaveGroup", 0, "00 0000"),
+    error: /Failed to close kafka consumer|BufferUnderflow/,
+  },
   brokenBatch: {
     useName: "read-in-group",
     edit: breakCrcs,

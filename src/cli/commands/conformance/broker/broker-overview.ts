@@ -2,18 +2,20 @@ import {
   type BrokerCause,
   type BrokerEntry,
   type BrokerReport,
+  findSymptom,
   listSymptomKeys,
 } from "../../../../conformance/broker/index.ts";
-import { counted } from "../../../../core/text/index.ts";
+import { capital, counted } from "../../../../core/text/index.ts";
 import { ForcedStop } from "../../../io/interruptible.ts";
 import { wrap } from "../../../io/wrap.ts";
 import type { ConformanceFlags } from "../flags.ts";
 import type { FailureNews, Overview, OverviewEntry, PlacedCheck } from "../overview/overview.ts";
 import { joinMistakes } from "../report-parts.ts";
 import { CONTROLLER, describeMissingApis, formatNotes } from "./broker-text.ts";
-import { listHints } from "./cause-text.ts";
+import { findSkipPattern, listHints } from "./cause-text.ts";
 import { describeLeftOut } from "./consent.ts";
 import { failureText } from "./failure-text.ts";
+import { describeFinishLine } from "./finish-line.ts";
 import { listProcessCaveats, listUnplayed, quoteOutput, summarizeCrash } from "./process-text.ts";
 import { describeSurvival } from "./survival-text.ts";
 
@@ -30,8 +32,12 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
   const leftOut = describeLeftOut(report, flags);
   const uses = report.listUses();
   const causes = report.listCauses();
+  const toFix = causes.filter((cause) => cause.class === "must-fix");
+  const differences = causes.slice(toFix.length).map((cause) => toEntry(cause, columns));
+  const visible = toFix.length > 0 && !flags.verbose && !flags.only ? toFix : causes;
+  const hasEntry = (id: string): boolean => visible.some((cause) => cause.uses.some((use) => use.id === id));
   const unexplained = uses.find(
-    ({ cell, check }) => !check.obstacle && !check.isKnown && ["stops", "unclear"].includes(cell),
+    ({ cell, check }) => !hasEntry(check.id) && !check.isKnown && ["stops", "unclear"].includes(cell),
   );
   const caveats = [
     isController && CONTROLLER,
@@ -51,7 +57,7 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
     const row = ROWS[check.kind];
     return row ? { row, column: "", check } : [];
   });
-  const legend = causes.some((cause) => cause.uses.length > 0) ? " Numbers point to the list below." : "";
+  const legend = toFix.some((cause) => cause.uses.length > 0) ? " Numbers point to the list below." : "";
   return {
     subject: address,
     opening: leftOut && wrap(leftOut, columns),
@@ -59,7 +65,8 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
     caption: uses.length > 0 ? `kwire imitated these libraries.${legend}` : undefined,
     hasGaps: listUnplayed(report).length > 0,
     belowTable: describeSurvival(report),
-    entries: causes.map((cause) => toEntry(cause, columns)),
+    entries: toFix.map((cause) => toEntry(cause, columns)),
+    finishLine: { differences, ...describeFinishLine(report, causes, flags) },
     caveats: caveats.filter((caveat): caveat is string => Boolean(caveat)),
     formatNotes: () => formatNotes(checks).map((note) => wrap(note, columns)),
   };
@@ -67,27 +74,33 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
 
 function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined): OverviewEntry {
   const { title, example, checks, uses, blocked } = cause;
+  const sentences = [listHints(cause).join(" "), explainCause(cause)];
   return {
     title,
-    explanation: [...listHints(cause), explainCause(cause)].join(" "),
+    explanation: (cause.applications.length > 0 ? sentences.reverse() : sentences).filter(Boolean).join(" "),
     example: { id: example.id, command: example.checkCommand },
     checks: [...checks, ...uses],
     blockedCount: blocked.length,
+    skip: findSkipPattern(cause),
     formatDetails: () => failureText(cause, "", columns, true),
   };
 }
 
-function explainCause({ effect, example, harm, hasTrait, losesData }: BrokerCause): string {
+function explainCause({ effect, example, harm, hasTrait, losesData, applications }: BrokerCause): string {
   if (example.failedRestart) return effect + quoteOutput(example.failedRestart.output);
   if (example.crashes) return summarizeCrash(example.crashes[0]!);
   if (hasTrait) return effect;
   const { kind, failure } = example;
   const consequence = joinMistakes(example) || effect;
+  if (applications.length > 0) return `${effect} ${joinMistakes(example)}`.trim();
   // The rule describes the situation, which doesn't matter for a crash or a broken response.
   const needsSituation = !["crash", "unreadable"].includes(harm) && kind !== "bytes";
   if (!failure || !(needsSituation || failure.relation)) return consequence;
+  // A check compares every field, so its rule may be about another one.
+  if (!failure.relation && findSymptom(example).isPlainValue)
+    return `${consequence} ${capital(failure.reason)}.`.trim();
   const rule = failure.relation ? failure.rule.text : `Expected: ${failure.rule.text}`;
-  return losesData ? `${consequence} ${rule}` : rule;
+  return losesData ? `${consequence} ${rule}`.trim() : rule;
 }
 
 /** A cause is new if this check is its example, and no use has shown it before. */

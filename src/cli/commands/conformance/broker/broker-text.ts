@@ -107,7 +107,7 @@ function formatCause(cause: BrokerCause, index: number, columns: number | undefi
   const { harm, summary, effect, clients } = cause;
   const senders = clients.length > 0 ? [`Senders include ${clients.join(", ")}.`] : [];
   const number = `${index + 1}. `.padStart(4);
-  const sentences = [summary, ...listHints(cause), effect, ...senders].join(" ");
+  const sentences = [summary, ...listHints(cause), effect, ...senders].filter(Boolean).join(" ");
   const text = prose(
     `${style("red", cause.losesData ? "lost data" : harm)}: ${oneLine(sentences)} (${countEffects(cause)})`,
   );

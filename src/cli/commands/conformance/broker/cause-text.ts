@@ -1,14 +1,24 @@
-import type { BrokerCause } from "../../../../conformance/broker/index.ts";
+import { type BrokerCause, isInRemovedVersions, listFailedUses } from "../../../../conformance/broker/index.ts";
+import { groupsOf } from "../../../../core/collections/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 
 /** Returns the sentences that narrow down where a fault is. */
-export function listHints({ otherFields, versions, shapes }: BrokerCause): string[] {
+export function listHints(cause: BrokerCause): string[] {
+  const { otherFields, versions, shapes } = cause;
   return [
     otherFields.length > 0 && `Also wrong: ${otherFields.map((field) => `\`${field}\``).join(", ")}.`,
     versions !== null &&
       `That happens in ${formatVersions(versions.failed)}, but not in ${formatVersions(versions.passed)}.`,
+    isInRemovedVersions(cause) && "It only shows with versions that Kafka 4 has removed, which you may drop.",
     shapes.length > 0 && `Only the failed requests have this: ${shapes.join(", and ")}.`,
   ].filter((hint) => hint !== false);
+}
+
+/** Returns the value of `--skip` for the cells that a missing feature fails. No broker can do without Metadata. */
+export function findSkipPattern(cause: BrokerCause): string | undefined {
+  if (cause.harm !== "missing-api" || cause.example.api === "Metadata") return undefined;
+  const rows = groupsOf(listFailedUses(cause), ({ use }) => use);
+  return rows.map(([{ id, use }, second]) => (second ? `uses/*/${use.name}` : id)).join() || undefined;
 }
 
 /** Says what a fix would gain: `stops 2 uses, fails 5 checks, blocks 40`. */

@@ -19,7 +19,7 @@ export interface OverviewCell {
 export function foldRows(placed: readonly PlacedCheck[], entries: readonly OverviewEntry[]): readonly PlacedCheck[] {
   const rowsById = new Map(placed.map(({ check, row }) => [check.id, row]));
   const { size: rowCount } = new Set(rowsById.values());
-  if (rowCount <= MAX_ROWS) return placed;
+  if (rowCount <= MAX_ROWS || placed[0]!.isAlone) return placed;
   const failing = [...entries.map(({ example }) => example), ...entries.flatMap(({ checks }) => checks)];
   const [first, ...rest] = new Set([...failing.flatMap(({ id }) => rowsById.get(id) ?? []), ...rowsById.values()]);
   const countFailures = (name: string): number =>

@@ -9,6 +9,8 @@ import type { Overview, OverviewEntry } from "./overview.ts";
 import { foldRows, formatOverviewTable } from "./overview-table.ts";
 
 const SHOWN_ENTRIES = 5;
+/** Below a broker's table, five long entries may not fit. */
+const MAX_LINES = 50;
 /** A library's error can be any text. The details have all of it. */
 const LONGEST_SENTENCES = 240;
 const INDENT = "    ";
@@ -20,32 +22,56 @@ export function formatOverview(
   flags: ConformanceFlags,
   columns: number | undefined,
 ): string {
-  const { opening, entries, caption, belowTable, caveats } = overview;
+  if (flags.verbose) return formatParts(report, overview, flags, columns, Infinity);
+  if (flags.only || flags.case || !overview.finishLine)
+    return formatParts(report, overview, flags, columns, SHOWN_ENTRIES);
+  for (let limit = SHOWN_ENTRIES; ; limit--) {
+    const text = formatParts(report, overview, flags, columns, limit);
+    if (limit === 1 || text.trimEnd().split("\n").length <= MAX_LINES) return text;
+  }
+}
+
+function formatParts(
+  report: SuiteReport,
+  overview: Overview,
+  flags: ConformanceFlags,
+  columns: number | undefined,
+  limit: number,
+): string {
+  const { opening, entries, caption, belowTable, caveats, finishLine } = overview;
+  const { differences = [], baselineCommand } = finishLine ?? {};
   const paragraph = (text: string): string => wrap(prose(text), columns);
   const hasDetails = Boolean(flags.verbose || flags.only || flags.case);
-  const limit = flags.verbose ? Infinity : SHOWN_ENTRIES;
-  const shown = entries.slice(0, limit);
+  const shown = [...entries, ...(hasDetails || entries.length === 0 ? differences : [])].slice(0, limit);
+  const label = (index: number): string => (index < entries.length ? `${index + 1}. ` : "- ");
+  const listed = shown.map((entry, index) => formatEntry(entry, label(index), columns));
+  if (entries.length > 0 && shown.length > entries.length)
+    listed.splice(entries.length, 0, "\nOther differences from Kafka:");
   const table = formatOverviewTable(flags.verbose ? overview.table : foldRows(overview.table, entries), entries);
   const notes = hasDetails ? overview.formatNotes() : [];
   const unchecked = hasDetails ? listUnchecked(report) : [];
   const hidesNotes = hasDetails
     ? Math.max(notes.length, unchecked.length) > limit
     : report.checks.some(({ result }) => result !== "pass");
-  const command = !hasDetails && entries[0]?.example.command;
+  const command = !hasDetails && shown[0]?.example.command;
+  const hidden = countHidden(entries, differences, shown.length);
   const ending = [
     ...caveats.map((caveat) => paragraph(oneLine(caveat))),
-    entries.length > shown.length
-      ? paragraph(`${counted(entries.length - shown.length, "more thing")} to fix. To see everything, add --verbose.`)
-      : hidesNotes && paragraph("To see everything, add --verbose."),
-    command && `For the details${entries.length > 1 ? " of the first" : ""}, run:\n${formatToCopy(command)}`,
+    (hidden || hidesNotes) && paragraph(`${hidden}To see everything, add --verbose.`),
+    command &&
+      `For the details${entries.length + differences.length > 1 ? " of the first" : ""}, run:\n${formatToCopy(command)}`,
+    baselineCommand &&
+      `To accept the differences, and only fail on new ones, write a baseline:\n${formatToCopy(baselineCommand)}`,
   ];
   const parts = [
     opening,
     formatResult(report, overview).map(paragraph).join("\n"),
     [table, table && caption && paragraph(caption), belowTable && paragraph(belowTable)].filter(Boolean).join("\n"),
-    shown.map((entry, index) => formatEntry(entry, index + 1, columns)).join("\n"),
+    listed.join("\n"),
     ...(hasDetails
-      ? shown.map((entry, index) => `${shown.length > 1 ? `${index + 1}. ` : ""}${entry.formatDetails()}`)
+      ? shown.map(
+          (entry, index) => `${shown.length > 1 && index < entries.length ? label(index) : ""}${entry.formatDetails()}`,
+        )
       : []),
     notes.slice(0, limit).join("\n"),
     unchecked.slice(0, limit).map(paragraph).join("\n"),
@@ -54,9 +80,22 @@ export function formatOverview(
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
+function countHidden(
+  entries: readonly OverviewEntry[],
+  differences: readonly OverviewEntry[],
+  shownCount: number,
+): string {
+  const differenceCount = differences.length - Math.max(0, shownCount - entries.length);
+  const counts = [
+    entries.length > shownCount && `${counted(entries.length - shownCount, "more thing")} to fix`,
+    differenceCount > 0 && `${counted(differenceCount, "other difference")} from Kafka`,
+  ].filter(Boolean);
+  return counts.length > 0 ? `${counts.join(", and ")}. ` : "";
+}
+
 function formatResult(
   { checks, scope, error }: SuiteReport,
-  { subject, entries, table, opening, hasGaps, lostCount = 0 }: Overview,
+  { subject, entries, table, opening, hasGaps, finishLine, lostCount = 0 }: Overview,
 ): string[] {
   const knownCount = checks.filter((check) => hasFailed(check) && check.isKnown).length;
   const { pass, note, fail, timeout, absent, skipped } = countResults(
@@ -78,26 +117,30 @@ function formatResult(
   let answer = `has no ${knownCount > 0 ? "new " : ""}failure${isPartial ? " in the checks that ran" : ""}`;
   if (skipped + absent === checks.length) answer = "wasn't checked";
   else if (problems.length > 0) answer = problems.some(hasFailed) ? "has failed" : "wasn't checked completely";
+  const hasDifferences = Boolean(finishLine?.differences.length);
+  if (hasDifferences) answer = finishLine!.answer;
   if (lostCount > 0) answer = `no longer passes ${counted(lostCount, "check")} of its baseline`;
-  if (entries.length > 0) answer = `has ${counted(entries.length, "thing")} to fix`;
-  const colour = problems.length + lostCount > 0 ? "red" : isPartial || entries.length > 0 ? "yellow" : "green";
+  if (entries.length > 0) answer = finishLine?.answer ?? `has ${counted(entries.length, "thing")} to fix`;
+  const colour =
+    problems.length + lostCount > 0 ? "red" : isPartial || hasDifferences || entries.length > 0 ? "yellow" : "green";
   const strictness = problems.some(({ result }) => result === "skipped")
     ? " With --strict, a skipped check fails the run."
     : "";
   return [
     style(colour, oneLine(`${subject} ${answer} (${scope}).`)),
+    ...(finishLine?.limits && lostCount === 0 ? [finishLine.limits] : []),
     `${counts.filter(Boolean).join(", ")}.${strictness}`,
   ];
 }
 
-function formatEntry(entry: OverviewEntry, number: number, columns: number | undefined): string {
+function formatEntry(entry: OverviewEntry, label: string, columns: number | undefined): string {
   const lines = [
-    `${style("bold", shorten(entry.title))} ${shorten(entry.explanation)}`,
+    `${style("bold", shorten(entry.title))} ${shorten(entry.explanation)}`.trimEnd(),
+    ...(entry.skip ? [`To do without it, add --skip '${entry.skip}'`] : []),
     style("gray", oneLine(nameChecks(entry))),
   ];
   return (
-    `${number}. `.padStart(INDENT.length) +
-    wrap(lines.map((line) => INDENT + prose(line)).join("\n"), columns).trimStart()
+    label.padStart(INDENT.length) + wrap(lines.map((line) => INDENT + prose(line)).join("\n"), columns).trimStart()
   );
 }
 
@@ -110,7 +153,7 @@ function nameChecks({ example, checks, blockedCount = 0 }: OverviewEntry): strin
 /** Makes a text fit into a few lines. */
 export function shorten(text: string): string {
   return oneLine(
-    text.length > LONGEST_SENTENCES ? `${text.slice(0, LONGEST_SENTENCES + 1).replace(/ \S{0,40}$|.$/, "")}…` : text,
+    text.length > LONGEST_SENTENCES ? `${text.slice(0, LONGEST_SENTENCES + 1).replace(/ \S{0,160}$|.$/, "")}…` : text,
   );
 }
 

@@ -10,6 +10,8 @@ export interface OverviewEntry {
   /** The checks that it fails, or makes unclear. */
   checks: readonly BasicResult[];
   blockedCount?: number;
+  /** The value of `--skip` that leaves out a missing feature. */
+  skip?: string | undefined;
   formatDetails(): string;
 }
 
@@ -20,6 +22,18 @@ export interface PlacedCheck {
   check: Reported<BasicResult>;
   /** Whether it has its cell to itself, in any run. Such a note means that the result is unclear. */
   isAlone?: boolean;
+}
+
+/** What is left once a broker's author has fixed all numbered entries. */
+export interface FinishLine {
+  /** They get no numbers. */
+  differences: OverviewEntry[];
+  /** Follows the subject. */
+  answer: string;
+  /** What a run with only differences doesn't prove. */
+  limits?: string;
+  /** The command that writes a baseline, if that is the next step. */
+  baselineCommand?: string;
 }
 
 /** What `kwire test` says of a broker, a client or a codec. */
@@ -38,6 +52,8 @@ export interface Overview {
   belowTable?: string | undefined;
   /** The worst comes first. */
   entries: OverviewEntry[];
+  /** Only a broker has one. Its `entries` are then those that you must fix. */
+  finishLine?: FinishLine;
   /** Sentences that limit what the result means. */
   caveats: string[];
   /** Returns the notes, which fail nothing. */

@@ -1,0 +1,46 @@
+import { type BrokerCause, type BrokerReport, USE_CHECKS } from "../../../../conformance/broker/index.ts";
+import { counted } from "../../../../core/text/index.ts";
+import type { ConformanceFlags } from "../flags.ts";
+import type { FinishLine } from "../overview/overview.ts";
+import { listUnplayed } from "./process-text.ts";
+
+/** Says how much a broker's author must still fix. */
+export function describeFinishLine(
+  report: BrokerReport,
+  causes: readonly BrokerCause[],
+  flags: ConformanceFlags,
+): Omit<FinishLine, "differences"> {
+  const fixCount = causes.filter((cause) => cause.class === "must-fix").length;
+  const otherCount = causes.length - fixCount;
+  const differences = `${counted(otherCount, fixCount > 0 ? "other difference" : "difference")} from Kafka`;
+  if (fixCount > 0 || otherCount === 0)
+    return {
+      answer: `has ${counted(fixCount, "thing")} that you must fix${otherCount > 0 ? `, and ${differences}` : ""}`,
+    };
+  const gap = findGap(report, flags);
+  if (gap)
+    return {
+      answer: `has ${differences}`,
+      limits: `kwire can't tell whether you must fix ${otherCount > 1 ? "them" : "it"}, because ${gap}.`,
+    };
+  const blockedCount = new Set(causes.flatMap(({ blocked }) => blocked.map(({ id }) => id))).size;
+  const blocking = blockedCount > 0 ? ` The differences also kept ${counted(blockedCount, "check")} from running.` : "";
+  const hasKnown = report.checks.some(({ isKnown, result }) => isKnown && result === "fail");
+  const scope = listUnplayed(report).length > 0 ? " in the checks that ran" : "";
+  return {
+    answer: `has nothing ${hasKnown ? "new " : ""}that you must fix${scope}, and ${differences}`,
+    limits: `That doesn't prove that an application works: kwire ran none, and a program can depend on any difference.${blocking}`,
+    ...(flags.baseline === undefined && { baselineCommand: report.baselineCommand }),
+  };
+}
+
+/** Only a whole run with a clear table can say that nothing must be fixed. */
+function findGap(report: BrokerReport, { only }: ConformanceFlags): string | undefined {
+  const uses = report.listUses();
+  if (report.error) return "the run ended early";
+  if (uses.length === 0) return "it imitated no library";
+  if (only) return "it only ran some checks";
+  if (uses.length < USE_CHECKS.length) return `suite ${report.options.suite} lacks the rows for applications`;
+  const open = uses.find(({ cell, check }) => cell !== "passes" && !check.isIntended && !check.isKnown);
+  return open && `${open.id} ${open.cell === "stops" ? "has failed" : `is ${open.cell}`}`;
+}

@@ -1,0 +1,3 @@
+/** What real client libraries did when a field of a response was null, empty or negative. @module */
+
+export { findLibraryOutcome, isSentByKafka, type LibraryOutcome, type Oddity } from "./library-outcomes.ts";
