@@ -45,11 +45,22 @@ export const CORRECTIONS: Correction[] = [
     covers: [/^explain \w+7fff7fff --json: .*\.certainty: "certain" → "likely"$/],
   },
   {
-    since: "0.8.0",
-    now: "`latestSuite` is 5",
+    since: "0.9.0",
+    now: "`latestSuite` is 6",
     example:
-      "conformance BROKER --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].latestSuite: 4 → 5",
-    covers: [/^conformance .*\.latestSuite: [234] → 5$/],
+      "conformance BROKER --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].latestSuite: 5 → 6",
+    covers: [
+      /^(?:conformance|test broker) .*\.latestSuite: [2-5] → 6$/,
+      // A suggested command names its suite, unless that is the latest.
+      /^test broker TAP --suite 5 .*\.command: "kwire test broker TAP (.*)" → "kwire test broker TAP --suite 5 \1"$/,
+    ],
+  },
+  {
+    since: "0.9.0",
+    now: "`effect` is empty if kwire doesn't know one",
+    example:
+      'conformance TAP --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].causes[0].effect: "Clients can\'t find topics and their leaders in this case." → ""',
+    covers: [/^(?:conformance|test broker) TAP .*\.effect: "Clients can't .* in this case\." → ""$/],
   },
   {
     since: "0.6.0",

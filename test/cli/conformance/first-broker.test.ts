@@ -25,14 +25,14 @@ test("a death before the first check has its exit code and its output", async ()
   expect([code, stdout]).toEqual([1, ""]);
 });
 
-test.each(["uses", "bytes/ApiVersions"])(
-  "next to %s, the missing Metadata blocks the checks, and the restarts",
-  async (ids) => {
-    const { stdout } = await testFirstBroker(`${ids},behaviour/valid-requests,durability`);
-    expect(stdout).toMatch(/has 1 thing to fix.* 1\. The broker doesn't advertise Metadata\..*blocks /is);
-    expect(stdout).toContain("kwire couldn't test what survives a restart.");
-  },
-);
+test.each([
+  ["uses", /has 1 thing that you must fix.* 1\. The broker doesn't advertise Metadata\..*blocks /s],
+  ["bytes/ApiVersions", /has 1 difference from Kafka.* - The broker doesn't advertise Metadata\..*Blocks /s],
+])("next to %s, the missing Metadata blocks the checks, and the restarts", async (ids, report) => {
+  const { stdout } = await testFirstBroker(`${ids},behaviour/valid-requests,durability`);
+  expect(stdout).toMatch(report);
+  expect(stdout).toContain("kwire couldn't test what survives a restart.");
+});
 
 describe("connections:", () => {
   /** @param admit resolves when the broker begins to serve a connection */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { formatOverview } from "../../../src/cli/commands/conformance/overview/overview-text.ts";
+import { formatOverview, shorten } from "../../../src/cli/commands/conformance/overview/overview-text.ts";
 
 const PASSED = { result: "pass" };
 const SKIPPED = { result: "skipped" };
@@ -31,4 +31,20 @@ test.each<[string, object[], object?]>([
 test("--strict is only named if a skipped check fails the run", () => {
   expect(format([PASSED, { ...SKIPPED, isProblem: true }])[1]).toContain("With --strict, a skipped check fails");
   expect(format([SKIPPED, { result: "fail", isProblem: true }])[1]).not.toContain("--strict");
+});
+
+test.each([
+  [0, 5],
+  [35, 5],
+  [36, 4],
+  [60, 1],
+])("with %i lines of caveats, a broker's report has room for %i entries", (caveatCount, entryCount) => {
+  const entries = Array(6).fill({ title: "Wrong.", explanation: "", example: { id: "a" }, checks: [] });
+  const finishLine = { answer: "has faults", differences: [] };
+  const lines = format([PASSED], { entries, finishLine, caveats: Array(caveatCount).fill("Note.") });
+  expect(lines.filter((line) => line.includes("Wrong."))).toHaveLength(entryCount);
+});
+
+test("a long text ends after a whole word", () => {
+  expect(shorten(`${"word ".repeat(30)}${"a".repeat(150)}`)).toMatch(/ word…$/);
 });

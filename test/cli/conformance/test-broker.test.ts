@@ -36,19 +36,19 @@ function startBroker(): MadeUpBroker {
 describe("the report", () => {
   const ALL = "--allow-changes --skip manners,behaviour";
 
-  test("has the result, the table, five things to fix and the command for the first", async () => {
+  test("has the result, the table, what you must fix and the command for the first", async () => {
     startBroker();
     await expect(formatRun(await testBroker(ALL))).toMatchFileSnapshot("golden/test-broker.txt");
   });
 
   test("has details with --only, and everything with --verbose", async () => {
     startBroker();
-    const countDetails = async (flags: string) => (await testBroker(flags)).stdout.match(/^\d\. FAIL /gm)?.length;
-    expect([
-      await countDetails(ALL),
-      await countDetails("--only bytes"),
-      await countDetails(`${ALL} --verbose`),
-    ]).toEqual([undefined, 5, 7]);
+    const listDetails = async (flags: string) => (await testBroker(flags)).stdout.match(/^(?:\d\. )?FAIL(?= \S+$)/gm);
+    expect([await listDetails(ALL), await listDetails("--only bytes"), await listDetails(`${ALL} --verbose`)]).toEqual([
+      null,
+      Array(5).fill("FAIL"),
+      ["1. FAIL", ...Array(6).fill("FAIL")],
+    ]);
   });
 
   test("is complete in JSON, and its commands repeat the suite unless that is the latest", async () => {
@@ -83,7 +83,7 @@ describe("the report", () => {
       return "closed";
     };
     const { stdout } = await testBroker("--allow-changes --jobs 4 --only behaviour/join-v*");
-    expect(stdout).toMatch(/leave out --jobs\n\n\S+ has 1 thing to fix.* was among the last requests/s);
+    expect(stdout).toMatch(/leave out --jobs\n\n\S+ has 1 thing that you must fix.* was among the last requests/s);
   });
 });
 
@@ -116,7 +116,7 @@ describe("consent", () => {
     const { stdout } = await testBroker(ONLY);
     expect(stdout).toMatch(/^kwire left out 1 check /);
     expect(stdout).toContain(
-      `${command} --allow-changes\n\n${ADDRESS} has no failure in the checks that ran (suite 5).`,
+      `${command} --allow-changes\n\n${ADDRESS} has no failure in the checks that ran (suite 6).`,
     );
     expect((await testBroker(`${ONLY} --json`)).stderr).toContain(`${command} --json --allow-changes\n`);
   });
@@ -129,7 +129,7 @@ test("with a baseline, the default is that file's suite", async () => {
   const baseline = `--baseline ${file("kwire-baseline 1 broker --suite 2\r\n")}`;
   expect([await findSuite(baseline), await findSuite(`${baseline} --suite 3`)]).toEqual([2, 3]);
   await findSuite(`--baseline ${folder}/new.txt --update-baseline`);
-  expect(readFileSync(`${folder}/new.txt`, "utf8")).toMatch(/^kwire-baseline 1 broker --suite 5\n/);
+  expect(readFileSync(`${folder}/new.txt`, "utf8")).toMatch(/^kwire-baseline 1 broker --suite 6\n/);
   const newer = await testBroker(`--baseline ${file("kwire-baseline 1 broker --suite 99\n")}`);
   expect(newer).toMatchObject({
     code: 2,
@@ -177,7 +177,9 @@ test("a lost check comes before the report, in the report's words", async () => 
   const { code, stdout } = await testBroker(`--only bytes --baseline ${baseline}`);
   expect([code, stdout]).toEqual([
     3,
-    expect.stringMatching(/\nLOST bytes\/ListGroups\/v1\n {2}failed: .* has 1 thing to fix/s),
+    expect.stringMatching(
+      /\nLOST bytes\/ListGroups\/v1\n {2}failed: .* no longer passes 1 check of its baseline.*\n {2}- ListGroups closes/s,
+    ),
   ]);
 });
 
@@ -193,7 +195,7 @@ test.each([
 test.each(
   [
     [
-      `--only bytes/ApiVersions --baseline ${file("kwire-baseline 1 broker --suite 5\nbytes/ApiVersions/v4\n")}`,
+      `--only bytes/ApiVersions --baseline ${file("kwire-baseline 1 broker --suite 6\nbytes/ApiVersions/v4\n")}`,
       3,
       "no longer passes 1 check of its baseline",
     ],
@@ -204,7 +206,7 @@ test.each(
   startBroker();
   expect(await testBroker(flags)).toMatchObject({
     code,
-    stdout: expect.stringContaining(`${ADDRESS} ${answer} (suite 5).`),
+    stdout: expect.stringContaining(`${ADDRESS} ${answer} (suite 6).`),
   });
 });
 
@@ -222,14 +224,16 @@ test("Ctrl-C prints the report so far, and says so once", async () => {
   startBroker().replies.ListGroups = () => void process.listeners("SIGINT").at(-1)!("SIGINT");
   const { code, stdout, stderr } = await testBroker("--only bytes");
   expect([code, stderr.includes("interrupted")]).toEqual([1, false]);
-  expect(stdout).toMatch(/^The run ended early: interrupted\n\n\S+ has 1 thing to fix/);
+  expect(stdout).toMatch(
+    /^The run ended early: interrupted\n\n\S+ has 1 difference from Kafka.*\n.* because the run ended early\./,
+  );
 });
 
 test("an entry names the encoder's mistake", async () => {
   new MadeUpBroker("ListGroups:1-1").replies.ListGroups = () => new Uint8Array(6);
   const { stdout } = await testBroker("--skip uses,manners,behaviour");
-  expect(stdout.slice(stdout.indexOf(" 1. "), stdout.indexOf("Fails")).trim()).toMatchInlineSnapshot(`
-    "1. ListGroups returns bytes that don't decode. The request is v1, but the
+  expect(stdout.slice(stdout.indexOf("  - "), stdout.indexOf("Fails")).trim()).toMatchInlineSnapshot(`
+    "- ListGroups returns bytes that don't decode. The request is v1, but the
         response is v0. The message lacks ThrottleTimeMs, an int32 before ErrorCode
         (new in v1). The fix makes up a value: 0. Or, about as likely: The message
         lacks Groups, an array after ErrorCode."

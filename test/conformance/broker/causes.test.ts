@@ -5,6 +5,7 @@ import { listSenders } from "../../../src/conformance/broker/census/senders.ts";
 import { sendFrames } from "../../../src/conformance/broker/checks/connections.ts";
 import type { Body, CheckStep } from "../../../src/conformance/broker/model/check.ts";
 import { requestFrame } from "../../../src/conformance/broker/model/request-frame.ts";
+import { describeEffect } from "../../../src/conformance/broker/results/effects.ts";
 import { FACT_TEXTS } from "../../../src/conformance/broker/results/fact-texts.ts";
 import {
   type CheckFailure,
@@ -14,6 +15,7 @@ import {
   RESPONDED,
   SERVED,
 } from "../../../src/conformance/broker/results/judge.ts";
+import { findObstacleSymptom } from "../../../src/conformance/broker/results/symptom.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { groupsByKey } from "../../../src/core/collections/index.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
@@ -82,7 +84,7 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^open-access: .* Anyone/, "Metadata", [SERVED, "false", "true"]],
   [/^unreadable: .*bytes that don't decode/, "Produce", WRONG_OFFSET, { ...INVALID, fault: "layout" }],
   [/^unreadable: Fetch returns null for `records`/, "Fetch", ["records", "empty records", "null"], NOT_NULL],
-  [/^refused: Produce returns CORRUPT_MESSAGE.*can't write/, "Produce", REFUSED],
+  [/^refused: Produce returns CORRUPT_MESSAGE, in \S+ $/, "Produce", REFUSED],
   [/^refused: Produce gets no response/, "Produce", [OUTCOME, RESPONDED, "silence"]],
   [/^wrong-data: .*`offset`.*may start at the wrong offset/, "ListOffsets", WRONG_OFFSET],
   [/^wrong-data: .* late\./, "Fetch", ["(has waited)", "false", "true"]],
@@ -92,7 +94,7 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^wrong-error: Heartbeat returns GROUP_ID_NOT_FOUND instead/, "Heartbeat", OTHER_ERROR, { isOverdue: true, step: { rule: "expire-session" } }],
   [/^refused: JoinGroup .* Clients have to join the group again\.$/, "JoinGroup", ["errorCode", "NONE (0)", "MEMBER_ID_REQUIRED (79)"]],
   [/^refused: SyncGroup .* Clients have to join the group again\.$/, "SyncGroup", ["errorCode", "NONE (0)", "ILLEGAL_GENERATION (22)"]],
-  [/^wrong-error: Produce succeeds.*Clients go on/, "Produce", ACCEPTED],
+  [/^wrong-error: Produce succeeds, where Kafka returns MESSAGE_TOO_LARGE, in \S+ $/, "Produce", ACCEPTED],
   [/^wrong-error: .*give up where they should retry/, "Heartbeat", OTHER_ERROR],
   [/^wrong-error: .*gives each INVALID_REQUEST.*retry what can't succeed/, "OffsetDelete", REFUSED, INNER_ERROR],
   [/^wrong-error: .*Without the closed connection/, "Produce", [OUTCOME, "a closed connection", "silence"]],
@@ -104,7 +106,7 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^wrong-data: /, "Fetch", WRONG_OFFSET, { ...INVALID, relation: { suite: 1, text: "" } }],
   [/^crash: .* takes the broker away from all clients\.$/, "Fetch", [OUTCOME, RESPONDED, CRASHED]],
   [/^open-access: Fetch is served without a valid login,/, "Fetch", [SERVED, "false", "true"]],
-  [/^unreadable: Fetch returns records that don't decode.* may reject the response when they read records/, "Fetch", WRONG_OFFSET, { fault: "content" }],
+  [/^unreadable: Fetch returns records that don't decode, in \S+ $/, "Fetch", WRONG_OFFSET, { fault: "content" }],
   [/^unreadable: One of several requests on a connection gets the wrong correlation ID,/, "Fetch", WRONG_OFFSET, { fault: "order", sent: "two requests", step: { connection: sendFrames() } }],
   [/^refused: Fetch closes the connection,/, "Fetch", [OUTCOME, RESPONDED, CLOSED], { kafka: undefined }],
   [/^refused: Fetch closes the connection,/, "Fetch", [OUTCOME, RESPONDED, CLOSED], AWAITED],
@@ -113,7 +115,7 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^refused: Fetch returns B,/, "Fetch", ["a.errorCode", "NONE (0)", "B (2)"], { kafka: { release: "4.4", rows: { "a.errorCode": "NONE (0)", "b.errorCode": "A (1)" } } }],
   [/^wrong-error: Fetch returns CORRUPT_MESSAGE for all entries at once, where Kafka gives each A,/, "Fetch", REFUSED, withInnerErrors("A (1)", "A (1)")],
   [/^wrong-error: Fetch leaves the connection open, where Kafka closes it,/, "Fetch", [OUTCOME, CLOSED, RESPONDED]],
-  [/^wrong-error: Fetch returns unknown error \(999\) instead of INVALID_REQUEST,.* may react in the wrong way/, "Fetch", ["errorCode", "INVALID_REQUEST (42)", "unknown error (999)"]],
+  [/^wrong-error: Fetch returns unknown error \(999\) instead of INVALID_REQUEST, in \S+ $/, "Fetch", ["errorCode", "INVALID_REQUEST (42)", "unknown error (999)"]],
   [/^wrong-error: Fetch returns B instead of C,/, "Fetch", ["errorCode", "C (3)", "B (2)"], { kafka: { release: "4.4", rows: { errorCode: "C (3)", "a.errorCode": "A (1)" } } }],
   [/^wrong-data: Fetch returns the wrong `ids`,/, "Fetch", ["ids[10]", "1", "2"]],
   [/^wrong-error: Heartbeat succeeds/, "Heartbeat", ACCEPTED, { step: { rule: "expire-session" } }],
@@ -123,7 +125,7 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^wrong-data: Fetch returns the wrong number of `records`,/, "Fetch", ["a.records.length", "3", "4"], AWAITED],
   [/^wrong-data: Fetch returns the wrong number of `topics`,/, "Fetch", ["a[10].topics.length", "3", "2"], AWAITED],
   [/^wrong-data: Fetch returns the wrong `errorCode`,/, "Fetch", REFUSED, { kafka: undefined }],
-  [/^wrong-data: Fetch returns the wrong `sessionId`,.* wrong information when they read records\.$/, "Fetch", ["(session)", "false", "true"]],
+  [/^wrong-data: Fetch returns the wrong `sessionId`, in \S+ $/, "Fetch", ["(session)", "false", "true"]],
   [/^wrong-data: .*still open after its timeout.* A dead producer blocks/, "Fetch", WRONG_OFFSET, { isOverdue: true, step: { rule: "abort-after-timeout" } }],
   [/^wrong-data: .*stays after the rebalance timeout.* A dead member may keep/, "Heartbeat", ACCEPTED, { isOverdue: true, step: { rule: "expire-rebalance" } }],
   [/^wrong-data: .*a reassignment hasn't finished.* Operators can't move/, "Metadata", ACCEPTED, { isOverdue: true, step: { rule: "move-leader" } }],
@@ -134,28 +136,30 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
 
 test("each API has its own activity", () => {
   const apis = groupsByKey(defaultCatalog().liveApis, ({ name }) =>
-    findCauses(fail("a", name as ApiName, REFUSED))[0]!.effect.replace(`use ${name}`, "use it"),
+    describeEffect(name, findObstacleSymptom(name, { kind: "missing-api" }))
+      .replace(` See \`kwire show ${name}\`.`, "")
+      .replace(`use ${name}`, "use it"),
   );
   const lines = [...apis].map(([effect, group]) => `${effect} ${group.map(({ name }) => name).join(" ")}`);
   expect(lines.filter((line) => !line.includes("use it")).join("\n")).toMatchInlineSnapshot(`
-    "Clients can't write records in this case. Produce
-    Clients can't read records in this case. Fetch
-    Clients can't look up offsets in this case. ListOffsets
-    Clients can't find topics and their leaders in this case. Metadata
-    Clients can't commit offsets in this case. OffsetCommit
-    Clients can't read committed offsets in this case. OffsetFetch
-    Clients can't find their coordinator in this case. FindCoordinator
-    Clients can't take part in a group in this case. JoinGroup Heartbeat LeaveGroup SyncGroup ConsumerGroupHeartbeat ShareGroupHeartbeat StreamsGroupHeartbeat
-    Clients can't manage groups in this case. DescribeGroups ListGroups DeleteGroups OffsetDelete ConsumerGroupDescribe ShareGroupDescribe InitializeShareGroupState ReadShareGroupState WriteShareGroupState DeleteShareGroupState ReadShareGroupStateSummary StreamsGroupDescribe DescribeShareGroupOffsets AlterShareGroupOffsets DeleteShareGroupOffsets StreamsGroupTopologyDescriptionUpdate
-    Clients can't authenticate in this case. SaslHandshake SaslAuthenticate
-    Clients can't connect in this case. ApiVersions
-    Clients can't manage topics in this case. CreateTopics DeleteTopics DeleteRecords CreatePartitions ElectLeaders AlterPartitionReassignments ListPartitionReassignments AlterPartition DescribeTopicPartitions
-    Clients can't get a producer ID in this case. InitProducerId
-    Clients can't detect a truncated log in this case. OffsetForLeaderEpoch
-    Clients can't run a transaction in this case. AddPartitionsToTxn AddOffsetsToTxn EndTxn WriteTxnMarkers TxnOffsetCommit
-    Clients can't manage ACLs in this case. DescribeAcls CreateAcls DeleteAcls
-    Clients can't manage settings in this case. DescribeConfigs AlterConfigs IncrementalAlterConfigs ListConfigResources
-    Clients can't inspect producers in this case. DescribeProducers DescribeTransactions ListTransactions"
+    "Clients need it to write records. Produce
+    Clients need it to read records. Fetch
+    Clients need it to look up offsets. ListOffsets
+    Clients need it to find topics and their leaders. Metadata
+    Clients need it to commit offsets. OffsetCommit
+    Clients need it to read committed offsets. OffsetFetch
+    Clients need it to find their coordinator. FindCoordinator
+    Clients need it to take part in a group. JoinGroup Heartbeat LeaveGroup SyncGroup ConsumerGroupHeartbeat ShareGroupHeartbeat StreamsGroupHeartbeat
+    Clients need it to manage groups. DescribeGroups ListGroups DeleteGroups OffsetDelete ConsumerGroupDescribe ShareGroupDescribe InitializeShareGroupState ReadShareGroupState WriteShareGroupState DeleteShareGroupState ReadShareGroupStateSummary StreamsGroupDescribe DescribeShareGroupOffsets AlterShareGroupOffsets DeleteShareGroupOffsets StreamsGroupTopologyDescriptionUpdate
+    Clients need it to authenticate. SaslHandshake SaslAuthenticate
+    Clients need it to connect. ApiVersions
+    Clients need it to manage topics. CreateTopics DeleteTopics DeleteRecords CreatePartitions ElectLeaders AlterPartitionReassignments ListPartitionReassignments AlterPartition DescribeTopicPartitions
+    Clients need it to get a producer ID. InitProducerId
+    Clients need it to detect a truncated log. OffsetForLeaderEpoch
+    Clients need it to run a transaction. AddPartitionsToTxn AddOffsetsToTxn EndTxn WriteTxnMarkers TxnOffsetCommit
+    Clients need it to manage ACLs. DescribeAcls CreateAcls DeleteAcls
+    Clients need it to manage settings. DescribeConfigs AlterConfigs IncrementalAlterConfigs ListConfigResources
+    Clients need it to inspect producers. DescribeProducers DescribeTransactions ListTransactions"
   `);
 });
 
@@ -172,12 +176,16 @@ test.each<[ApiName, fields: string, effect: string]>([
     "partitions responses",
     "Java ignores a full Fetch response unless it has exactly the requested partitions.",
   ],
-  ["OffsetFetch", "committedOffset", "Consumers may start at the wrong offset."],
+  [
+    "OffsetFetch",
+    "committedOffset",
+    "Consumers may start at the wrong offset. The fault can also be in the request that stored it.",
+  ],
   ["SyncGroup", "assignment", "Members may read the wrong partitions."],
   ["ConsumerGroupHeartbeat", "topicPartitions partitions", "Members may read the wrong partitions."],
-  ["OffsetFetch", "partitions offset timestamp", "Clients get wrong information when they read committed offsets."],
-  ["ShareFetch", "records key responses firstOffset", "Clients get wrong information when they use ShareFetch."],
-])("in %s, a wrong %s has a known effect", (api, fields, effect) => {
+  ["OffsetFetch", "partitions offset timestamp", ""],
+  ["ShareFetch", "records key responses firstOffset", ""],
+])("in %s, a wrong %s has the effect %j", (api, fields, effect) => {
   const effects = fields.split(" ").map((field) => findCauses(fail("a", api, [`a[0].${field}`, "1", "2"]))[0]!.effect);
   expect(new Set(effects)).toEqual(new Set([effect]));
 });

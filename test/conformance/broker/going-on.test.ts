@@ -75,7 +75,7 @@ describe("each field", () => {
       partition.records[17] ^= 1;
     });
     const { titles } = await testRoughBroker("records", [NO_HEADERS, wrongCrc]);
-    expect(titles).toEqual([LOST_HEADERS, "Fetch returns records that don't decode."]);
+    expect(titles).toEqual(["Fetch returns records that don't decode.", LOST_HEADERS]);
   });
 });
 

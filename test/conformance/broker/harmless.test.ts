@@ -102,8 +102,8 @@ test("a failure has the earlier steps that changed something", async () => {
   startCoordinator().replies.Heartbeat = () => ({ errorCode: NONE });
   const [{ failure } = {}] = await runChecks(3, REMOVED);
   expect(failure!.earlierSteps).toEqual([
-    { name: "join", api: "JoinGroup", sent: "JoinGroup v3" },
-    { name: "sync", api: "SyncGroup", sent: "SyncGroup v5" },
+    { name: "join", api: "JoinGroup", version: 3, sent: "JoinGroup v3" },
+    { name: "sync", api: "SyncGroup", version: 5, sent: "SyncGroup v5" },
   ]);
 });
 

@@ -41,7 +41,7 @@ describe("the text", () => {
     expect(await check("bytes/ListGroups")).toMatchInlineSnapshot(`
       {
         "code": 0,
-        "stderr": "This was suite 1. For more checks, add --suite 5.
+        "stderr": "This was suite 1. For more checks, add --suite 6.
       ",
         "stdout": "127.0.0.1:1: 2 checks passed, none failed
 
@@ -61,8 +61,8 @@ describe("the text", () => {
       check
 
        1. unreadable: ListGroups returns bytes that don't decode, in
-          bytes/ListGroups/v1. That happens in v1 and v2, but not in v0. Clients may
-          reject the response when they manage groups. (fails 2 checks)
+          bytes/ListGroups/v1. That happens in v1 and v2, but not in v0. (fails 2
+          checks)
 
       FAIL bytes/ListGroups/v1
         Sent ListGroups v1. Kafka responds to each version that it advertises, with
@@ -101,11 +101,9 @@ describe("the text", () => {
       "127.0.0.1:1: 2 checks failed, 0 passed
 
        1. refused: ListOffsets closes the connection, in
-          behaviour/lookups/time-in-empty-log. Clients can't look
-          up offsets in this case. (fails 1 check)
+          behaviour/lookups/time-in-empty-log. (fails 1 check)
        2. wrong-data: Produce returns the wrong logStartOffset, in
-          behaviour/lookups/produce. Clients get wrong information
-          when they write records. (fails 1 check)
+          behaviour/lookups/produce. (fails 1 check)
 
       FAIL behaviour/lookups/time-in-empty-log (cause 1)
         Sent ListOffsets v1. In an empty partition, any time
@@ -156,7 +154,7 @@ describe("the text", () => {
     });
     const only = "behaviour/compression-none/produce,behaviour/compression-gzip/produce";
     const { stdout } = await check(only, ["--allow-changes"], { columns: 100 });
-    expect(stdout).toMatch(/in\s+this\s+case\.\s+Senders\s+include\s+sarama\.\s+\(fails 1 check\)/);
+    expect(stdout).toMatch(/is\s+gzip\.\s+Senders\s+include\s+sarama\.\s+\(fails 1 check\)/);
     expect(stdout.replaceAll(/\s+/g, " ")).toContain(
       "Only the failed requests have this: Produce records.compression is gzip.",
     );
@@ -240,13 +238,15 @@ test("--json has the evidence of a failure", async () => {
       "broker": "127.0.0.1:1",
       "causes": [
         {
+          "applications": [],
           "blocked": [],
           "checks": [
             "bytes/ListGroups/v1",
           ],
+          "class": "difference",
           "clients": [],
           "command": "kwire conformance 127.0.0.1:1 --only bytes/ListGroups/v1",
-          "effect": "Clients may reject the response when they manage groups.",
+          "effect": "",
           "harm": "unreadable",
           "losesData": false,
           "otherFields": [],
@@ -328,7 +328,7 @@ test("--json has the evidence of a failure", async () => {
         "skipped": 0,
       },
       "error": null,
-      "latestSuite": 5,
+      "latestSuite": 6,
       "leftovers": [],
       "prefix": "PREFIX",
       "suite": 1,

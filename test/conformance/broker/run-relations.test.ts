@@ -393,3 +393,23 @@ test.each(BUGS)("%s is a contradiction", async (_bug, history, right, wrong, exp
   expect(await findContradiction(history(right))).toBeUndefined();
   expect(await findContradiction(history(wrong))).toMatch(expected);
 });
+
+test.each<[Body, string | undefined]>([
+  [{ name: "other" }, "leaves out settings of the new topic"],
+  [{ value: null }, "returns the wrong `value`"],
+  [{ value: "" }, "returns the wrong `value`"],
+  [{ readOnly: true }, "returns the wrong `readOnly`"],
+  [{ isSensitive: true }, "returns the wrong `isSensitive`"],
+  [{ configSource: -1 }, "returns the wrong `configSource`"],
+  [{ configSource: 0 }, "returns the wrong `configSource`"],
+  [{ configSource: 5 }, undefined],
+  [{ value: "2" }, undefined],
+])("if only one response has retention.ms with %j, the blame for CreateTopics is: %s", async (parts, text) => {
+  const usual = { name: "retention.ms", value: "1", configSource: 1 };
+  const compare = (created: Body, described: Body) =>
+    findDifference([create({ configs: [created] }), describeAs(described)[1]]);
+  expect(await compare({ ...usual, ...parts }, usual)).toMatchObject({
+    culprit: text && { api: "CreateTopics", text },
+  });
+  expect((await compare(usual, { ...usual, ...parts }))?.culprit).toBeUndefined();
+});

@@ -274,7 +274,8 @@ describe("two members on an auto-created topic", () => {
       edit("JoinGroup", (usual, _, count) =>
         count > 1 ? { ...usual, memberId: "b", members: [], generationId: generationOfSecond } : undefined,
       )(broker);
-      broker.replies.SyncGroup = ({ body }) => ({ assignment: body.assignments[0]?.assignment });
+      // Java stops at an assignment of no bytes, so the follower gets one without topics.
+      broker.replies.SyncGroup = ({ body }) => ({ assignment: body.assignments[0]?.assignment ?? new Uint8Array(10) });
     };
 
   test("blame CreateTopics for its single partition", async () => {

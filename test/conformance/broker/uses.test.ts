@@ -68,8 +68,7 @@ test("the table has a column for each client, and a reason for each cell that do
     idempotent write  passes  passes      stops (1)    passes
 
      1. refused: InitProducerId v1 returns UNKNOWN_SERVER_ERROR, in
-        uses/kafkajs/idempotent-write. Clients can't get a producer ID in this case.
-        (stops 1 use)
+        uses/kafkajs/idempotent-write. (stops 1 use)
      2. unclear: Produce v7: responses.partitionResponses.baseOffset is negative,
         unlike Kafka's, in uses/kafkajs/write. kwire doesn't know whether the real
         library accepts that, so try it. (may stop 1 use)

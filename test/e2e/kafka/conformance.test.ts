@@ -10,6 +10,7 @@ import { connect } from "../../../src/public/live.ts";
 import { kwire } from "../../cli/run.ts";
 import { startEditingProxy } from "../../conformance/broker/editing-proxy.ts";
 import { startWatchingProxy } from "../clients/uses/watching-proxy.ts";
+import { APPLICATION_FAULTS } from "./application-faults.ts";
 import { Cluster } from "./cluster.ts";
 import { BUGS_OF_ONE_BROKER, BUGS_OF_TWO_BROKERS, type PlantedBug, startProxies } from "./planted-bugs.ts";
 
@@ -140,20 +141,54 @@ test("if old versions of InitProducerId fail, only the uses of kafkajs that need
   });
   const flags = ["--allow-changes", "--timeout", "30", "--only", "uses"];
   const { code, stdout } = await kwire(["test", "broker", proxy.to, ...flags]);
-  expect(stdout).toContain(`has 1 thing to fix (suite 5).
-22 checks passed, 2 failed.
+  expect(stdout).toContain(`has 1 thing that you must fix (suite 6).
+35 checks passed, 3 failed.
 
-                     Java    librdkafka  kafkajs     franz-go
-write                passed  passed      passed      passed
-read in a group      passed  passed      passed      passed
-two members          passed  passed      passed      passed
-idempotent write     passed  passed      failed (1)  passed
-transaction          passed  passed      failed (1)  passed
-create and describe  passed  passed      passed      passed
+                       Java    librdkafka  kafkajs     franz-go
+write                  passed  passed      passed      passed
+read in a group        passed  passed      passed      passed
+two members            passed  passed      passed      passed
+idempotent write       passed  passed      failed (1)  passed
+transaction            passed  passed      failed (1)  passed
+create and describe    passed  passed      passed      passed
+topics with settings   passed  passed      passed      passed
+groups and offsets     passed  passed      passed      passed
+read, process, write   passed  passed      failed (1)  passed
+commit in a rebalance  passed  passed
 kwire imitated these libraries. Numbers point to the list below.
 
  1. InitProducerId v1 returns UNKNOWN_SERVER_ERROR.`);
   expect(code).toBe(3);
+});
+
+async function playUses(address: string, only: string) {
+  const flags = ["--allow-changes", "--suite", "6", "--json", "--only", only];
+  const { code, stdout } = await kwire(["test", "broker", address, ...flags]);
+  const { uses, causes } = JSON.parse(stdout);
+  return {
+    code,
+    causes,
+    cellCount: uses.length,
+    others: uses.filter(({ cell }: { cell: string }) => cell !== "passes"),
+  };
+}
+
+test("behind a proxy that changes nothing, every cell of suite 6 passes", async () => {
+  using proxy = await startWatchingProxy(cluster.address());
+  expect(await playUses(proxy.to, "uses")).toEqual({ code: 0, causes: [], cellCount: 38, others: [] });
+});
+
+test.each(APPLICATION_FAULTS)("$name fails $row for $libraries", async ({ api, edit, row, libraries, blame }) => {
+  using proxy = await startWatchingProxy(
+    cluster.address(),
+    (response) => response.api.name === api && edit(response.body),
+  );
+  const reason = expect.stringMatching(blame);
+  expect(await playUses(proxy.to, `uses/*/${row}`)).toMatchObject({
+    code: 3,
+    others: libraries.split(" ").map((library) => ({ id: `uses/${library}/${row}`, cell: "stops", reason })),
+    causes: [{ class: "must-fix", title: reason }],
+  });
 });
 
 async function runBehindProxies(nodes: readonly number[], check: string, bug?: PlantedBug): Promise<string[]> {

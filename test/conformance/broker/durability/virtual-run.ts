@@ -68,21 +68,28 @@ export class VirtualProcess implements ManagedBroker {
   }
 }
 
+/** Starts a broker, and runs code in virtual time. Every connection of a check goes to that broker. */
+export async function withVirtualBroker<Result>(broker: VirtualProcess, run: () => Promise<Result>): Promise<Result> {
+  using _open = vi.spyOn(Links.prototype, "open").mockImplementation(async ({ text }) => broker.openChannel(text));
+  using _death = vi.spyOn(Links.prototype, "deathOf").mockImplementation(async ({ text }) => broker.findDeath(text));
+  using _clock = vi.spyOn(performance, "now").mockImplementation(() => Date.now());
+  return await inVirtualTime(async () => {
+    await broker.start();
+    return run();
+  }, 3_000_000);
+}
+
 /** Runs the checks of suite 5 that match some patterns, which may leave out `durability/`. */
 export async function runVirtually(
   patterns: string,
   broker: VirtualProcess = new VirtualProcess(),
   { timeoutMs = 10_000, ...options }: Partial<RunOptions> & { timeoutMs?: number } = {},
 ) {
-  using _open = vi.spyOn(Links.prototype, "open").mockImplementation(async ({ text }) => broker.openChannel(text));
-  using _death = vi.spyOn(Links.prototype, "deathOf").mockImplementation(async ({ text }) => broker.findDeath(text));
-  using _clock = vi.spyOn(performance, "now").mockImplementation(() => Date.now());
   const isWanted = compilePatterns(patterns.split(" ").flatMap((pattern) => [pattern, `durability/${pattern}`]));
   const target = targetOf({ to: "127.0.0.1:1", write: true, timeoutMs });
-  const report = await inVirtualTime(async () => {
-    await broker.start();
-    return runConformance(target, { expectations, suite: 5, isWanted, broker, ...options });
-  }, 3_000_000);
+  const report = await withVirtualBroker(broker, () =>
+    runConformance(target, { expectations, suite: 5, isWanted, broker, ...options }),
+  );
   const causes = listCauses(report.checks, report.checks);
   const listIds = (isListed: (result: string) => boolean) =>
     report.checks.filter(({ result }) => isListed(result)).map(({ id }) => id.replace("durability/", ""));
