@@ -120,8 +120,8 @@ test("differences alone fail the run, until the suggested command has written a 
   const { code, stdout } = await run(FEW, ...DIFFERENCES);
   expect(code).toBe(3);
   expect(stdout).toMatchInlineSnapshot(`
-    "127.0.0.1:1 has nothing that you must fix, and 2 differences from Kafka (suite
-    6).
+    "127.0.0.1:1 has nothing that you must fix, and 2 differences from Kafka
+    (suite 6).
     That doesn't prove that an application works: kwire ran none, and a program can
     depend on any difference.
     55 checks passed, 2 failed, 1467 skipped, 124 not applicable.
