@@ -40,3 +40,11 @@ function listChanges(path: string, oddity: Oddity): string[] {
   const inList = path.replace(/^OffsetFetch/, "$&.groups").replace(/^FindCoordinator/, "$&.coordinators");
   return [`${path} ${oddity}`, `${inList} ${oddity}`];
 }
+
+/** Returns the libraries that such a value has stopped in any use, unless Kafka sends it too. */
+export function listStoppedLibraries(path: string, oddity: Oddity): { name: string; release: string }[] {
+  const outcomes = isSentByKafka(path, oddity) ? undefined : RECORDING.outcomes[`${path} ${oddity}`];
+  return Object.entries(RECORDING.libraries).flatMap(([id, library]) =>
+    outcomes?.[id]?.stops || outcomes?.[id]?.stopsAtOne ? library : [],
+  );
+}

@@ -35,7 +35,9 @@ export function awaitCommittedOffset(client: ImitatedClient, expected: bigint, o
   const request = { groupId: name, topics, groups: [{ groupId: name, topics }], requireStable: role !== "admin" };
   return client.persist(async () => {
     const result = await client.call(await client.findCoordinator("group"), "OffsetFetch", request);
-    const offset = readCommittedOffset(client, result, 0);
+    // A library that copes without the partition takes it to have no commit.
+    const lacks: CallResult["lacks"] = (field, what) => result.stops(field, `lacks ${what}`, "later");
+    const offset = readCommittedOffset(client, { ...result, lacks }, 0);
     if (offset !== expected)
       throw result.stops(
         "committedOffset",

@@ -39,10 +39,17 @@ export class ImitatedMember {
   /** Is called when a heartbeat announces a rebalance, before the member joins again. */
   onRevoke: (() => Promise<void>) | undefined;
   readonly #partitionCount: number;
+  readonly #members: readonly ImitatedMember[];
   #nextPauseMs: number;
 
   /** @param firstPauseMs the time between its first two heartbeats */
-  constructor(client: ImitatedClient, partitionCount: number, firstPauseMs: number) {
+  constructor(
+    client: ImitatedClient,
+    partitionCount: number,
+    firstPauseMs: number,
+    members: readonly ImitatedMember[],
+  ) {
+    this.#members = members;
     this.#nextPauseMs = firstPauseMs;
     this.client = client;
     this.#partitionCount = partitionCount;
@@ -167,7 +174,7 @@ export class ImitatedMember {
       [joined, synced].some(({ body }) => (body.protocolType ?? "consumer") !== "consumer") ||
       (synced.body.protocolName ?? protocolName) !== protocolName;
     if (isOtherProtocol) this.client.goOn(synced.oddlyLacks("protocolType", "the group's protocol type and name"));
-    return { generationId, partitions: this.#readAssignment(synced), isLeader, joined, synced };
+    return { generationId, partitions: this.#readAssignment(synced, leader), isLeader, joined, synced };
   }
 
   #listPartitions(place: number, memberCount: number): number[] {
@@ -182,8 +189,11 @@ export class ImitatedMember {
   }
 
   /** A broker may assign the partitions itself. Most libraries that get no bytes wait for the next rebalance. */
-  #readAssignment({ body, lacks }: CallResult): number[] {
-    const waits = body.assignment.length === 0 && !this.client.profile.stopsAt.includes("emptyAssignment");
+  #readAssignment({ body, lacks }: CallResult, leader: string): number[] {
+    // Without a leader, JoinGroup is to blame for an empty assignment.
+    const hasLeader = this.#members.some(({ client }) => client.memberId === leader);
+    const waits =
+      body.assignment.length === 0 && !(hasLeader && this.client.profile.stopsAt.includes("emptyAssignment"));
     const partitions = waits ? [] : readAssignedPartitions(body.assignment, this.client.name);
     if (!partitions || partitions.some((index) => index < 0 || index >= this.#partitionCount))
       throw lacks("assignment", "the assignment that the leader sent");

@@ -48,7 +48,12 @@ export class ImitatedGroup {
     const isSecond = this.members.length > 0;
     await client.persist(() => client.findPartitions());
     // Real members don't send their heartbeats at the same moments.
-    const member = new ImitatedMember(client, this.#partitionCount, isSecond ? HEARTBEAT_MS / 2 : HEARTBEAT_MS);
+    const member = new ImitatedMember(
+      client,
+      this.#partitionCount,
+      isSecond ? HEARTBEAT_MS / 2 : HEARTBEAT_MS,
+      this.members,
+    );
     this.members.push(member);
     member.stayInGroup().catch(this.#onFailure);
     if (isSecond) client.stage.clock.deadline += ENOUGH_ROUNDS * HEARTBEAT_MS;

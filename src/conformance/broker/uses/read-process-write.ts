@@ -30,6 +30,7 @@ export async function readProcessWrite(client: ImitatedClient, scene: UseScene):
     const producer = await TransactionalProducer.start(scene.addClient("producer"));
     scene.begin("commit-in-transaction");
     const written = await processInput(producer, member, leaderEpoch);
+    scene.begin("come-back");
     await expectFenced(oldProducer);
     return { offsets: written, firstProducer: oldProducer };
   });

@@ -44,7 +44,8 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
     detour !== undefined &&
       `${address} advertises ${detour}, so clients send most requests there. If you are testing a proxy, that address must lead to the proxy too.`,
     ...listProcessCaveats(report),
-    unexplained !== undefined && `${unexplained.id}: ${unexplained.check.reason}.`,
+    unexplained !== undefined &&
+      `${unexplained.id}${unexplained.cell === "unclear" ? " is unclear" : ""}: ${unexplained.check.reason}.`,
     uncompared.length > 0 &&
       `kwire gave up comparing ${counted(uncompared.length, "value")}, such as ${uncompared[0]!.subject}. So a check may have passed with a wrong one.`,
     flags.verbose === true && !isController && describeMissingApis(report.listMissingApis()),
