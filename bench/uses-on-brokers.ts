@@ -7,8 +7,10 @@ import { parseArgs } from "node:util";
 import { USE_CHECKS } from "../src/conformance/broker/uses/uses.ts";
 import type { RealOutcome } from "../test/e2e/clients/uses/real-clients.ts";
 import { FAKES, startFake } from "./fakes/start.ts";
-import { CellTally, imitate, playReal } from "./uses/compare.ts";
+import { CellTally } from "./uses/cell-tally.ts";
+import { imitate } from "./uses/imitate.ts";
 import { startNoidaDb } from "./uses/noida-db.ts";
+import { playReal } from "./uses/play-real.ts";
 import { startWithCommand } from "./uses/start-with-command.ts";
 
 const { values, positionals } = parseArgs({ options: { start: { type: "string" } }, allowPositionals: true });

@@ -1,57 +1,48 @@
-// `npm run bench -- uses [--count N] [--seed N] [--except-seed N] [--only PATTERN]`: compares the table of uses with the
-// real libraries, on a Kafka 4.4 behind a proxy that changes one field of its responses. It draws the changes at random.
-// Each `--except-seed` leaves out those of an earlier run, and `--only` keeps those that match a regular expression.
-// You need Java 17, Maven, Python and Go.
-//
-// For the README's figure, add `--seed 3 --except-seed 1 --except-seed 2`, which leaves out the changes used for
-// tuning. ApiVersions is never changed, and the use `two members` isn't tried.
-import { setTimeout as sleep } from "node:timers/promises";
+// `npm run bench -- uses [--only PATTERN]`: checks that the table of uses has the recorded outcomes of the real libraries.
+// A proxy before Kafka 4.4 repeats each recorded change for kwire's imitations. A cell can still differ, because its
+// script judges the response too. `--only` keeps the changes that match a regular expression. You need Java 17 and Maven.
 import { parseArgs } from "node:util";
-import type { UseCheck } from "../src/conformance/broker/uses/uses.ts";
-import { changeField } from "../test/e2e/clients/uses/change-field.ts";
+import { USE_CHECKS } from "../src/conformance/broker/uses/uses.ts";
+import { findLibraryOutcome, isSentByKafka, type Oddity } from "../src/core/library-outcomes/index.ts";
+import recording from "../src/core/library-outcomes/recorded.json" with { type: "json" };
+import { OddValueEdit } from "../test/e2e/clients/uses/odd-value-edit.ts";
 import { startWatchingProxy } from "../test/e2e/clients/uses/watching-proxy.ts";
 import { Cluster } from "../test/e2e/kafka/cluster.ts";
-import { Dice } from "../test/troubleshoot/ledger/simulation/dice.ts";
-import { shuffled } from "./mutants/shuffled.ts";
-import { CellTally, imitate, playReal } from "./uses/compare.ts";
-import { listChanges } from "./uses/list-changes.ts";
+import { CellTally } from "./uses/cell-tally.ts";
+import { imitate } from "./uses/imitate.ts";
 
-/** By then, most libraries that are still running only wait. So the next change can start. */
-const HEAD_START_MS = 15_000;
+/** Most of them only wait for a problem to last. */
+const CONCURRENT_CELLS = 30;
 
-const { values } = parseArgs({
-  options: {
-    count: { type: "string", default: "30" },
-    seed: { type: "string", default: "1" },
-    "except-seed": { type: "string", multiple: true, default: [] },
-    only: { type: "string", default: "" },
-  },
-});
+const { only } = parseArgs({ options: { only: { type: "string", default: "" } } }).values;
+const trials = Object.keys(recording.outcomes)
+  .filter((change) => new RegExp(only).test(change))
+  .flatMap((change) => USE_CHECKS.map((check) => ({ change, check })))
+  .entries();
 await using kafka = new Cluster();
 await kafka.start(1);
 const tally = new CellTally();
+let unseenCount = 0;
 
-async function compare(change: string, checks: readonly UseCheck[]): Promise<void> {
-  using proxy = await startWatchingProxy(kafka.address(), changeField(change));
-  const [cells, outcomes] = await Promise.all([imitate(checks, proxy.to), playReal(checks, kafka.address(), proxy.to)]);
-  tally.add(change, cells, outcomes);
+async function compareCells(): Promise<void> {
+  for (const [number, { change, check }] of trials) {
+    const [path, oddity] = change.split(" ") as [string, Oddity];
+    const outcome = findLibraryOutcome(path, oddity, check.profile.id, check.use.name);
+    if (!outcome) continue;
+    const isSwap = oddity !== "negative" && isSentByKafka(path, oddity === "null" ? "empty" : "null");
+    const oddValue = new OddValueEdit(
+      change,
+      `${number}-${check.profile.id}-${check.use.name}`,
+      isSwap ? "swap" : "all",
+    );
+    using proxy = await startWatchingProxy(kafka.address(), (response, { header }) => {
+      if (header.clientId !== "kwire") oddValue.edit(response);
+    });
+    const cells = await imitate([check], proxy.to, `${number}`);
+    if (oddValue.isApplied) tally.add(change, cells, [{ isFinished: outcome === "finishes" }]);
+    else unseenCount++;
+  }
 }
 
-const changes = await listChanges(kafka.address());
-const count = Number(values.count);
-let unseen = changes.filter(([change]) => new RegExp(values.only).test(change));
-let drawn: typeof changes = [];
-for (const seed of [...values["except-seed"], values.seed]) {
-  drawn = shuffled(changes, new Dice(Number(seed)))
-    .filter((entry) => unseen.includes(entry))
-    .slice(0, count);
-  unseen = unseen.filter((entry) => !drawn.includes(entry));
-}
-console.log(`Trying ${drawn.length} of ${changes.length} changes.`);
-const comparisons: Promise<void>[] = [];
-for (const [change, checks] of drawn) {
-  comparisons.push(compare(change, checks));
-  await Promise.race([comparisons.at(-1), sleep(HEAD_START_MS, undefined, { ref: false })]);
-}
-await Promise.all(comparisons);
-console.log(`${tally}`);
+await Promise.all(Array.from({ length: CONCURRENT_CELLS }, compareCells));
+console.log(`${tally} In ${unseenCount} more, the imitation got no response with that field.`);
