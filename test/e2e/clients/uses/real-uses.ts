@@ -1,8 +1,11 @@
 // How a real library plays each use: the records that it needs, what runs, and when it has finished.
+import { setTimeout as sleep } from "node:timers/promises";
 import type { LibraryRun } from "./library-run.ts";
 
 const VALUES = ["0", "1", "2"];
 const CONSUMER_NEEDS = ["consume", "classic-groups", "commit"];
+/** A member waits this long for its second batch, so that a fetch comes back without records. */
+const IDLE_MS = 1200;
 /** Two members have shared the partitions if each has read its own for this many rounds. */
 const SHARED_ROUNDS = 8;
 
@@ -66,7 +69,7 @@ async function startMember({ run, name, append }: RealUse): Promise<IsFinished> 
   run.startAdapter({ ...createConsumerJob(name), needs: [...CONSUMER_NEEDS, "close"], closeAfter: 4 });
   let secondBatch: Promise<void> | undefined;
   return async () => {
-    if (run.list("record").length >= 3) secondBatch ??= append(0, ["3"]);
+    if (run.list("record").length >= 3) secondBatch ??= sleep(IDLE_MS).then(() => append(0, ["3"]));
     await secondBatch;
     // If closing throws, the adapter prints an error between these two.
     const [commit, close] = run.events.slice(-2);

@@ -10,10 +10,12 @@ const catalog = defaultCatalog();
 /**
  * Starts a proxy for a cluster of one node, which advertises itself. It notes the requests of each connection.
  * @param edit may change a response, or return the bytes that replace it after the correlation ID
+ * @param hold may delay a request, and so the later ones of its connection
  */
 export async function startWatchingProxy(
   to: string,
   edit: (response: DecodedFrame, request: DecodedFrame) => unknown = () => {},
+  hold?: (request: DecodedFrame) => Promise<void>,
 ): Promise<TestBroker & { connections: DecodedFrame[][] }> {
   const connections: DecodedFrame[][] = [];
   const proxy = await startServer((client) => {
@@ -22,9 +24,11 @@ export async function startWatchingProxy(
     const broker = connect({ host: "127.0.0.1", port: Number(to.split(":")[1]), noDelay: true });
     broker.on("error", () => {}).on("close", () => client.end());
     client.on("close", () => broker.destroy());
+    let forwarding: Promise<unknown> = Promise.resolve();
     readFrames(client, (bytes) => {
-      requests.push(decodeRequest(catalog, bytes));
-      broker.write(bytes);
+      const request = decodeRequest(catalog, bytes);
+      requests.push(request);
+      forwarding = Promise.all([forwarding, hold?.(request)]).then(() => broker.write(bytes));
     });
     readFrames(broker, (bytes) => {
       const request = requests.findLast(({ header }) => header.correlationId === bytes.readInt32BE(4))!;
