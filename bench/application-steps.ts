@@ -11,11 +11,9 @@ import {
   type ApplicationStep,
 } from "../src/conformance/broker/results/application-steps.ts";
 import { USE_CHECKS } from "../src/conformance/broker/uses/uses.ts";
-import { requests } from "../src/core/messages/index.ts";
 import type { DecodedFrame } from "../src/core/protocol/index.ts";
 import { startWatchingProxy } from "../test/e2e/clients/uses/watching-proxy.ts";
 import { Cluster } from "../test/e2e/kafka/cluster.ts";
-import { ask } from "../test/troubleshoot/tap/sockets.ts";
 import { type Outcome, play } from "./applications/play.ts";
 import { selectRuns } from "./applications/runs.ts";
 import { imitate } from "./uses/imitate.ts";
@@ -42,18 +40,15 @@ async function runControl(): Promise<void> {
   for await (const { name, works, seconds } of runApplications(proxy.to)) report(works, `none: ${name} (${seconds} s)`);
 }
 
-async function skipEpoch({ api, body: { transactionalId } }: DecodedFrame): Promise<void> {
-  if (api.name === "InitProducerId" && typeof transactionalId === "string")
-    await ask(kafka.address(), requests.InitProducerId(4), { transactionalId, transactionTimeoutMs: 60_000 });
-}
-
 async function proveStep(step: ApplicationStep): Promise<void> {
-  const { runs, edit, skipsEpochs } = STEP_FAULTS[step];
+  const { runs, edit, prepare } = STEP_FAULTS[step];
   // The clients that prepare a run get true responses.
   const editResponse = ({ api, body }: DecodedFrame, request: DecodedFrame): void => {
-    if (!["kwire", "bench"].includes(`${request.header.clientId}`)) edit(api.name, body, request.body);
+    if (!["kwire", "bench"].includes(`${request.header.clientId}`)) edit?.(api.name, body, request.body);
   };
-  using proxy = await startWatchingProxy(kafka.address(), editResponse, skipsEpochs && skipEpoch);
+  using proxy = await startWatchingProxy(kafka.address(), editResponse, async ({ api, body }) =>
+    prepare?.(api.name, body, kafka.address()),
+  );
   const cells = await imitate(CHECKS, proxy.to);
   const cell = cells.find(({ result, obstacle }) => result === "fail" && obstacle?.step === step);
   report(cell !== undefined, `${step}: kwire: ${cell?.reason ?? "no cell names it"}`);

@@ -18,6 +18,7 @@ import {
 import { loadSchema, type MessageSchema } from "../src/core/schema/index.ts";
 import type { Area, Situation } from "../src/troubleshoot/situations/situation.ts";
 import { checked, expandFollows, withSharedTexts } from "./catalog/check-situation.ts";
+import { describeLibraryStops } from "./catalog/library-stops.ts";
 import { packEvidence } from "./catalog/pack-evidence.ts";
 import { packFindings } from "./catalog/pack-findings.ts";
 import { packSchema, wordsOf } from "./catalog/pack-schema.ts";
@@ -330,7 +331,9 @@ function wordsOfMessage(forms: Form[]): string[] {
     ...(described.has(name) ? read(`descriptions/${name}.json`) : {}),
     ...(own ? wordsOf(own) : {}),
   };
-  return ["", ...packedPaths(forms.map(({ schema }) => schema))].map((path) => words[path] ?? "");
+  return ["", ...packedPaths(forms.map(({ schema }) => schema))].map(
+    (path) => (words[path] ?? "") + describeLibraryStops(name, path),
+  );
 }
 
 /** Moves sentences that occur several times out of the messages, the most common first. */

@@ -5,7 +5,7 @@ import { NODE, ROOT } from "./lib/repository.mjs";
 import { run } from "./lib/run.mjs";
 
 const GENERATOR = "scripts/bundle-catalog.ts";
-const FOLDERS = ["catalog", "scripts/catalog", "src/generate/wireshark/lua"];
+const FOLDERS = ["catalog", "scripts/catalog", "src/core/library-outcomes", "src/generate/wireshark/lua"];
 /** The generator writes this file last. */
 const GENERATED = "src/inspect/recognize/pattern-data.ts";
 

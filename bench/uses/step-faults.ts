@@ -1,19 +1,22 @@
 import type { Body } from "../../src/conformance/broker/model/check.ts";
 import type { ApplicationStep } from "../../src/conformance/broker/results/application-steps.ts";
-import { errorCodes } from "../../src/core/messages/index.ts";
+import { errorCodes, requests } from "../../src/core/messages/index.ts";
+import { ask } from "../../test/troubleshoot/tap/sockets.ts";
+
+type Edit = (api: string, response: Body, request: Body) => void;
 
 interface StepFault {
   /** A run for each of the step's applications, in their order. */
   runs: readonly string[];
-  edit(api: string, response: Body, request: Body): void;
-  /** Whether the proxy uses each transactional ID once, before it forwards InitProducerId. */
-  skipsEpochs?: true;
+  edit?: Edit;
+  /** Runs before the proxy forwards a request to Kafka at `to`. It can return fields to change. */
+  prepare?(api: string, request: Body, to: string): Promise<Body | undefined>;
 }
 
 type Change = (entry: Body, request: Body) => Body | false;
 
 /** Changes the entries at a path such as `ListOffsets.topics.partitions`. */
-function change(path: string, findChange: Change): StepFault["edit"] {
+function change(path: string, findChange: Change): Edit {
   const [apiName, ...keys] = path.split(".");
   return (api, response, request) => {
     if (api !== apiName) return;
@@ -22,10 +25,7 @@ function change(path: string, findChange: Change): StepFault["edit"] {
   };
 }
 
-function changeLookup(
-  isAffected: (timestamp: bigint) => boolean,
-  findOffset: (offset: bigint) => bigint,
-): StepFault["edit"] {
+function changeLookup(isAffected: (timestamp: bigint) => boolean, findOffset: (offset: bigint) => bigint): Edit {
   return change(
     "ListOffsets.topics.partitions",
     ({ offset }, { topics }) => isAffected(topics[0].partitions[0].timestamp) && { offset: findOffset(offset) },
@@ -33,17 +33,21 @@ function changeLookup(
 }
 
 /** Refuses commits from the moment when a second member joins, as a broker does that raises the generation at once. */
-function refuseCommitsInRebalance(): StepFault["edit"] {
+function refuseCommitsInRebalance(): Required<StepFault>["prepare"] {
   const rebalancing = new Set<string>();
-  const refuse = change(
-    "OffsetCommit.topics.partitions",
-    (_, { groupId }) => rebalancing.has(groupId) && { errorCode: errorCodes.ILLEGAL_GENERATION },
-  );
-  return (api, response, request) => {
-    if (api === "JoinGroup" && response.errorCode === errorCodes.MEMBER_ID_REQUIRED) rebalancing.add(request.groupId);
-    if (api === "SyncGroup") rebalancing.delete(request.groupId);
-    refuse(api, response, request);
+  return async (api, { groupId, generationIdOrMemberEpoch }) => {
+    if (api === "JoinGroup") rebalancing.add(groupId);
+    if (api === "SyncGroup") rebalancing.delete(groupId);
+    return api === "OffsetCommit" && rebalancing.has(groupId)
+      ? { generationIdOrMemberEpoch: generationIdOrMemberEpoch - 1 }
+      : undefined;
   };
+}
+
+/** Uses a transactional ID once before its producer does. */
+async function skipEpoch(api: string, { transactionalId }: Body, to: string): Promise<undefined> {
+  if (api === "InitProducerId" && transactionalId)
+    await ask(to, requests.InitProducerId(4), { transactionalId, transactionTimeoutMs: 60_000 });
 }
 
 const REFUSAL = { errorCode: errorCodes.UNKNOWN_SERVER_ERROR };
@@ -73,6 +77,6 @@ export const STEP_FAULTS: Readonly<Record<ApplicationStep, StepFault>> = {
   "commit-in-transaction": { runs: ["streams-exactly-once"], edit: change("TxnOffsetCommit.topics.partitions", () => REFUSAL) },
   "read-committed": { runs: ["flink-recovery"], edit: change("Fetch.responses.partitions", () => ({ abortedTransactions: [] })) },
   "read-to-end": { runs: ["connect-exactly-once"], edit: changeLookup((time) => time === -1n, (offset) => offset && offset + 1n) },
-  "find-unused-id": { runs: ["flink-recovery"], edit: () => {}, skipsEpochs: true },
-  "commit-in-rebalance": { runs: ["streams-second-instance"], edit: refuseCommitsInRebalance() },
+  "find-unused-id": { runs: ["flink-recovery"], prepare: skipEpoch },
+  "commit-in-rebalance": { runs: ["streams-second-instance"], prepare: refuseCommitsInRebalance() },
 };

@@ -22,6 +22,8 @@ import { UseRunner } from "./library-outcomes/use-runner.ts";
 const KAFKA = "4.4.0";
 /** It only adds to the values that Kafka sends. */
 const OLDER_KAFKA = "3.9.2";
+/** The last version with `clusterAuthorizedOperations`. No library would choose it. */
+const OLDER_METADATA = 10;
 /** Most of them only wait for a library that hangs. */
 const CONCURRENT_TRIALS = 50;
 const CONCURRENT_SURVEYS = 6;
@@ -57,7 +59,7 @@ async function surveyKafka(release: string): Promise<[UseCheck, Survey][]> {
   const journal = new Journal<Survey>(join(cache, `surveys-${release}.jsonl`));
   const missing = USE_CHECKS.filter(({ id }) => !journal.get(id));
   await fillJournal(journal, missing, { release, concurrency: CONCURRENT_SURVEYS }, (runner, check) =>
-    surveyUse(runner, clients.get(check.profile.id)!, check),
+    surveyUse(runner, clients.get(check.profile.id)!, check, release === OLDER_KAFKA ? OLDER_METADATA : Infinity),
   );
   return USE_CHECKS.map((check) => [check, journal.get(check.id)!]);
 }

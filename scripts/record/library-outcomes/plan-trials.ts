@@ -7,6 +7,9 @@ import type { Survey } from "./survey.ts";
 const LIKELY =
   / null$|(?:Epoch|Offset|Source|Type|Watermark|controllerId) negative$|(?:Id|Type|Name|State|Nodes|configs|synonyms) empty$/;
 
+/** A library sends these back. Kafka would then refuse them, which says nothing about the library. */
+const ECHOED = /^(?:EndTxn|InitProducerId)\.producer|^JoinGroup\.(?:generationId|memberId|members\.memberId) /;
+
 /** One change for one library in one use. */
 export interface Trial {
   /** `Metadata.clusterId null uses/java/write` */
@@ -30,10 +33,10 @@ export function collectKafkaSends(surveys: Surveys): KafkaSends {
 
 /** Lists the trials, with the likeliest changes first. */
 export function planTrials(surveys: Surveys, kafkaSends: KafkaSends): Trial[] {
-  const trials = surveys.flatMap(([check, { sent, possible }]) =>
+  const trials = surveys.flatMap(([check, { possible }]) =>
     possible
-      .filter((change) => !kafkaSends.get(change)?.has(check.use.name))
-      .map((change): Trial => ({ id: `${change} ${check.id}`, change, scope: chooseScope(change, sent), check })),
+      .filter((change) => !kafkaSends.has(change) && !ECHOED.test(change))
+      .map((change): Trial => ({ id: `${change} ${check.id}`, change, scope: chooseScope(change, kafkaSends), check })),
   );
   return trials.sort(
     (a, b) =>
@@ -41,9 +44,9 @@ export function planTrials(surveys: Surveys, kafkaSends: KafkaSends): Trial[] {
   );
 }
 
-function chooseScope(change: string, sent: readonly string[]): ChangeScope {
+function chooseScope(change: string, kafkaSends: KafkaSends): ChangeScope {
   const [path, oddity] = change.split(" ");
-  return oddity !== "negative" && sent.includes(`${path} ${oddity === "null" ? "empty" : "null"}`) ? "swap" : "all";
+  return oddity !== "negative" && kafkaSends.has(`${path} ${oddity === "null" ? "empty" : "null"}`) ? "swap" : "all";
 }
 
 function rankTrial({ change, scope }: Trial): number {

@@ -1,6 +1,8 @@
 // Plays a use unchanged, to learn what Kafka sends and what can be changed.
 import { randomUUID } from "node:crypto";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { UseCheck } from "../../../src/conformance/broker/uses/uses.ts";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import type { DecodedFrame } from "../../../src/core/protocol/index.ts";
 import { OddValueEdit } from "../../../test/e2e/clients/uses/odd-value-edit.ts";
 import { hideOtherRuns, isNumeric, listResponseFields } from "../../../test/e2e/clients/uses/response-fields.ts";
@@ -15,14 +17,25 @@ export interface Survey {
   possible: string[];
 }
 
-/** Plays the use twice, because some responses depend on timing. */
-export async function surveyUse(runner: UseRunner, clients: ClientPair, check: UseCheck): Promise<Survey> {
+/**
+ * Plays the use twice, because some responses depend on timing.
+ * @param highestMetadata limits the versions of Metadata that Kafka advertises
+ */
+export async function surveyUse(
+  runner: UseRunner,
+  clients: ClientPair,
+  check: UseCheck,
+  highestMetadata = Infinity,
+): Promise<Survey> {
   const sent = new Set<string>();
   const isPossible = new Map<string, boolean>();
   for (const client of clients) {
     const name = randomUUID();
     const responses: DecodedFrame[] = [];
     const { isFinished, errors } = await runner.play(client, check, name, (response) => {
+      for (const api of (response.body as Body).apiKeys ?? [])
+        if (api.apiKey === defaultCatalog().api("Metadata").apiKey)
+          api.maxVersion = Math.min(api.maxVersion, highestMetadata);
       hideOtherRuns(response, name);
       responses.push(response);
     });

@@ -53,7 +53,14 @@ export class UseRunner implements AsyncDisposable {
     const turn = this.#nextStart;
     this.#nextStart = turn.then(() => this.#clock.wait(START_SPACING_MS));
     await turn;
-    using proxy = await startWatchingProxy(this.#kafka.address(), edit, slowDownLoops());
+    const slowDown = slowDownLoops();
+    using proxy = await startWatchingProxy(this.#kafka.address(), edit, async (request) => {
+      await slowDown(request);
+      // A broker would accept its own empty cluster ID, but Kafka has another one.
+      return request.api.name === "ApiVersions" && request.body.clusterId === ""
+        ? { clusterId: null, nodeId: -1 }
+        : undefined;
+    });
     const now = (): number => this.#clock.nowMs;
     const start = now();
     const options = { links: this.#links, limitMs: LIMIT_MS, now, bootstrap: proxy.to, name };

@@ -5,6 +5,8 @@ import { CLIENT_PROFILES } from "../imitation/profiles.ts";
 import { isReading } from "../model/state-parts.ts";
 import { IGNORES_SIGTERM } from "../results/durability-fault.ts";
 import type { CheckResult } from "../results/judge.ts";
+import { lacksGuard } from "../results/lost-data.ts";
+import { findSymptom } from "../results/symptom.ts";
 import { USE_CHECKS, type UseCheck } from "../uses/uses.ts";
 import type { BrokerCause, CauseClass, CauseFacts } from "./cause.ts";
 
@@ -39,6 +41,7 @@ function classify(cause: CauseFacts): CauseClass {
     harm === "crash" ||
     harm === "open-access" ||
     losesData ||
+    (example.failure !== undefined && lacksGuard(example.api!, findSymptom(example).errors)) ||
     listFailedUses(cause).length > 0 ||
     example.obstacle?.symptom.kind === "one-connection" ||
     // In a story, a client has lost its data, or can't get at it.

@@ -65,9 +65,15 @@ export class ClientPreparation implements UsePreparation {
     return { ...topic, failure: autoFailure?.cell === "unclear" ? autoFailure : failure, isListed: !autoFailure };
   }
 
-  async append(name: string, index: number, values: readonly string[], clock: UseClock, spacingMs = 0): Promise<void> {
+  async append(
+    name: string,
+    index: number,
+    values: readonly string[],
+    clock: UseClock,
+    agesMs: readonly number[] = [],
+  ): Promise<void> {
     const work = async (client: ImitatedClient): Promise<void> => {
-      await produce(client, { index, values, spacingMs });
+      await produce(client, { index, values, agesMs });
       this.#writer = CLIENT_PROFILES.find(({ id }) => id === client.profile.id)!;
     };
     const ways = listProfilesFrom(this.#writer).map((profile): Way => ({ profile, role: "producer", work }));

@@ -83,8 +83,11 @@ export class ImitatedFetcher {
     });
   }
 
-  /** Fetches from an offset until it has these values. Any other record is one that no transaction has committed. */
-  async readCommitted(start: bigint, expected: readonly string[]): Promise<void> {
+  /**
+   * Fetches from an offset until it has exactly these values.
+   * @param fates says why each other value in the log isn't committed
+   */
+  async readCommitted(start: bigint, expected: readonly string[], fates?: ReadonlyMap<string, string>): Promise<void> {
     const missing = [...expected];
     const reader = `a \`read_committed\` reader from offset ${start}`;
     this.position = start;
@@ -105,15 +108,12 @@ export class ImitatedFetcher {
           `makes ${reader} drop the committed record at offset ${dropped.offset}, as if it were aborted`,
         );
       for (const { value, offset } of records) {
-        if (!expected.includes(value))
-          throw misleads(
-            "abortedTransactions",
-            `gives ${reader} the record at offset ${offset}, which isn't committed`,
-          );
+        if (fates?.has(value))
+          throw misleads("abortedTransactions", `gives ${reader} the record at offset ${offset}, ${fates.get(value)}`);
         if (value !== missing.shift())
           throw misleads("records", `gives ${reader} the wrong record at offset ${offset}`);
       }
-      if (missing.length > 0) throw result.lacks("records", `a committed record for ${reader}`, "later");
+      if (missing.length > 0) throw result.stops("records", `doesn't give ${reader} all committed records`, "later");
     });
   }
 

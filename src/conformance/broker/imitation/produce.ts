@@ -20,8 +20,8 @@ export interface ProduceOptions {
   /** The partition's number. */
   index?: number;
   values?: readonly string[];
-  /** The time between the timestamps. The last record has the current time. */
-  spacingMs?: number;
+  /** How old each record's timestamp is. By default, all have the current time. */
+  agesMs?: readonly number[];
   identity?: ProducerIdentity & { baseSequence?: number };
   transactionalId?: string | null;
   highestVersion?: number | undefined;
@@ -92,13 +92,13 @@ export async function produce(client: ImitatedClient, options: ProduceOptions = 
 
 function makeBatch(
   { profile }: ImitatedClient,
-  { values = ["0", "1", "2"], spacingMs = 0, identity, transactionalId }: ProduceOptions,
+  { values = ["0", "1", "2"], agesMs = [], identity, transactionalId }: ProduceOptions,
 ): Uint8Array {
   const { partitionLeaderEpoch = -1, producerEpoch = -1, baseSequence = -1 } = profile.batch;
   const records = values.map((value, place) => ({
     key: encodeUtf8("k"),
     value: encodeUtf8(value),
-    timestamp: Date.now() - (values.length - 1 - place) * spacingMs,
+    timestamp: Date.now() - (agesMs[place] ?? 0),
   }));
   if (identity)
     return encodeBatch({

@@ -21,7 +21,13 @@ export interface UseStage {
 export interface UsePreparation {
   createTopic(name: string, partitionCount: number, onCreated: () => void): Promise<PreparedTopic>;
   /** Appends a record for each value to a partition, within the time of the use. */
-  append(name: string, index: number, values: readonly string[], clock: UseClock, spacingMs?: number): Promise<void>;
+  append(
+    name: string,
+    index: number,
+    values: readonly string[],
+    clock: UseClock,
+    agesMs?: readonly number[],
+  ): Promise<void>;
 }
 
 /** What is known of a use's topic. */

@@ -1,6 +1,7 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { hasTrait } from "../../../core/error-traits/index.ts";
 import { nameField } from "./judge.ts";
+import { lacksGuard } from "./lost-data.ts";
 import { type FailureSymptom, ONE_CONNECTION } from "./symptom.ts";
 
 type Meanings = readonly (readonly [RegExp, string])[];
@@ -70,6 +71,7 @@ export function describeEffect(api: string, symptom: FailureSymptom): string {
   if (harm === "missing-api") return `Clients need it to ${activity}. See \`kwire show ${api}\`.`;
   if (harm === "unclear") return "kwire doesn't know whether the real library accepts that, so try it.";
   if (harm === "open-access") return "Anyone who reaches the port can use it.";
+  if (lacksGuard(api, errors)) return "After a retry or a takeover, records can be lost or repeated.";
   if (harm === "invalid-request")
     return api === "Produce" && errors?.got === "NONE"
       ? "Consumers may get records that Kafka would have refused."

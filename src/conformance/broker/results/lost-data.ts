@@ -1,34 +1,96 @@
+/** Decides whether a difference from Kafka loses, repeats or changes data. @module */
+
+import { errorCodes } from "../../../core/messages/index.ts";
+import { readBatches } from "../../../core/records/index.ts";
+import { decodeResponse, outgoingOf } from "../../../live/client/index.ts";
 import type { Body, Rows } from "../model/check.ts";
+import { isErrorIn } from "../model/error-names.ts";
 import { type CheckFailure, nameField } from "./judge.ts";
 
 const READ_COMMITTED = 1;
+const FENCING = [errorCodes.INVALID_PRODUCER_EPOCH, errorCodes.PRODUCER_FENCED];
+/** The refusals that exactly-once delivery rests on (KIP-98 and KIP-447). */
+const GUARDS: Readonly<Record<string, readonly number[]>> = {
+  Produce: [...FENCING, errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER],
+  EndTxn: FENCING,
+  TxnOffsetCommit: [...FENCING, errorCodes.ILLEGAL_GENERATION, errorCodes.UNKNOWN_MEMBER_ID],
+  OffsetFetch: [errorCodes.UNSTABLE_OFFSET_COMMIT],
+};
 
-/** Whether a wrong value shows that something which the broker has confirmed is gone or changed. */
+/** Whether a request has succeeded that Kafka refuses, so that no record is lost or repeated. */
+export function lacksGuard(api: string, errors: { expected: string; got: string } | undefined): boolean {
+  return errors?.got === "NONE" && isErrorIn(errors.expected, GUARDS[api] ?? []);
+}
+
+/** Whether a wrong value shows that something which the broker has confirmed is gone, repeated or changed. */
 export function showsLoss(api: string, failure: CheckFailure, request: Body | undefined): boolean {
   const { row = "", rows, kafka, differingRows = [] } = failure;
   const field = nameField(row);
   if (api === "OffsetFetch") return field === "committedOffset" && rows[row] === "-1";
   if (api !== "Fetch") return false;
-  // Fewer records alone aren't lost, because the next request may return them.
-  if (field === "records") {
-    const watermark = row.replace(/records\.length$/, "highWatermark");
-    const findShortfall = (key: string): number => Number(kafka?.rows[key]) - Number(rows[key]);
-    return findShortfall(row) > 0 && findShortfall(row) === findShortfall(watermark);
-  }
+  if (field === "records" || field === "offset")
+    return kafka !== undefined && hasOtherRecords(row.slice(0, row.lastIndexOf(".records")), rows, kafka.rows);
   if (differingRows.some((key) => key.endsWith(".offset"))) return false;
   if (field === "abortedTransactions") return request?.isolationLevel === READ_COMMITTED && mixesUpAborts(failure);
-  // A broker without LogAppendTime only keeps the producer's time.
-  if (field === "timestamp") return kafka?.rows[row]?.startsWith("<start") === true;
+  if (field === "timestamp") return kafka?.rows[row]?.startsWith("<start") === true && !hasAppendTimes(failure);
   return ["key", "value", "headers"].includes(field);
 }
 
-/** Whether Kafka's records come with other aborted transactions. Those that begin after the records do no harm. */
-function mixesUpAborts({ rows, kafka, differingRows = [] }: CheckFailure): boolean {
+/** Fewer records alone aren't lost, because the next request may return them. More can come from a larger response. */
+function hasOtherRecords(partition: string, rows: Rows, kafkaRows: Rows): boolean {
+  const findShortfall = (field: string): number =>
+    Number(kafkaRows[`${partition}.${field}`]) - Number(rows[`${partition}.${field}`]);
+  const [values, kafkaValues] = [mapValues(partition, rows), mapValues(partition, kafkaRows)];
+  const kafkaEnd = Number(kafkaRows[`${partition}.highWatermark`]);
+  const written = new Set(kafkaValues.values());
+  const isShort =
+    findShortfall("records.length") > 0 && findShortfall("records.length") === findShortfall("highWatermark");
+  const repeats =
+    values.size > kafkaValues.size && [...values].some(([offset, value]) => offset >= kafkaEnd && written.has(value));
+  if (isShort || repeats) return true;
+  // Markers and aborted records can be missing from a log that loses nothing.
+  if (findShortfall("highWatermark") !== 0 || listNumbers(kafkaRows, "firstOffset").length > 0) return false;
+  const withholds = kafkaValues.size > 0 && listNumbers(rows, "offset").length === 0;
+  return withholds || [...values].some(([offset, value]) => (kafkaValues.get(offset) ?? value) !== value);
+}
+
+/** Returns the values of a partition's records by their offsets. */
+function mapValues(partition: string, rows: Rows): Map<number, string> {
+  const keys = Object.keys(rows).filter((key) => key.startsWith(`${partition}.records[`) && key.endsWith(".value"));
+  return new Map(keys.map((key) => [Number(rows[key.replace(/value$/, "offset")]), rows[key]!]));
+}
+
+/** Whether Kafka's records come with other aborted transactions. Those of later records or other producers do no harm. */
+function mixesUpAborts(failure: CheckFailure): boolean {
+  const { rows, kafka, differingRows = [] } = failure;
   if (!kafka || differingRows.some((key) => key.endsWith(".records.length"))) return false;
-  const listNumbers = (from: Rows, field: string): number[] =>
-    Object.keys(from).flatMap((key) => (nameField(key) === field ? Number(from[key]) : []));
-  const offsets = listNumbers(rows, "offset");
-  const countAborts = (from: Rows): number =>
-    listNumbers(from, "firstOffset").filter((start) => offsets.some((offset) => offset >= start)).length;
-  return countAborts(rows) !== countAborts(kafka.rows);
+  const lastOffset = listNumbers(rows, "offset").reduce((a, b) => Math.max(a, b), -1);
+  const countEarly = (starts: readonly number[]): number => starts.filter((start) => start <= lastOffset).length;
+  const surplus = countEarly(listNumbers(rows, "firstOffset")) - countEarly(listNumbers(kafka.rows, "firstOffset"));
+  const unrelated = listPartitions(failure).flatMap((partition) => {
+    const producerIds = new Set(listBatches(partition).map(({ producerId }) => producerId));
+    return (partition.abortedTransactions ?? []).filter(({ producerId }: Body) => !producerIds.has(producerId));
+  });
+  return surplus < 0 || surplus > countEarly(unrelated.map(({ firstOffset }) => Number(firstOffset)));
+}
+
+/** A broker may have LogAppendTime as its default. */
+function hasAppendTimes(failure: CheckFailure): boolean {
+  return listPartitions(failure)
+    .flatMap(listBatches)
+    .some(({ timestampType }) => timestampType === "LogAppendTime");
+}
+
+function listNumbers(rows: Rows, field: string): number[] {
+  return Object.keys(rows).flatMap((key) => (key.endsWith(`.${field}`) ? Number(rows[key]) : []));
+}
+
+/** The rows lack producer IDs and the headers of batches. */
+function listPartitions({ request, response }: CheckFailure): Body[] {
+  const body: Body | undefined = response && decodeResponse(outgoingOf(request), response)?.body;
+  return body?.responses?.flatMap(({ partitions = [] }: Body) => partitions) ?? [];
+}
+
+function listBatches({ records }: Body): Body[] {
+  return readBatches(records ?? new Uint8Array()).batches;
 }

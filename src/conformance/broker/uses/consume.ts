@@ -54,9 +54,9 @@ export async function readFirstRecords(
   member: ImitatedMember,
   index: number,
   scene: UseScene,
-  spacingMs = 0,
+  agesMs: readonly number[] = [],
 ): Promise<ImitatedFetcher> {
-  await scene.append(index, ROUNDS[0]!, spacingMs);
+  await scene.append(index, ROUNDS[0]!, agesMs);
   const reader = new ImitatedFetcher(member.client, index);
   if (await hasCommittedZero(member, index)) member.client.goOn();
   else await reader.seekToStart();

@@ -36,6 +36,8 @@ export class ImitatedMember {
   /** Whether it sends heartbeats far more often than a library. */
   isHurried = false;
   isStopped = false;
+  /** Why its LeaveGroup has failed, if it has. */
+  leaveProblem: UseProblem | undefined;
   /** Is called when a heartbeat announces a rebalance, before the member joins again. */
   onRevoke: (() => Promise<void>) | undefined;
   readonly #partitionCount: number;
@@ -136,6 +138,7 @@ export class ImitatedMember {
       await client.call(await client.findCoordinator("group"), "LeaveGroup", request, { purpose: "group" });
     } catch (error) {
       if (!(error instanceof UseProblem)) throw error;
+      this.leaveProblem = error;
       const isUndecodable = error.details.api === "LeaveGroup" && error.details.symptom?.kind === "unreadable";
       if (isUndecodable && client.profile.stopsAt.includes("undecodableLeave")) throw error;
     }
@@ -167,7 +170,9 @@ export class ImitatedMember {
       assignment: this.#writeAssignment(place, memberIds.length),
     }));
     // A real leader needs time to assign, so the other member sends SyncGroup first.
-    if (memberIds.length > 1 && !this.isHurried) await sleep(PAUSE_MS / 2);
+    // The other libraries' cells try the other order.
+    if (memberIds.length > 1 && !this.isHurried && profile.stopsAt.includes("emptyAssignment"))
+      await sleep(PAUSE_MS / 2);
     const synced = await this.call("SyncGroup", { generationId, protocolType: "consumer", protocolName, assignments });
     if (synced.errorCode !== 0) return undefined;
     const isOtherProtocol =

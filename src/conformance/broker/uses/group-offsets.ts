@@ -1,6 +1,7 @@
 import { errorCodes } from "../../../core/messages/index.ts";
 import { ImitatedFetcher, SPECIAL_TIMESTAMPS } from "../imitation/fetcher.ts";
 import type { CallResult, ImitatedClient } from "../imitation/imitated-client.ts";
+import { UseProblem } from "../imitation/problem.ts";
 import type { Body } from "../model/check.ts";
 import { awaitCommittedOffset, describeCommit } from "./committed-offsets.ts";
 import { commitPosition, readFirstRecords } from "./consume.ts";
@@ -8,14 +9,15 @@ import { ImitatedGroup } from "./imitated-group.ts";
 import { readAssignedPartitions } from "./member-bytes.ts";
 import type { UseScene } from "./use-scene.ts";
 
-const SPACING_MS = 1000;
+/** The newest record is in the middle of its batch, so a broker must look inside. */
+export const RECORD_AGES_MS: readonly number[] = [2000, 0, 1000];
 const FIRST_WITH_MAX_TIMESTAMP = 7;
 
 /** Lists and describes a group, looks up offsets, and resets the group to one of them, as Kafka's tools do. */
 export async function manageGroup(client: ImitatedClient, scene: UseScene): Promise<void> {
   const admin = scene.addClient("admin");
-  const { records } = await ImitatedGroup.run(client, scene, async (_, member) => {
-    const reader = await readFirstRecords(member, 0, scene, SPACING_MS);
+  const { records, formerMember } = await ImitatedGroup.run(client, scene, async (_, member) => {
+    const reader = await readFirstRecords(member, 0, scene, RECORD_AGES_MS);
     await commitPosition(member, reader);
     await admin.persist(() => admin.findPartitions());
     scene.begin("list-groups");
@@ -23,9 +25,11 @@ export async function manageGroup(client: ImitatedClient, scene: UseScene): Prom
     scene.begin("describe-group");
     await awaitState(admin, "Stable");
     await awaitCommittedOffset(admin, reader.position, "a member's commit");
-    return reader;
+    return { records: reader.records, formerMember: member };
   });
-  await awaitState(admin, "Empty");
+  await awaitState(admin, "Empty").catch((error) => {
+    throw formerMember.leaveProblem ?? error;
+  });
   await lookUpOffsets(admin, records, scene);
   scene.begin("reset-offsets");
   const { offset } = records[1]!;
@@ -86,29 +90,35 @@ async function lookUpOffsets(
 ): Promise<void> {
   const partition = new ImitatedFetcher(admin, 0);
   const [first, second, last] = [records[0]!, records[1]!, records.at(-1)!];
+  const newestTime = records.toSorted((a, b) => Number(b.timestamp - a.timestamp))[0]!.timestamp;
   const findOffset = (time: bigint): bigint => records.find(({ timestamp }) => timestamp >= time)?.offset ?? -1n;
   const expectOffset = (timestamp: bigint, expected: bigint, what: string): Promise<void> =>
     admin.persist(async () => {
       const { offset, result } = await partition.listOffset(timestamp);
       const isLikeNone = expected < 0n && offset === last.offset + 1n && admin.has("findsEndForLateTime");
-      if (offset !== expected && !isLikeNone)
+      // Releases of Kafka choose differently among records with the newest timestamp.
+      const isAsNew =
+        timestamp === SPECIAL_TIMESTAMPS.newest &&
+        records.some((record) => record.offset === offset && record.timestamp === newestTime);
+      if (offset !== expected && !isLikeNone && !isAsNew)
         throw result.stops("offset", `returns offset ${offset} instead of ${expected} for ${what}`);
     });
   await expectOffset(SPECIAL_TIMESTAMPS.earliest, first.offset, "the start of the log");
   await expectOffset(SPECIAL_TIMESTAMPS.latest, last.offset + 1n, "the end of the log");
   scene.begin("look-up-time");
+  if (second.timestamp <= 0n)
+    throw new UseProblem("unclear", "Fetch returns no timestamps, so kwire can't look up a time");
   admin.requireVersion("ListOffsets", 1, "look up an offset by time");
   await expectOffset(second.timestamp, findOffset(second.timestamp), "the time of a batch's second record");
-  await expectOffset(last.timestamp + BigInt(SPACING_MS), -1n, "a time after the last record");
+  await expectOffset(second.timestamp - 1n, findOffset(second.timestamp - 1n), "a time between two records");
+  await expectOffset(newestTime + 1000n, -1n, "a time after the last record");
   if (admin.profile.versions.ListOffsets![1] < FIRST_WITH_MAX_TIMESTAMP) return;
   scene.begin("look-up-newest");
   const requireVersion = (): void =>
     admin.requireVersion("ListOffsets", FIRST_WITH_MAX_TIMESTAMP, "look up the newest timestamp");
   if (admin.has("refusesOldVersions")) requireVersion();
-  await expectOffset(SPECIAL_TIMESTAMPS.newest, findOffset(last.timestamp), "the newest timestamp (-3)").catch(
-    (error) => {
-      requireVersion();
-      throw error;
-    },
-  );
+  await expectOffset(SPECIAL_TIMESTAMPS.newest, findOffset(newestTime), "the newest timestamp (-3)").catch((error) => {
+    requireVersion();
+    throw error;
+  });
 }

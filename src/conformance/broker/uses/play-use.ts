@@ -70,8 +70,8 @@ async function playScript(
     if (oddValues) oddValues.step = step;
     if (!shared) clock.deadline = Date.now() + TIMEOUTS.phase * stage.links.target.timeoutMs;
   };
-  const append: UseScene["append"] = (index, values, spacingMs) =>
-    preparation.append(name, index, values, { ...clock, signal }, spacingMs);
+  const append: UseScene["append"] = (index, values, agesMs) =>
+    preparation.append(name, index, values, { ...clock, signal }, agesMs);
   const onCreated = (): void => void traces.created.add(name);
   let topic: PreparedTopic = {};
   try {

@@ -10,14 +10,19 @@ import { ImitatedGroup } from "./imitated-group.ts";
 import type { UseScene } from "./use-scene.ts";
 
 const [INPUT, OUTPUT] = [0, 1];
+/** Why a reader must not get these values in the end. */
+const FATES: ReadonlyMap<string, string> = new Map([
+  ["open", "whose transaction a new producer's InitProducerId has aborted"],
+  ["aborted", "whose transaction EndTxn has aborted"],
+]);
 
 /** Turns the records of one partition into those of another, exactly once, after a producer has left a transaction open. */
 export async function readProcessWrite(client: ImitatedClient, scene: UseScene): Promise<void> {
   const isApplication = client.profile.id === APPLICATION_LIBRARY;
   const reader = new ImitatedFetcher(scene.addClient("consumer"), OUTPUT);
-  const expectOutput = (offset: bigint, values: readonly string[]): Promise<void> => {
+  const expectOutput = (offset: bigint, values: readonly string[], fates = FATES): Promise<void> => {
     scene.begin("read-committed");
-    return reader.readCommitted(offset, values);
+    return reader.readCommitted(offset, values, fates);
   };
   const { offsets, firstProducer } = await ImitatedGroup.run(client, scene, async (group, member) => {
     group.requireSecondPartition("the producer had no partition to write to");
@@ -25,7 +30,7 @@ export async function readProcessWrite(client: ImitatedClient, scene: UseScene):
     await scene.append(OUTPUT, ["plain"]);
     const oldProducer = await TransactionalProducer.start(scene.addClient("producer"));
     await oldProducer.write({ index: OUTPUT, values: ["open"] });
-    await expectOutput(0n, ["plain"]);
+    await expectOutput(0n, ["plain"], new Map([["open", "whose transaction is still open"]]));
     scene.begin("come-back");
     const producer = await TransactionalProducer.start(scene.addClient("producer"));
     scene.begin("commit-in-transaction");
@@ -69,7 +74,7 @@ async function processInput(
   await end("commit", 1n);
   const abortedOffset = await write("aborted");
   await end("abort", 2n);
-  await awaitCommittedOffset(client, 1n, "one transaction has committed 1, and the next has aborted 2");
+  await awaitCommittedOffset(client, 1n, "EndTxn has committed offset 1 and aborted offset 2");
   // Kafka Streams also commits input that has led to no output.
   if (client.profile.id === APPLICATION_LIBRARY) {
     await end("commit", 2n);

@@ -18,7 +18,8 @@ export function requireApis(links: Links, check: UseCheck): ApiName[] {
   // All cells of a row name the same APIs, so that they share an entry.
   if (suiteHas(suite, "applicationUses") && apis.some((api) => missing.includes(api))) {
     const api = missing[0]!;
-    const step = findStepWith(api);
+    // Applications need these for far more than one step.
+    const step = api === "Fetch" || api === "ListOffsets" || api === "OffsetCommit" ? undefined : findStepWith(api);
     const reason = `the broker doesn't advertise ${listed(missing)}`;
     throw new UseProblem("stops", reason, { api, step, symptom: { kind: "missing-api" } });
   }

@@ -50,9 +50,9 @@ async function createWithSettings(client: ImitatedClient, scene: UseScene): Prom
       describeTopic(client, errorCodes.UNKNOWN_TOPIC_OR_PARTITION),
     );
     if (errorCode === 0) throw lacks("errorCode", "UNKNOWN_TOPIC_OR_PARTITION for a topic that nobody has created");
+    client.requireVersion("CreateTopics", 4, "ask for the default replication factor");
   }
   scene.begin("create-with-settings");
-  if (isApplication) client.requireVersion("CreateTopics", 4, "ask for the default replication factor");
   const created = await create();
   scene.onCreated();
   requireKnownSources(client, created, created.body.topics[0]?.configs ?? []);

@@ -4,8 +4,8 @@ import type { ApplicationStep } from "../results/application-steps.ts";
 
 /** What a script has, apart from its first client. */
 export interface UseScene extends PreparedTopic {
-  /** @param spacingMs the time between the records' timestamps */
-  append(index: number, values: readonly string[], spacingMs?: number): Promise<void>;
+  /** @param agesMs how old each record's timestamp is */
+  append(index: number, values: readonly string[], agesMs?: readonly number[]): Promise<void>;
   /** Tells the clean-up that the script has created its topic. */
   onCreated(): void;
   /** Returns another client of the same library. It is closed when the use ends. */

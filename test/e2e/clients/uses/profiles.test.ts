@@ -28,7 +28,7 @@ const KNOWN_DIFFERENCES: Readonly<Record<string, RegExp>> = {
   "franz-go": /^Fetch \S+\.(?:sessionEpoch = (?![01]$)|topics = \[\]|max\w+ = 1$)/,
 };
 
-const FLAGS = ["--suite", "5", "--allow-changes", "--timeout", "30", "--json"];
+const FLAGS = ["--suite", "6", "--allow-changes", "--timeout", "30", "--json"];
 
 const kafka = new Cluster();
 const clients = new Map<string, RealClient>();

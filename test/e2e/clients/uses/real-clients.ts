@@ -61,8 +61,8 @@ export async function playRealUse(
     failure.isUnprepared = true;
     run.noteErrors(problem.message);
   };
-  const append = (index: number, values: string[], spacingMs?: number): Promise<void> =>
-    preparation.append(name, index, values, stage.clock, spacingMs).catch(noteProblem);
+  const append = (index: number, values: string[], agesMs?: readonly number[]): Promise<void> =>
+    preparation.append(name, index, values, stage.clock, agesMs).catch(noteProblem);
   const topic = use.partitionCount > 0 ? await preparation.createTopic(name, use.partitionCount, () => {}) : {};
   if (topic.failure) noteProblem(topic.failure);
   const isFinished = await REAL_USES[use.name]!({ run, useName: use.name, name, adminSettings, append, mayEnd });

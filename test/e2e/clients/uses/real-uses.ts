@@ -1,5 +1,6 @@
 // How a real library plays each use: the records that it needs, what runs, and when it has finished.
 import { setTimeout as sleep } from "node:timers/promises";
+import { RECORD_AGES_MS } from "../../../../src/conformance/broker/uses/group-offsets.ts";
 import type { LibraryRun } from "./library-run.ts";
 
 const VALUES = ["0", "1", "2"];
@@ -14,7 +15,7 @@ interface RealUse {
   useName: string;
   name: string;
   adminSettings: readonly string[];
-  append(index: number, values: string[], spacingMs?: number): Promise<void>;
+  append(index: number, values: string[], agesMs?: readonly number[]): Promise<void>;
   mayEnd(): boolean;
 }
 
@@ -30,7 +31,7 @@ export const REAL_USES: Readonly<Record<string, (use: RealUse) => IsFinished | P
   topics: startProgram,
   "topic-settings": startProgram,
   "group-offsets": async (use) => {
-    await use.append(0, VALUES, 1000);
+    await use.append(0, VALUES, RECORD_AGES_MS);
     return startProgram(use);
   },
   "read-process-write": async (use) => {

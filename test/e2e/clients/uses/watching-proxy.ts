@@ -10,12 +10,12 @@ const catalog = defaultCatalog();
 /**
  * Starts a proxy for a cluster of one node, which advertises itself. It notes the requests of each connection.
  * @param edit may change a response, or return the bytes that replace it after the correlation ID
- * @param hold may delay a request, and so the later ones of its connection
+ * @param hold may delay a request, and so the later ones of its connection. It can return fields to change
  */
 export async function startWatchingProxy(
   to: string,
   edit: (response: DecodedFrame, request: DecodedFrame) => unknown = () => {},
-  hold?: (request: DecodedFrame) => Promise<void>,
+  hold?: (request: DecodedFrame) => Promise<Body | undefined>,
 ): Promise<TestBroker & { connections: DecodedFrame[][] }> {
   const connections: DecodedFrame[][] = [];
   const proxy = await startServer((client) => {
@@ -28,7 +28,9 @@ export async function startWatchingProxy(
     readFrames(client, (bytes) => {
       const request = decodeRequest(catalog, bytes);
       requests.push(request);
-      forwarding = Promise.all([forwarding, hold?.(request)]).then(() => broker.write(bytes));
+      forwarding = Promise.all([forwarding, hold?.(request)]).then(([, fields]) =>
+        broker.write(fields ? encodeFrame(catalog, { ...request, body: { ...request.body, ...fields } }) : bytes),
+      );
     });
     readFrames(broker, (bytes) => {
       const request = requests.findLast(({ header }) => header.correlationId === bytes.readInt32BE(4))!;

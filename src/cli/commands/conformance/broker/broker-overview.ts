@@ -87,7 +87,8 @@ function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined): 
   };
 }
 
-function explainCause({ effect, example, harm, hasTrait, losesData, applications }: BrokerCause): string {
+function explainCause(cause: BrokerCause): string {
+  const { effect, example, harm, hasTrait, applications } = cause;
   if (example.failedRestart) return effect + quoteOutput(example.failedRestart.output);
   if (example.crashes) return summarizeCrash(example.crashes[0]!);
   if (hasTrait) return effect;
@@ -101,7 +102,7 @@ function explainCause({ effect, example, harm, hasTrait, losesData, applications
   if (!failure.relation && findSymptom(example).isPlainValue)
     return `${consequence} ${capital(failure.reason)}.`.trim();
   const rule = failure.relation ? failure.rule.text : `Expected: ${failure.rule.text}`;
-  return losesData ? `${consequence} ${rule}`.trim() : rule;
+  return cause.class === "must-fix" ? `${consequence} ${rule}`.trim() : rule;
 }
 
 /** A cause is new if this check is its example, and no use has shown it before. */

@@ -1,4 +1,9 @@
-import { type BrokerCause, isInRemovedVersions, listFailedUses } from "../../../../conformance/broker/index.ts";
+import {
+  type BrokerCause,
+  isInRemovedVersions,
+  listFailedUses,
+  USE_CHECKS,
+} from "../../../../conformance/broker/index.ts";
 import { groupsOf } from "../../../../core/collections/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 
@@ -9,16 +14,24 @@ export function listHints(cause: BrokerCause): string[] {
     otherFields.length > 0 && `Also wrong: ${otherFields.map((field) => `\`${field}\``).join(", ")}.`,
     versions !== null &&
       `That happens in ${formatVersions(versions.failed)}, but not in ${formatVersions(versions.passed)}.`,
-    isInRemovedVersions(cause) && "It only shows with versions that Kafka 4 has removed, which you may drop.",
+    isInRemovedVersions(cause) && "It only shows with versions that Kafka 4 has removed, which you needn't serve.",
     shapes.length > 0 && `Only the failed requests have this: ${shapes.join(", and ")}.`,
   ].filter((hint) => hint !== false);
 }
 
-/** Returns the value of `--skip` for the cells that a missing feature fails. No broker can do without Metadata. */
+/** Returns the value of `--skip` for the cells that a missing feature fails. Writing and reading are no features. */
 export function findSkipPattern(cause: BrokerCause): string | undefined {
-  if (cause.harm !== "missing-api" || cause.example.api === "Metadata") return undefined;
+  if (cause.harm !== "missing-api" || ["Metadata", "Produce", "Fetch"].includes(cause.example.api!)) return undefined;
   const rows = groupsOf(listFailedUses(cause), ({ use }) => use);
-  return rows.map(([{ id, use }, second]) => (second ? `uses/*/${use.name}` : id)).join() || undefined;
+  return (
+    rows
+      .flatMap((cells) => {
+        const [{ use }] = cells;
+        const isWholeRow = USE_CHECKS.every((cell) => cell.use !== use || cells.includes(cell));
+        return isWholeRow ? `uses/*/${use.name}` : cells.map(({ id }) => id);
+      })
+      .join() || undefined
+  );
 }
 
 /** Says what a fix would gain: `stops 2 uses, fails 5 checks, blocks 40`. */

@@ -1,8 +1,12 @@
-import { type BrokerCause, type BrokerReport, USE_CHECKS } from "../../../../conformance/broker/index.ts";
+import {
+  type BrokerCause,
+  type BrokerEntry,
+  type BrokerReport,
+  USE_CHECKS,
+} from "../../../../conformance/broker/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 import type { ConformanceFlags } from "../flags.ts";
 import type { FinishLine } from "../overview/overview.ts";
-import { listUnplayed } from "./process-text.ts";
 
 /** Says how much a broker's author must still fix. */
 export function describeFinishLine(
@@ -26,7 +30,9 @@ export function describeFinishLine(
   const blockedCount = new Set(causes.flatMap(({ blocked }) => blocked.map(({ id }) => id))).size;
   const blocking = blockedCount > 0 ? ` The differences also kept ${counted(blockedCount, "check")} from running.` : "";
   const hasKnown = report.checks.some(({ isKnown, result }) => isKnown && result === "fail");
-  const scope = listUnplayed(report).length > 0 ? " in the checks that ran" : "";
+  const isUnchecked = ({ result, isIntended, blockedBy }: BrokerEntry): boolean =>
+    result === "skipped" && !isIntended && !blockedBy;
+  const scope = flags.skip?.length || report.checks.some(isUnchecked) ? " in the checks that ran" : "";
   return {
     answer: `has nothing ${hasKnown ? "new " : ""}that you must fix${scope}, and ${differences}`,
     limits: `That doesn't prove that an application works: kwire ran none, and a program can depend on any difference.${blocking}`,

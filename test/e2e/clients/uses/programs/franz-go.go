@@ -91,11 +91,12 @@ func manageOffsets() {
 	member.Close()
 	expectSoon("group after leaving", []any{"Empty", 0, false}, describe)
 	// The library returns the latest offset for a time after the last record.
-	expect("offsets", []any{0, 3, 1, 3, 2}, []any{
+	expect("offsets", []any{0, 3, 1, 1, 3, 1}, []any{
 		getOffset(admin.ListStartOffsets(ctx, name)),
 		getOffset(admin.ListEndOffsets(ctx, name)),
 		getOffset(admin.ListOffsetsAfterMilli(ctx, records[1].Timestamp.UnixMilli(), name)),
-		getOffset(admin.ListOffsetsAfterMilli(ctx, records[2].Timestamp.UnixMilli()+1000, name)),
+		getOffset(admin.ListOffsetsAfterMilli(ctx, records[1].Timestamp.UnixMilli()-1, name)),
+		getOffset(admin.ListOffsetsAfterMilli(ctx, records[1].Timestamp.UnixMilli()+1000, name)),
 		getOffset(admin.ListMaxTimestampOffsets(ctx, name)),
 	})
 	var reset kadm.Offsets

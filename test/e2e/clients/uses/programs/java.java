@@ -96,10 +96,10 @@ class Uses {
     expectSoon("group after leaving", List.of(GroupState.EMPTY, List.of()), describe);
     var offsets = new ArrayList<Long>();
     for (var spec : List.of(OffsetSpec.earliest(), OffsetSpec.latest(),
-        OffsetSpec.forTimestamp(records.get(1).timestamp()), OffsetSpec.forTimestamp(records.get(2).timestamp() + 1000),
-        OffsetSpec.maxTimestamp()))
+        OffsetSpec.forTimestamp(records.get(1).timestamp()), OffsetSpec.forTimestamp(records.get(1).timestamp() - 1),
+        OffsetSpec.forTimestamp(records.get(1).timestamp() + 1000), OffsetSpec.maxTimestamp()))
       offsets.add(admin.listOffsets(Map.of(input, spec)).partitionResult(input).get().offset());
-    expect("offsets", List.of(0L, 3L, 1L, -1L, 2L), offsets);
+    expect("offsets", List.of(0L, 3L, 1L, 1L, -1L, 1L), offsets);
     admin.alterConsumerGroupOffsets(name, inputAt(1)).all().get();
     expect("offset after the reset", 1L, fetch.call());
   }
@@ -119,6 +119,10 @@ class Uses {
     producer.sendOffsetsToTransaction(inputAt(2), member.groupMetadata());
     producer.abortTransaction();
     expectSoon("offset after the abort", 1L, () -> getOffset(member.committed(Set.of(input))));
+    producer.beginTransaction();
+    producer.sendOffsetsToTransaction(inputAt(2), member.groupMetadata());
+    producer.commitTransaction();
+    expectSoon("offset without records", 2L, () -> getOffset(member.committed(Set.of(input))));
     long second = beginAndWrite(producer, "second");
     producer.sendOffsetsToTransaction(inputAt(3), member.groupMetadata());
     producer.commitTransaction();

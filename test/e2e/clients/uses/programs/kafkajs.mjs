@@ -64,10 +64,10 @@ async function manageOffsets() {
   await expectSoon("group after leaving", ["Empty", []], describe);
   const ends = findBy(await admin.fetchTopicOffsets(name), "partition", INPUT);
   const offsets = [ends?.low, ends?.high];
-  for (const time of [Number(records[1]?.timestamp), Number(records[2]?.timestamp) + 1000])
+  for (const time of [0, -1, 1000].map((ms) => Number(records[1]?.timestamp) + ms))
     offsets.push(findBy(await admin.fetchTopicOffsetsByTimestamp(name, time), "partition", INPUT)?.offset);
   // The library returns the latest offset for a time after the last record.
-  expect("offsets", ["0", "3", "1", "3"], offsets);
+  expect("offsets", ["0", "3", "1", "1", "3"], offsets);
   await admin.setOffsets({ groupId: name, ...inputAt("1") });
   expect("offset after the reset", "1", await fetchCommitted(admin));
 }

@@ -69,9 +69,9 @@ def manage_offsets():
     member.close()
     expect_soon("group after leaving", ("EMPTY", []), describe)
     specs = [OffsetSpec.earliest(), OffsetSpec.latest(), OffsetSpec.for_timestamp(times[1]),
-             OffsetSpec.for_timestamp(times[2] + 1000), OffsetSpec.max_timestamp()]
+             OffsetSpec.for_timestamp(times[1] - 1), OffsetSpec.for_timestamp(times[1] + 1000), OffsetSpec.max_timestamp()]
     offsets = [wait(admin.list_offsets({TopicPartition(name, INPUT): spec})).offset for spec in specs]
-    expect("offsets", [0, 3, 1, -1, 2], offsets)
+    expect("offsets", [0, 3, 1, 1, -1, 1], offsets)
     check(wait(admin.alter_consumer_group_offsets([ConsumerGroupTopicPartitions(name, input_at(1))])).topic_partitions)
     expect("offset after the reset", 1, fetch())
 

@@ -1,0 +1,26 @@
+// Turns the recorded outcomes of the real libraries into sentences for the descriptions of fields.
+
+import { groupsByKey } from "../../src/core/collections/index.ts";
+import { listStoppedLibraries, type Oddity } from "../../src/core/library-outcomes/index.ts";
+import { listed } from "../../src/core/text/index.ts";
+
+const ODDITIES: readonly Oddity[] = ["null", "empty", "negative"];
+
+/**
+ * Says which libraries stop at which values of a response's field, or nothing.
+ * @param schemaPath such as `Topics.Configs`
+ */
+export function describeLibraryStops(message: string, schemaPath: string): string {
+  if (!message.endsWith("Response")) return "";
+  const path = `${message.replace(/Response$/, "")}.${schemaPath}`.replace(/\.[A-Z]/g, (start) => start.toLowerCase());
+  const nameLibraries = (oddity: Oddity): string => {
+    const names = listStoppedLibraries(path, oddity).map(
+      ({ name, release }) => `${name} ${release.split(".", 2).join(".")}`,
+    );
+    return names.length > 0 ? `${listed(names)} ${names.length > 1 ? "stop" : "stops"}` : "";
+  };
+  const sentences = [...groupsByKey(ODDITIES, nameLibraries)].flatMap(([libraries, oddities]) =>
+    libraries ? `${libraries} if this is ${oddities.join(" or ")}.` : [],
+  );
+  return sentences.length > 0 ? ` In a successful response, ${sentences.join(" ")}` : "";
+}
