@@ -26,6 +26,17 @@ const listCells = (row: string, count: number, result = "fail") =>
 const after = (api: string, ...earlierSteps: object[]) => ({
   checks: [{ api, version: 9, failure: { earlierSteps } }],
 });
+const returning = (api: string, got: string, expected: string) => ({
+  example: {
+    api,
+    failure: {
+      row: "errorCode",
+      rows: { errorCode: got },
+      kafka: { rows: { errorCode: expected } },
+      step: { api, rule: "made-up" },
+    },
+  },
+});
 
 test.each<[string, CauseClass, object]>([
   ["a crash", "must-fix", { harm: "crash" }],
@@ -35,6 +46,14 @@ test.each<[string, CauseClass, object]>([
   ["a failed cell", "must-fix", { uses: listCells("topics", 1) }],
   ["a single connection", "must-fix", ONE_CONNECTION],
   ["a failed durability check", "must-fix", { checks: [{ story: { key: "other" } }] }],
+  ["a fenced producer's write", "must-fix", returning("Produce", "NONE", "INVALID_PRODUCER_EPOCH")],
+  ["an unstable offset", "must-fix", returning("OffsetFetch", "NONE", "UNSTABLE_OFFSET_COMMIT")],
+  [
+    "another error for a fenced producer",
+    "difference",
+    returning("Produce", "PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH"),
+  ],
+  ["another missing refusal", "difference", returning("Produce", "NONE", "INVALID_REQUIRED_ACKS")],
   ["an ignored SIGTERM", "difference", { checks: [{ story: { key: IGNORES_SIGTERM } }] }],
   ["an unclear cell", "difference", { uses: listCells("write", 4, "note"), checks: [REMOVED] }],
   ["an unreadable response that no cell needs", "difference", { harm: "unreadable", checks: [CURRENT] }],

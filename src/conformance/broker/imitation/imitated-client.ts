@@ -115,12 +115,12 @@ export class ImitatedClient {
   /** Goes on after a response that differs from Kafka's. With a doubt, the use can no longer pass. */
   goOn(doubt?: UseProblem): void {
     this.hasGoneFurther = true;
-    this.doubt ??= doubt;
+    if (doubt && !this.stage.oddValues?.excuses(doubt)) this.doubt ??= doubt;
   }
 
   /** Throws a problem that stops the client, and goes on after any other. */
   stopOrGoOn(problem: UseProblem): void {
-    if (problem.cell === "stops") throw problem;
+    if (problem.cell === "stops" && !this.stage.oddValues?.excuses(problem)) throw problem;
     this.goOn(problem);
   }
 

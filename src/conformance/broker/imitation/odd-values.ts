@@ -9,6 +9,10 @@ import type { Body } from "../model/check.ts";
 import type { ApplicationStep } from "../results/application-steps.ts";
 import { blame, type UseCall, type UseProblem } from "./problem.ts";
 
+/** A script finds its entries and its brokers by these fields. */
+const LOOKUP_FIELDS =
+  /^(?:brokers|nodeId|leaderId|groupId|topics|responses|resultsBy\w+|name|partitions|partitionResponses|index|partitionIndex|protocolName)$/;
+
 /** The first response with an odd value in some field. */
 interface OddSighting {
   path: string;
@@ -45,6 +49,15 @@ export class OddValues {
     }
   }
 
+  /** Whether a script only misses something because of a value with which the real library has finished. */
+  excuses({ details: { api, symptom } }: UseProblem): boolean {
+    if (symptom?.kind !== "value") return false;
+    return [...this.#sightings.values()].some(
+      ({ call, field, outcome }) =>
+        outcome === "finishes" && call.api === api && (field === symptom.field || LOOKUP_FIELDS.test(field)),
+    );
+  }
+
   /** Returns the first value with which the real library didn't finish. */
   findStop(): UseProblem | undefined {
     const isStop = ({ path, outcome = "finishes" }: OddSighting): boolean =>
@@ -54,9 +67,9 @@ export class OddValues {
     return sighting && blameValue(sighting, "stops", `which ${effect}`);
   }
 
-  /** Returns the first value with which the real library isn't known to finish. */
+  /** Without a stop, returns the first value that might still be one. The script itself has looked for wrong results. */
   findDoubt(): UseProblem | undefined {
-    const sighting = [...this.#sightings.values()].find(({ outcome }) => outcome !== "finishes");
+    const sighting = [...this.#sightings.values()].find(({ outcome }) => outcome === undefined || outcome === "stops");
     return sighting && blameValue(sighting, "unclear", "unlike Kafka");
   }
 }

@@ -12,6 +12,7 @@ const FENCING = [errorCodes.INVALID_PRODUCER_EPOCH, errorCodes.PRODUCER_FENCED];
 /** The refusals that exactly-once delivery rests on (KIP-98 and KIP-447). */
 const GUARDS: Readonly<Record<string, readonly number[]>> = {
   Produce: [...FENCING, errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER],
+  InitProducerId: FENCING,
   EndTxn: FENCING,
   TxnOffsetCommit: [...FENCING, errorCodes.ILLEGAL_GENERATION, errorCodes.UNKNOWN_MEMBER_ID],
   OffsetFetch: [errorCodes.UNSTABLE_OFFSET_COMMIT],

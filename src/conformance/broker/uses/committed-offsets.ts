@@ -1,7 +1,11 @@
 // Commits and fetches the offset of one partition.
 import { findPartition } from "../imitation/fetcher.ts";
 import type { CallResult, ImitatedClient } from "../imitation/imitated-client.ts";
+import { chooseVersion } from "../imitation/versions.ts";
 import type { Body } from "../model/check.ts";
+import { needsTopicId } from "../model/request-frame.ts";
+
+const FIRST_METADATA_BY_ID = 12;
 
 /** Returns the `topics` of OffsetCommit or TxnOffsetCommit. */
 export function describeCommit(
@@ -35,6 +39,16 @@ export function awaitCommittedOffset(client: ImitatedClient, expected: bigint, o
   const request = { groupId: name, topics, groups: [{ groupId: name, topics }], requireStable: role !== "admin" };
   return client.persist(async () => {
     const result = await client.call(await client.findCoordinator("group"), "OffsetFetch", request);
+    // This response only has the topics' IDs, so the client looks up their names.
+    if (
+      !topics &&
+      chooseVersion(client.profile, client.stage.links.advertised, "Metadata") >= FIRST_METADATA_BY_ID &&
+      needsTopicId("OffsetFetch", result.call.version)
+    )
+      await client.call(client.bootstrap, "Metadata", {
+        topics: [{ name: null, topicId }],
+        allowAutoTopicCreation: false,
+      });
     // A library that copes without the partition takes it to have no commit.
     const lacks: CallResult["lacks"] = (field, what) => result.stops(field, `lacks ${what}`, "later");
     const offset = readCommittedOffset(client, { ...result, lacks }, 0);

@@ -1,6 +1,7 @@
-import { findPartition, ImitatedFetcher } from "../imitation/fetcher.ts";
-import type { ImitatedClient } from "../imitation/imitated-client.ts";
+import { ImitatedFetcher } from "../imitation/fetcher.ts";
+import type { CallResult, ImitatedClient } from "../imitation/imitated-client.ts";
 import { UseProblem } from "../imitation/problem.ts";
+import type { Body } from "../model/check.ts";
 import { awaitCommittedOffset, describeCommit, readCommittedOffset } from "./committed-offsets.ts";
 import type { ImitatedMember } from "./group-member.ts";
 import { ImitatedGroup } from "./imitated-group.ts";
@@ -73,13 +74,20 @@ export async function commitPosition(
   const topics = describeCommit(client, index, position, leaderEpoch);
   await client.persist(async () => {
     const result = await member.commit(topics);
-    // The libraries only look for errors in this response.
-    if (result.errorCode === 0) return findPartition(client, { lacks: result.oddlyLacks }, result.body.topics, index);
+    if (result.errorCode === 0) return requireCommitted(client, result, index);
     const { message, details } = member.lastRebalance!;
     const reason = `${message} in a stable group`;
     client.goOn(new UseProblem("unclear", reason, details));
     throw new UseProblem("stops", reason, { ...details, retry: "later" });
   });
+}
+
+/** Most libraries only look for errors in OffsetCommit's response. */
+function requireCommitted(client: ImitatedClient, { body, oddlyLacks }: CallResult, index: number): void {
+  if (body.topics.find(client.isOwnTopic)?.partitions.some(({ partitionIndex }: Body) => partitionIndex === index))
+    return;
+  const problem = oddlyLacks("partitions", "the partition");
+  if (!client.stage.oddValues?.excuses(problem)) throw problem;
 }
 
 /** Kafka returns -1 for a new group. With 0, a client reads the same records. */

@@ -175,10 +175,9 @@ export class ImitatedMember {
       await sleep(PAUSE_MS / 2);
     const synced = await this.call("SyncGroup", { generationId, protocolType: "consumer", protocolName, assignments });
     if (synced.errorCode !== 0) return undefined;
-    const isOtherProtocol =
-      [joined, synced].some(({ body }) => (body.protocolType ?? "consumer") !== "consumer") ||
-      (synced.body.protocolName ?? protocolName) !== protocolName;
-    if (isOtherProtocol) this.client.goOn(synced.oddlyLacks("protocolType", "the group's protocol type and name"));
+    for (const { body, oddlyLacks } of [synced, joined])
+      if ((body.protocolType ?? "consumer") !== "consumer" || (body.protocolName ?? protocolName) !== protocolName)
+        this.client.goOn(oddlyLacks("protocolType", "the group's protocol type and name"));
     return { generationId, partitions: this.#readAssignment(synced, leader), isLeader, joined, synced };
   }
 

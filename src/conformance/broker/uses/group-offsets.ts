@@ -48,8 +48,9 @@ export async function manageGroup(client: ImitatedClient, scene: UseScene): Prom
 /** A library asks every broker, but only the coordinator has the group. */
 function awaitListing(admin: ImitatedClient): Promise<void> {
   return admin.persist(async () => {
-    const { body, lacks } = await admin.call(await admin.findCoordinator("group"), "ListGroups", {});
-    if (body.groups.length === 0) throw lacks("groups", "a group that has a member", "later");
+    const { body, lacks, call } = await admin.call(await admin.findCoordinator("group"), "ListGroups", {});
+    const filter = (call.request?.body as Body)?.typesFilter?.length ? ". Kafka ignores the case of `typesFilter`" : "";
+    if (body.groups.length === 0) throw lacks("groups", `a group that has a member${filter}`, "later");
   });
 }
 

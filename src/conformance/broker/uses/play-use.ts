@@ -40,6 +40,12 @@ export async function playUse(
   const problem = await playScript(stage, check, traces, shared, oddValues);
   if (problem) problem.details.step ??= oddValues.step;
   const recordedStop = oddValues.findStop();
+  if (problem && !recordedStop && oddValues.excuses(problem))
+    return new UseProblem(
+      "unclear",
+      `${problem.message}. The real library goes on, but kwire can't imitate how`,
+      problem.details,
+    );
   // The script can say better what a response lacks.
   const isSameStop = problem?.cell === "stops" && problem.details.api === recordedStop?.details.api;
   return isSameStop ? problem : (recordedStop ?? problem ?? oddValues.findDoubt());

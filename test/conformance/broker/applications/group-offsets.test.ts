@@ -13,6 +13,12 @@ const editGroup = (state: string, change: (group: Body) => unknown) =>
   edit("DescribeGroups", ({ groups: [group] }) => group.groupState === state && change(group));
 const replaceOffset = (right: bigint, offset: bigint) =>
   editPartitions("ListOffsets", (partition) => partition.offset === right && set({ offset })(partition));
+const editLookup = (findOffset: (time: bigint, found: Body) => bigint | false) =>
+  edit("ListOffsets", ({ topics }, request) => {
+    const [found] = topics[0].partitions;
+    found.offset = findOffset(request.topics[0].partitions[0].timestamp, found) || found.offset;
+  });
+const exactTimes = editLookup((time, { timestamp }) => time > 0n && time !== timestamp && -1n);
 const failNewDescribe = (errorCode: number) =>
   edit("ConsumerGroupDescribe", ({ groups }) => groups.forEach(set({ errorCode })));
 const wrongStart = edit(
@@ -66,12 +72,15 @@ test.each<PlantedStop>([
     "java librdkafka", "ListOffsets returns offset 3 instead of -1 for a time after the last record", `Flink, ${OFFSETS}`],
   ["a late time that finds the start", replaceOffset(-1n, 0n),
     ALL, "ListOffsets returns offset 0 instead of -1 for a time after the last record", `Flink, ${OFFSETS}`],
-  ["a wrong newest record", replaceOffset(2n, 0n),
-    NOT_KAFKAJS, "ListOffsets returns offset 0 instead of 2 for the newest timestamp (-3)", OFFSETS],
+  ["a time that must be exact", exactTimes,
+    ALL, "ListOffsets returns offset -1 instead of 1 for a time between two records", `Flink, ${OFFSETS}`],
+  ["a member that can't leave", respond("LeaveGroup", () => ({ errorCode: -1 })), ALL, "LeaveGroup returns UNKNOWN_SERVER_ERROR", ""],
+  ["the last record as the newest", editLookup((time) => time === -3n && 2n),
+    NOT_KAFKAJS, "ListOffsets returns offset 2 instead of 1 for the newest timestamp (-3)", OFFSETS],
   ["an old ListOffsets", offerUpTo("ListOffsets", 6),
     NOT_KAFKAJS, "ListOffsets ends at v6, but a client needs v7 to look up the newest timestamp", OFFSETS],
   ["an old ListOffsets that knows -3",
-    [offerUpTo("ListOffsets", 6), editPartitions("ListOffsets", (found) => found.errorCode && set({ errorCode: 0, offset: 2n })(found))],
+    [offerUpTo("ListOffsets", 6), editPartitions("ListOffsets", (found) => found.errorCode && set({ errorCode: 0, offset: 1n })(found))],
     "java", "ListOffsets ends at v6, but a client needs v7 to look up the newest timestamp", OFFSETS],
   ["a refused reset", onlyMembersCommit, NOT_KAFKAJS, "OffsetCommit returns UNKNOWN_MEMBER_ID", GROUPS],
   ["an ignored reset", ignoreCommit(1n), ALL, "OffsetFetch returns offset 3 instead of 1 after a reset", GROUPS],
@@ -95,4 +104,34 @@ test("ListOffsets v0 can't look up a time", async () => {
       "ListOffsets ends at v0, but a client needs v1 to look up an offset by time",
     ),
   ]);
+});
+
+test("an empty OffsetCommit response passes where the real library has finished with it, but not in suite 5", async () => {
+  const faults = [edit("OffsetCommit", set({ topics: [] }))];
+  expect((await playRow("read-in-group", faults)).problems).toEqual([]);
+  expect((await playRow(ROW, faults)).problems).toEqual(
+    listProblems("franz-go", "OffsetCommit returns an empty `topics`, which stops the library"),
+  );
+  expect((await playRow("read-in-group", faults, { suite: 5 })).problems).toEqual(
+    listProblems(ALL, "OffsetCommit lacks the partition", "note"),
+  );
+});
+
+test("a cell is unclear if only the real library gets past a value", async () => {
+  const fault = edit("OffsetFetch", ({ groups = [] }) => groups.forEach(set({ groupId: "" })));
+  expect((await playRow("read-in-group", [fault])).problems).toEqual([
+    ...listProblems("java", "OffsetFetch returns an empty `groupId`, which stops the library"),
+    ...listProblems(
+      "librdkafka franz-go",
+      "OffsetFetch lacks the partition. The real library goes on, but kwire can't imitate how",
+      "note",
+    ),
+  ]);
+});
+
+test("Produce may have another partition for the libraries that don't look", async () => {
+  const fault = edit("Produce", ({ responses }) => responses[0].partitionResponses.forEach(set({ index: -1 })));
+  expect((await playRow("write", [fault])).problems).toEqual(
+    listProblems("java franz-go", "Produce lacks the partition"),
+  );
 });

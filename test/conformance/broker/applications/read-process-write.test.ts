@@ -10,7 +10,7 @@ import { ALL, expectStop, type PlantedStop, playRow } from "./play-row.ts";
 // The output has `plain` at offset 0, `open` at 1, `first` at 3, `aborted` at 5 and `second` at 7. It ends at 9.
 const ROW = "read-process-write";
 const READER = "a `read_committed` reader from offset";
-const AFTER_ABORT = "after one transaction has committed 1, and the next has aborted 2";
+const AFTER_ABORT = "after EndTxn has committed offset 1 and aborted offset 2";
 
 const replaceCommit = (right: bigint, committedOffset: bigint) =>
   editPartitions(
@@ -60,9 +60,9 @@ test.each([
 // biome-ignore format: a table
 test.each<PlantedStop>([
   ["a visible open transaction", editRequest("Fetch", set({ isolationLevel: 0 })),
-    ALL, `Fetch gives ${READER} 0 the record at offset 1, which isn't committed`, "Flink"],
+    ALL, `Fetch gives ${READER} 0 the record at offset 1, whose transaction is still open`, "Flink"],
   ["an abort that isn't listed", editFetchFrom(5n, { abortedTransactions: [] }),
-    ALL, `Fetch gives ${READER} 5 the record at offset 5, which isn't committed`, "Flink"],
+    ALL, `Fetch gives ${READER} 5 the record at offset 5, whose transaction EndTxn has aborted`, "Flink"],
   ["an abort that is listed after its end", oldAborts,
     ALL, `Fetch makes ${READER} 7 drop the committed record at offset 7, as if it were aborted`, "Flink"],
   ["a repeated record", repeatedRecord, ALL, `Fetch gives ${READER} 0 the wrong record at offset 7`, "Flink"],
@@ -72,7 +72,7 @@ test.each<PlantedStop>([
 
 // biome-ignore format: a table
 test.each<PlantedStop>([
-  ["a record that never comes", editFetchFrom(7n, { records: new Uint8Array() }), ALL, `Fetch lacks a committed record for ${READER} 7`, "Flink"],
+  ["a record that never comes", editFetchFrom(7n, { records: new Uint8Array() }), ALL, `Fetch doesn't give ${READER} 7 all committed records`, "Flink"],
   ["an end after the last marker", endLogAt(10n), "java", "ListOffsets ends the log at offset 10, but Fetch takes a reader to 9", "Kafka Connect"],
   ["an end before the last marker", endLogAt(8n), "java", "ListOffsets ends the log at offset 8, but Fetch takes a reader to 9", "Kafka Connect"],
   ["a producer that can't come back", edit("InitProducerId", (body) => body.producerEpoch > 0 && set({ errorCode: errorCodes.INVALID_TXN_STATE })(body)),

@@ -128,10 +128,20 @@ describe.each([4, 5, 6])("in suite %i", (suite) => {
 
   test("a follower's SyncGroup must wait for the leader's", async () => {
     const result = suite === 4 ? "note" : "fail";
-    expect((await play("two-members", [makeHastySync()])).problems).toEqual([
-      ...listProblems("java", "SyncGroup lacks the assignment that the leader sent", result),
-      ...listProblems("librdkafka kafkajs franz-go", NOT_SHARED, result),
-    ]);
+    expect((await play("two-members", [makeHastySync()])).problems).toEqual(
+      listProblems("java", "SyncGroup lacks the assignment that the leader sent", result),
+    );
+  });
+
+  test("a follower's SyncGroup may come after the leader's", async () => {
+    const assigned = new Set<string>();
+    const refuseLateSync = respond("SyncGroup", ({ memberId, assignments }) => {
+      for (const entry of assignments) assigned.add(entry.memberId);
+      return assignments.length === 0 && assigned.has(memberId) && { errorCode: -1 };
+    });
+    expect((await play("two-members", [refuseLateSync])).problems).toEqual(
+      listProblems("librdkafka kafkajs franz-go", "SyncGroup returns UNKNOWN_SERVER_ERROR"),
+    );
   });
 });
 

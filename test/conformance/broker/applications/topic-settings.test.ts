@@ -29,7 +29,7 @@ test.each<PlantedStop>([
   ["a topic that describing creates", editRequest("Metadata", set({ allowAutoTopicCreation: true })),
     "java", "Metadata lacks UNKNOWN_TOPIC_OR_PARTITION for a topic that nobody has created", "Kafka Streams"],
   ["an old CreateTopics", offerUpTo("CreateTopics", 3),
-    "java", "CreateTopics ends at v3, but a client needs v4 to ask for the default replication factor", CREATING],
+    "java", "CreateTopics ends at v3, but a client needs v4 to ask for the default replication factor", ""],
   ["a refused setting", edit("CreateTopics", ({ topics }) => topics.forEach(set({ errorCode: errorCodes.INVALID_CONFIG }))),
     ALL, "CreateTopics returns INVALID_CONFIG", CREATING],
   ["a topic that is created twice", edit("CreateTopics", ({ topics }) => topics.forEach(set({ errorCode: 0 }))),

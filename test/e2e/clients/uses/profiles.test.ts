@@ -17,6 +17,8 @@ import { startWatchingProxy } from "./watching-proxy.ts";
 /** These differ between runs, so only whether they are set counts. */
 const VARYING =
   /^(?:clusterId|nodeId|topicId|memberId|generationId\w*|memberEpoch|\w*[pP]roducerId|sessionId|fetchOffset|committedOffset|committedMetadata|reason)$/;
+/** The application chooses it. Kafka Streams sends it, as the imitations do. */
+const APPLICATION_CHOICE = /^TxnOffsetCommit \S+committedLeaderEpoch/;
 
 /** What only the library or only its imitation sends, and why that doesn't matter. */
 const KNOWN_DIFFERENCES: Readonly<Record<string, RegExp>> = {
@@ -28,7 +30,7 @@ const KNOWN_DIFFERENCES: Readonly<Record<string, RegExp>> = {
   "franz-go": /^Fetch \S+\.(?:sessionEpoch = (?![01]$)|topics = \[\]|max\w+ = 1$)/,
 };
 
-const FLAGS = ["--suite", "6", "--allow-changes", "--timeout", "30", "--json"];
+const FLAGS = ["--allow-changes", "--timeout", "30", "--json"];
 
 const kafka = new Cluster();
 const clients = new Map<string, RealClient>();
@@ -54,6 +56,7 @@ function listFacts({ api, version, body }: DecodedFrame, isFirstOnConnection: bo
       return value.length > 0 ? value.flatMap((entry) => listValues(entry, path)) : [`${path} = []`];
     if (typeof value === "object" && value !== null)
       return Object.entries(value).flatMap(([name, inner]) => listValues(inner, `${path}.${name}`));
+    if (key === "timestamp" && Number(value) > 0) return [`${path} = a time`];
     const isUnset = [null, "", -1, -1n, "AAAAAAAAAAAAAAAAAAAAAA"].includes(value as never);
     return [
       `${path} = ${VARYING.test(key) && !isUnset ? "set" : String(value).replace(/kwire-conformance-\S+/, "NAME")}`,
@@ -98,7 +101,7 @@ describe.concurrent("a stopping response", () => {
     const check = USE_CHECKS.find(({ profile, use }) => profile.id === id && use.name === useName)!;
     using proxy = await startWatchingProxy(kafka.address(), edit);
     const [{ stdout }, played] = await Promise.all([
-      kwire(["conformance", proxy.to, ...FLAGS, "--only", check.id]),
+      kwire(["conformance", proxy.to, ...FLAGS, "--suite", "latest", "--only", check.id]),
       playRealUse(clients.get(id)!, check, {
         links,
         limitMs,
@@ -121,7 +124,7 @@ describe.concurrent("a missing value", () => {
     using proxy = await startWatchingProxy(kafka.address(), changeField(change));
     const name = `kwire-conformance-${id}-${field}`;
     const [{ stdout }, played] = await Promise.all([
-      kwire(["conformance", proxy.to, ...FLAGS, "--only", check.id]),
+      kwire(["conformance", proxy.to, ...FLAGS, "--suite", "5", "--only", check.id]),
       playRealUse(clients.get(id)!, check, { links, limitMs: 120_000, bootstrap: proxy.to, name }),
     ]);
     expect([played, JSON.parse(stdout).uses]).toMatchObject([{ isFinished: true }, [{ cell: "unclear" }]]);
@@ -144,7 +147,7 @@ describe.concurrent("a healthy broker", () => {
       // A member can finish a rebalance before its first heartbeat is due.
       const hasHeartbeat = (): boolean => rebalancing.connections.flat().some(({ api }) => api.name === "Heartbeat");
       const [{ stdout }, ...played] = await Promise.all([
-        kwire(["conformance", imitated.to, ...FLAGS, "--only", `uses/${profile.id}`]),
+        kwire(["conformance", imitated.to, ...FLAGS, "--suite", "latest", "--only", `uses/${profile.id}`]),
         ...checks.map((check) =>
           playRealUse(client, check, {
             links,
@@ -156,7 +159,10 @@ describe.concurrent("a healthy broker", () => {
         ),
       ]);
       const findOnlyIn = (facts: string[], others: string[]): string[] =>
-        facts.filter((fact) => !others.includes(fact) && !KNOWN_DIFFERENCES[profile.id]?.test(fact));
+        facts.filter(
+          (fact) =>
+            !others.includes(fact) && !APPLICATION_CHOICE.test(fact) && !KNOWN_DIFFERENCES[profile.id]?.test(fact),
+        );
       const cells: { cell: string }[] = JSON.parse(stdout).uses;
       const problems = {
         imitations: cells.filter(({ cell }) => cell !== "passes"),

@@ -48,5 +48,7 @@ function findGap(report: BrokerReport, { only }: ConformanceFlags): string | und
   if (only) return "it only ran some checks";
   if (uses.length < USE_CHECKS.length) return `suite ${report.options.suite} lacks the rows for applications`;
   const open = uses.find(({ cell, check }) => cell !== "passes" && !check.isIntended && !check.isKnown);
-  return open && `${open.id} ${open.cell === "stops" ? "has failed" : `is ${open.cell}`}`;
+  if (open?.cell === "unclear")
+    return `${open.id} is unclear. Fix the cause, or try the real library and add \`--skip ${open.id}\``;
+  return open && `${open.id} ${open.cell === "stops" ? "has failed" : "is skipped"}`;
 }

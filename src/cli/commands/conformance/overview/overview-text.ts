@@ -9,7 +9,7 @@ import type { Overview, OverviewEntry } from "./overview.ts";
 import { foldRows, formatOverviewTable } from "./overview-table.ts";
 
 const SHOWN_ENTRIES = 5;
-/** Below a broker's table, five long entries may not fit. */
+/** A broker's report has as many things to fix as fit into these. */
 const MAX_LINES = 50;
 /** A library's error can be any text. The details have all of it. */
 const LONGEST_SENTENCES = 240;
@@ -25,7 +25,7 @@ export function formatOverview(
   if (flags.verbose) return formatParts(report, overview, flags, columns, Infinity);
   if (flags.only || flags.case || !overview.finishLine)
     return formatParts(report, overview, flags, columns, SHOWN_ENTRIES);
-  for (let limit = SHOWN_ENTRIES; ; limit--) {
+  for (let limit = Math.min(overview.entries.length, MAX_LINES) || SHOWN_ENTRIES; ; limit--) {
     const text = formatParts(report, overview, flags, columns, limit);
     if (limit === 1 || text.trimEnd().split("\n").length <= MAX_LINES) return text;
   }
@@ -88,7 +88,8 @@ function countHidden(
   const differenceCount = differences.length - Math.max(0, shownCount - entries.length);
   const counts = [
     entries.length > shownCount && `${counted(entries.length - shownCount, "more thing")} to fix`,
-    differenceCount > 0 && `${counted(differenceCount, "other difference")} from Kafka`,
+    differenceCount > 0 &&
+      `${counted(differenceCount, shownCount > entries.length ? "more difference" : "other difference")} from Kafka`,
   ].filter(Boolean);
   return counts.length > 0 ? `${counts.join(", and ")}. ` : "";
 }
