@@ -120,8 +120,8 @@ test("differences alone fail the run, until the suggested command has written a 
   const { code, stdout } = await run(FEW, ...DIFFERENCES);
   expect(code).toBe(3);
   expect(stdout).toMatchInlineSnapshot(`
-    "127.0.0.1:1 has nothing that you must fix, and 2 differences from Kafka
-    (suite 6).
+    "127.0.0.1:1 has nothing that you must fix in the checks that ran, and 2
+    differences from Kafka (suite 6).
     That doesn't prove that an application works: kwire ran none, and a program can
     depend on any difference.
     55 checks passed, 2 failed, 1467 skipped, 124 not applicable.
@@ -144,7 +144,8 @@ test("differences alone fail the run, until the suggested command has written a 
         v4.
         Fails bytes/Heartbeat/v1
       - OffsetCommit closes the connection. That happens in v1, but not in v2 to v9.
-        It only shows with versions that Kafka 4 has removed, which you may drop.
+        It only shows with versions that Kafka 4 has removed, which you needn't
+        serve.
         Fails bytes/OffsetCommit/v1
 
     To see everything, add --verbose.
@@ -209,6 +210,6 @@ test("with many long entries, the report has at most 50 lines of 80 columns", as
   expect(lines.filter((line) => line.length > 80 && !/^ +(?:kwire |')/.test(line))).toEqual([]);
   expect(stdout).toMatch(/^\S+ has 7 things that you must fix/);
   expect(stdout).toContain(
-    `\n${7 - stdout.match(/^ \d\. /gm)!.length} more things to fix, and 2 other differences from Kafka.`,
+    `\n${7 - stdout.match(/^ \d\. /gm)!.length} more thing to fix, and 2 other differences from Kafka.`,
   );
 });

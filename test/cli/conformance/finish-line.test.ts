@@ -48,7 +48,10 @@ test.each<[string, object, object?]>([
   ["it only ran some checks", {}, { only: ["uses"] }],
   ["suite 5 lacks the rows for applications", { options: { suite: 5 }, listUses: () => PASSES.slice(0, 24) }],
   ["uses/java/write has failed", withFirstCell("stops")],
-  ["uses/java/write is unclear", withFirstCell("unclear")],
+  [
+    "uses/java/write is unclear. Fix the cause, or try the real library and add `--skip uses/java/write`",
+    withFirstCell("unclear"),
+  ],
   ["uses/java/write is skipped", withFirstCell("skipped")],
 ])("kwire doesn't say that you are done if %s", (gap, facts, flags = {}) => {
   expect([finish([OTHER], facts, flags), finish([OTHER, REMOVED], facts, flags)]).toEqual([

@@ -34,7 +34,7 @@ test("--strict is only named if a skipped check fails the run", () => {
 });
 
 test.each([
-  [0, 5],
+  [0, 6],
   [35, 5],
   [36, 4],
   [60, 1],

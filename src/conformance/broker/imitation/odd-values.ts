@@ -9,9 +9,16 @@ import type { Body } from "../model/check.ts";
 import type { ApplicationStep } from "../results/application-steps.ts";
 import { blame, type UseCall, type UseProblem } from "./problem.ts";
 
-/** A script finds its entries and its brokers by these fields. */
-const LOOKUP_FIELDS =
-  /^(?:brokers|nodeId|leaderId|groupId|topics|responses|resultsBy\w+|name|partitions|partitionResponses|index|partitionIndex|protocolName)$/;
+/** For each thing that a script can miss, the fields that hide it if they are empty or negative. */
+const HIDING_FIELDS: Readonly<Record<string, readonly string[]>> = {
+  nodeId: ["brokers", "nodeId", "leaderId"],
+  topics: ["topics", "name"],
+  partitions: ["groupId", "topics", "name", "partitions", "partitionIndex"],
+  partitionResponses: ["responses", "name", "partitionResponses", "index"],
+  resultsByPartition: ["resultsByTopicV3AndBelow", "name", "resultsByPartition"],
+  metadata: ["metadata"],
+  protocolType: ["protocolType", "protocolName"],
+};
 
 /** The first response with an odd value in some field. */
 interface OddSighting {
@@ -53,8 +60,11 @@ export class OddValues {
   excuses({ details: { api, symptom } }: UseProblem): boolean {
     if (symptom?.kind !== "value") return false;
     return [...this.#sightings.values()].some(
-      ({ call, field, outcome }) =>
-        outcome === "finishes" && call.api === api && (field === symptom.field || LOOKUP_FIELDS.test(field)),
+      ({ call, field, oddity, outcome }) =>
+        outcome === "finishes" &&
+        call.api === api &&
+        oddity !== "null" &&
+        HIDING_FIELDS[symptom.field]?.includes(field),
     );
   }
 

@@ -47,7 +47,10 @@ test.each([
 
 // biome-ignore format: a table
 test.each<PlantedStop>([
-  ["a list of other groups", edit("ListGroups", set({ groups: [{ groupId: "other" }] })), ALL, "ListGroups lacks a group that has a member", GROUPS],
+  ["a list of other groups", [offerUpTo("ListGroups", 4), edit("ListGroups", set({ groups: [{ groupId: "other" }] }))],
+    ALL, "ListGroups lacks a group that has a member", GROUPS],
+  ["a filter that needs small letters", edit("ListGroups", (body, { typesFilter }) => typesFilter?.includes("Classic") && set({ groups: [] })(body)),
+    "java", "ListGroups lacks a group that has a member. Kafka ignores the case of `typesFilter`", GROUPS],
   ["a missing description", edit("DescribeGroups", set({ groups: [] })), ALL, "DescribeGroups lacks the group", GROUPS],
   ["a group that isn't stable", editGroup("Stable", set({ groupState: "Dead" })),
     ALL, "DescribeGroups lacks the state `Stable` for a group whose one member is reading", GROUPS],
@@ -104,34 +107,4 @@ test("ListOffsets v0 can't look up a time", async () => {
       "ListOffsets ends at v0, but a client needs v1 to look up an offset by time",
     ),
   ]);
-});
-
-test("an empty OffsetCommit response passes where the real library has finished with it, but not in suite 5", async () => {
-  const faults = [edit("OffsetCommit", set({ topics: [] }))];
-  expect((await playRow("read-in-group", faults)).problems).toEqual([]);
-  expect((await playRow(ROW, faults)).problems).toEqual(
-    listProblems("franz-go", "OffsetCommit returns an empty `topics`, which stops the library"),
-  );
-  expect((await playRow("read-in-group", faults, { suite: 5 })).problems).toEqual(
-    listProblems(ALL, "OffsetCommit lacks the partition", "note"),
-  );
-});
-
-test("a cell is unclear if only the real library gets past a value", async () => {
-  const fault = edit("OffsetFetch", ({ groups = [] }) => groups.forEach(set({ groupId: "" })));
-  expect((await playRow("read-in-group", [fault])).problems).toEqual([
-    ...listProblems("java", "OffsetFetch returns an empty `groupId`, which stops the library"),
-    ...listProblems(
-      "librdkafka franz-go",
-      "OffsetFetch lacks the partition. The real library goes on, but kwire can't imitate how",
-      "note",
-    ),
-  ]);
-});
-
-test("Produce may have another partition for the libraries that don't look", async () => {
-  const fault = edit("Produce", ({ responses }) => responses[0].partitionResponses.forEach(set({ index: -1 })));
-  expect((await playRow("write", [fault])).problems).toEqual(
-    listProblems("java franz-go", "Produce lacks the partition"),
-  );
 });

@@ -32,7 +32,7 @@ test.each<[string | undefined, Body[], string | undefined]>([
   ["stops", [{ a: [{ b: 1 }] }, { a: [] }], "unclear: an empty `a`, unlike Kafka"],
   ["stopsAtOne", [{ a: "b" }, { a: null }], `stops: a null \`a\`, ${STOPS}`],
   ["wrongResult", [{ a: -1 }], "stops: a negative `a`, which gives the library a wrong result"],
-  ["wrongResult", [{ a: [-1, 1] }], "unclear: a negative `a`, unlike Kafka"],
+  ["wrongResult", [{ a: [-1, 1] }], undefined],
   ["finishes", [{ a: null }], undefined],
   [undefined, [{ a: null }], "unclear: a null `a`, unlike Kafka"],
 ])("with the outcome %s, the responses %o give: %s", (outcome, bodies, expected) => {
