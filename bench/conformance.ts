@@ -53,7 +53,7 @@ for (const release of releases.split(","))
       if (i % 3 === 0) await run(`${title}, 8 jobs`, cluster.address(), "latest", "--jobs", "8");
       else await (i % 2 ? run : runBehindTap)(title, cluster.address());
     }
-    await run(`Kafka ${release}, cluster of ${nodes}, suite 3 for its time`, cluster.address(), "3");
+    await run(`Kafka ${release}, cluster of ${nodes}, suite 5 for its time`, cluster.address(), "5");
   }
 
 {

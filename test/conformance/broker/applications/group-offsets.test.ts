@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
+import { editBatches } from "../editing-proxy.ts";
 import { edit, editPartitions, editRequest, hide, offerUpTo, respond, set } from "./faults.ts";
 import { ALL, expectStop, listProblems, type PlantedStop, playRow } from "./play-row.ts";
 
@@ -107,4 +108,13 @@ test("ListOffsets v0 can't look up a time", async () => {
       "ListOffsets ends at v0, but a client needs v1 to look up an offset by time",
     ),
   ]);
+});
+
+test("any of the records with the newest timestamp is right", async () => {
+  const sameTimes = editRequest("Produce", ({ topicData }) =>
+    editBatches(topicData[0].partitionData[0], ({ records }) =>
+      records.forEach(set({ timestamp: records[1].timestamp })),
+    ),
+  );
+  expect((await playRow(ROW, [sameTimes, editLookup((time) => time === -3n && 2n)])).problems).toEqual([]);
 });

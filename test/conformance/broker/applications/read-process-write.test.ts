@@ -97,3 +97,14 @@ test.each<PlantedStop>([
 ])("%s fails its cells", async (...stop) => {
   expect((await expectStop(ROW, stop)).losesData).toBe(false);
 });
+
+test("the clients look up both coordinators, and no topic by its ID", async () => {
+  const keyTypes = new Set<number>();
+  const topicNames: unknown[] = [];
+  await playRow(ROW, [
+    editRequest("FindCoordinator", ({ keyType }) => keyTypes.add(keyType)),
+    editRequest("Metadata", ({ topics }) => topicNames.push(topics?.[0]?.name)),
+  ]);
+  expect(keyTypes).toEqual(new Set([0, 1]));
+  expect(topicNames).not.toContain(null);
+});
