@@ -9,13 +9,13 @@ export const BEFORE_TRANSACTION_V2 = { Produce: 11, TxnOffsetCommit: 4, EndTxn: 
 
 /** Writes three records in a transaction, and commits it. */
 export async function commitTransaction(client: ImitatedClient): Promise<void> {
-  const producer = await TransactionalProducer.start(client);
+  const producer = await ImitatedProducer.start(client);
   await producer.write({ index: 0, values: ["0", "1", "2"] });
   await producer.end("commit");
 }
 
 /** Runs transactions that each write one batch, all to the same partition. */
-export class TransactionalProducer {
+export class ImitatedProducer {
   /** Its InitProducerId. */
   readonly init: CallResult;
   readonly #client: ImitatedClient;
@@ -25,11 +25,11 @@ export class TransactionalProducer {
   #baseSequence = 0;
 
   /** Takes over the client's transactional ID. */
-  static async start(client: ImitatedClient): Promise<TransactionalProducer> {
+  static async start(client: ImitatedClient): Promise<ImitatedProducer> {
     if (client.has("initsAtController")) await initIdempotence(client);
     else await client.persist(() => client.askMetadata([]));
     const init = await initProducerId(client, () => client.findCoordinator("transaction"), client.name);
-    return new TransactionalProducer(client, init);
+    return new ImitatedProducer(client, init);
   }
 
   private constructor(client: ImitatedClient, init: CallResult) {

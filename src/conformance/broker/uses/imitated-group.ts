@@ -88,13 +88,10 @@ export class ImitatedGroup {
     if (!(await this.#watch("responseCount", ENOUGH_RESPONSES, hasLasted))) throw explainUnstableGroup(members);
     for (const member of members) member.isHurried = false;
     if (!isPair) return;
-    if (joined?.body.members.length !== 1)
-      throw new UseProblem(
-        "unclear",
-        "the group only became stable when its members sent more heartbeats than a library",
-      );
     const text = `doesn't wait for the group's other member, which sends a heartbeat every ${HEARTBEAT_MS / 1000} s. So both read the same partitions`;
-    throw joined.stops("members", text);
+    if (joined?.body.members.length === 1) throw joined.stops("members", text);
+    const reason = "the group only became stable when its members sent more heartbeats than a library";
+    members[0]!.client.doubt ??= new UseProblem("unclear", reason);
   }
 
   /** Returns whether the group becomes stable before each member has counted some more rounds or responses. */

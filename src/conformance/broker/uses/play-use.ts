@@ -72,9 +72,14 @@ async function playScript(
     clients.push(client);
     return client;
   };
-  const begin = (step?: ApplicationStep): void => {
-    if (oddValues) oddValues.step = step;
+  const renewTime = (): void => {
     if (!shared) clock.deadline = Date.now() + TIMEOUTS.phase * stage.links.target.timeoutMs;
+  };
+  const begin = (step: ApplicationStep): void => {
+    // Suites 4 and 5 have no steps.
+    if (!oddValues) return;
+    oddValues.step = step;
+    renewTime();
   };
   const append: UseScene["append"] = (index, values, agesMs) =>
     preparation.append(name, index, values, { ...clock, signal }, agesMs);
@@ -84,7 +89,7 @@ async function playScript(
     traces.apis = new Set([...requireApis(stage.links, check), "CreateTopics"]);
     if (stage.links.hasOneConnection) return new UseProblem("skipped", NEEDS_CONNECTIONS.reason);
     if (use.partitionCount > 0) topic = await preparation.createTopic(name, use.partitionCount, onCreated);
-    begin();
+    renewTime();
     await use.play(addClient(use.role), { ...topic, append, onCreated, addClient, begin });
     return clients.find(({ doubt }) => doubt)?.doubt;
   } catch (error) {

@@ -1,7 +1,7 @@
 import { ImitatedFetcher } from "../imitation/fetcher.ts";
 import type { ImitatedClient } from "../imitation/imitated-client.ts";
 import { UseProblem } from "../imitation/problem.ts";
-import { TransactionalProducer } from "../imitation/transactional-producer.ts";
+import { ImitatedProducer } from "../imitation/transactional-producer.ts";
 import { APPLICATION_LIBRARY } from "../results/application-steps.ts";
 import { awaitCommittedOffset, describeCommit } from "./committed-offsets.ts";
 import { readFirstRecords } from "./consume.ts";
@@ -28,11 +28,11 @@ export async function readProcessWrite(client: ImitatedClient, scene: UseScene):
     group.requireSecondPartition("the producer had no partition to write to");
     const { leaderEpoch } = await readFirstRecords(member, INPUT, scene);
     await scene.append(OUTPUT, ["plain"]);
-    const oldProducer = await TransactionalProducer.start(scene.addClient("producer"));
+    const oldProducer = await ImitatedProducer.start(scene.addClient("producer"));
     await oldProducer.write({ index: OUTPUT, values: ["open"] });
     await expectOutput(0n, ["plain"], new Map([["open", "whose transaction is still open"]]));
     scene.begin("come-back");
-    const producer = await TransactionalProducer.start(scene.addClient("producer"));
+    const producer = await ImitatedProducer.start(scene.addClient("producer"));
     scene.begin("commit-in-transaction");
     const written = await processInput(producer, member, leaderEpoch);
     scene.begin("come-back");
@@ -49,7 +49,7 @@ export async function readProcessWrite(client: ImitatedClient, scene: UseScene):
 }
 
 /** Flink tries one transactional ID after the other, until it finds an unused one by its epoch. */
-function expectFirstEpoch({ init }: TransactionalProducer): void {
+function expectFirstEpoch({ init }: ImitatedProducer): void {
   const { producerEpoch } = init.body;
   if (producerEpoch !== 0)
     throw init.stops("producerEpoch", `gives a new transactional ID the epoch ${producerEpoch} instead of 0`);
@@ -57,7 +57,7 @@ function expectFirstEpoch({ init }: TransactionalProducer): void {
 
 /** Commits, aborts and commits. Returns the offsets of the last two records. */
 async function processInput(
-  producer: TransactionalProducer,
+  producer: ImitatedProducer,
   member: ImitatedMember,
   leaderEpoch: number,
 ): Promise<bigint[]> {
@@ -87,7 +87,7 @@ async function processInput(
 }
 
 /** Any error tells the application that its commit has failed. */
-async function expectFenced(oldProducer: TransactionalProducer): Promise<void> {
+async function expectFenced(oldProducer: ImitatedProducer): Promise<void> {
   const accepted = await oldProducer.end("commit").catch((error) => {
     if (!(error instanceof UseProblem) || error.details.symptom?.kind !== "error") throw error;
   });

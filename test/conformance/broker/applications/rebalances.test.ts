@@ -116,6 +116,20 @@ describe.each([4, 5, 6])("in suite %i", (suite) => {
     expect((await play("read-in-group", makeHastyCoordinator())).problems).toEqual([]);
   });
 
+  test("a group that needs many rebalances doesn't hide a refused commit", async () => {
+    const faults = [
+      edit(
+        "Heartbeat",
+        (body, { generationId }) =>
+          generationId > 1 && generationId < 9 && set({ errorCode: REBALANCE_IN_PROGRESS })(body),
+      ),
+      editPartitions("OffsetCommit", set({ errorCode: -1 })),
+    ];
+    expect((await play("two-members", faults)).problems).toEqual(
+      listProblems(ALL, "OffsetCommit returns UNKNOWN_SERVER_ERROR"),
+    );
+  });
+
   test("a truncated LeaveGroup response only fails Java", async () => {
     expect((await play("read-in-group", [shortLeave])).problems).toEqual([
       expect.stringMatching(/^java, fail, LeaveGroup: LeaveGroup gets a response that doesn't decode/),
