@@ -155,7 +155,7 @@ export class ImitatedClient {
     if (request.topics !== null && findErrorCode(response, api, []) !== findErrorCode(body, api, [])) this.goOn();
     const errorCode =
       expectedErrors.find((code) => code === findErrorCode(body, api, [])) ??
-      this.#judge(call, body, { isMember, topics: request.topics });
+      this.#judge(call, body, { isMember, isListing: request.topics === null });
     const lacks: CallResult["lacks"] = (field, what, retry) =>
       blame(call, this.profile.copesWithout.includes(`${api}.${field}`) ? "unclear" : "stops", `lacks ${what}`, {
         symptom: { kind: "value", field },
@@ -273,17 +273,16 @@ export class ImitatedClient {
     return { endpoint: this.stage.links.target.endpoint };
   }
 
-  #judge(call: UseCall, body: Body, { isMember, topics }: { isMember?: boolean; topics?: Body[] | null } = {}): number {
+  #judge(call: UseCall, body: Body, { isMember = false, isListing = false } = {}): number {
     const { api, version } = call;
     // A client can list a topic that has an error.
-    const ofListing = topics === null ? ["Metadata.topics.errorCode"] : [];
+    const ofListing = isListing ? ["Metadata.topics.errorCode"] : [];
     const ignored = [...this.profile.ignoredErrors, HEARTBEAT_ERROR, ...ofListing];
     const heededCode = findErrorCode(body, api, ignored);
     const errorCode = heededCode || findErrorCode(body, api, []);
     if (errorCode === 0) {
       const { oddValues } = this.stage;
-      // Some brokers list all topics for a client that only wants the brokers.
-      oddValues?.add(call, topics?.length === 0 ? { ...body, topics } : body);
+      oddValues?.add(call, body);
       // Clients only log what LeaveGroup returns.
       const odd = !oddValues && api !== "LeaveGroup" && findOddValue(api, body);
       if (odd) {

@@ -47,7 +47,7 @@ export class OddValues {
 
   /** Notes the values of a response without an error. */
   add(call: UseCall, body: Body): void {
-    for (const [path, oddity] of classifyFields(body, call.api)) {
+    for (const [path, oddity] of classifyFields(dropUnread(call, body), call.api)) {
       if (!oddity) this.#ordinaryPaths.add(path);
       if (!oddity || this.#sightings.has(`${path} ${oddity}`) || isSentByKafka(path, oddity)) continue;
       const outcome = findLibraryOutcome(path, oddity, this.#library, this.#use);
@@ -82,6 +82,19 @@ export class OddValues {
     const sighting = [...this.#sightings.values()].find(({ outcome }) => outcome === undefined || outcome === "stops");
     return sighting && blameValue(sighting, "unclear", "unlike Kafka");
   }
+}
+
+/** Leaves out the parts of a response that a library doesn't look at. */
+function dropUnread({ api, request }: UseCall, body: Body): Body {
+  // Some brokers list all topics for a client that only wants the brokers.
+  if (api === "Metadata" && (request?.body as Body)?.topics?.length === 0) return { ...body, topics: [] };
+  if (api !== "CreateTopics") return body;
+  return { ...body, topics: body.topics.map((topic: Body) => (isDescribed(topic) ? topic : { name: topic.name })) };
+}
+
+/** Whether CreateTopics claims to describe a new topic. Only then does Java read its settings. */
+export function isDescribed(topic: Body | undefined): boolean {
+  return topic !== undefined && !topic.topicConfigErrorCode && topic.numPartitions !== -1;
 }
 
 function blameValue({ call, field, oddity, step }: OddSighting, cell: UseProblem["cell"], ending: string): UseProblem {

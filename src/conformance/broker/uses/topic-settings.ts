@@ -1,6 +1,7 @@
 import { errorCodes } from "../../../core/messages/index.ts";
 import { TOPIC } from "../checks/bodies.ts";
 import type { CallResult, ImitatedClient } from "../imitation/imitated-client.ts";
+import { isDescribed } from "../imitation/odd-values.ts";
 import type { Body } from "../model/check.ts";
 import { APPLICATION_LIBRARY } from "../results/application-steps.ts";
 import { describeTopic } from "./topics.ts";
@@ -55,7 +56,7 @@ async function createWithSettings(client: ImitatedClient, scene: UseScene): Prom
   scene.begin("create-with-settings");
   const created = await create();
   scene.onCreated();
-  requireKnownSources(client, created, created.body.topics[0]?.configs ?? []);
+  requireKnownSources(client, created, created.body.topics.find(isDescribed)?.configs ?? []);
   if (!isApplication) return;
   scene.begin("create-again");
   const { errorCode, lacks } = await create(errorCodes.TOPIC_ALREADY_EXISTS);

@@ -1,4 +1,5 @@
 import type { CallResult, ImitatedClient } from "../imitation/imitated-client.ts";
+import { isDescribed } from "../imitation/odd-values.ts";
 import type { UseScene } from "./use-scene.ts";
 
 const PARTITION_COUNT = 2;
@@ -12,8 +13,7 @@ export async function createAndDescribe(client: ImitatedClient, { onCreated, beg
     const topic = body.topics.find(client.isOwnTopic);
     if (!topic) client.stopOrGoOn(lacks("topics", "the topic"));
     onCreated();
-    const isDescribed = topic && !topic.topicConfigErrorCode && topic.numPartitions !== -1;
-    if (isDescribed && topic.configs === null && client.profile.stopsAt.includes("nullConfigs"))
+    if (isDescribed(topic) && topic.configs === null && client.profile.stopsAt.includes("nullConfigs"))
       throw stops("configs", "has null `configs`, which the client can't handle");
   });
   await client.persist(async () => {

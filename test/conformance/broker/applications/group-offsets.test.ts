@@ -6,8 +6,8 @@ import { edit, editPartitions, editRequest, hide, offerUpTo, respond, set } from
 import { ALL, expectStop, listProblems, type PlantedStop, playRow } from "./play-row.ts";
 
 const ROW = "group-offsets";
-const GROUPS = "kafka-consumer-groups.sh";
-const OFFSETS = "kafka-get-offsets.sh";
+const GROUPS = "kafka-consumer-groups";
+const OFFSETS = "kafka-get-offsets";
 const NOT_KAFKAJS = "java librdkafka franz-go";
 
 const editGroup = (state: string, change: (group: Body) => unknown) =>

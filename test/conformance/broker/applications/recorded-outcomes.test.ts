@@ -46,3 +46,12 @@ test("a topic's values don't count if the client only asked for the brokers", as
   const faults = [listAll, editPartitions("Metadata", set({ leaderEpoch: -1 }))];
   expect((await playRow("topic-settings", faults, RECORDED)).problems).toEqual([]);
 });
+
+test.each([
+  [{}, ["uses/java/topics", "uses/java/topic-settings"]],
+  [{ numPartitions: -1 }, []],
+  [{ topicConfigErrorCode: 29 }, []],
+])("null settings of a new topic with %j fail %j", async (fields, ids) => {
+  const fault = edit("CreateTopics", ({ topics }) => topics.forEach(set({ configs: null, ...fields })));
+  expect(await playRow("topic*", fault, RECORDED)).toMatchObject({ failed: ids, problems: { length: ids.length } });
+});

@@ -7,9 +7,9 @@ import { ALL, expectStop } from "./play-row.ts";
 
 // biome-ignore format: a table
 test.each<[string, ApiName[], string]>([
-  ["topic-settings", ["DescribeConfigs", "IncrementalAlterConfigs", "AlterConfigs"], "Kafka Connect, kafka-topics.sh, kafka-configs.sh"],
-  ["topic-settings", ["IncrementalAlterConfigs", "AlterConfigs"], "kafka-configs.sh"],
-  ["group-offsets", ["ListGroups", "DescribeGroups"], "kafka-consumer-groups.sh"],
+  ["topic-settings", ["DescribeConfigs", "IncrementalAlterConfigs", "AlterConfigs"], "Kafka Connect, kafka-topics, kafka-configs"],
+  ["topic-settings", ["IncrementalAlterConfigs", "AlterConfigs"], "kafka-configs"],
+  ["group-offsets", ["ListGroups", "DescribeGroups"], "kafka-consumer-groups"],
   ["group-offsets", ["LeaveGroup"], ""],
   ["read-process-write", ["TxnOffsetCommit", "AddOffsetsToTxn"], "Kafka Streams"],
 ])("%s without %j gets one entry, and sends nothing", async (row, apis, applications) => {
@@ -26,7 +26,7 @@ test.each<[string, ApiName[], string]>([
 
 test.each<[string, ApiName, string, string]>([
   ["topic-settings", "AlterConfigs", "kafkajs", ""],
-  ["topic-settings", "IncrementalAlterConfigs", "java librdkafka franz-go", "kafka-configs.sh"],
+  ["topic-settings", "IncrementalAlterConfigs", "java librdkafka franz-go", "kafka-configs"],
   ["read-process-write", "AddOffsetsToTxn", ALL, "Kafka Streams"],
   ["rebalance-commit", "JoinGroup", "java librdkafka", ""],
   ["rebalance-commit", "LeaveGroup", "librdkafka", ""],

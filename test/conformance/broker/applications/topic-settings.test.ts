@@ -5,8 +5,8 @@ import { edit, editRequest, offerUpTo, respond, set } from "./faults.ts";
 import { ALL, expectStop, listProblems, type PlantedStop, playRow } from "./play-row.ts";
 
 const ROW = "topic-settings";
-const CREATING = "Kafka Streams, Kafka Connect, kafka-topics.sh";
-const DESCRIBING = "Kafka Connect, kafka-topics.sh, kafka-configs.sh";
+const CREATING = "Kafka Streams, Kafka Connect, kafka-topics";
+const DESCRIBING = "Kafka Connect, kafka-topics, kafka-configs";
 const SOURCE_0 = "returns a setting with the source 0, which stops the library";
 const NO_POLICY = "DescribeConfigs lacks `cleanup.policy=compact,delete`, which CreateTopics has accepted";
 
@@ -41,7 +41,7 @@ test.each<PlantedStop>([
   ["a wrong value", setInDescribed("compact,delete", { value: "delete" }), ALL, NO_POLICY, DESCRIBING],
   ["a missing result", edit("DescribeConfigs", set({ results: [] })), ALL, NO_POLICY, DESCRIBING],
   ["a default that isn't stored", setInDescribed("604800000", { configSource: 5 }),
-    ALL, "DescribeConfigs lacks the `configSource` 1 for the topic's own setting `retention.ms=604800000`", "kafka-configs.sh"],
+    ALL, "DescribeConfigs lacks the `configSource` 1 for the topic's own setting `retention.ms=604800000`", "kafka-configs"],
 ])("%s fails its cells", async (...stop) => {
   await expectStop(ROW, stop);
 });
@@ -54,7 +54,7 @@ test("an ignored change blames the API that each library has sent", async () => 
     ...listProblems("kafkajs", `AlterConfigs ${text}`),
     ...listProblems("franz-go", `IncrementalAlterConfigs ${text}`),
   ]);
-  expect(causes.map(({ applications }) => applications)).toEqual([["kafka-configs.sh"], []]);
+  expect(causes.map(({ applications }) => applications)).toEqual([["kafka-configs"], []]);
 });
 
 test.each([
@@ -80,7 +80,7 @@ const nullEligible = respond("DescribeTopicPartitions", ({ topics: [{ name }] })
 // biome-ignore format: a table
 const RECORDED_STOPS: [row: string, ...PlantedStop][] = [
   ["topics", "null eligible replicas", [offerUpTo("DescribeTopicPartitions", 0), nullEligible],
-    "java", "DescribeTopicPartitions returns a null `eligibleLeaderReplicas`, which stops the library", "Kafka Streams, Flink, kafka-topics.sh"],
+    "java", "DescribeTopicPartitions returns a null `eligibleLeaderReplicas`, which stops the library", "Kafka Streams, Flink, kafka-topics"],
   [ROW, "a negative source", setInCreated({ configSource: -1 }),
     "java", "CreateTopics returns a negative `configSource`, which stops the library", CREATING],
 ];
