@@ -13,14 +13,16 @@ const ODDITIES: readonly Oddity[] = ["null", "empty", "negative"];
 export function describeLibraryStops(message: string, schemaPath: string): string {
   if (!message.endsWith("Response")) return "";
   const path = `${message.replace(/Response$/, "")}.${schemaPath}`.replace(/\.[A-Z]/g, (start) => start.toLowerCase());
-  const nameLibraries = (oddity: Oddity): string => {
-    const names = listStoppedLibraries(path, oddity).map(
-      ({ name, release }) => `${name} ${release.split(".", 2).join(".")}`,
-    );
-    return names.length > 0 ? `${listed(names)} ${names.length > 1 ? "stop" : "stops"}` : "";
-  };
-  const sentences = [...groupsByKey(ODDITIES, nameLibraries)].flatMap(([libraries, oddities]) =>
-    libraries ? `${libraries} if this is ${oddities.join(" or ")}.` : [],
+  const stops = ODDITIES.flatMap((oddity) =>
+    listStoppedLibraries(path, oddity).map(({ name, release }) => ({
+      oddity,
+      library: `${name} ${release.split(".", 2).join(".")}`,
+    })),
+  );
+  const nameValues = (name: string): string =>
+    stops.flatMap(({ library, oddity }) => (library === name ? oddity : [])).join(" or ");
+  const sentences = [...groupsByKey([...new Set(stops.map(({ library }) => library))], nameValues)].map(
+    ([values, libraries]) => `${listed(libraries)} ${libraries.length > 1 ? "stop" : "stops"} if this is ${values}.`,
   );
   return sentences.length > 0 ? ` In a successful response, ${sentences.join(" ")}` : "";
 }
