@@ -3,7 +3,7 @@ import { OFFERED_VERSIONS } from "../../../src/conformance/cluster/bodies.ts";
 import { ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { UNSCRIPTED_CHECKS } from "./unscripted-checks.ts";
+import { UNSCRIPTED_CHECKS, UNSCRIPTED_USES } from "./unscripted-checks.ts";
 
 test("the scripted cluster responds like Kafka in each API that it offers", { timeout: 180_000 }, async () => {
   await loadCodecs();
@@ -21,7 +21,7 @@ test("the scripted cluster responds like Kafka in each API that it offers", { ti
     "--timeout",
     "5s",
     "--skip",
-    UNSCRIPTED_CHECKS.join(","),
+    [...UNSCRIPTED_CHECKS, ...UNSCRIPTED_USES].join(","),
     "--json",
   ]);
   const checks: { id: string; result: string; reason?: string }[] = JSON.parse(stdout).checks;

@@ -13,3 +13,8 @@ export const UNSCRIPTED_CHECKS = [
   "release-timeout",
   "handover",
 ].map((id) => `behaviour/${id}`);
+
+/** It lacks the APIs of three rows. And its rebalance waits 2 s, which is less than the time between two heartbeats. */
+export const UNSCRIPTED_USES = ["topic-settings", "group-offsets", "read-process-write", "rebalance-commit"].map(
+  (name) => `uses/*/${name}`,
+);

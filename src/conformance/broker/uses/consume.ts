@@ -1,7 +1,9 @@
+import { errorCodes } from "../../../core/messages/index.ts";
 import { ImitatedFetcher } from "../imitation/fetcher.ts";
 import type { CallResult, ImitatedClient } from "../imitation/imitated-client.ts";
 import { UseProblem } from "../imitation/problem.ts";
 import type { Body } from "../model/check.ts";
+import { isErrorIn } from "../model/error-names.ts";
 import { awaitCommittedOffset, describeCommit, readCommittedOffset } from "./committed-offsets.ts";
 import type { ImitatedMember } from "./group-member.ts";
 import { ImitatedGroup } from "./imitated-group.ts";
@@ -31,6 +33,15 @@ export function commitInRebalance(client: ImitatedClient, scene: UseScene): Prom
     scene.begin("commit-in-rebalance");
     member.onRevoke = async () => {
       member.onRevoke = undefined;
+      const heartbeat = member.lastRebalance!;
+      const { symptom } = heartbeat.details;
+      // After any other error, a library has lost its partitions, and doesn't commit.
+      if (symptom?.kind === "error" && !isErrorIn(symptom.error, [errorCodes.REBALANCE_IN_PROGRESS]))
+        throw new UseProblem(
+          "stops",
+          `${heartbeat.message} instead of REBALANCE_IN_PROGRESS, so the member can't commit`,
+          heartbeat.details,
+        );
       if ((await member.commit(describeCommit(client, 0, position, leaderEpoch))).errorCode === 0) return;
       const { message, details } = member.lastRebalance!;
       throw new UseProblem("stops", `${message} to a member that commits before it joins again`, details);

@@ -214,6 +214,8 @@ describe("a commit in a rebalance", () => {
       "java librdkafka", `OffsetCommit returned REBALANCE_IN_PROGRESS ${BEFORE_JOIN}`, "Kafka Streams"],
     ["needs the next generation", editPartitions("OffsetCommit", set({ errorCode: ILLEGAL_GENERATION })),
       "java librdkafka", `OffsetCommit returned ILLEGAL_GENERATION ${BEFORE_JOIN}`, "Kafka Streams"],
+    ["comes after the member is dropped", edit("Heartbeat", (body) => body.errorCode && set({ errorCode: errorCodes.UNKNOWN_MEMBER_ID })(body)),
+      "java librdkafka", "Heartbeat returned UNKNOWN_MEMBER_ID instead of REBALANCE_IN_PROGRESS, so the member can't commit", ""],
     ["is ignored", respond("OffsetCommit", ({ topics }) => ({ topics })),
       "java librdkafka", "OffsetFetch returns offset -1 instead of 3 after a commit during a rebalance", "Kafka Streams"],
   ])("fails if it %s", async (...stop) => {
