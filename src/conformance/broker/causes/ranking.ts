@@ -60,7 +60,7 @@ function weighFailedUses(cause: CauseFacts): number {
 }
 
 /** Returns the cells that a cause fails. */
-export function listFailedUses({ uses }: Pick<CauseFacts, "uses">): UseCheck[] {
+export function listFailedUses({ uses }: CauseFacts): UseCheck[] {
   return USE_CHECKS.filter(({ id }) => uses.some((use) => use.id === id && use.result === "fail"));
 }
 

@@ -105,7 +105,7 @@ function blameValue({ call, field, oddity, step }: OddSighting, cell: UseProblem
 /** Yields the path of each field and list entry, with its oddity if it has one. */
 export function* classifyFields(value: unknown, path: string): Iterable<[path: string, oddity: Oddity | undefined]> {
   const oddity = classify(value);
-  // A list of negative numbers is no ordinary value.
+  // A list of negative numbers isn't an ordinary value.
   if (oddity || !Array.isArray(value)) yield [path, oddity];
   if (oddity || typeof value !== "object" || value instanceof Uint8Array) return;
   for (const [key, inner] of Object.entries(value as Body))

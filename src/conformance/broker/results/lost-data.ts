@@ -18,7 +18,7 @@ const GUARDS: Readonly<Record<string, readonly number[]>> = {
   OffsetFetch: [errorCodes.UNSTABLE_OFFSET_COMMIT],
 };
 
-/** Whether a request has succeeded that Kafka refuses, so that no record is lost or repeated. */
+/** Whether the broker accepts a request that Kafka refuses to prevent lost or repeated records. */
 export function lacksGuard(api: string, errors: { expected: string; got: string } | undefined): boolean {
   return errors?.got === "NONE" && isErrorIn(errors.expected, GUARDS[api] ?? []);
 }

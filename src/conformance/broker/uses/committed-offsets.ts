@@ -49,7 +49,7 @@ export function awaitCommittedOffset(client: ImitatedClient, expected: bigint, o
         topics: [{ name: null, topicId }],
         allowAutoTopicCreation: false,
       });
-    // A library that copes without the partition takes it to have no commit.
+    // Some libraries read a missing partition as "no commit", which is a wrong result here.
     const lacks: CallResult["lacks"] = (field, what) => result.stops(field, `lacks ${what}`, "later");
     const offset = readCommittedOffset(client, { ...result, lacks }, 0);
     if (offset !== expected)

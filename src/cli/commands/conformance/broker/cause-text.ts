@@ -19,19 +19,16 @@ export function listHints(cause: BrokerCause): string[] {
   ].filter((hint) => hint !== false);
 }
 
-/** Returns the value of `--skip` for the cells that a missing feature fails. Writing and reading are no features. */
+/** Returns the value of `--skip` for the cells that a missing feature fails. You can't decline writing or reading. */
 export function findSkipPattern(cause: BrokerCause): string | undefined {
   if (cause.harm !== "missing-api" || ["Metadata", "Produce", "Fetch"].includes(cause.example.api!)) return undefined;
   const rows = groupsOf(listFailedUses(cause), ({ use }) => use);
-  return (
-    rows
-      .flatMap((cells) => {
-        const [{ use }] = cells;
-        const isWholeRow = USE_CHECKS.every((cell) => cell.use !== use || cells.includes(cell));
-        return isWholeRow ? `uses/*/${use.name}` : cells.map(({ id }) => id);
-      })
-      .join() || undefined
-  );
+  const patterns = rows.flatMap((cells) => {
+    const [{ use }] = cells;
+    const isWholeRow = USE_CHECKS.every((cell) => cell.use !== use || cells.includes(cell));
+    return isWholeRow ? `uses/*/${use.name}` : cells.map(({ id }) => id);
+  });
+  return patterns.join() || undefined;
 }
 
 /** Says what a fix would gain: `stops 2 uses, fails 5 checks, blocks 40`. */
