@@ -1,4 +1,7 @@
 @echo off
-rem Runs the kwire command of this checkout from its sources, on Windows.
-call node "%~dp0scripts\refresh.mjs" <nul || exit /b 1
-"%~dp0node_modules\node\bin\node.exe" "%~dp0src\cli\main.ts" %*
+rem Runs the kwire command of this checkout on Windows: the bundle if it's up to date, or else the sources.
+setlocal
+set "KWIRE_MAIN=src\cli\main.ts"
+if exist "%~dp0node_modules\node\bin\node.exe" "%~dp0node_modules\node\bin\node.exe" "%~dp0scripts\check-bundle.mjs" <nul && set "KWIRE_MAIN=dist\bin\kwire.cjs"
+if "%KWIRE_MAIN%"=="src\cli\main.ts" call node "%~dp0scripts\refresh.mjs" <nul || exit /b 1
+"%~dp0node_modules\node\bin\node.exe" "%~dp0%KWIRE_MAIN%" %*

@@ -1,42 +1,73 @@
-// `npm run bench -- start-up [--node PATH] [CHECKOUT]`: the CPU time of programs that import the installed package, as a
-// ratio to one that imports kafkajs. Each figure is the median of whole processes, which take turns.
-// CHECKOUT is another built checkout to compare with.
+// `npm run bench -- start-up [--node PATH] [--package FOLDER]`: the CPU time of programs that import the installed
+// package, as a ratio to one that imports kafkajs. Each figure is the median of whole processes, which take turns.
+// It also compares `./kwire` with the installed command, and each import with that of FOLDER, another built checkout.
 import { rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { NODE } from "../scripts/lib/repository.mjs";
 import { installPackage, ROOT } from "../test/e2e/package/packed.ts";
 import { cpuTime } from "./cpu-time.ts";
 
 const ROUNDS = 21;
 const IMPORTS = 'import { requests } from "kafka-wire/messages"; import "kafka-wire/records";';
 const BASELINES = { kafkajs: 'import "kafkajs";', "an empty program": "" };
+const SHOW = ["show", "Vote", "2"];
 const PROGRAMS = {
+  records: 'import "kafka-wire/records";',
   "messages and records": IMPORTS,
   "the same, and a first frame": `${IMPORTS} requests.Fetch(12).encodeFrame({ correlationId: 1 }, {});`,
   "one codec": 'import "kafka-wire/codecs/fetch-request";',
   "the main entry point": 'import "kafka-wire";',
 };
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: { node: { type: "string", default: process.execPath } },
+const { values } = parseArgs({
+  options: { node: { type: "string", default: process.execPath }, package: { type: "string" } },
 });
 
-const rows: { title: string; file: string; seconds: number[] }[] = [];
-for (const checkout of [ROOT, ...positionals]) {
+interface Row {
+  title: string;
+  command: string[];
+  seconds: number[];
+}
+
+async function install(checkout: string): Promise<string> {
   const folder = await installPackage(["kafkajs@2.2.4"], resolve(checkout));
   process.on("exit", () => rmSync(folder, { recursive: true }));
-  for (const [name, code] of Object.entries(checkout === ROOT ? { ...BASELINES, ...PROGRAMS } : PROGRAMS)) {
-    const file = join(folder, `${rows.length}.mjs`);
+  return folder;
+}
+
+function writePrograms(folder: string, programs: Record<string, string>): Row[] {
+  return Object.entries(programs).map(([title, code]) => {
+    const file = join(folder, `${title}.mjs`);
     writeFileSync(file, code);
-    rows.push({ title: checkout === ROOT ? name : `${checkout}: ${name}`, file, seconds: [] });
+    return { title, command: [values.node, file], seconds: [] };
+  });
+}
+
+const medianMs = ({ seconds }: Row): number => 1000 * seconds.toSorted((a, b) => a - b)[ROUNDS >> 1]!;
+
+function printTable(heading: string, rows: Row[], baselineOf: (index: number) => Row): void {
+  console.log(`${heading}\n  CPU ms  ratio  program`);
+  for (const [i, row] of rows.entries()) {
+    const ratio = medianMs(row) / medianMs(baselineOf(i));
+    console.log(`${medianMs(row).toFixed(0).padStart(8)}${ratio.toFixed(2).padStart(7)}  ${row.title}`);
   }
 }
 
-for (let round = 0; round < ROUNDS; round++)
-  for (const { file, seconds } of rows) seconds.push(cpuTime([values.node, file]).seconds);
+const folder = await install(ROOT);
+const baselines = writePrograms(folder, BASELINES);
+const imports = writePrograms(folder, PROGRAMS);
+const otherImports = values.package ? writePrograms(await install(values.package), PROGRAMS) : [];
+// `./kwire` always takes the checkout's own Node, so the installed command gets it too.
+const commands: Row[] = [
+  { title: "installed", command: [NODE, join(folder, "node_modules/.bin/kwire"), ...SHOW], seconds: [] },
+  { title: "./kwire", command: [join(ROOT, "kwire"), ...SHOW], seconds: [] },
+];
 
-const medians = rows.map(({ seconds }) => 1000 * seconds.sort((a, b) => a - b)[ROUNDS >> 1]!);
-console.log("  CPU ms  ratio  program");
-for (const [i, median] of medians.entries())
-  console.log(`${median.toFixed(0).padStart(8)}${(median / medians[0]!).toFixed(2).padStart(7)}  ${rows[i]!.title}`);
+for (let round = 0; round < ROUNDS; round++)
+  for (const { command, seconds } of [...baselines, ...imports, ...otherImports, ...commands])
+    seconds.push(cpuTime(command).seconds);
+
+printTable("Imports, compared with kafkajs", [...baselines, ...imports], () => baselines[0]!);
+if (values.package) printTable(`Imports, compared with ${values.package}`, imports, (i) => otherImports[i]!);
+printTable(`kwire ${SHOW.join(" ")}`, commands, () => commands[0]!);

@@ -1,12 +1,19 @@
 import type { ChildProcess } from "node:child_process";
 import { rmSync } from "node:fs";
 import astro from "astro/package.json" with { type: "json" };
+import { generateAndStamp } from "./build-stamps.mjs";
 import { NODE, ROOT, SITE_ARCHIVE } from "./repository.mjs";
 import { runStep } from "./step.ts";
 
+/** Lets `./kwire` run the bundle. Only a build that starts with the catalogue knows that the bundle is up to date. */
+let stampCommand: (() => void) | undefined;
+
 /** Writes the catalogue module `src/core/catalog/catalog-data.ts` from `catalog/`. */
-export function bundleCatalog(): Promise<boolean> {
-  return runStep("catalogue", { command: NODE, args: ["scripts/bundle-catalog.ts"] });
+export async function bundleCatalog(): Promise<boolean> {
+  stampCommand = await generateAndStamp(() =>
+    runStep("catalogue", { command: NODE, args: ["scripts/bundle-catalog.ts"] }),
+  );
+  return stampCommand !== undefined;
 }
 
 // On Windows, the installed command is a `.cmd` file, which has no channel for messages.
@@ -29,6 +36,7 @@ const PACKAGE_STEPS: readonly Step[] = [
 
 async function runSteps(steps: readonly Step[]): Promise<boolean> {
   for (const [title, command, ...args] of steps) if (!(await runStep(title, { command, args }))) return false;
+  if (steps.includes(COMMAND)) stampCommand?.();
   return true;
 }
 

@@ -1,0 +1,77 @@
+// Records the state of the files that a build read and wrote, so that `./kwire` can tell whether any has changed since.
+// Plain JavaScript without dependencies: it runs on Node 20, before anything is installed.
+import { createRequire } from "node:module";
+import { dirname } from "node:path";
+import { ROOT } from "./repository.mjs";
+
+/** @type {typeof import("node:fs")} An import would also load Node's streams, at each start of `./kwire`. */
+const { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } = createRequire(import.meta.url)("node:fs");
+
+const STAMPS = `${ROOT}.cache/stamps/`;
+const CATALOG_SOURCES = [
+  "catalog",
+  "scripts/bundle-catalog.ts",
+  "scripts/catalog",
+  "src/core/library-outcomes",
+  "src/generate/wireshark/lua",
+];
+const MANIFESTS = ["package.json", "package-lock.json", "node_modules/.package-lock.json", "tsconfig.json"];
+/** The command reads `scenarios/` and `adapters/` when it runs, so they aren't in the bundle. */
+const COMMAND_SOURCES = ["src", "catalog", "scripts", ...MANIFESTS];
+/** @type {string[]} The modules that `scripts/bundle-catalog.ts` writes. */
+const GENERATED = readFileSync(`${ROOT}.gitignore`, "utf8").match(/^src\/\S+/gm) ?? [];
+const CHANGED_BY_GENERATOR = new Set([...GENERATED, ...GENERATED.map(dirname)]);
+
+/**
+ * Returns a line for each file and folder. It has the ctime, because `cp -p` and `tar` can restore an mtime.
+ * @param {readonly string[]} paths
+ * @param {ReadonlySet<string>} [omitted] these get no line, but the files in them do
+ * @returns {string}
+ */
+function describe(paths, omitted) {
+  let lines = "";
+  const queue = [...paths];
+  for (const path of queue) {
+    const stats = statSync(ROOT + path, { throwIfNoEntry: false });
+    if (!omitted?.has(path)) lines += `${path} ${stats?.ino} ${stats?.size} ${stats?.ctimeMs}\n`;
+    if (stats?.isDirectory()) for (const name of readdirSync(ROOT + path)) queue.push(`${path}/${name}`);
+  }
+  return lines;
+}
+
+/** @type {(name: string, state: string) => void} */
+function writeStamp(name, state) {
+  mkdirSync(STAMPS, { recursive: true });
+  writeFileSync(STAMPS + name, state);
+}
+
+/** @type {(name: string, sources: string[], bundle: string[]) => boolean} */
+function matchesStamp(name, sources, bundle) {
+  try {
+    const stamp = readFileSync(STAMPS + name, "utf8");
+    return stamp === describe(sources, CHANGED_BY_GENERATOR) + describe(GENERATED) + describe(bundle);
+  } catch {
+    // There is no stamp, or a folder has just been deleted.
+    return false;
+  }
+}
+
+/** @type {() => boolean} Whether the generated modules are up to date. */
+export const isCatalogCurrent = () => matchesStamp("catalog", CATALOG_SOURCES, []);
+
+/** @type {() => boolean} Whether `dist/bin/` is up to date. */
+export const isCommandCurrent = () => matchesStamp("command", COMMAND_SOURCES, ["dist/bin"]);
+
+/**
+ * Generates the catalogue's modules and stamps them. It looks at the sources first, so an edit during the build counts.
+ * @param {() => Promise<boolean>} generate returns whether it succeeded
+ * @returns {Promise<(() => void) | undefined>} on success, a function to call after bundling the command, to stamp that
+ */
+export async function generateAndStamp(generate) {
+  const catalogSources = describe(CATALOG_SOURCES, CHANGED_BY_GENERATOR);
+  const commandSources = describe(COMMAND_SOURCES, CHANGED_BY_GENERATOR);
+  if (!(await generate())) return undefined;
+  const generated = describe(GENERATED);
+  writeStamp("catalog", catalogSources + generated);
+  return () => writeStamp("command", commandSources + generated + describe(["dist/bin"]));
+}

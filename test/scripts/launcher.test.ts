@@ -1,0 +1,91 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished } from "vitest";
+import { ROOT } from "../../scripts/lib/repository.mjs";
+import { posixTest } from "../posix.ts";
+
+const LIBRARIES = ["build-stamps.mjs", "build-steps.ts", "repository.mjs"].map((name) => `scripts/lib/${name}`);
+const REAL_FILES = ["kwire", "scripts/check-bundle.mjs", "scripts/refresh.mjs", ...LIBRARIES];
+const FAKE_FILES = {
+  ".gitignore": "src/data.ts\n",
+  "package.json": '{ "type": "module" }',
+  "package-lock.json": "{}",
+  "catalog/word": "old",
+  "src/cli/main.ts": "old",
+  "src/core/a.ts": "old",
+  "node_modules/.package-lock.json": "{}",
+  "node_modules/astro/package.json": '{ "bin": {} }',
+  "node_modules/node/bin/node": `#!/bin/sh
+case $1 in
+  *bundle-catalog.ts) cp catalog/word src/new && mv src/new src/data.ts && eval "$IN_CATALOG" ;;
+  *bundle-library.ts) ;;
+  *bundle-command.ts) mkdir -p dist/bin && cp program dist/bin/kwire.cjs && eval "$IN_COMMAND" ;;
+  *main.ts) printf 'sources, %s catalogue' "$(cat src/data.ts)" ;;
+  *) exec "${process.execPath}" "$@" ;;
+esac`,
+  program: `console.log("bundle", process.pid, process.argv.slice(2), require("fs").readFileSync(0, "utf8"));
+process.exitCode = 3;`,
+  "scripts/lib/install.mjs": "export function ensureInstalled() {}",
+  "scripts/lib/run.mjs": `import { spawnSync } from "node:child_process";
+export const run = (command, args) => ({ code: spawnSync(command, args).status });`,
+  "scripts/lib/step.ts": `import { run } from "./run.mjs";
+export const runStep = async (title, { command, args }) => run(command, args).code === 0;`,
+  "build.mjs": `import { buildPrograms, bundleCatalog } from "./scripts/lib/build-steps.ts";
+if (await bundleCatalog()) await buildPrograms();`,
+};
+
+/** Builds a tiny checkout, and returns its folder. The hooks are shell commands that run at the end of a step. */
+function buildCheckout(hooks: { IN_CATALOG?: string; IN_COMMAND?: string } = {}): string {
+  const cwd = mkdtempSync(join(tmpdir(), "kwire launcher "));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  for (const path of REAL_FILES) cpSync(ROOT + path, join(cwd, path));
+  for (const [path, text] of Object.entries(FAKE_FILES)) {
+    mkdirSync(dirname(join(cwd, path)), { recursive: true });
+    writeFileSync(join(cwd, path), text, { mode: 0o755 });
+  }
+  execFileSync(process.execPath, ["build.mjs"], { cwd, env: { ...process.env, ...hooks } });
+  return cwd;
+}
+
+const launchAfter = (change: string, cwd: string): string =>
+  spawnSync("sh", ["-c", `${change} && ./kwire`], { cwd, encoding: "utf8" }).stdout;
+
+const editKeepingTime = (path: string): string => `printf new > copy && touch -r ${path} copy && cp -p copy ${path}`;
+
+posixTest("after a build, a link to ./kwire becomes the bundle's process", () => {
+  const link = join(buildCheckout(), "dist/link");
+  symlinkSync("../kwire", link);
+  const env = { PATH: process.env.PATH };
+  const { pid, stdout, stderr, status } = spawnSync(link, ["a b", ""], { env, input: "input", encoding: "utf8" });
+  expect([stdout, stderr, status]).toEqual([`bundle ${pid} [ 'a b', '' ] input\n`, "", 3]);
+});
+
+posixTest.each([
+  editKeepingTime("src/core/a.ts"),
+  "touch src/added.ts",
+  "rm src/core/a.ts",
+  "mv src/core src/renamed",
+  "printf new > src/data.ts",
+  "echo >> scripts/lib/build-steps.ts",
+  "echo >> package.json",
+  "echo >> package-lock.json",
+  "rm node_modules/.package-lock.json",
+  "echo >> dist/bin/kwire.cjs",
+  "rm -r dist",
+])("./kwire runs the sources after `%s`", (change) => {
+  expect(launchAfter(change, buildCheckout())).toBe("sources, old catalogue");
+});
+
+posixTest("./kwire generates the catalogue again after a change that keeps the size and the mtime", () => {
+  expect(launchAfter(editKeepingTime("catalog/word"), buildCheckout())).toBe("sources, new catalogue");
+});
+
+posixTest.each([
+  [{ IN_CATALOG: "printf new > catalog/word" }, "new"],
+  [{ IN_COMMAND: "printf new > src/core/a.ts" }, "old"],
+  [{ IN_COMMAND: "kill -9 $$" }, "old"],
+])("./kwire runs the sources after a build with %j", (hooks, word) => {
+  expect(launchAfter("true", buildCheckout(hooks))).toBe(`sources, ${word} catalogue`);
+});
