@@ -2,29 +2,33 @@
 // `README.md` has the figures. You need the built package, Java 17, Maven and Go.
 // `--rows REGEX` and `--columns REGEX` choose a part of the table. `--package FOLDER` adds a column for another build of kwire.
 //
+// The column "simple" uses `encodeBatch` and `iterateRecords`. "fast" uses `encodeBatchInto`, `reuseMemory` and
+// `RecordCursor`. In the rows with `:text` and `:json`, the application has strings or objects.
 // A batch has 128 records of 100 B, or 64 of 1 KB. `100B+headers` has batches of 64 records with two headers each.
 // `1KB-single` has 256 batches of one record.
-// Produce has a partition for each batch, and Java verifies each library's records and CRCs. The column "into" uses
-// `encodeBatchInto`.
+// Produce has a partition for each batch, and Java verifies each library's records and CRCs.
 // Fetch reads a response that Java wrote, checks the CRCs, and uses each offset, timestamp, key, value and header. The
 // JavaScript libraries receive it in chunks of 64 KiB. Java and Go copy the frame once.
-// Each library has one process, which warms up on all workloads. A turn lasts 400 ms, so it includes garbage
-// collection.
-import { equal } from "node:assert/strict";
+// Each library has one process, which warms up on all workloads of a group. A turn lasts 400 ms, so it includes
+// garbage collection.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { loadavg, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { Column, JavaColumn } from "./data-path/column.ts";
-import { makeBatches, sumRecords, WORKLOADS, writeSets } from "./data-path/workloads.ts";
+import { Column, JavaColumn, JVM } from "./data-path/column.ts";
+import { checkFetch, checkProduce, type Row, timeInTurns } from "./data-path/measure.ts";
+import { formatRange, geometricMean, median, printCells, printTitles } from "./data-path/table.ts";
+import { formatTask, makeBatches, WORKLOADS, writeSets } from "./data-path/workloads.ts";
 import { javaClassPath, WORK } from "./peers/install.ts";
 
 const USAGE = `usage: node bench/data-path.ts [options]
 
   --rows REGEX      rows, such as 'fetch.*lz4|headers'
-  --columns REGEX   among kwire, into, franz-go and platformatic; Java always runs
-  --package FOLDER  adds a column for another built kafka-wire; you can give several
+  --groups REGEX    among bytes, strings and other; 'bytes|strings' by default
+  --columns REGEX   among simple, fast, franz-go and platformatic; Java always runs
+  --package FOLDER  adds the simple calls of another built kafka-wire, or the fast ones with FOLDER:fast; repeatable
+  --runs N          repeats everything in new processes, then prints the geometric means
   --rounds N        turns for each column and row, 5 by default
   --ms N            CPU time of a turn, 400 by default`;
 
@@ -33,6 +37,8 @@ const { values } = parseArgs({
     rows: { type: "string", default: "" },
     columns: { type: "string", default: "" },
     package: { type: "string", multiple: true, default: [] },
+    groups: { type: "string", default: "bytes|strings" },
+    runs: { type: "string", default: "1" },
     rounds: { type: "string", default: "5" },
     ms: { type: "string", default: "400" },
     help: { type: "boolean" },
@@ -45,61 +51,49 @@ if (values.help) {
 
 const ROOT = join(import.meta.dirname, "..");
 const SOURCES = join(import.meta.dirname, "data-path");
-// A compiler thread that ends would take its CPU time with it.
-const JVM = ["java", "-Xms256m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:-UseDynamicNumberOfCompilerThreads"];
 const KWIRE = [process.execPath, join(SOURCES, "kwire.ts")];
-const COMMANDS: Record<string, () => string[]> = {
-  kwire: () => [...KWIRE, ROOT],
-  into: () => [...KWIRE, ROOT, "into"],
+/** These only run the group "bytes". */
+const PEERS: Record<string, () => string[]> = {
   "franz-go": () => [buildFranzGo()],
   platformatic: () => [process.execPath, join(SOURCES, "platformatic.ts")],
 };
 
-interface Row {
-  operation: string;
-  set: string;
-  task: string;
+/** A line of the table. A line of means has no time, and a library that didn't run has the ratio NaN. */
+interface Result {
+  title: string;
+  javaNanos?: number;
+  ratios: number[];
 }
 
-const rows: Row[] = ["produce", "fetch"]
-  .flatMap((operation) =>
-    WORKLOADS.map(({ set, compression }) => ({ operation, set, task: `${operation} ${set} ${compression}` })),
-  )
-  .filter(({ task }) => new RegExp(values.rows).test(task));
-if (rows.length === 0) throw new Error(`--rows: expected a match for a row like "fetch 1KB lz4", got "${values.rows}"`);
+const groups = Object.keys(WORKLOADS).filter((group) => new RegExp(values.groups).test(group));
+if (groups.length === 0)
+  throw new Error(`--groups: expected a match for bytes, strings or other, got "${values.groups}"`);
+if (groups.flatMap(selectRows).length === 0)
+  throw new Error(`--rows: expected a match for a row like "fetch 1KB lz4", got "${values.rows}"`);
+
+const commands = new Map<string, string[]>();
+for (const name of ["simple", "fast", ...Object.keys(PEERS)])
+  if (new RegExp(values.columns).test(name)) commands.set(name, PEERS[name]?.() ?? [...KWIRE, name]);
+for (const name of values.package)
+  commands.set(name, [...KWIRE, name.endsWith(":fast") ? "fast" : "simple", resolve(name.replace(/:fast$/, ""))]);
+const titles = ["workload", "Java, ns/record", ...commands.keys()];
 
 const folder = mkdtempSync(join(tmpdir(), "kwire-data-path-"));
 process.on("exit", () => rmSync(folder, { recursive: true }));
 writeSets(folder);
-const java = new JavaColumn("Java", [...JVM, "-cp", javaClassPath(), "DataPath"], folder);
-const libraries = [
-  ...Object.entries(COMMANDS)
-    .filter(([name]) => new RegExp(values.columns).test(name))
-    .map(([name, makeCommand]) => new Column(name, makeCommand(), folder)),
-  ...values.package.map((path) => new Column(path, [...KWIRE, resolve(path)], folder)),
-];
-const columns = [java, ...libraries];
-
-// The compilers see every workload before the first one is timed.
-const sizes = new Map<Row, number[]>();
-for (const row of rows) {
-  if (row.operation === "produce") sizes.set(row, await checkProduce(row));
-  else await checkFetch(row);
-  for (const column of columns) await column.time(row.task, column === java ? 250 : 30);
-}
 
 console.log(`Times as fast as Java, by CPU time: median (lowest-highest) of ${values.rounds} rounds.`);
-console.log(`Node ${process.versions.node}, load ${loadavg()[0]!.toFixed(1)}.\n`);
-const titles = ["workload", "Java, ns/record", ...libraries.map(({ name }) => name), "sizes : Java's"];
-printCells(titles);
-printCells(titles.map(() => "---"));
-for (const [operation, group] of Map.groupBy(rows, (row) => row.operation)) {
-  const medians: number[][] = [];
-  for (const row of group) medians.push(await compare(row));
-  const means = libraries.map((_, i) => geometricMean(medians.map((cells) => cells[i]!)).toFixed(2));
-  printCells([`${operation}, geometric mean`, "", ...means, ""]);
+const runs: Result[][] = [];
+while (runs.length < Number(values.runs)) runs.push(await runInNewProcesses());
+if (runs.length > 1) printMeansOfRuns();
+
+function selectRows(group: string): Row[] {
+  return ["produce", "fetch"]
+    .flatMap((operation) =>
+      WORKLOADS[group]!.map((workload) => ({ ...workload, operation, task: formatTask(operation, workload) })),
+    )
+    .filter(({ task }) => new RegExp(values.rows).test(task));
 }
-for (const column of columns) column.stop();
 
 /** Uses the version that the tap's tests pin. */
 function buildFranzGo(): string {
@@ -110,56 +104,73 @@ function buildFranzGo(): string {
   return program;
 }
 
-/** Lets Java verify each library's request, and returns their sizes as shares of Java's. */
-async function checkProduce({ task }: Row): Promise<number[]> {
-  const javaSize = (await java.run(task)).result;
-  const shares: number[] = [];
-  for (const library of libraries) {
-    shares.push((await library.run(task.replace("produce", "save"))).result / javaSize);
-    await java.run(task.replace("produce", "verify")).catch((cause) => {
-      throw new Error(`${library.name} is wrong in "${task}"`, { cause });
-    });
+async function runInNewProcesses(): Promise<Result[]> {
+  const java = new JavaColumn("Java", [...JVM, "-cp", javaClassPath(), "DataPath"], folder);
+  const libraries = [...commands].map(([name, command]) => new Column(name, command, folder));
+  console.log(`\nNode ${process.versions.node}, load ${loadavg()[0]!.toFixed(1)}.\n`);
+  printTitles([...titles, "sizes : Java's"]);
+  const results: Result[] = [];
+  for (const group of groups) results.push(...(await compareGroup(group, java, libraries)));
+  for (const column of [java, ...libraries]) column.stop();
+  return results;
+}
+
+/** Prints and returns the rows and the means of a group. */
+async function compareGroup(group: string, java: Column, libraries: Column[]): Promise<Result[]> {
+  const rows = selectRows(group);
+  const running = libraries.filter(({ name }) => group === "bytes" || !(name in PEERS));
+  const columns = [java, ...running];
+
+  // The compilers see every workload before the first one is timed. The rows share the time for that.
+  const [javaWarmUpMs, warmUpMs] = group === "bytes" ? [6500, 780] : [12_000, 2400];
+  const sizes = new Map<Row, number[]>();
+  for (const row of rows) {
+    if (row.operation === "produce") sizes.set(row, await checkProduce(row, java, running));
+    else await checkFetch(row, columns);
+    for (const column of columns)
+      await column.time(row.task, (column === java ? javaWarmUpMs : warmUpMs) / rows.length);
   }
-  return shares;
+
+  async function compareRow(row: Row): Promise<Result> {
+    const times = await timeInTurns(row, columns, Number(values.rounds), Number(values.ms));
+    const javaTimes = times.get(java)!;
+    const javaNanos = median(javaTimes) / makeBatches(row.set).flat().length;
+    const cells = libraries.map((library) => times.get(library)?.map((time, round) => javaTimes[round]! / time));
+    const shares = (sizes.get(row) ?? []).map(formatRatio).join(", ");
+    printCells([row.task, javaNanos.toFixed(0), ...cells.map((ratios) => (ratios ? formatRange(ratios) : "")), shares]);
+    return { title: row.task, javaNanos, ratios: cells.map((ratios) => (ratios ? median(ratios) : Number.NaN)) };
+  }
+
+  const results: Result[] = [];
+  for (const [operation, section] of Map.groupBy(rows, (row) => row.operation)) {
+    for (const row of section) results.push(await compareRow(row));
+    const means = {
+      title: `${operation} ${group}, geometric mean`,
+      ratios: meanRatios(results.slice(-section.length)),
+    };
+    printCells([means.title, "", ...means.ratios.map(formatRatio), ""]);
+    results.push(means);
+  }
+  return results;
 }
 
-async function checkFetch({ set, task }: Row): Promise<void> {
-  const checksum = sumRecords(makeBatches(set).flat());
-  for (const column of columns)
-    equal((await column.run(task)).result, checksum, `${column.name} is wrong in "${task}"`);
+function printMeansOfRuns(): void {
+  console.log(`\nGeometric means of ${runs.length} runs.\n`);
+  printTitles(titles);
+  for (const [title, results] of Map.groupBy(runs.flat(), (result) => result.title)) {
+    const javaNanos = results.flatMap((result) => result.javaNanos ?? []);
+    const isMean = javaNanos.length === 0;
+    printCells([title, isMean ? "" : geometricMean(javaNanos).toFixed(0), ...meanRatios(results).map(formatRatio)]);
+    if (isMean)
+      for (const [i, { ratios }] of results.entries())
+        printCells([`  in run ${i + 1}`, "", ...ratios.map(formatRatio)]);
+  }
 }
 
-/** Prints a row, and returns each library's median ratio. */
-async function compare(row: Row): Promise<number[]> {
-  const times = new Map<Column, number[]>(columns.map((column) => [column, []]));
-  // The first turn collects the garbage of the row before, and lets the heap reach its size.
-  for (const column of columns) await column.time(row.task, Number(values.ms));
-  for (let round = 0; round < Number(values.rounds); round++)
-    for (const column of round % 2 ? columns.toReversed() : columns)
-      times.get(column)!.push(await column.time(row.task, Number(values.ms)));
-  const javaTimes = times.get(java)!;
-  const ratios = libraries.map((library) => times.get(library)!.map((time, round) => javaTimes[round]! / time));
-  printCells([
-    row.task,
-    (median(javaTimes) / makeBatches(row.set).flat().length).toFixed(0),
-    ...ratios.map(formatRatios),
-    (sizes.get(row) ?? []).map((share) => share.toFixed(2)).join(", "),
-  ]);
-  return ratios.map(median);
+function meanRatios(results: Result[]): number[] {
+  return results[0]!.ratios.map((_, i) => geometricMean(results.map(({ ratios }) => ratios[i]!)));
 }
 
-function median(numbers: number[]): number {
-  return numbers.toSorted((a, b) => a - b)[numbers.length >> 1]!;
-}
-
-function geometricMean(numbers: number[]): number {
-  return numbers.reduce((product, number) => product * number) ** (1 / numbers.length);
-}
-
-function formatRatios(ratios: number[]): string {
-  return `${median(ratios).toFixed(2)} (${Math.min(...ratios).toFixed(2)}-${Math.max(...ratios).toFixed(2)})`;
-}
-
-function printCells(cells: string[]): void {
-  console.log(`| ${cells.map((cell, i) => cell.padEnd(i === 0 ? 25 : 16)).join(" | ")} |`);
+function formatRatio(ratio: number): string {
+  return Number.isNaN(ratio) ? "" : ratio.toFixed(2);
 }

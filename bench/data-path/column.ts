@@ -4,10 +4,20 @@
 //   save     also writes its body to `produced.bin`. Java doesn't have it.
 //   verify   makes Java compare that file with the set. It exits if they differ.
 //   fetch    reads `fetch-SET-COMPRESSION.bin`, which Java writes at its first fetch. The result is the checksum.
+// An operation that ends in `:text` or `:json` uses that form of the records.
 import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
+
+/** Starts Java. It keeps its compiler threads, because a thread that ends would take its CPU time with it. */
+export const JVM: string[] = [
+  "java",
+  "-Xms256m",
+  "-Xmx256m",
+  "-XX:+UseSerialGC",
+  "-XX:-UseDynamicNumberOfCompilerThreads",
+];
 
 interface Outcome {
   count: number;

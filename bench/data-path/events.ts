@@ -49,6 +49,23 @@ export const ORDERS: Event[] = makeEvents(1024, (index) => ({
   traceId: hex(32),
 }));
 
+/** Values of 16 bytes, with keys of 4. */
+export const IDS: Event[] = repeat(8192, () => [hex(4), hex(16)]);
+
+/** Values of about 100 KB. */
+export const ORDER_LISTS: Event[] = repeat(8, (list) => [
+  hex(12),
+  `[${repeat(100, (i) => ORDERS[100 * list + i]![1])}]`,
+]);
+
+const GREETINGS = ["Grüße", "café", "привет", "こんにちは", "你好", "👋"];
+
+/** Values of about 200 bytes, with characters of one to four bytes. */
+export const CHATS: Event[] = repeat(4096, () => [
+  hex(12),
+  repeat(12, () => `${pick(GREETINGS)} ${words(1)}`).join(" "),
+]);
+
 function makeEvents(count: number, makeValue: (index: number) => object): Event[] {
   return repeat(count, (index) => [`user-${1e6 + below(9e6)}`, JSON.stringify(makeValue(index))]);
 }

@@ -1,13 +1,13 @@
 // The column of @platformatic/kafka. It checks no CRC, and writes no request header here.
 import { loadPeer } from "../peers/install.ts";
-import { serveTasks } from "./serve-tasks.ts";
-import { SAMPLED_BYTE } from "./workloads.ts";
+import { SAMPLED_BYTE } from "./checksum.ts";
+import { makeTasks, serveTasks } from "./serve-tasks.ts";
 
 const { fetchV17, produceV11, Reader } = loadPeer("@platformatic/kafka");
 const { DynamicBuffer } = loadPeer("@platformatic/dynamic-buffer");
 const RESPONSE_BODY_START = 9;
 
-await serveTasks({
+const tasks = makeTasks({
   prepare: (batches) =>
     batches.flatMap((records, partition) =>
       records.map(({ key, value, timestamp, headers }) => ({
@@ -34,3 +34,4 @@ await serveTasks({
     return sum;
   },
 });
+await serveTasks(tasks);

@@ -2,54 +2,63 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { setImmediate } from "node:timers/promises";
 import type { CompressionType } from "../../src/core/compression/index.ts";
-import { type InputRecord, makeBatches } from "./workloads.ts";
+import { type Form, type InputRecord, makeBatches, parseTask, type Workload } from "./workloads.ts";
 
 /** The data path of a JavaScript library. */
 export interface Library<Input> {
   /** Converts records to the library's form. This isn't timed. */
-  prepare(batches: InputRecord[][]): Input;
+  prepare(batches: InputRecord[][], form: Form): Input;
   /** Returns the pieces of a Produce request. */
-  produce(input: Input, compression: CompressionType): Uint8Array[];
+  produce(input: Input, compression: CompressionType, form: Form): Uint8Array[];
   /** Where the body starts in those pieces. */
   bodyStart: number;
   /** Reads a Fetch response, and returns the checksum of its records. */
-  fetch(chunks: Buffer[]): number;
+  fetch(chunks: Buffer[], form: Form): number;
 }
 
 const SOCKET_CHUNK = 65_536;
 
+/** Work to time. It returns a size or a checksum. */
+export type Task = () => number | Promise<number>;
+
+type PrepareTask = (operation: string, workload: Workload) => Task;
+
 /** Runs the tasks on standard input. `column.ts` has the protocol. */
-export async function serveTasks<Input>(library: Library<Input>): Promise<void> {
-  const inputs: Record<string, Input> = {};
-  const responses: Record<string, Buffer[]> = {};
-
-  function prepareTask(operation: string, set: string, compression: CompressionType): () => number {
-    if (operation === "fetch") {
-      const file = `fetch-${set}-${compression}.bin`;
-      responses[file] ??= readChunks(file);
-      return () => library.fetch(responses[file]!);
-    }
-    inputs[set] ??= library.prepare(makeBatches(set));
-    return () => {
-      const pieces = library.produce(inputs[set]!, compression);
-      if (operation === "save") writeFileSync("produced.bin", Buffer.concat(pieces).subarray(library.bodyStart));
-      return pieces.reduce((size, piece) => size + piece.length, 0);
-    };
-  }
-
+export async function serveTasks(prepareTask: PrepareTask): Promise<void> {
   for await (const line of createInterface({ input: process.stdin })) {
-    const [operation, set, compression, ms] = line.split(" ");
-    await repeatTask(prepareTask(operation!, set!, compression as CompressionType), Number(ms));
+    const { operation, workload, ms } = parseTask(line);
+    await repeatTask(prepareTask(operation, workload), ms);
   }
 }
 
-async function repeatTask(run: () => number, ms: number): Promise<void> {
+/** Returns a library's operations `produce`, `save` and `fetch`. */
+export function makeTasks<Input>(library: Library<Input>): PrepareTask {
+  const inputs: Record<string, Input> = {};
+  const responses: Record<string, Buffer[]> = {};
+
+  return (operation, { set, compression, form }) => {
+    if (operation === "fetch") {
+      const file = `fetch-${set}-${compression}.bin`;
+      responses[file] ??= splitIntoChunks(readFileSync(file));
+      return () => library.fetch(responses[file]!, form);
+    }
+    const name = `${set} ${form}`;
+    inputs[name] ??= library.prepare(makeBatches(set), form);
+    return () => {
+      const pieces = library.produce(inputs[name]!, compression, form);
+      if (operation === "save") writeFileSync("produced.bin", Buffer.concat(pieces).subarray(library.bodyStart));
+      return pieces.reduce((size, piece) => size + piece.length, 0);
+    };
+  };
+}
+
+async function repeatTask(run: Task, ms: number): Promise<void> {
   const start = process.cpuUsage();
   const end = performance.now() + ms;
   let count = 0;
   let result: number;
   do {
-    result = run();
+    result = await run();
     count++;
     // zlib frees its memory between turns of the event loop.
     await setImmediate();
@@ -59,8 +68,7 @@ async function repeatTask(run: () => number, ms: number): Promise<void> {
 }
 
 /** Each chunk has its own memory, as from a socket. */
-function readChunks(file: string): Buffer[] {
-  const frame = readFileSync(file);
+export function splitIntoChunks(frame: Uint8Array): Buffer[] {
   const chunks: Buffer[] = [];
   for (let at = 0; at < frame.length; at += SOCKET_CHUNK)
     chunks.push(Buffer.from(frame.subarray(at, at + SOCKET_CHUNK)));
