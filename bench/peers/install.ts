@@ -27,9 +27,12 @@ export function importPeer(name: string): Promise<unknown> {
 
 /** Compiles the Java programs of the benchmarks, and returns their class path. */
 export function javaClassPath(): string {
-  const sources = ["Peers.java", "../data-path/DataPath.java", "../data-path/Strings.java"].map((name) =>
-    join(import.meta.dirname, name),
-  );
+  const sources = [
+    "Peers.java",
+    "../data-path/DataPath.java",
+    "../data-path/Strings.java",
+    "../real-sockets/RealSockets.java",
+  ].map((name) => join(import.meta.dirname, name));
   const pom = join(import.meta.dirname, "pom.xml");
   const jarList = join(WORK, "class-path.txt");
   const builtAt = statSync(jarList, { throwIfNoEntry: false })?.mtimeMs ?? 0;
