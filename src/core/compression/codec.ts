@@ -18,12 +18,17 @@ export const COMPRESSION_LEVELS: Partial<Record<CompressionType, readonly [min: 
   zstd: [-131_072, 22],
 };
 
+/** Returns a copy of bytes that the next call of a codec overwrites. */
+export type KeepOutput = (shared: Uint8Array) => Uint8Array;
+
 /** Options for decompressing. */
 export interface InflateOptions {
   /** Maximum size of the output. The limit applies during decompression, whatever size the input announces. */
   maxBytes: number;
   /** The magic of the batch. In magic 0, lz4 frames have a wrong header checksum. 2 by default. */
   magic?: number;
+  /** Copies output of up to 2 MiB out of the memory that all calls share. By default, it goes to new memory. */
+  keep?: KeepOutput | undefined;
 }
 
 /** The output. If there is an `error`, it has everything that was decompressed before it. */

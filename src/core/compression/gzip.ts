@@ -1,9 +1,10 @@
 import { Gunzip, type GzipOptions, gzipSync } from "fflate";
 import { WireError } from "../error/index.ts";
-import { type CompressionCodec, completeCodec, type Inflated } from "./codec.ts";
+import { type CompressionCodec, completeCodec, type Inflated, type InflateOptions } from "./codec.ts";
 import { checkTrailer, readMembers, startsMember, TRAILER_SIZE } from "./gzip-members.ts";
-import { chooseChunkSize, nodeZlib, tryInflate } from "./node-zlib.ts";
-import { corrupt, inflateInto, type Output } from "./output.ts";
+import { chooseChunkSize, chooseInflateChunkSize, nodeZlib, tryInflate } from "./node-zlib.ts";
+import { copyToNewMemory, corrupt, inflateInto, type Output } from "./output.ts";
+import { ZlibContext } from "./zlib-context.ts";
 
 export { inflateRaw } from "./deflate.ts";
 
@@ -17,23 +18,28 @@ const DEFAULT_LEVEL = 6;
 const MAX_HEADER = 0x1_0000;
 /** Size of a header without a name, plus the trailer. */
 const SMALLEST = 10 + TRAILER_SIZE;
+/** The compressor has no such context. Node's zlib hashes a byte of the last input, so its output would vary. */
+const decompressor = new ZlibContext("createGunzip");
 
 /**
  * Reads and writes gzip like Java's GZIPInputStream, which also checks the checksum and size. Uses Node's zlib.
  * Browsers use pako, a port of zlib.
  */
 export const gzip: CompressionCodec = completeCodec({
-  inflate: (bytes, { maxBytes }) => inflateByNode(bytes, maxBytes) ?? inflate(bytes, maxBytes),
+  inflate: (bytes, options) => inflateByNode(bytes, options) ?? inflate(bytes, options.maxBytes),
   deflateTransient: (bytes, level = DEFAULT_LEVEL) =>
     nodeZlib()?.gzipSync(bytes, { chunkSize: chooseChunkSize(bytes), level }) ??
     gzipSync(bytes, { mtime: 0, level } as GzipOptions),
 });
 
-function inflateByNode(bytes: Uint8Array, maxBytes: number): Inflated | undefined {
+function inflateByNode(bytes: Uint8Array, { maxBytes, keep = copyToNewMemory }: InflateOptions): Inflated | undefined {
   const zlib = nodeZlib();
   if (!zlib || bytes.length < SMALLEST) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const inflated = tryInflate(zlib.gunzipSync, bytes, maxBytes, view.getUint32(bytes.length - 4, true));
+  const expected = view.getUint32(bytes.length - 4, true);
+  const shared = decompressor.run(bytes, { expected, maxBytes, chunkSize: chooseInflateChunkSize(expected, maxBytes) });
+  if (shared) return { bytes: keep(shared), error: undefined };
+  const inflated = tryInflate(zlib.gunzipSync, bytes, maxBytes, expected);
   return inflated?.read === bytes.length ? { bytes: inflated.bytes, error: undefined } : undefined;
 }
 

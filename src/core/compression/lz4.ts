@@ -21,12 +21,12 @@ const getFastBlocks = compileLazily(buildLz4Reader, buildLz4Writer);
  * @source Kafka 4.4.0, `Lz4BlockInputStream`; the format description of lz4 frames
  */
 export const lz4: CompressionCodec = completeCodec({
-  inflate(bytes, { maxBytes, magic = 2 }) {
+  inflate(bytes, { maxBytes, magic = 2, keep }) {
     let remarks: Remarks | undefined;
     const readFrame = (output: Output): void => {
       remarks = read(plainBytes(bytes), output, magic);
     };
-    const inflated = inflateInto(maxBytes, bytes.length * USUAL_RATIO, readFrame, getFastBlocks()?.scratch);
+    const inflated = inflateInto(maxBytes, bytes.length * USUAL_RATIO, readFrame, getFastBlocks()?.scratch, keep);
     return { bytes: inflated.bytes, error: inflated.error, wrongChecksum: remarks?.wrongChecksum, flaw: remarks?.flaw };
   },
   deflateTransient: (bytes) => write(plainBytes(bytes)),

@@ -29,6 +29,11 @@ export function chooseChunkSize(uncompressed: Uint8Array): number {
   return Math.min(LARGEST_CHUNK, (uncompressed.length >>> 1) + 512);
 }
 
+/** Returns the chunk size for decompressing. With room for one more byte, zlib notices the end without another chunk. */
+export function chooseInflateChunkSize(expected: number, maxBytes: number): number {
+  return Math.max(SMALLEST_CHUNK, Math.min(LARGEST_CHUNK, expected, maxBytes) + 1);
+}
+
 /** Returns zlib's output with no other data in its `buffer`. Node's chunks are uninitialized, or part of a pool. */
 function isolate(output: Uint8Array, chunkSize: number): Uint8Array {
   const { buffer, byteOffset, length } = output;
@@ -48,8 +53,7 @@ export function tryInflate(
   maxBytes: number,
   expected: number,
 ): { bytes: Uint8Array; read: number } | undefined {
-  // With room for one more byte, zlib notices the end without another chunk.
-  const chunkSize = Math.max(SMALLEST_CHUNK, Math.min(LARGEST_CHUNK, expected, maxBytes) + 1);
+  const chunkSize = chooseInflateChunkSize(expected, maxBytes);
   const maxOutputLength = Math.min(maxBytes, 0x7fff_ffff);
   try {
     const answer = inflate(bytes, { chunkSize, maxOutputLength, info: true });

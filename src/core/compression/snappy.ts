@@ -23,12 +23,13 @@ const getFastBlocks = compileLazily(buildSnappyReader, buildSnappyWriter);
  * @source Kafka 4.4.0, `SnappyCompression`; snappy-java, `SnappyInputStream`
  */
 export const snappy: CompressionCodec = completeCodec({
-  inflate: (bytes, { maxBytes }) =>
+  inflate: (bytes, { maxBytes, keep }) =>
     inflateInto(
       maxBytes,
       bytes.length * USUAL_RATIO,
       (output) => read(plainBytes(bytes), output),
       getFastBlocks()?.scratch,
+      keep,
     ),
   deflateTransient: (bytes) => write(plainBytes(bytes)),
 });

@@ -1,8 +1,9 @@
 import { WireError } from "../error/index.ts";
 import { plainBytes, Writer } from "../wire/index.ts";
 import { type CompressionCodec, completeCodec } from "./codec.ts";
-import { chooseChunkSize, type InflateSync, nodeZlib, tryInflate } from "./node-zlib.ts";
-import { corrupt, inflateInto, type Output } from "./output.ts";
+import { chooseChunkSize, chooseInflateChunkSize, type InflateSync, nodeZlib, tryInflate } from "./node-zlib.ts";
+import { copyToNewMemory, corrupt, inflateInto, type Output } from "./output.ts";
+import { ZlibContext } from "./zlib-context.ts";
 import { readFrame } from "./zstd/frame.ts";
 import { MAGIC, MAX_BLOCK, readFrameHeader, type ZstdFrameHeader } from "./zstd/header.ts";
 import { inputOf, type ZstdInput } from "./zstd/input.ts";
@@ -19,16 +20,24 @@ const FEW_BYTES = 2 ** 16;
 /** `ZSTD_c_compressionLevel` in zstd.h. */
 const LEVEL_PARAMETER = 100;
 const scratch = new Uint8Array(MAX_BLOCK);
+/** A context keeps the memory of its window. Levels up to 19 need at most this size. */
+const MAX_KEPT_WINDOW = 2 ** 23;
+const decompressor = new ZlibContext("createZstdDecompress");
+/** For the level that was used last. */
+let compressor: { level: number | undefined; context: ZlibContext } | undefined;
 
 /** zstd frames, one after the other. Node's zlib reads them if it has zstd, else our own decoder. */
 export const zstd: CompressionCodec = completeCodec({
-  inflate: (bytes, { maxBytes }) => {
+  inflate: (bytes, { maxBytes, keep = copyToNewMemory }) => {
+    const shared = inflateInContext(bytes, maxBytes);
+    if (shared) return { bytes: keep(shared), error: undefined };
     if (bytes.length < WORTH_A_CALL) {
       const inflated = inflateInto(
         Math.min(maxBytes, MAX_BLOCK),
         0,
         (output) => read(plainBytes(bytes), output, undefined),
         scratch,
+        keep,
       );
       // zlib is faster for long output. It also accepts a few damaged frames, as Kafka does.
       if (!inflated.error) return inflated;
@@ -38,15 +47,40 @@ export const zstd: CompressionCodec = completeCodec({
     return inflateInto(maxBytes, expected, (output) => read(plainBytes(bytes), output, zlib));
   },
   deflateTransient: (bytes, level) => {
-    const compress = nodeZlib()?.zstdCompressSync;
     const params: Record<number, number> = level === undefined ? {} : { [LEVEL_PARAMETER]: level };
-    if (compress) return compress(bytes, { chunkSize: chooseChunkSize(bytes), params });
+    if (!compressor || compressor.level !== level) {
+      compressor?.context.close();
+      compressor = { level, context: new ZlibContext("createZstdCompress", { params }) };
+    }
+    const chunkSize = chooseChunkSize(bytes);
+    const compressed =
+      compressor.context.run(bytes, { expected: bytes.length, maxBytes: Number.POSITIVE_INFINITY, chunkSize }) ??
+      nodeZlib()?.zstdCompressSync?.(bytes, { chunkSize, params });
+    if (compressed) return compressed;
     if (level === undefined) return writeStored(bytes);
     throw new WireError("this platform can't compress zstd: leave out the level, or use Node 22.15 or later", {
       code: "invalid-value",
     });
   },
 });
+
+/** Only takes exactly one whole frame, because a context that stops inside a frame would continue it in the next call. */
+function inflateInContext(bytes: Uint8Array, maxBytes: number): Uint8Array | undefined {
+  let header: ZstdFrameHeader;
+  try {
+    header = readFrameHeader(bytes, 0);
+  } catch {
+    return undefined;
+  }
+  if (header.isSkippable || header.window > MAX_KEPT_WINDOW || findFrameEnd(bytes, header) !== bytes.length)
+    return undefined;
+  return decompressor.run(bytes, {
+    expected: header.contentSize ?? bytes.length,
+    // After a larger window, a context would accept copies from beyond this one.
+    maxBytes: Math.min(maxBytes, header.window),
+    chunkSize: chooseInflateChunkSize(header.contentSize ?? bytes.length * USUAL_RATIO, maxBytes),
+  });
+}
 
 function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined): void {
   let input: ZstdInput | undefined;
@@ -63,7 +97,7 @@ function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined):
     }
     const rest = bytes.subarray(at);
     const isWorthIt = frame < MAX_CALLS && (header.window < LARGE_WINDOW || rest.length > FEW_BYTES);
-    if (!zlib || !isWorthIt || output.left === 0 || isTruncated(bytes, header)) {
+    if (!zlib || !isWorthIt || output.left === 0 || findFrameEnd(bytes, header) > bytes.length) {
       at = readByOurs(header);
       continue;
     }
@@ -79,14 +113,14 @@ function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined):
 }
 
 /** Follows the headers of the blocks. Some releases of Node, such as 24.18, decompress a truncated frame without an error. */
-function isTruncated(bytes: Uint8Array, { end, hasChecksum }: ZstdFrameHeader): boolean {
+function findFrameEnd(bytes: Uint8Array, { end, hasChecksum }: ZstdFrameHeader): number {
   for (let at = end; at + 3 <= bytes.length; ) {
     const blockHeader = bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16);
     const repeatsOneByte = (blockHeader & 6) === 2;
     at += 3 + (repeatsOneByte ? 1 : blockHeader >> 3);
-    if (blockHeader & 1) return at + (hasChecksum ? 4 : 0) > bytes.length;
+    if (blockHeader & 1) return at + (hasChecksum ? 4 : 0);
   }
-  return true;
+  return bytes.length + 1;
 }
 
 /** Writes a frame without compression, for platforms that have none. */

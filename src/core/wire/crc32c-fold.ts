@@ -16,111 +16,144 @@ export const FOLD_DISTANCES = { far: [767, 2524, 5275], near: [123, 145, 178, 19
 
 const STEP = 16;
 const PAGE = 0x1_0000;
-/** Number of bytes that are copied to the memory at once. */
-const CHUNK = PAGE;
-const FAR = FOLD_DISTANCES.far[2];
-const NEAR = FOLD_DISTANCES.near[4];
-/** The folded bytes come after the chunk and a gap of zeros, so anything that reaches back before them reads zeros. */
-const FOLDED = (CHUNK + 2 * STEP + FAR) & -STEP;
-const TABLES = (FOLDED + CHUNK + FAR + 2 * STEP) & -STEP;
-const PAGES = Math.ceil((TABLES + 4 * TABLES_SIZE) / PAGE);
+/** Groups of {@link STEP} bytes in one turn of the main loop. */
+const UNROLLED = 8;
+/** What is left after a fold: its longest distance, in whole groups. */
+const FAR = 5280;
+const NEAR = 272;
+/** The most bytes that are folded at once. */
+export const CRC_CHUNK = 0x2_0000;
+
+// The tables are at the start of the memory.
+const RESULT = 4 * TABLES_SIZE;
+const NEAR_REST = RESULT + 64;
+const FAR_REST = NEAR_REST + NEAR;
+const ZEROS = FAR_REST + FAR;
+/** The folded bytes come after a gap of zeros, so anything that reaches back before them reads zeros. */
+const FOLDED = (ZEROS + STEP + FAR + 63) & -64;
+const INPUT = FOLDED + CRC_CHUNK;
+
+// The function's parameters, and then its locals.
+const FROM = 0;
+const SIZE = 1;
+const REGISTER = 2;
+const AT = 3;
+const END = 4;
+
+/** Returns the CRC register after some bytes, given the register before them. */
+export type Crc = (before: number, bytes: Uint8Array, at: number, end: number) => number;
+
+/** Memory in which a CRC needs no copy. */
+export interface CrcMemory {
+  readonly bytes: Uint8Array;
+  /** Like {@link Crc}, for a range of `bytes`. It changes none of them. */
+  update(before: number, at: number, end: number): number;
+}
 
 interface FoldModule {
   memory: { buffer: ArrayBuffer };
-  foldFar(start: number, size: number): void;
-  foldNear(start: number, size: number): void;
-  foldByTables(start: number, end: number): void;
+  fold(from: number, size: number, register: number): void;
 }
 
-/** Returns the CRC register after some bytes, given the register before them. */
-export type Crc = (crc: number, bytes: Uint8Array, at: number, end: number) => number;
-
 /**
- * Compiles a CRC-32C function to WebAssembly with SIMD, for long inputs.
- * @param rest computes the CRC of the remaining bytes
+ * Compiles CRC-32C to WebAssembly with SIMD, and returns `size` bytes of its memory.
+ * @param updateShort computes the CRC of inputs that are too short to fold
  * @returns undefined if there is no WebAssembly, or if a content security policy forbids it
  */
-export function foldingCrc32c(rest: Crc): Crc | undefined {
-  const functions = [fold("foldFar", FOLD_DISTANCES.far), fold("foldNear", FOLD_DISTANCES.near), foldByTables()];
-  const module = instantiate<FoldModule>(PAGES, functions);
+export function compileCrc32c(size: number, updateShort: Crc): CrcMemory | undefined {
+  const module = instantiate<FoldModule>(Math.ceil((INPUT + size) / PAGE), [defineFold()]);
   if (!module) return undefined;
-  const memory = new Uint8Array(module.memory.buffer);
+  const { fold, memory } = module;
+  const bytes = new Uint8Array(memory.buffer, INPUT, size);
   const view = new DataView(memory.buffer);
   const tables = new Int32Array(TABLES_SIZE);
   fillCrcTables(tables, CASTAGNOLI);
-  for (let i = 0; i < TABLES_SIZE; i++) view.setInt32(TABLES + 4 * i, tables[i]!, true);
-  const foldChunk = (crc: number, at: number, end: number): number => {
-    if (end - at < 2 * STEP) return rest(crc, memory, at, end);
-    view.setInt32(at, view.getInt32(at, true) ^ crc, true);
-    let start = at;
-    if (end - start >= 2 * FAR) {
-      const size = (end - start - FAR) & -STEP;
-      module.foldFar(start, size);
-      start += size;
+  for (let i = 0; i < TABLES_SIZE; i++) view.setInt32(4 * i, tables[i]!, true);
+  const update = (before: number, at: number, end: number): number => {
+    let register = before;
+    for (let from = at; from < end; from += CRC_CHUNK) {
+      if (end - from < NEAR) return updateShort(register, bytes, from, end);
+      fold(INPUT + from, Math.min(end - from, CRC_CHUNK), register);
+      register = view.getInt32(RESULT, true);
     }
-    if (end - start >= 2 * NEAR) {
-      const size = (end - start - NEAR) & -STEP;
-      module.foldNear(start, size);
-      start += size;
-    }
-    const restStart = start + ((end - start - 4) & -STEP);
-    module.foldByTables(start, restStart);
-    return rest(0, memory, restStart, end);
+    return register;
   };
-  return (crc, bytes, at, end) => {
-    // Copying the few bytes before `at` too is faster than making a view.
-    if (bytes.length <= CHUNK) {
-      memory.set(bytes);
-      return foldChunk(crc, at, end);
-    }
-    let folded = crc;
-    for (let from = at; from < end; from += CHUNK) {
-      const chunk = bytes.subarray(from, Math.min(end, from + CHUNK));
-      memory.set(chunk);
-      folded = foldChunk(folded, 0, chunk.length);
-    }
-    return folded;
-  };
+  return { bytes, update };
 }
 
-/** Folds each group of 16 bytes from `start` to `end` onto the four bytes after it, with the usual tables. */
-function foldByTables(): WasmFunction {
-  const start = 0;
-  const end = 1;
+const assign = (local: number, value: number): number[] => [...wasm.i32(value), ...wasm.set(local)];
+const copy = (local: number, source: number): number[] => [...wasm.get(source), ...wasm.set(local)];
+const advance = (local: number, amount: number): number[] =>
+  wasm.get(local).concat(wasm.i32(amount), wasm.add, wasm.set(local));
+const repeatUntil = (local: number, limit: number[], body: number[][]): number[] =>
+  wasm.loopWhile(body.flat().concat(wasm.get(local), limit, wasm.lessThan));
+const storeRegister = (address: number): number[] => wasm.i32(0).concat(wasm.get(REGISTER), wasm.store32(address));
+
+/** Folds long input down to {@link FAR} bytes, those down to {@link NEAR} bytes, and those with the usual tables. */
+function defineFold(): WasmFunction {
+  const isLong = wasm.i32(2 * FAR).concat(wasm.get(SIZE), wasm.lessThan);
+  const body = isLong.concat(
+    wasm.when(foldDown(FOLD_DISTANCES.far, FAR_REST, FAR)),
+    foldDown(FOLD_DISTANCES.near, NEAR_REST, NEAR),
+    foldByTables(),
+    storeRegister(RESULT),
+  );
+  return { name: "fold", parameters: 3, locals: 2, body };
+}
+
+/** Folds the register and the input onto the input's last bytes. It writes those to `rest`, which becomes the input. */
+function foldDown(distances: readonly number[], rest: number, restSize: number): number[] {
+  // Only the longest distance reaches this address, and it leads to the input's first four bytes.
+  const seed = FOLDED - distances.at(-1)!;
+  const foldGroups = Array.from({ length: UNROLLED }, (_, i) =>
+    wasm.get(AT).concat(xorGroup(i * STEP, distances), wasm.store128(FOLDED + i * STEP)),
+  );
+  // Further into the rest, fewer distances reach back to folded bytes.
+  const writeRest = distances.flatMap((distance, i) =>
+    repeatUntil(END, wasm.i32(distance), [
+      wasm.get(END).concat(xorGroup(0, distances.slice(i)), wasm.store128(rest)),
+      ...[FROM, AT, END].map((local) => advance(local, STEP)),
+    ]),
+  );
+  return storeRegister(seed).concat(
+    advance(SIZE, -restSize),
+    wasm.get(FROM).concat(wasm.get(SIZE), wasm.add, wasm.set(END)),
+    assign(AT, 0),
+    repeatUntil(AT, wasm.get(SIZE), [...foldGroups, advance(FROM, UNROLLED * STEP), advance(AT, UNROLLED * STEP)]),
+    // That loop can go too far, so go back, and put zeros after the folded bytes.
+    copy(AT, SIZE),
+    copy(FROM, END),
+    wasm.get(AT).concat(wasm.i32(0), wasm.load128(ZEROS), wasm.store128(FOLDED)),
+    assign(END, 0),
+    writeRest,
+    assign(REGISTER, 0),
+    storeRegister(seed),
+    assign(FROM, rest),
+    assign(SIZE, restSize),
+  );
+}
+
+/** Xors a group of the input with the folded bytes before it. The nearest come last, because they were stored last. */
+function xorGroup(offset: number, distances: readonly number[]): number[] {
+  return distances.reduceRight(
+    (code, distance) => code.concat(wasm.get(AT), wasm.load128(FOLDED + offset - distance), wasm.xor128),
+    wasm.get(FROM).concat(wasm.load128(offset)),
+  );
+}
+
+/** Feeds the last {@link NEAR} bytes to the register, group by group. */
+function foldByTables(): number[] {
+  const loadByte = (index: number): number[] =>
+    index < 4
+      ? wasm.get(REGISTER).concat(wasm.i32(8 * index), wasm.shiftRight, wasm.i32(0xff), wasm.and)
+      : wasm.get(FROM).concat(wasm.load8(index));
   // The group's first bytes come last, because they have to wait for the group before.
-  const lookups = Array.from({ length: STEP }, (_, table) => [
-    ...[...wasm.get(start), ...wasm.load8(STEP - 1 - table), ...wasm.i32(2), ...wasm.shiftLeft],
-    ...[...wasm.load32(TABLES + 1024 * table), ...wasm.xor],
+  const lookups = Array.from({ length: STEP }, (_, table) =>
+    loadByte(STEP - 1 - table).concat(wasm.i32(2), wasm.shiftLeft, wasm.load32(1024 * table), wasm.xor),
+  );
+  return repeatUntil(FROM, wasm.i32(NEAR_REST + NEAR), [
+    wasm.get(REGISTER).concat(wasm.get(FROM), wasm.load32(0), wasm.xor, wasm.set(REGISTER)),
+    wasm.i32(0).concat(lookups.flat(), wasm.set(REGISTER)),
+    advance(FROM, STEP),
   ]);
-  const body = wasm.loopWhile([
-    ...[...wasm.get(start), ...wasm.get(start), ...wasm.load32(STEP), ...lookups.flat(), ...wasm.store32(STEP)],
-    ...[...wasm.get(start), ...wasm.i32(STEP), ...wasm.add, ...wasm.set(start)],
-    ...[...wasm.get(start), ...wasm.get(end), ...wasm.lessThan],
-  ]);
-  return { name: "foldByTables", parameters: 2, locals: 1, body };
-}
-
-/**
- * Folds `size` bytes from `start`, a multiple of {@link STEP}, onto the bytes after them. First it computes each group
- * of 16 bytes and stores it elsewhere, because later groups read it. Then it updates the bytes after them in place.
- */
-function fold(name: string, distances: readonly number[]): WasmFunction {
-  const start = 0;
-  const size = 1;
-  const at = 2;
-  const reach = distances.at(-1)!;
-  const pass = (isAside: boolean, end: number[]): number[] =>
-    wasm.loopWhile([
-      ...wasm.get(isAside ? at : start),
-      ...[...wasm.get(start), ...wasm.load128(0)],
-      ...distances.flatMap((back) => [...wasm.get(at), ...wasm.load128(FOLDED - back), ...wasm.xor128]),
-      ...wasm.store128(isAside ? FOLDED : 0),
-      ...[...wasm.get(start), ...wasm.i32(STEP), ...wasm.add, ...wasm.set(start)],
-      ...[...wasm.get(at), ...wasm.i32(STEP), ...wasm.add, ...wasm.set(at)],
-      ...[...wasm.get(at), ...end, ...wasm.lessThan],
-    ]);
-  const behind = [...wasm.get(size), ...wasm.i32(reach), ...wasm.add];
-  const zeros = [...wasm.get(at), ...wasm.i32(FOLDED), ...wasm.add, ...wasm.i32(0), ...wasm.i32(reach + STEP)];
-  const body = [...pass(true, wasm.get(size)), ...zeros, ...wasm.fillMemory, ...pass(false, behind)];
-  return { name, parameters: 2, locals: 1, body };
 }

@@ -1,13 +1,29 @@
 import { CASTAGNOLI, fillCrcTables, TABLES_SIZE } from "./crc-tables.ts";
-import { type Crc, foldingCrc32c } from "./crc32c-fold.ts";
+import { CRC_CHUNK, type CrcMemory, compileCrc32c } from "./crc32c-fold.ts";
 import { plainBytes } from "./plain-bytes.ts";
 
 // As a constant of the module it is also constant for the compiler. As a parameter, it would halve the speed.
 const T: Int32Array = new Int32Array(TABLES_SIZE);
 /** From this size on, WebAssembly is faster, including the copy to its memory. */
-const WORTH_FOLDING = 256;
+const WORTH_FOLDING = 300;
+/** Room for the batch that is being written. Pages that were never touched take no memory. */
+const DRAFT_SIZE = 1 << 22;
 
-let fold: Crc | undefined;
+let memory: CrcMemory | undefined;
+
+/**
+ * Returns the memory in which CRCs are computed. Anyone can overwrite its first {@link CRC_CHUNK} bytes, which are for
+ * copies. The rest belongs to the encoder of batches.
+ */
+export function getCrcMemory(): CrcMemory {
+  memory ??= compileCrc32c(CRC_CHUNK + DRAFT_SIZE, slicedCrc32c) ?? createPlainMemory();
+  return memory;
+}
+
+function createPlainMemory(): CrcMemory {
+  const bytes = new Uint8Array(CRC_CHUNK + DRAFT_SIZE);
+  return { bytes, update: (before, at, end) => slicedCrc32c(before, bytes, at, end) };
+}
 
 /** Returns the CRC-32C (Castagnoli) of bytes, as an unsigned number. Record batches of magic 2 use it. */
 export function crc32c(bytes: Uint8Array): number {
@@ -17,10 +33,20 @@ export function crc32c(bytes: Uint8Array): number {
 /** Like {@link crc32c}, without the first bytes. */
 export function crc32cFrom(bytes: Uint8Array, start: number): number {
   const { length } = bytes;
-  const plain = plainBytes(bytes);
-  if (length < WORTH_FOLDING) return ~slicedCrc32c(-1, plain, start, length) >>> 0;
-  fold ??= foldingCrc32c(slicedCrc32c) ?? slicedCrc32c;
-  return ~fold(-1, plain, start, length) >>> 0;
+  if (length < WORTH_FOLDING) return ~slicedCrc32c(-1, plainBytes(bytes), start, length) >>> 0;
+  const { bytes: copy, update } = getCrcMemory();
+  // Copying the few bytes before `start` too is faster than making a view.
+  if (length <= CRC_CHUNK) {
+    copy.set(bytes);
+    return ~update(-1, start, length) >>> 0;
+  }
+  let register = -1;
+  for (let at = start; at < length; at += CRC_CHUNK) {
+    const chunk = bytes.subarray(at, at + CRC_CHUNK);
+    copy.set(chunk);
+    register = update(register, 0, chunk.length);
+  }
+  return ~register >>> 0;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { allocateText, type TextBytes } from "./memory.ts";
+import { allocateText } from "./memory.ts";
 import { cachedTexts, claimSlot, isCacheable } from "./text-cache.ts";
 import { decodeUtf8 } from "./utf8.ts";
 
@@ -6,25 +6,27 @@ const fromCode = String.fromCharCode;
 const { min } = Math;
 /** Looked up once, because Node 20 is slow at finding the methods of typed arrays. */
 const { utf8Slice } = allocateText(0);
-const encoder = new TextEncoder();
 
 /** Up to this length, creating characters here is faster than calling the platform's decoder. */
 const SHORT_READ = 24;
-const SHORT_WRITE = 32;
 
 /**
  * Decodes `size` bytes of UTF-8 inside `bytes`. Invalid bytes are replaced as in Java.
  * @param position in `view`, which has the whole buffer
  */
 export function readText(bytes: Uint8Array, view: DataView, position: number, size: number): string {
-  if (!isCacheable(size)) return size === 0 ? "" : newText(bytes, view, position, size);
+  if (!isCacheable(size)) return readNewText(bytes, position - bytes.byteOffset, view, position, size);
   const slot = claimSlot(view, position, size, 0);
-  cachedTexts[slot] ??= newText(bytes, view, position, size);
+  cachedTexts[slot] ??= readNewText(bytes, position - bytes.byteOffset, view, position, size);
   return cachedTexts[slot];
 }
 
-function newText(bytes: Uint8Array, view: DataView, position: number, size: number): string {
-  const at = position - bytes.byteOffset;
+/**
+ * Like {@link readText}, for a text that isn't likely to come again.
+ * @param at the same place in `bytes` as `position` in `view`
+ */
+export function readNewText(bytes: Uint8Array, at: number, view: DataView, position: number, size: number): string {
+  if (size === 0) return "";
   if (size <= SHORT_READ && isAscii(view, position, size)) return shortText(bytes, at, size);
   if (utf8Slice) {
     const text = utf8Slice.call(bytes, at, at + size);
@@ -34,7 +36,7 @@ function newText(bytes: Uint8Array, view: DataView, position: number, size: numb
 }
 
 /** Checks at least one byte. The reads can overlap. */
-function isAscii(view: DataView, at: number, size: number): boolean {
+export function isAscii(view: DataView, at: number, size: number): boolean {
   if (size < 4) return (view.getInt8(at) | view.getInt8(at + (size >> 1)) | view.getInt8(at + size - 1)) >= 0;
   const last = at + size - 4;
   let all = view.getInt32(last, true);
@@ -78,24 +80,4 @@ function shortText(b: Uint8Array, p: number, size: number): string {
     b[p + 8]!, b[p + 9]!, b[p + 10]!, b[p + 11]!, b[p + 12]!, b[p + 13]!, b[p + 14]!, b[p + 15]!,
     b[p + 16]!, b[min(p + 17, last)]!, b[min(p + 18, last)]!, b[min(p + 19, last)]!,
     b[min(p + 20, last)]!, b[min(p + 21, last)]!, b[min(p + 22, last)]!, b[last]!).slice(0, size);
-}
-
-/**
- * Writes text as UTF-8 at `at`. There must be room for three bytes per UTF-16 unit.
- * @returns number of bytes; -1 if the text has an unpaired surrogate, which UTF-8 can't encode
- */
-export function writeText(text: string, bytes: TextBytes, at: number): number {
-  const { length } = text;
-  if (length <= SHORT_WRITE) {
-    let i = 0;
-    for (; i < length; i++) {
-      const code = text.charCodeAt(i);
-      if (code > 0x7f) break;
-      bytes[at + i] = code;
-    }
-    if (i === length) return length;
-  }
-  const size = bytes.utf8Write ? bytes.utf8Write(text, at) : encoder.encodeInto(text, bytes.subarray(at)).written;
-  // If there are as many bytes as characters, all are ASCII.
-  return size === length || text.isWellFormed() ? size : -1;
 }

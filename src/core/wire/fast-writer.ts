@@ -1,12 +1,12 @@
 import { WireError } from "../error/index.ts";
 import { absentFieldError } from "./absent-field.ts";
 import { isUint8Array } from "./check-range.ts";
-import { writeText } from "./fast-text.ts";
 import { writeUuid } from "./fast-uuid.ts";
 import { DOES_NOT_FIT } from "./find-refused.ts";
 import { allocate, allocateText, type TextBytes } from "./memory.ts";
 import type { UnknownTag } from "./unknown-tag.ts";
 import { uvarintSize } from "./uvarint-size.ts";
+import { writeText } from "./write-text.ts";
 
 const SCRATCH_SIZE = 1 << 16;
 /** Messages that are expected to be larger are written straight into their own memory. */

@@ -1,6 +1,7 @@
 /** A Uint8Array that may also have the text methods of Node's Buffer. */
 export interface TextBytes extends Uint8Array {
   utf8Slice?(start: number, end: number): string;
+  latin1Slice?(start: number, end: number): string;
   utf8Write?(text: string, start: number): number;
 }
 

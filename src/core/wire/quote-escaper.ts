@@ -77,7 +77,7 @@ function escapeFunction(refusedBytes: readonly number[]): WasmFunction {
   // Gaps are zeros. With an xor before and after the shuffle, they become backslashes.
   const flip = [bytes128(BACKSLASH), wasm.xor128].flat();
   const copy = [0, HALF].flatMap((offset) => [
-    [get(mask), i32(offset), OPCODES.shiftRight, i32(0xff), OPCODES.and, set(half)],
+    [get(mask), i32(offset), wasm.shiftRight, i32(0xff), wasm.and, set(half)],
     [get(to), textAt(offset), flip, get(half), i32(16), OPCODES.multiply, wasm.load128(SHUFFLES)],
     [OPCODES.swizzle, flip, wasm.store128(OUTPUT)],
     [get(to), get(half), OPCODES.countBits, i32(HALF), add, add, set(to)],

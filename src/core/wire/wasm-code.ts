@@ -19,7 +19,9 @@ export const wasm = {
   add: [0x6a],
   lessThan: [0x49],
   xor: [0x73],
+  and: [0x71],
   shiftLeft: [0x74],
+  shiftRight: [0x76],
   load8: (offset: number): number[] => [0x2d, ANY_ALIGNMENT, ...unsigned(offset)],
   load32: (offset: number): number[] => [0x28, ANY_ALIGNMENT, ...unsigned(offset)],
   store32: (offset: number): number[] => [0x36, ANY_ALIGNMENT, ...unsigned(offset)],
@@ -27,8 +29,6 @@ export const wasm = {
   load128: (offset: number): number[] => [0xfd, 0x00, ANY_ALIGNMENT, ...unsigned(offset)],
   store128: (offset: number): number[] => [0xfd, 0x0b, ANY_ALIGNMENT, ...unsigned(offset)],
   xor128: [0xfd, 0x51],
-  /** Pops an address, a byte and a size from the stack, and fills memory with the byte. */
-  fillMemory: [0xfc, 0x0b, 0x00],
   /** Runs a body if the number on the stack isn't 0. */
   when: (body: readonly number[]): number[] => [0x04, NO_RESULT, ...body, END],
   /** Repeats a body as long as it leaves a number other than 0 on the stack. */
@@ -37,10 +37,10 @@ export const wasm = {
 
 /** More instructions. They are apart because the CRC, which many bundles have, doesn't need them. */
 export const OPCODES = {
-  and: [0x71],
   or: [0x72],
   multiply: [0x6c],
-  shiftRight: [0x76],
+  /** Pops an address, a byte and a size from the stack, and fills memory with the byte. */
+  fillMemory: [0xfc, 0x0b, 0x00],
   bytesEqual: [0xfd, 0x23],
   /** Turns the results of comparing 16 bytes into 16 bits. */
   bitmask: [0xfd, 0x64],

@@ -1,6 +1,6 @@
 import { crc32 as zlibCrc32 } from "node:zlib";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { FOLD_DISTANCES, foldingCrc32c } from "../../../src/core/wire/crc32c-fold.ts";
+import { compileCrc32c, FOLD_DISTANCES } from "../../../src/core/wire/crc32c-fold.ts";
 import { crc32, crc32c, encodeUtf8 } from "../../../src/core/wire/index.ts";
 import { randomOf, SEED } from "../../random.ts";
 
@@ -53,15 +53,19 @@ describe("CRC-32C by WebAssembly", () => {
   });
 
   test("is the definition's at each length of a small batch, from its attributes", () => {
-    const crc = foldingCrc32c(defined)!;
-    for (let end = 21; end < 1200; end++)
-      expect(crc(-1, noise.subarray(0, end), 21, end)).toBe(defined(-1, noise, 21, end));
+    const { bytes, update } = compileCrc32c(noise.length, defined)!;
+    bytes.set(noise);
+    for (let end = 21; end < 1200; end++) expect(update(-1, 21, end)).toBe(defined(-1, noise, 21, end));
   });
 
   test("goes on from any register, with any place in the bytes", () => {
-    const crc = foldingCrc32c(defined)!;
-    for (const size of [0, 5, 531, 532, 5_000, 70_000])
-      expect(crc(0x1234567, noise, 11, 11 + size)).toBe(defined(0x1234567, noise, 11, 11 + size));
+    const { bytes, update } = compileCrc32c(noise.length, defined)!;
+    bytes.set(noise);
+    for (const size of [
+      0, 5, 271, 272, 273, 531, 532, 5_000, 10_560, 10_561, 70_000, 131_072, 131_343, 131_344, 390_000,
+    ])
+      expect(update(0x1234567, 11, 11 + size)).toBe(defined(0x1234567, noise, 11, 11 + size));
+    expect(Buffer.compare(bytes, noise)).toBe(0);
   });
 
   // In bits the distances are exponents, of a multiple of the polynomial; its eighth power has them in bytes.
@@ -92,7 +96,7 @@ describe("CRC-32C by WebAssembly", () => {
     vi.resetModules();
     const fresh = await import("../../../src/core/wire/crc32c.ts");
     const folding = await import("../../../src/core/wire/crc32c-fold.ts");
-    expect(folding.foldingCrc32c(defined)).toBeUndefined();
+    expect(folding.compileCrc32c(1, defined)).toBeUndefined();
     for (const size of SIZES) expect(fresh.crc32c(noise.subarray(0, size))).toBe(crc32c(noise.subarray(0, size)));
   });
 });

@@ -24,7 +24,7 @@ export const subtract: Binary = instruction([0x6b]);
 /** `left * right` */
 export const multiply: Binary = instruction(OPCODES.multiply);
 /** `left & right` */
-export const and: Binary = instruction(OPCODES.and);
+export const and: Binary = instruction(wasm.and);
 /** `left | right` */
 export const or: Binary = instruction(OPCODES.or);
 /** `left ^ right` */
@@ -32,7 +32,7 @@ export const xor: Binary = instruction(wasm.xor);
 /** `left << right` */
 export const shiftLeft: Binary = instruction(wasm.shiftLeft);
 /** `left >>> right` */
-export const shiftRight: Binary = instruction(OPCODES.shiftRight);
+export const shiftRight: Binary = instruction(wasm.shiftRight);
 /** Returns the index of the lowest bit that is set. */
 export const countTrailingZeros: Unary = instruction([0x68]);
 /** `left === right` */
@@ -64,7 +64,7 @@ export const store128: Binary = instruction(wasm.store128(0));
 /** Compares two groups of 16 bytes, and sets a bit for each equal byte. */
 export const markEqualBytes: Binary = instruction([...OPCODES.bytesEqual, ...OPCODES.bitmask]);
 /** Sets a range of memory to one byte. */
-export const fill: (address: Word, byte: Word, size: Word) => Code = instruction(wasm.fillMemory);
+export const fill: (address: Word, byte: Word, size: Word) => Code = instruction(OPCODES.fillMemory);
 /** Ends the function. */
 export const RETURN: Code = [0x0f];
 const ELSE: Code = [0x05];
