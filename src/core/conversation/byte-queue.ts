@@ -1,5 +1,5 @@
 import { allocate } from "../wire/index.ts";
-import type { MemoryPool } from "./memory-pool.ts";
+import type { BlockSource } from "./memory-pool.ts";
 
 const NOTHING: Uint8Array = new Uint8Array(0);
 const SMALLEST_MEMORY = 64;
@@ -23,11 +23,11 @@ export class ByteQueue {
   #length = 0;
   /** The size that was last asked for. */
   #expected = 0;
-  readonly #pool: MemoryPool | undefined;
+  readonly #pool: BlockSource | undefined;
   /** Memory that only pieces still use. It goes back to the pool in {@link detach}. */
   readonly #used: Uint8Array[] = [];
 
-  constructor(pool?: MemoryPool) {
+  constructor(pool?: BlockSource) {
     this.#pool = pool;
   }
 

@@ -6,7 +6,7 @@ import { FOREIGN_BYTES, recognizeForeign } from "./foreign.ts";
 import { FrameSearch, type Probe } from "./frame-search.ts";
 import { int32At } from "./header.ts";
 import type { Lenience } from "./lenience.ts";
-import type { MemoryPool } from "./memory-pool.ts";
+import type { BlockSource } from "./memory-pool.ts";
 import type { PendingRequests } from "./pending-requests.ts";
 import type { Piece, RequestPiece, ResponsePiece } from "./pieces.ts";
 import { Side } from "./side.ts";
@@ -38,7 +38,7 @@ export interface ConversationOptions extends Pick<ConnectionOptions, "apis"> {
    * With a pool, you can reuse the memory of a chunk after you have asked for all its pieces. Pieces are then only valid
    * until the next chunk of any conversation with this pool.
    */
-  pool?: MemoryPool | undefined;
+  pool?: BlockSource | undefined;
   /** Checks the body of a frame that a search has found, because other bytes often look like a header. */
   isPlausible?: ((frame: RequestPiece | ResponsePiece) => boolean) | undefined;
   /** Makes it find the frames of a peer that gets a size or a correlation ID wrong. */

@@ -12,3 +12,4 @@ export { Lenience } from "./lenience.ts";
 export { MemoryPool } from "./memory-pool.ts";
 export type { PendingRequests } from "./pending-requests.ts";
 export type { Piece, Refused, RequestPiece, ResponsePiece, SentRequest, TokenPiece } from "./pieces.ts";
+export { SpareBlocks } from "./spare-blocks.ts";

@@ -5,6 +5,9 @@ const SMALLEST_STEP = 64;
 /** The blocks that are never used again, because they are too large. */
 const large = new WeakSet<ArrayBufferLike>();
 
+/** Where a queue gets its memory. */
+export type BlockSource = Pick<MemoryPool, "take" | "giveBack">;
+
 /** Keeps blocks of memory for reuse, because allocating takes longer than copying a frame. */
 export class MemoryPool {
   /** By their size. */

@@ -2,7 +2,7 @@ import type { Direction } from "../catalog/index.ts";
 import { ByteQueue } from "./byte-queue.ts";
 import { HEAD_SIZE, type Refusal } from "./connection.ts";
 import { FrameSearch } from "./frame-search.ts";
-import type { MemoryPool } from "./memory-pool.ts";
+import type { BlockSource } from "./memory-pool.ts";
 import type { Refused, UnknownPiece } from "./pieces.ts";
 
 /** Enough for a header with the start of its client ID. */
@@ -27,7 +27,7 @@ export class Side {
   checkBudget = 0;
   #refused: Refused | undefined;
 
-  constructor(direction: Direction, pool: MemoryPool | undefined) {
+  constructor(direction: Direction, pool: BlockSource | undefined) {
     this.queue = new ByteQueue(pool);
     this.direction = direction;
     this.headSize = HEAD_SIZE[direction];

@@ -1,5 +1,5 @@
 import type { Direction } from "../catalog/index.ts";
-import { Conversation } from "../conversation/index.ts";
+import { Conversation, SpareBlocks } from "../conversation/index.ts";
 import { checkBytes } from "../wire/index.ts";
 import { type FrameSource, frameOf } from "./frame-of.ts";
 
@@ -12,6 +12,11 @@ export interface ReaderOptions {
    * undefined, and they can't be decoded.
    */
   allowUnknown?: boolean;
+  /**
+   * Whether frames share the same memory, which saves garbage collections. A frame and its decoded bytes are then only valid
+   * until the next `push`. The reader keeps at most two unused blocks, each of up to 64 MiB. False by default.
+   */
+  reuseMemory?: boolean;
 }
 
 /** Splits a stream into frames. */
@@ -60,7 +65,8 @@ export function readerOf(role: "server" | "client", source: FrameSource, options
   if (role !== "server" && role !== "client")
     throw new TypeError(`expected "server" or "client", got ${JSON.stringify(role)}`);
   const { maxFrameBytes, allowUnknown = false } = options;
-  const conversation = new Conversation({ apis: source, onFault: "stop", maxFrameBytes, allowUnknown });
+  const pool = options.reuseMemory ? new SpareBlocks() : undefined;
+  const conversation = new Conversation({ apis: source, onFault: "stop", maxFrameBytes, allowUnknown, pool });
   const direction = role === "server" ? "request" : "response";
   return {
     push(chunk) {

@@ -1,0 +1,28 @@
+import type { BlockSource } from "./memory-pool.ts";
+
+/** Larger blocks aren't kept. By default, a broker sends at most 55 MiB of records in a response. */
+const LARGEST_BLOCK = 1 << 26;
+/** One frame can end in a chunk, and another begin. */
+const KEPT_BLOCKS = 2;
+
+/**
+ * The memory of a single stream: it keeps its two largest blocks, and uses them for frames of any size. A `MemoryPool`
+ * would keep blocks of each size, which only pays if many streams share them.
+ */
+export class SpareBlocks implements BlockSource {
+  /** The largest is last. */
+  readonly #free: Uint8Array[] = [];
+
+  /** Returns a block with room for `needed` bytes. A new one has less than twice as many. */
+  take(needed: number): Uint8Array {
+    if ((this.#free.at(-1)?.length ?? 0) >= needed) return this.#free.pop()!;
+    return new Uint8Array(needed > LARGEST_BLOCK ? needed : 1 << (32 - Math.clz32(needed - 1)));
+  }
+
+  giveBack(block: Uint8Array): void {
+    if (block.length > LARGEST_BLOCK) return;
+    this.#free.push(block);
+    this.#free.sort((a, b) => a.length - b.length);
+    if (this.#free.length > KEPT_BLOCKS) this.#free.shift();
+  }
+}
