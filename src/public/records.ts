@@ -25,6 +25,7 @@ export {
   type NewRecord,
   type PlacedBatch,
   type RecordBatch,
+  RecordCursor,
   type RecordHeader,
   type RecordValue,
   readPartition,

@@ -6,14 +6,11 @@ export function invalid(reason: string, path: string, hint?: string): WireError 
   return new WireError(reason, { code: "invalid-value", path, hint });
 }
 
-/** Whether a value is bytes or null, as keys and values are. */
-export function isBytes(value: unknown): boolean {
-  return value === null || isUint8Array(value);
-}
-
-/** @throws WireError `invalid-value` if a value is neither bytes nor null */
-export function checkBytes(value: unknown, path: string): void {
-  if (!isBytes(value)) throw invalid("expected bytes or null", path);
+/** @throws WireError `invalid-value` if a value can't be a record's key or value */
+export function checkPayload(value: unknown, path: string): void {
+  if (typeof value === "string") {
+    if (!value.isWellFormed()) throw invalid("expected valid Unicode, got an unpaired surrogate", path);
+  } else if (value !== null && !isUint8Array(value)) throw invalid("expected bytes, a string or null", path);
 }
 
 /** @throws WireError `invalid-value` if a value isn't an array */
@@ -36,6 +33,12 @@ export function exactInt64(value: unknown, path: string): bigint {
   if (typeof value !== "bigint") throw invalid("expected an int64 as a bigint or number", path);
   if (BigInt.asIntN(64, value) !== value) throw invalid(`expected an int64, got ${value}`, path);
   return value;
+}
+
+/** Like {@link exactInt64}, but returns a number if that is exact, because bigints are slow. */
+export function narrowInt64(value: unknown, path: string): number | bigint {
+  const number = typeof value === "bigint" ? Number(value) : value;
+  return Number.isSafeInteger(number) ? (number as number) : exactInt64(value, path);
 }
 
 /** @throws WireError `invalid-value` if a value isn't an integer of so many bits */

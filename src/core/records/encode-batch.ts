@@ -1,22 +1,24 @@
 import { COMPRESSION_LEVELS, COMPRESSION_TYPES, type CompressionType, codecOf } from "../compression/index.ts";
 import { KwireError } from "../error/index.ts";
-import { allocate, crc32cFrom, type EncodedBytes, isUint8Array } from "../wire/index.ts";
+import { allocate, type EncodedBytes, isUint8Array } from "../wire/index.ts";
 import { writeAttributes } from "./attributes.ts";
 import type { RecordBatch, TimestampType } from "./batch.ts";
-import { checkArray, checkChoice, checkInt, exactInt64, invalid } from "./check-fields.ts";
+import { checkArray, checkChoice, checkInt, invalid, narrowInt64 } from "./check-fields.ts";
+import { getDraft } from "./draft.ts";
 import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD } from "./format.ts";
 import { notLoaded } from "./not-loaded.ts";
+import { putInt64 } from "./put-fields.ts";
 import { lastOffsetDelta, MAX_BATCH_SIZE, type NewRecord, type RecordInput, RecordsWriter } from "./write-records.ts";
 
 /**
  * A record batch of magic 2 to write. If you leave fields out, the batch is like one of a producer without idempotence. An
- * int64 can be a bigint, or a number if it's exact.
+ * int64 can be a bigint, or a number if it's exact. `Payload` is as in {@link NewRecord}.
  */
-export interface NewBatch
+export interface NewBatch<Payload extends Uint8Array | string = Uint8Array>
   extends Partial<
     Pick<RecordBatch, "transactional" | "control" | "partitionLeaderEpoch" | "producerEpoch" | "baseSequence">
   > {
-  records: readonly NewRecord[];
+  records: readonly NewRecord<Payload>[];
   /**
    * `none` by default. zstd compresses in Node 22.15 and later, Bun and Deno. In browsers and older versions of Node, it writes a
    * valid zstd frame that isn't compressed: use lz4 there.
@@ -54,11 +56,8 @@ type BatchInput = (BatchFields & { records: readonly RecordInput[] }) | RecordBa
 const TIMESTAMP_TYPES: readonly TimestampType[] = ["CreateTime", "LogAppendTime", "NoTimestampType"];
 const BOOLEANS = [true, false];
 const FIRST_MEMORY = 1 << 10;
-const MAX_SPARE_MEMORY = 1 << 22;
-const header = new Uint8Array(BATCH_HEADER_SIZE);
-const view = new DataView(header.buffer);
-/** The memory of the last call's writer. Results are copies. */
-let spareMemory: Uint8Array | undefined;
+/** Whether records are being written to the draft. A record's getter could encode another batch meanwhile. */
+let isDrafting = false;
 
 /**
  * Writes a record batch of magic 2 with its lengths and its CRC. You can also pass a batch of any magic that
@@ -67,7 +66,7 @@ let spareMemory: Uint8Array | undefined;
  * compression type is not loaded, `limit` if the batch is too large for its length field
  */
 export function encodeBatch(batch: BatchInput): EncodedBytes {
-  return joinBatch(writeBatch(batch));
+  return getDraft().copyToNew(writeBatch(batch));
 }
 
 /**
@@ -82,22 +81,23 @@ export function encodeBatchInto(
 ): { bytes: Uint8Array | undefined; size: number } {
   if (!isUint8Array(target)) throw new TypeError("target: expected a Uint8Array");
   // Writing straight to the target would save a copy, but it would corrupt records that are views of the target.
-  const content = writeBatch(batch);
-  const size = BATCH_HEADER_SIZE + content.length;
-  return { bytes: size <= target.length ? joinBatch(content, target.subarray(0, size)) : undefined, size };
+  const size = writeBatch(batch);
+  return { bytes: getDraft().copyTo(target, size), size };
 }
 
-/** Writes a batch to memory that the next one reuses. Returns the same as {@link prepareBatch}. */
-function writeBatch(batch: BatchInput): Uint8Array {
+/** Writes a batch to the draft, and returns its size. */
+function writeBatch(batch: BatchInput): number {
   const { records = [] } = batch;
   checkArray(batch.records, "records");
-  const writer = startBatch(batch, records[0], spareMemory);
-  // A record's getter could encode another batch.
-  spareMemory = undefined;
-  for (const record of records) if (!writer.append(record, MAX_BATCH_SIZE)) refuseSize();
-  const content = prepareBatch("bytes" in batch ? fitCopy(batch, writer, records) : batch, writer);
-  if (writer.memory.length <= MAX_SPARE_MEMORY) spareMemory = writer.memory;
-  return content;
+  const wasDrafting = isDrafting;
+  isDrafting = true;
+  try {
+    const writer = startBatch(batch, records[0], wasDrafting ? undefined : getDraft().bytes);
+    for (const record of records) if (!writer.append(record, MAX_BATCH_SIZE)) refuseSize();
+    return completeDraft("bytes" in batch ? fitCopy(batch, writer, records) : batch, writer);
+  } finally {
+    isDrafting = wasDrafting;
+  }
 }
 
 /** A copy of a lazy batch has the bounds of its old records. They stay if the new records have offsets inside them. */
@@ -121,57 +121,50 @@ export function startBatch(
   memory: Uint8Array = allocate(FIRST_MEMORY),
 ): RecordsWriter {
   const baseTimestamp = baseTimestampOf(batch, first);
-  return new RecordsWriter(exactInt64(batch.baseOffset ?? first?.offset ?? 0n, "baseOffset"), baseTimestamp, memory);
+  return new RecordsWriter(narrowInt64(batch.baseOffset ?? first?.offset ?? 0, "baseOffset"), baseTimestamp, memory);
 }
 
 /** Returns the writer's records as a batch, in new memory. */
 export function finishBatch(batch: BatchFields, writer: RecordsWriter): EncodedBytes {
-  return joinBatch(prepareBatch(batch, writer));
+  return getDraft().copyToNew(completeDraft(batch, writer));
 }
 
-/** Copies the header and the content that {@link prepareBatch} has just made to `bytes`, and adds the CRC. */
-function joinBatch(content: Uint8Array, bytes: Uint8Array = allocate(BATCH_HEADER_SIZE + content.length)): Uint8Array {
-  bytes.set(header);
-  bytes.set(content, BATCH_HEADER_SIZE);
-  const crc = crc32cFrom(bytes, BATCH.attributes.at);
-  for (let i = 0; i < 4; i++) bytes[BATCH.crc.at + i] = crc >>> (24 - 8 * i);
-  return bytes;
-}
-
-/** Checks a batch's fields, and writes them to `header`. Returns what follows the header, as a view of shared memory. */
-function prepareBatch(batch: BatchFields, writer: RecordsWriter): Uint8Array {
+/** Checks a batch's fields, and gives the draft its header and content. Returns the batch's size. */
+function completeDraft(batch: BatchFields, writer: RecordsWriter): number {
   const { partitionLeaderEpoch = -1, producerEpoch = -1, baseSequence = -1 } = batch;
   const { baseOffset, baseTimestamp, maxTimestamp: latest } = writer;
   const attributes = attributesOf(batch);
-  const producerId = exactInt64(batch.producerId ?? -1n, "producerId");
+  const producerId = narrowInt64(batch.producerId ?? -1, "producerId");
   checkInt(partitionLeaderEpoch, "partitionLeaderEpoch", 32);
   checkInt(producerEpoch, "producerEpoch", 16);
   checkInt(baseSequence, "baseSequence", 32);
   checkProducer(batch, producerId, producerEpoch, baseSequence);
-  const maxTimestamp = exactInt64(batch.maxTimestamp ?? latest, "maxTimestamp");
+  const maxTimestamp = narrowInt64(batch.maxTimestamp ?? latest, "maxTimestamp");
   if (maxTimestamp < latest && batch.timestampType !== "LogAppendTime")
     throw invalid(`expected ${latest} or more, got ${maxTimestamp}`, "maxTimestamp");
-  const highestOffset = baseOffset + BigInt(Math.max(writer.offsetDelta, 0));
-  const lastDelta = lastOffsetDelta(
-    exactInt64(batch.lastOffset ?? highestOffset, "lastOffset"),
-    highestOffset,
-    baseOffset,
-  );
-  const plain = writer.memory.subarray(BATCH_HEADER_SIZE, writer.size);
-  const content = deflated(plain, batch.compression ?? "none", batch.compressionLevel);
-  view.setBigInt64(BATCH.baseOffset.at, baseOffset);
-  view.setInt32(BATCH.batchLength.at, BATCH_HEADER_SIZE + content.length - LOG_OVERHEAD);
+  const lastDelta = lastOffsetDelta(writer, batch.lastOffset);
+  const { compression = "none", compressionLevel } = batch;
+  const draft = getDraft();
+  const isInPlace = writer.memory === draft.bytes && compression === "none" && compressionLevel === undefined;
+  const content = isInPlace
+    ? undefined
+    : deflated(writer.memory.subarray(BATCH_HEADER_SIZE, writer.size), compression, compressionLevel);
+  const size = content ? BATCH_HEADER_SIZE + content.length : writer.size;
+  draft.content = content;
+  const { view } = draft;
+  putInt64(view, BATCH.baseOffset.at, baseOffset);
+  view.setInt32(BATCH.batchLength.at, size - LOG_OVERHEAD);
   view.setInt32(BATCH.partitionLeaderEpoch.at, partitionLeaderEpoch);
   view.setInt8(BATCH.magic.at, 2);
   view.setInt16(BATCH.attributes.at, attributes);
   view.setInt32(BATCH.lastOffsetDelta.at, lastDelta);
-  view.setBigInt64(BATCH.baseTimestamp.at, baseTimestamp);
-  view.setBigInt64(BATCH.maxTimestamp.at, maxTimestamp);
-  view.setBigInt64(BATCH.producerId.at, producerId);
+  putInt64(view, BATCH.baseTimestamp.at, baseTimestamp);
+  putInt64(view, BATCH.maxTimestamp.at, maxTimestamp);
+  putInt64(view, BATCH.producerId.at, producerId);
   view.setInt16(BATCH.producerEpoch.at, producerEpoch);
   view.setInt32(BATCH.baseSequence.at, baseSequence);
   view.setInt32(BATCH.recordsCount.at, writer.count);
-  return content;
+  return size;
 }
 
 /**
@@ -180,11 +173,11 @@ function prepareBatch(batch: BatchFields, writer: RecordsWriter): Uint8Array {
  */
 function checkProducer(
   { transactional = false, control = false }: BatchFields,
-  producerId: bigint,
+  producerId: number | bigint,
   producerEpoch: number,
   baseSequence: number,
 ): void {
-  if (producerId === -1n) {
+  if (producerId === -1) {
     if (transactional) throw invalid("a transactional batch needs the ID that InitProducerId returns", "producerId");
     return;
   }
@@ -212,11 +205,11 @@ function hasDeleteHorizon({ deleteHorizonMs }: BatchFields): boolean {
   return deleteHorizonMs !== undefined && deleteHorizonMs !== null;
 }
 
-function baseTimestampOf(batch: BatchFields, first: RecordInput | undefined): bigint {
+function baseTimestampOf(batch: BatchFields, first: RecordInput | undefined): number | bigint {
   const { deleteHorizonMs, baseTimestamp } = batch;
-  if (hasDeleteHorizon(batch)) return exactInt64(deleteHorizonMs, "deleteHorizonMs");
-  if (baseTimestamp !== undefined && baseTimestamp !== null) return exactInt64(baseTimestamp, "baseTimestamp");
-  return exactInt64(first?.timestamp ?? -1n, "records[0].timestamp");
+  if (hasDeleteHorizon(batch)) return narrowInt64(deleteHorizonMs, "deleteHorizonMs");
+  if (baseTimestamp !== undefined && baseTimestamp !== null) return narrowInt64(baseTimestamp, "baseTimestamp");
+  return narrowInt64(first?.timestamp ?? -1, "records[0].timestamp");
 }
 
 function checkLevel(compression: CompressionType, level: number): void {

@@ -1,16 +1,16 @@
 import { COMPRESSION_TYPES, type CompressionType } from "../compression/index.ts";
-import { crc32, type EncodedBytes, Writer } from "../wire/index.ts";
+import { crc32, type EncodedBytes, Writer, writeText } from "../wire/index.ts";
 import { writeAttributes } from "./attributes.ts";
 import type { TimestampType } from "./batch.ts";
-import { checkArray, checkBytes, checkChoice, checkObject, exactInt64, invalid } from "./check-fields.ts";
+import { checkArray, checkChoice, checkObject, checkPayload, exactInt64, invalid } from "./check-fields.ts";
 import { deflated } from "./encode-batch.ts";
 import { MESSAGE } from "./format.ts";
 import type { NewRecord, RecordInput } from "./write-records.ts";
 
-/** A message set to write. */
-export interface NewMessageSet {
+/** A message set to write. `Payload` is as in {@link NewRecord}. */
+export interface NewMessageSet<Payload extends Uint8Array | string = Uint8Array> {
   magic: 0 | 1;
-  records: readonly Omit<NewRecord, "headers">[];
+  records: readonly Omit<NewRecord<Payload>, "headers">[];
   /** 0 by default. */
   baseOffset?: bigint | number;
   compression?: Exclude<CompressionType, "zstd">;
@@ -79,8 +79,8 @@ type ExactRecord = Pick<MessageFields, "offset" | "timestamp" | "key" | "value">
 function exactRecord(record: RecordInput, path: string, nextOffset: bigint): ExactRecord {
   checkObject(record, path);
   const { key = null, value, offset = nextOffset, timestamp = -1n, headers = [] } = record;
-  checkBytes(key, `${path}.key`);
-  checkBytes(value, `${path}.value`);
+  checkPayload(key, `${path}.key`);
+  checkPayload(value, `${path}.value`);
   if (headers.length > 0) throw invalid("messages of magic 0 and 1 have no headers", `${path}.headers`);
   const numbers = {
     offset: exactInt64(offset, `${path}.offset`),
@@ -102,21 +102,27 @@ interface MessageFields {
   magic: 0 | 1;
   attributes: number;
   timestamp: bigint;
-  key: Uint8Array | null;
-  value: Uint8Array | null;
+  key: Uint8Array | string | null;
+  value: Uint8Array | string | null;
 }
 
 function writeMessage(writer: Writer, { offset, magic, attributes, timestamp, key, value }: MessageFields): void {
-  const covered = new Writer(32 + (key?.length ?? 0) + (value?.length ?? 0));
-  covered.int8(magic);
-  covered.int8(attributes);
-  if (magic === 1) covered.int64(timestamp);
-  for (const bytes of [key, value]) {
-    covered.int32(bytes?.length ?? -1);
-    if (bytes) covered.raw(bytes);
+  const room = (payload: MessageFields["key"]): number =>
+    (payload?.length ?? 0) * (typeof payload === "string" ? 3 : 1);
+  const covered = new Uint8Array(18 + room(key) + room(value));
+  const view = new DataView(covered.buffer);
+  covered.set([magic, attributes]);
+  if (magic === 1) view.setBigInt64(2, timestamp);
+  let end = magic === 1 ? 10 : 2;
+  for (const payload of [key, value]) {
+    let size = payload?.length ?? -1;
+    if (typeof payload === "string") size = writeText(payload, covered, end + 4);
+    else if (payload) covered.set(payload, end + 4);
+    view.setInt32(end, size);
+    end += 4 + Math.max(size, 0);
   }
   writer.int64(offset);
-  writer.int32(MESSAGE.crc.size + covered.length);
-  writer.uint32(crc32(covered.finish()));
-  writer.raw(covered.finish());
+  writer.int32(MESSAGE.crc.size + end);
+  writer.uint32(crc32(covered.subarray(0, end)));
+  writer.raw(covered.subarray(0, end));
 }

@@ -36,6 +36,7 @@ export { checkCompressedDeltas } from "./offset-deltas.ts";
 export { type ByteSlice, MAX_INFLATED_BYTES, type OpenedRecord, type RecordsOptions } from "./options.ts";
 export { type Batches, readBatches } from "./read-batches.ts";
 export { type ConsumedRecords, readPartition } from "./read-partition.ts";
+export { RecordCursor } from "./record-cursor.ts";
 export type { RecordParts } from "./record-parts.ts";
 export { readSchemaEnvelope } from "./schema-envelope.ts";
 export type { NewRecord } from "./write-records.ts";

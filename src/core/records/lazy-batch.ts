@@ -1,6 +1,6 @@
 import { COMPRESSION_TYPES, type CompressionType, codecOf } from "../compression/index.ts";
 import { type KwireError, WireError } from "../error/index.ts";
-import { crc32cFrom } from "../wire/index.ts";
+import { checkBytes, crc32cFrom, wholeView } from "../wire/index.ts";
 import { readAttributes } from "./attributes.ts";
 import type { TimestampType } from "./batch.ts";
 import { batchEnd } from "./batch-end.ts";
@@ -23,6 +23,19 @@ export interface BatchSource {
   /** Of the whole buffer. */
   readonly view: DataView;
   readonly maxInflatedBytes: number;
+}
+
+/**
+ * Prepares to read the `records` field of a message.
+ * @throws TypeError if it's neither bytes nor null
+ */
+export function createSource(records: Uint8Array | null, maxInflatedBytes: number): BatchSource {
+  const bytes = records === null ? new Uint8Array(0) : records;
+  checkBytes(bytes);
+  const { buffer, byteOffset } = bytes;
+  // Bytes that were transferred look empty. Only a new view notices that, and throws.
+  const view = bytes.length === 0 ? new DataView(buffer) : wholeView(buffer);
+  return { bytes, buffer, byteOffset, view, maxInflatedBytes };
 }
 
 /** A batch in its place among others. Its fields are its own properties, so that copies and comparisons see them. */
@@ -133,8 +146,27 @@ export class PlacedLazyBatch implements LazyBatch, BatchFacts {
 makePrintable(PlacedLazyBatch.prototype);
 
 /** Returns where the batch at `start` ends by its own length, which may be wrong or negative. */
-export function findBatchEnd({ view, byteOffset }: BatchSource, start: number): number {
+function findBatchEnd({ view, byteOffset }: BatchSource, start: number): number {
   return batchEnd(view, byteOffset + start) - byteOffset;
+}
+
+/**
+ * Returns the end of the batch or old message at `start`, whose magic must be there; undefined if it's truncated.
+ * @throws WireError if its magic or length can't be right
+ */
+export function findWholeBatchEnd(source: BatchSource, start: number, index: number): number | undefined {
+  const magic = source.view.getUint8(source.byteOffset + start + BATCH.magic.at);
+  if (magic > 2) refuseMagic(source, start, index);
+  const end = findBatchEnd(source, start);
+  if (end > source.bytes.length) return undefined;
+  if (end - start < (magic === 2 ? BATCH_HEADER_SIZE : BATCH.magic.at + 1)) throw failureOf(source, start, index);
+  return end;
+}
+
+/** Throws the error for a batch whose magic isn't 2. */
+export function refuseMagic(source: BatchSource, start: number, index: number): never {
+  const reason = "use readBatches for messages of magic 0 and 1";
+  throw failureOf(source, start, index, new WireError(reason, { code: "unsupported-field", byteOffset: start }));
 }
 
 /**

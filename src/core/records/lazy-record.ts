@@ -24,6 +24,9 @@ export interface BatchContent {
   readonly logAppendTime: bigint | undefined;
 }
 
+/** The memory that has a batch's records. */
+export type RecordMemory = Pick<BatchContent, "bytes" | "buffer" | "byteOffset" | "view">;
+
 /**
  * Collects what the records of a batch share.
  * @param bytes the records, decompressed
@@ -84,7 +87,7 @@ function deferHeaders(record: LazyRecord, content: BatchContent, start: number):
 }
 
 /** Unlike `readText`, it adds little to a bundle. */
-function readName(content: BatchContent, at: number, size: number): string {
+function readName(content: RecordMemory, at: number, size: number): string {
   if (!isCacheable(size)) return decodeUtf8(viewOf(content, at, size)!).text;
   content.view ??= wholeView(content.buffer);
   const slot = claimSlot(content.view, content.byteOffset + at, size, 0);
@@ -93,7 +96,7 @@ function readName(content: BatchContent, at: number, size: number): string {
 }
 
 /** Reads headers that `readParts` has checked. */
-function readHeaders(content: BatchContent, start: number): RecordHeader[] {
+export function readHeaders(content: RecordMemory, start: number): RecordHeader[] {
   const { bytes } = content;
   const headers = new Array<RecordHeader>(varintAt(bytes, start));
   let at = varintEnd(bytes, start);
@@ -112,6 +115,6 @@ function readHeaders(content: BatchContent, start: number): RecordHeader[] {
 }
 
 /** Returns bytes of the batch; null if the size is negative. */
-function viewOf(content: BatchContent, at: number, size: number): Uint8Array | null {
+function viewOf(content: RecordMemory, at: number, size: number): Uint8Array | null {
   return size < 0 ? null : new Uint8Array(content.buffer, content.byteOffset + at, size);
 }

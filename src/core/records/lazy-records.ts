@@ -1,11 +1,9 @@
-import { WireError } from "../error/index.ts";
-import { checkBytes, wholeView } from "../wire/index.ts";
-import { BATCH, BATCH_HEADER_SIZE } from "./format.ts";
-import { type BatchSource, failureOf, findBatchEnd, PlacedLazyBatch } from "./lazy-batch.ts";
+import { BATCH } from "./format.ts";
+import { type BatchSource, createSource, findWholeBatchEnd, PlacedLazyBatch, refuseMagic } from "./lazy-batch.ts";
 import type { BatchFacts, IteratedBatch, IteratedRecord } from "./lazy-types.ts";
 import { MAX_INFLATED_BYTES } from "./options.ts";
 import { RecordIterator } from "./record-iterator.ts";
-import { type RecordParts, readParts } from "./record-parts.ts";
+import { createParts, type RecordParts, readParts } from "./record-parts.ts";
 
 /** Options for iterating over batches and records. */
 export interface LazyRecordsOptions {
@@ -56,18 +54,18 @@ export function visitRecordParts(
   if (!batch) return;
   const { bytes, start, end } = batch.content();
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const record = createParts();
   let at = start;
   for (let left = batch.count; left > 0; left--) {
-    const record = readParts(bytes, at, end);
-    if (!record) throw batch.failure();
+    if (!readParts(bytes, at, end, record)) throw batch.failure();
     if (visit(view, record) === false) return;
     at = record.end;
   }
   if (at !== end) throw batch.failure();
 }
 
-/** Returns a message of magic 0 or 1 as batches. */
-type OldMessageReader = (source: BatchSource, start: number, end: number, index: number) => Iterable<PlacedLazyBatch>;
+/** Returns a message of magic 0 or 1 as a batch. */
+type OldMessageReader = (source: BatchSource, start: number, end: number, index: number) => PlacedLazyBatch;
 
 /** Like {@link iterateBatches}. Without `readOld`, it refuses messages of magic 0 and 1. */
 export function placedBatches(
@@ -75,12 +73,7 @@ export function placedBatches(
   { checkCrc = true, maxInflatedBytes = MAX_INFLATED_BYTES }: LazyRecordsOptions,
   readOld?: OldMessageReader,
 ): Generator<PlacedLazyBatch, undefined> {
-  const bytes = records === null ? new Uint8Array(0) : records;
-  checkBytes(bytes);
-  const { buffer, byteOffset } = bytes;
-  // Bytes that were transferred look empty. Only a new view notices that, and throws.
-  const view = bytes.length === 0 ? new DataView(buffer) : wholeView(buffer);
-  return generateBatches({ bytes, buffer, byteOffset, view, maxInflatedBytes }, checkCrc, readOld);
+  return generateBatches(createSource(records, maxInflatedBytes), checkCrc, readOld);
 }
 
 function* generateBatches(
@@ -93,18 +86,14 @@ function* generateBatches(
   // The magic must be there to know the length and format of a batch.
   for (let index = 0; start + BATCH.magic.at < bytes.length; index++) {
     const magic = bytes[start + BATCH.magic.at]!;
-    if (magic > 2 || (magic < 2 && !readOld)) {
-      const reason = "use readBatches for messages of magic 0 and 1";
-      throw failureOf(source, start, index, new WireError(reason, { code: "unsupported-field", byteOffset: start }));
-    }
-    const end = findBatchEnd(source, start);
-    if (end > bytes.length) return;
-    if (end - start < (magic === 2 ? BATCH_HEADER_SIZE : BATCH.magic.at + 1)) throw failureOf(source, start, index);
+    if (magic < 2 && !readOld) refuseMagic(source, start, index);
+    const end = findWholeBatchEnd(source, start, index);
+    if (end === undefined) return;
     if (magic === 2) {
       const batch = new PlacedLazyBatch(source, start, end, index);
       batch.check(checkCrc);
       yield batch;
-    } else yield* readOld!(source, start, end, index);
+    } else yield readOld!(source, start, end, index);
     start = end;
   }
 }

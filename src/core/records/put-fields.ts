@@ -1,24 +1,9 @@
 /** Writes the fields of a record into memory that has room for them. @module */
 
-/** Up to this size, a loop copies faster than the platform. */
-const SHORT = 8;
-
-/** Returns the size of a key or value with its length. */
-export function bytesSize(value: Uint8Array | null): number {
-  return value === null ? 1 : varintSize(value.length) + value.length;
-}
-
 /** Returns the size of a zigzag encoded int32. */
 export function varintSize(value: number): number {
   // A byte holds seven bits. This form is short enough for V8 to inline all its calls.
   return ((38 - Math.clz32(((value << 1) ^ (value >> 31)) | 1)) / 7) | 0;
-}
-
-/** Returns the size of a zigzag encoded int64. */
-export function varlongSize(value: bigint): number {
-  let size = 1;
-  for (let rest = zigzag(value) >> 7n; rest > 0n; rest >>= 7n) size++;
-  return size;
 }
 
 function zigzag(value: bigint): bigint {
@@ -28,7 +13,18 @@ function zigzag(value: bigint): bigint {
 }
 
 /** Writes an int32, and returns its end. */
-export function putVarint(bytes: Uint8Array, start: number, value: number): number {
+export function putVarint(bytes: Uint8Array, at: number, value: number): number {
+  if (value >>> 13 !== 0) return putLongVarint(bytes, at, value);
+  if (value < 64) {
+    bytes[at] = value << 1;
+    return at + 1;
+  }
+  bytes[at] = (value << 1) | 0x80;
+  bytes[at + 1] = value >> 6;
+  return at + 2;
+}
+
+function putLongVarint(bytes: Uint8Array, start: number, value: number): number {
   let at = start;
   let raw = ((value << 1) ^ (value >> 31)) >>> 0;
   while (raw >= 0x80) {
@@ -48,12 +44,20 @@ export function putVarlong(bytes: Uint8Array, start: number, value: bigint): num
   return at;
 }
 
-/** Writes a key or value with its length, and returns its end. */
-export function putBytes(bytes: Uint8Array, start: number, value: Uint8Array | null): number {
-  if (value === null) return putVarint(bytes, start, -1);
-  const length = value.length | 0;
-  const at = putVarint(bytes, start, length);
-  if (length > SHORT) bytes.set(value, at);
-  else for (let i = 0; i < length; i++) bytes[at + i] = value[i]!;
-  return at + length;
+/**
+ * Writes the size of the bytes from `start` to `end` before them, at `at`. They move if the room for it was guessed wrong.
+ * @returns their end
+ */
+export function putSizeBefore(bytes: Uint8Array, at: number, start: number, end: number): number {
+  const size = end - start;
+  const exactStart = at + varintSize(size);
+  if (exactStart !== start) bytes.copyWithin(exactStart, start, end);
+  return putVarint(bytes, at, size) + size;
+}
+
+/** Writes an int64 in eight bytes. */
+export function putInt64(view: DataView, at: number, value: number | bigint): void {
+  if (typeof value === "bigint") return view.setBigInt64(at, value);
+  view.setInt32(at, Math.floor(value / 2 ** 32));
+  view.setInt32(at + 4, value);
 }

@@ -1,7 +1,7 @@
 import type { KwireError } from "../error/index.ts";
 import { type BatchContent, PlacedLazyRecord } from "./lazy-record.ts";
 import type { LazyBatch, LazyRecord } from "./lazy-types.ts";
-import { readParts } from "./record-parts.ts";
+import { createParts, readParts } from "./record-parts.ts";
 
 /** A batch that gives the bytes of its records, and the error if they can't be read. */
 interface OpenableBatch extends LazyBatch {
@@ -14,6 +14,7 @@ export class RecordIterator implements IterableIterator<LazyRecord> {
   readonly #batches: Iterator<OpenableBatch, undefined>;
   #batch: OpenableBatch | undefined;
   #content: BatchContent | undefined;
+  readonly #parts = createParts();
   #position = 0;
   #end = 0;
   /** Remaining records in the batch. */
@@ -35,7 +36,8 @@ export class RecordIterator implements IterableIterator<LazyRecord> {
 
   #read(): LazyRecord {
     const content = this.#content!;
-    const parts = readParts(content.bytes, this.#position, this.#end) ?? this.#fail();
+    const parts = this.#parts;
+    if (!readParts(content.bytes, this.#position, this.#end, parts)) this.#fail();
     this.#position = parts.end;
     this.#left -= 1;
     return new PlacedLazyRecord(content, parts);

@@ -1,31 +1,36 @@
 import { Reader } from "../wire/index.ts";
 
-/** The numbers of a record, and the positions of its key and value. A negative size means null. */
+/** The numbers of a record, and the positions of its key and value. A size of -1 means null. */
 export interface RecordParts {
   /** An int32, or a bigint. */
-  readonly timestampDelta: number | bigint;
-  readonly offsetDelta: number;
-  readonly key: number;
-  readonly keySize: number;
-  readonly value: number;
-  readonly valueSize: number;
+  timestampDelta: number | bigint;
+  offsetDelta: number;
+  key: number;
+  keySize: number;
+  value: number;
+  valueSize: number;
   /** Start of the next record. */
-  readonly end: number;
+  end: number;
+}
+
+/** Returns an object for {@link readParts} to fill again and again. */
+export function createParts(): RecordParts {
+  return { timestampDelta: 0, offsetDelta: 0, key: 0, keySize: 0, value: 0, valueSize: 0, end: 0 };
 }
 
 const signed = (zigzag: number): number => (zigzag >>> 1) ^ -(zigzag & 1);
 
 /**
- * Reads the record at `start`. Returns undefined if it's malformed: the caller finds out why. Reads after the end of the
+ * Reads the record at `start` into `parts`. Returns false if it's malformed: the caller finds out why. Reads after the end of the
  * input don't throw, so one check at the end is enough.
  *
  * The varints are written out, because V8 doesn't inline so many calls. `^ 1` clears the top bit of the byte before.
  */
-export function readParts(bytes: Uint8Array, start: number, limit: number): RecordParts | undefined {
+export function readParts(bytes: Uint8Array, start: number, limit: number, parts: RecordParts): boolean {
   let at = start;
   let size = bytes[at++]!;
   for (let shift = 7; bytes[at - 1]! >= 0x80; shift += 7) {
-    if (shift > 28) return undefined;
+    if (shift > 28) return false;
     size ^= (bytes[at++]! ^ 1) << shift;
   }
   const end = at + signed(size);
@@ -34,38 +39,48 @@ export function readParts(bytes: Uint8Array, start: number, limit: number): Reco
   const timestampStart = ++at;
   let timestamp = bytes[at++]!;
   for (let shift = 7; bytes[at - 1]! >= 0x80; shift += 7) {
-    if (shift > 63) return undefined;
+    if (shift > 63) return false;
     timestamp ^= (bytes[at++]! ^ 1) << shift;
   }
-  if (at > end || end > limit) return undefined;
+  if (at > end || end > limit) return false;
   const timestampDelta = at - timestampStart > 4 ? new Reader(bytes, timestampStart).varlong() : signed(timestamp);
 
   let offset = bytes[at++]!;
   for (let shift = 7; bytes[at - 1]! >= 0x80; shift += 7) {
-    if (shift > 28) return undefined;
+    if (shift > 28) return false;
     offset ^= (bytes[at++]! ^ 1) << shift;
   }
 
   let keySize = bytes[at++]!;
   for (let shift = 7; bytes[at - 1]! >= 0x80; shift += 7) {
-    if (shift > 28) return undefined;
+    if (shift > 28) return false;
     keySize ^= (bytes[at++]! ^ 1) << shift;
   }
   keySize = signed(keySize);
   const key = at;
-  if (keySize > 0) at += keySize;
+  if (keySize >= 0) at += keySize;
+  else keySize = -1;
 
   let valueSize = bytes[at++]!;
   for (let shift = 7; bytes[at - 1]! >= 0x80; shift += 7) {
-    if (shift > 28) return undefined;
+    if (shift > 28) return false;
     valueSize ^= (bytes[at++]! ^ 1) << shift;
   }
   valueSize = signed(valueSize);
   const value = at;
-  if (valueSize > 0) at += valueSize;
+  if (valueSize >= 0) at += valueSize;
+  else valueSize = -1;
 
   at = bytes[at] === 0 ? at + 1 : headersEnd(bytes, at, end);
-  return at === end ? { timestampDelta, offsetDelta: signed(offset), key, keySize, value, valueSize, end } : undefined;
+  if (at !== end) return false;
+  parts.timestampDelta = timestampDelta;
+  parts.offsetDelta = signed(offset);
+  parts.key = key;
+  parts.keySize = keySize;
+  parts.value = value;
+  parts.valueSize = valueSize;
+  parts.end = end;
+  return true;
 }
 
 /** Returns where the headers at `start` end, or a position after `end` if they are malformed. */

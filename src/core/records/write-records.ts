@@ -1,62 +1,72 @@
-import { allocate, encodeUtf8 } from "../wire/index.ts";
-import type { RecordHeader } from "./batch.ts";
-import { checkArray, checkBytes, checkObject, exactInt64, invalid, isBytes } from "./check-fields.ts";
+import { allocate, encodeUtf8, isUint8Array, writeText } from "../wire/index.ts";
+import { checkArray, checkObject, checkPayload, exactInt64, invalid } from "./check-fields.ts";
 import { BATCH_HEADER_SIZE } from "./format.ts";
-import { bytesSize, putBytes, putVarint, putVarlong, varintSize, varlongSize } from "./put-fields.ts";
+import { putSizeBefore, putVarint, putVarlong } from "./put-fields.ts";
 
-/** A record to write. An int64 can be a bigint, or a number if it's exact. */
-export interface NewRecord {
+/**
+ * A record to write. An int64 can be a bigint, or a number if it's exact. For keys and values that are strings, use
+ * `NewRecord<string>`. They are written as UTF-8.
+ */
+export interface NewRecord<Payload extends Uint8Array | string = Uint8Array> {
   /** Offset; by default, the one after the previous record's. Offsets must be in ascending order. */
   offset?: bigint | number;
   /** Timestamp in ms; the batch's base timestamp by default. Without both, Kafka stores -1. */
   timestamp?: bigint | number;
-  key: Uint8Array | null;
-  value: Uint8Array | null;
-  headers?: readonly RecordHeader[];
+  key: Payload | null;
+  value: Payload | null;
+  headers?: readonly { key: string; value: Payload | null }[];
 }
 
 /** A {@link NewRecord} whose key can be left out, which means null. */
-export type RecordInput = Omit<NewRecord, "key"> & { key?: Uint8Array | null | undefined };
+export type RecordInput = Omit<NewRecord<Uint8Array | string>, "key"> & {
+  key?: Uint8Array | string | null | undefined;
+};
 
 /** A batch's length is an int32. */
 export const MAX_BATCH_SIZE = 0x7fff_ffff;
 const MAX_CACHED_NAMES = 256;
 const MAX_CACHED_NAME_SIZE = 128;
-const NO_HEADERS: readonly RecordHeader[] = [];
+/** Room that stays free after each key and value, for all varints up to the next one. */
+const MARGIN = 48;
+/** Stands for a position if a part of a record is invalid or too large. */
+const REFUSED = -1;
+/** Up to this size, a loop copies faster than the platform. */
+const SHORT = 8;
 /** Producers repeat a few header names, and encoding one costs more than the rest of a record. */
 const encodedNames = new Map<string, Uint8Array>();
 
-/** Writes records one by one, after room for the batch's header. */
+/** Writes records one by one, after room for the batch's header. Its int64s are numbers if those are exact. */
 export class RecordsWriter {
-  readonly baseOffset: bigint;
-  readonly baseTimestamp: bigint;
+  declare readonly baseOffset: number | bigint;
+  declare readonly baseTimestamp: number | bigint;
   /** It's replaced when it's full. */
-  memory: Uint8Array;
+  declare memory: Uint8Array;
   /** The batch's size without compression. */
   size: number = BATCH_HEADER_SIZE;
   count = 0;
   /** The last record's; -1 without records. */
   offsetDelta = -1;
-  /** The base timestamp as a number, which is faster; NaN if that isn't exact. */
-  readonly #baseMs: number;
-  #highestTimestampDelta: number | bigint | undefined;
-  /** The names and values of the current record's headers, in turn. */
-  readonly #headerParts: (Uint8Array | null)[] = [];
+  #highestTimestampDelta: number | bigint = 0;
+  /** How many bytes the last record's length took. The next one's usually takes as many. */
+  #lengthWidth = 2;
+  /** A key or value can end here at most, unless the memory grows. */
+  #limit = 0;
 
-  /** @param memory has at least room for the header */
-  constructor(baseOffset: bigint, baseTimestamp: bigint, memory: Uint8Array) {
+  /** @param memory has at least room for the header and {@link MARGIN} */
+  constructor(baseOffset: number | bigint, baseTimestamp: number | bigint, memory: Uint8Array) {
     this.baseOffset = baseOffset;
     this.baseTimestamp = baseTimestamp;
     this.memory = memory;
-    const baseMs = Number(baseTimestamp);
-    this.#baseMs = Number.isSafeInteger(baseMs) ? baseMs : Number.NaN;
+    this.#limit = (memory.length - MARGIN) | 0;
   }
 
   /** The latest timestamp; -1 if there are no records, or all are earlier. */
-  get maxTimestamp(): bigint {
-    if (this.#highestTimestampDelta === undefined) return -1n;
-    const latest = this.baseTimestamp + BigInt(this.#highestTimestampDelta);
-    return latest > -1n ? latest : -1n;
+  get maxTimestamp(): number | bigint {
+    const base = this.baseTimestamp;
+    const delta = this.#highestTimestampDelta;
+    const sum = typeof base === "number" && typeof delta === "number" ? base + delta : Number.NaN;
+    const latest = Number.isSafeInteger(sum) ? sum : BigInt(base) + BigInt(delta);
+    return this.count > 0 && latest > -1 ? latest : -1;
   }
 
   /**
@@ -64,40 +74,41 @@ export class RecordsWriter {
    * @throws WireError `invalid-value` with the path, if a value doesn't fit its field
    */
   append(record: RecordInput, maxSize: number): boolean {
-    if (typeof record !== "object" || record === null) refuseRecord(record, this.#path);
-    const { offset, timestamp, key = null, value, headers = NO_HEADERS } = record;
-    if (!isBytes(key) || !isBytes(value) || !Array.isArray(headers)) refuseRecord(record, this.#path);
+    if (typeof record !== "object" || record === null) return this.#refuse(record);
+    const { offset, timestamp, key = null, value, headers } = record;
     const timestampDelta = timestamp === undefined ? 0 : this.#findTimestampDelta(timestamp);
     const offsetDelta = offset === undefined ? this.offsetDelta + 1 : this.#findOffsetDelta(offset);
     if ((offsetDelta | 0) !== offsetDelta) refuseDelta(offsetDelta, `${this.#path}.offset`);
-    const headerCount = headers.length;
-    const headersSize = headerCount === 0 ? 1 : this.#prepareHeaders(record, headers);
-    const timestampSize = typeof timestampDelta === "number" ? varintSize(timestampDelta) : varlongSize(timestampDelta);
-    // One byte is for the attributes.
-    const size = 1 + timestampSize + varintSize(offsetDelta) + bytesSize(key) + bytesSize(value) + headersSize;
-    const end = this.size + varintSize(size) + size;
-    if (end > maxSize) return false;
-    if (end > this.memory.length) this.#grow(end, maxSize);
 
-    const { memory } = this;
-    let at = putVarint(memory, this.size, size);
-    memory[at++] = 0;
-    at =
+    // A string's size is only known once it's written, so the record's length is written last.
+    const { memory, size } = this;
+    const start = size + this.#lengthWidth;
+    memory[start] = 0;
+    let at =
       typeof timestampDelta === "number"
-        ? putVarint(memory, at, timestampDelta)
-        : putVarlong(memory, at, timestampDelta);
-    at = putVarint(memory, at, offsetDelta);
-    at = putBytes(memory, at, key);
-    at = putBytes(memory, at, value);
-    at = putVarint(memory, at, headerCount);
-    for (let i = 0; i < 2 * headerCount; i++) at = putBytes(memory, at, this.#headerParts[i]!);
+        ? putVarint(memory, start + 1, timestampDelta)
+        : putVarlong(memory, start + 1, timestampDelta);
+    at = this.#putPayload(putVarint(memory, at, offsetDelta), key, maxSize);
+    at = this.#putPayload(at, value, maxSize);
+    if (at === REFUSED) return this.#refuse(record);
+    if (headers === undefined || (Array.isArray(headers) && headers.length === 0)) this.memory[at++] = 0;
+    else at = this.#putHeaders(at, headers, maxSize);
+    if (at === REFUSED) return this.#refuse(record);
+    const end = putSizeBefore(this.memory, size, start, at);
+    if (end > maxSize) return false;
 
-    this.size = at;
+    this.#lengthWidth += end - at;
+    if (this.count === 0 || timestampDelta > this.#highestTimestampDelta) this.#highestTimestampDelta = timestampDelta;
+    this.size = end;
     this.count++;
     this.offsetDelta = offsetDelta;
-    if (this.#highestTimestampDelta === undefined || timestampDelta > this.#highestTimestampDelta)
-      this.#highestTimestampDelta = timestampDelta;
     return true;
+  }
+
+  /** Throws if a record is invalid. Otherwise, it's too large. */
+  #refuse(record: RecordInput): false {
+    checkRecord(record, this.#path);
+    return false;
   }
 
   /** Only for errors: building it takes as long as writing a record. */
@@ -108,47 +119,81 @@ export class RecordsWriter {
   /** Returns an int32 as a number, and anything larger as a bigint. */
   #findTimestampDelta(timestamp: number | bigint): number | bigint {
     const ms = typeof timestamp === "bigint" ? Number(timestamp) : timestamp;
-    const delta = Number.isSafeInteger(ms) ? ms - this.#baseMs : Number.NaN;
+    const base = this.baseTimestamp;
+    const delta = typeof base === "number" && Number.isSafeInteger(ms) ? ms - base : Number.NaN;
     if ((delta | 0) === delta) return delta | 0;
-    return exactInt64(timestamp, `${this.#path}.timestamp`) - this.baseTimestamp;
+    return exactInt64(timestamp, `${this.#path}.timestamp`) - BigInt(base);
   }
 
   #findOffsetDelta(offset: number | bigint): number {
-    const isInt64 = typeof offset === "bigint" && BigInt.asIntN(64, offset) === offset;
-    const delta = Number((isInt64 ? offset : exactInt64(offset, `${this.#path}.offset`)) - this.baseOffset);
-    if (delta <= this.offsetDelta) refuseOffset(delta, this.offsetDelta, this.baseOffset, `${this.#path}.offset`);
+    const number = typeof offset === "bigint" ? Number(offset) : offset;
+    const base = this.baseOffset;
+    const isExact = typeof base === "number" && Number.isSafeInteger(number);
+    const delta = isExact ? number - base : Number(exactInt64(offset, `${this.#path}.offset`) - BigInt(base));
+    if (delta <= this.offsetDelta) refuseOffset(delta, this.offsetDelta, BigInt(base), `${this.#path}.offset`);
     return delta;
   }
 
-  /** Checks the headers, and returns their size with the count. */
-  #prepareHeaders(record: RecordInput, headers: readonly RecordHeader[]): number {
-    let size = varintSize(headers.length);
-    for (let i = 0; i < headers.length; i++) {
-      const { key, value } = headers[i] ?? refuseRecord(record, this.#path);
-      const name = encodeName(key);
-      if (!name || !isBytes(value)) refuseRecord(record, this.#path);
-      this.#headerParts[2 * i] = name;
-      this.#headerParts[2 * i + 1] = value;
-      size += bytesSize(name) + bytesSize(value);
-    }
-    return size;
+  /** Writes a key or value with its length, and returns its end. */
+  #putPayload(start: number, payload: unknown, maxSize: number): number {
+    if (start === REFUSED) return REFUSED;
+    if (typeof payload === "string") return this.#putText(start, payload, maxSize);
+    if (payload !== null && !isUint8Array(payload)) return REFUSED;
+    const size = payload === null ? -1 : payload.length;
+    if (start + size > this.#limit && !this.#grow(start, size, size, maxSize)) return REFUSED;
+    const { memory } = this;
+    const at = putVarint(memory, start, size | 0);
+    if (payload === null) return at;
+    if (size > SHORT) memory.set(payload, at);
+    else for (let i = 0; i < size; i++) memory[at + i] = payload[i]!;
+    return at + (size | 0);
   }
 
-  #grow(needed: number, maxSize: number): void {
-    const grown = allocate(Math.min(2 * needed, maxSize));
-    grown.set(this.memory.subarray(0, this.size));
+  #putText(start: number, text: string, maxSize: number): number {
+    const { length } = text;
+    if (start + 3 * length > this.#limit && !this.#grow(start, length, 3 * length, maxSize)) return REFUSED;
+    const { memory } = this;
+    const at = putVarint(memory, start, length);
+    const size = writeText(text, memory, at);
+    if (size === length) return at + length;
+    return size < 0 ? REFUSED : putSizeBefore(memory, start, at, at + size);
+  }
+
+  #putHeaders(start: number, headers: RecordInput["headers"], maxSize: number): number {
+    if (!Array.isArray(headers)) return REFUSED;
+    const count = headers.length;
+    let at = putVarint(this.memory, start, count);
+    for (let i = 0; i < count; i++) {
+      const header = headers[i];
+      at = this.#putPayload(at, encodeName(header?.key), maxSize);
+      at = this.#putPayload(at, header?.value, maxSize);
+    }
+    return at;
+  }
+
+  /** Makes room for a key or value at `start`. Returns false if even its smallest size is too large for the batch. */
+  #grow(start: number, smallest: number, largest: number, maxSize: number): boolean {
+    // The record can still move back, if its length takes fewer bytes.
+    if (start + smallest - this.#lengthWidth > maxSize) return false;
+    this.#limit = Math.max(start + largest, Math.min(2 * (start + smallest), maxSize));
+    const grown = allocate(this.#limit + MARGIN);
+    grown.set(this.memory.subarray(0, start));
     this.memory = grown;
+    return true;
   }
 }
 
 /**
  * Returns the delta of a batch's last offset.
- * @param lowest the last record's offset. The batch may end later, because compaction removes records.
+ * @param lastOffset that of the last record by default. The batch may end later, because compaction removes records.
  * @throws WireError `invalid-value` if the last offset is lower, or too far from the base offset for an int32
  */
-export function lastOffsetDelta(lastOffset: bigint, lowest: bigint, baseOffset: bigint): number {
-  const delta = Number(lastOffset - baseOffset);
-  if (lastOffset < lowest) refuseOffset(delta, Number(lowest - baseOffset) - 1, baseOffset, "lastOffset");
+export function lastOffsetDelta(writer: RecordsWriter, lastOffset: number | bigint | null = null): number {
+  const lowest = Math.max(writer.offsetDelta, 0);
+  if (lastOffset === null && typeof writer.baseOffset === "number") return lowest;
+  const baseOffset = BigInt(writer.baseOffset);
+  const delta = Number(exactInt64(lastOffset ?? baseOffset + BigInt(lowest), "lastOffset") - baseOffset);
+  if (delta < lowest) refuseOffset(delta, lowest - 1, baseOffset, "lastOffset");
   return (delta | 0) === delta ? delta : refuseDelta(delta, "lastOffset");
 }
 
@@ -166,22 +211,20 @@ function refuseDelta(delta: number, path: string): never {
   throw invalid(`is ${delta} from the batch's base offset; the delta is an int32`, path);
 }
 
-/** Throws the error for the part of a record that has the wrong type. */
-function refuseRecord(record: RecordInput, path: string): never {
+/** Throws an error if a part of a record has the wrong type. */
+function checkRecord(record: RecordInput, path: string): void {
   checkObject(record, path);
   const { key = null, value, headers = [] } = record;
-  checkBytes(key, `${path}.key`);
-  checkBytes(value, `${path}.value`);
+  checkPayload(key, `${path}.key`);
+  checkPayload(value, `${path}.value`);
   checkArray(headers, `${path}.headers`);
   for (const [index, header] of headers.entries()) {
     const headerPath = `${path}.headers[${index}]`;
     checkObject(header, headerPath);
     if (typeof header.key !== "string") throw invalid("expected a string", `${headerPath}.key`);
-    if (!header.key.isWellFormed())
-      throw invalid("expected valid Unicode, got an unpaired surrogate", `${headerPath}.key`);
-    checkBytes(header.value, `${headerPath}.value`);
+    checkPayload(header.key, `${headerPath}.key`);
+    checkPayload(header.value, `${headerPath}.value`);
   }
-  throw invalid("doesn't fit", path);
 }
 
 /** Returns undefined if a header's name isn't valid text. */

@@ -70,7 +70,7 @@ test("a copy of a batch that was read gets its new bounds", () => {
 
 test("invalid input throws, even if the target is too small", () => {
   const target = new Uint8Array(0);
-  expect(() => encodeBatchInto({ records: [{ value: "x" as never }] }, target)).toThrow("records[0].value");
+  expect(() => encodeBatchInto({ records: [{ value: 7 as never }] }, target)).toThrow("records[0].value");
   expect(() => encodeBatchInto({ records: [], compressionLevel: 1 }, target)).toThrow("expected no level for none");
   expect(() => encodeBatchInto({ records: [] }, new ArrayBuffer(99) as never)).toThrow("target: expected a Uint8Array");
 });

@@ -1,0 +1,212 @@
+import { COMPRESSION_TYPES, codecOf, type InflateOptions } from "../compression/index.ts";
+import { WireError } from "../error/index.ts";
+import { readNewText, TextWindow } from "../wire/index.ts";
+import type { RecordHeader } from "./batch.ts";
+import { exactInt64 } from "./check-fields.ts";
+import { checkPartition, type FetchedPartition } from "./fetched-partition.ts";
+import { BATCH, BATCH_HEADER_SIZE } from "./format.ts";
+import { type BatchSource, createSource } from "./lazy-batch.ts";
+import { readHeaders } from "./lazy-record.ts";
+import type { LazyRecordsOptions } from "./lazy-records.ts";
+import { MAX_INFLATED_BYTES } from "./options.ts";
+import { PartitionBatches } from "./partition-batches.ts";
+import type { RecordParts } from "./record-parts.ts";
+import { RecordTable } from "./record-table.ts";
+import { reuseOutput } from "./reused-output.ts";
+
+/**
+ * Moves over the records that {@link readPartition} returns, without making an object for each. Make one cursor, and open
+ * each fetched partition with it. Its `bytes` and header values are only valid until you call `next` or `open` again.
+ */
+export class RecordCursor {
+  readonly #checksCrc: boolean;
+  readonly #inflateOptions: InflateOptions;
+  readonly #table = new RecordTable();
+  readonly #values = new TextWindow();
+  #batches: PartitionBatches | undefined;
+  /** Has the current batch's records, decompressed. */
+  #memory: BatchSource | undefined;
+  #record: RecordParts | undefined;
+  #nextRow = 0;
+  #fetchOffset = 0n;
+  /** The offset to fetch before the current batch, and after it. */
+  #offsetBefore = 0n;
+  #offsetAfter = 0n;
+  /** Records with a delta from 0 to this one aren't before the fetch offset. That saves comparing bigints. */
+  #lastNewDelta = 0;
+  #baseOffset = 0n;
+  #baseTimestamp = 0n;
+  #hasLogAppendTime = false;
+  #leaderEpoch = -1;
+
+  constructor({ checkCrc = true, maxInflatedBytes = MAX_INFLATED_BYTES }: LazyRecordsOptions = {}) {
+    this.#checksCrc = checkCrc;
+    this.#inflateOptions = { maxBytes: maxInflatedBytes, keep: reuseOutput() };
+  }
+
+  /**
+   * Moves before the first record of a partition of a Fetch response. Don't change its bytes while you read them.
+   * @param fetchOffset the offset that the request asked for
+   * @throws WireError `invalid-value` if the partition has an error code
+   */
+  open(partition: FetchedPartition, fetchOffset: bigint | number): void {
+    this.#close();
+    this.#fetchOffset = exactInt64(fetchOffset, "fetchOffset");
+    this.#offsetAfter = this.#fetchOffset;
+    this.#leaderEpoch = -1;
+    checkPartition(partition);
+    this.#batches = new PartitionBatches(partition, this.#checksCrc, this.#inflateOptions.maxBytes);
+  }
+
+  /**
+   * Moves to the next record. Returns false at the end, and before a damaged batch. Then fetch {@link nextOffset}.
+   * @throws WireError with the place if the damage comes first; KwireError `unsupported-field` if a compression type is not loaded
+   */
+  next(): boolean {
+    const table = this.#table;
+    while (this.#nextRow < table.length || this.#refill()) {
+      const record = table.rows[this.#nextRow++]!;
+      this.#record = record;
+      const delta = record.offsetDelta;
+      if ((delta >= 0 && delta <= this.#lastNewDelta) || this.offset >= this.#offsetBefore) return true;
+    }
+    return false;
+  }
+
+  /** The offset for the next Fetch. It can advance even without records. If you stop early, it follows the current record. */
+  get nextOffset(): bigint {
+    return this.#record ? this.offset + 1n : this.#offsetAfter;
+  }
+
+  /** The leader epoch of the last batch before {@link nextOffset}; -1 if the offset didn't advance. */
+  get leaderEpoch(): number {
+    return this.#leaderEpoch;
+  }
+
+  /** The record's offset in the log. */
+  get offset(): bigint {
+    // `| 0` lets V8 convert the number without a call.
+    return BigInt.asIntN(64, this.#baseOffset + BigInt((this.#record ?? refuseRead()).offsetDelta | 0));
+  }
+
+  /** Timestamp in ms. With LogAppendTime, all records of a batch have the same one. */
+  get timestamp(): bigint {
+    const { timestampDelta } = this.#record ?? refuseRead();
+    const delta = this.#hasLogAppendTime ? 0 : timestampDelta;
+    return BigInt.asIntN(64, this.#baseTimestamp + (typeof delta === "number" ? BigInt(delta | 0) : delta));
+  }
+
+  /** The memory that has the key and the value, among other bytes. */
+  get bytes(): Uint8Array {
+    return (this.#memory ?? refuseRead()).bytes;
+  }
+
+  /** Where the key starts in {@link bytes}. */
+  get keyStart(): number {
+    return (this.#record ?? refuseRead()).key;
+  }
+
+  /** The key's size in bytes. -1 means null. */
+  get keySize(): number {
+    return (this.#record ?? refuseRead()).keySize;
+  }
+
+  /** Where the value starts in {@link bytes}. */
+  get valueStart(): number {
+    return (this.#record ?? refuseRead()).value;
+  }
+
+  /** The value's size in bytes. -1 means null. */
+  get valueSize(): number {
+    return (this.#record ?? refuseRead()).valueSize;
+  }
+
+  /** Decodes the key as UTF-8. Invalid bytes become U+FFFD, as in Java. */
+  keyText(): string | null {
+    const { key, keySize } = this.#record ?? refuseRead();
+    const { bytes, view, byteOffset } = this.#memory!;
+    return keySize < 0 ? null : readNewText(bytes, key, view, byteOffset + key, keySize);
+  }
+
+  /** Decodes the value like {@link keyText}. While you keep a short value, it can keep 2 KiB in memory. */
+  valueText(): string | null {
+    const { value, valueSize } = this.#record ?? refuseRead();
+    const { bytes, view, byteOffset } = this.#memory!;
+    return valueSize < 0 ? null : this.#values.read(bytes, value, view, byteOffset + value, valueSize);
+  }
+
+  /** Reads the headers. Their values are views of {@link bytes}. */
+  headers(): RecordHeader[] {
+    const { value, valueSize, end } = this.#record ?? refuseRead();
+    const start = value + Math.max(valueSize, 0);
+    return start + 1 === end ? [] : readHeaders(this.#memory!, start);
+  }
+
+  /** Fills the table with more records. Returns false at the end. */
+  #refill(): boolean {
+    const batches = this.#batches;
+    this.#nextRow = 0;
+    try {
+      if (this.#table.left > 0) return this.#table.fill(this.bytes) || batches!.fail();
+      while (batches?.next()) if (this.#openBatch(batches)) return true;
+    } catch (error) {
+      this.#close();
+      if (!(error instanceof WireError && this.#offsetAfter > this.#fetchOffset)) throw error;
+    }
+    this.#close();
+    return false;
+  }
+
+  /** Returns whether the batch has records for a consumer. If it's damaged, the offset stays before it. */
+  #openBatch(batches: PartitionBatches): boolean {
+    const { view, byteOffset } = batches.source;
+    const at = byteOffset + batches.start;
+    const baseOffset = view.getBigInt64(at + BATCH.baseOffset.at);
+    const lastDelta = view.getInt32(at + BATCH.lastOffsetDelta.at);
+    const lastOffset = BigInt.asIntN(64, baseOffset + BigInt(lastDelta));
+    if (lastOffset < this.#offsetAfter) return false;
+    if (batches.isVisible) this.#readRecords(batches);
+    this.#offsetBefore = this.#offsetAfter;
+    // Compaction can remove a batch's last records, but keeps its last offset.
+    this.#offsetAfter = lastOffset + 1n;
+    this.#lastNewDelta = baseOffset >= this.#offsetBefore ? lastDelta : -1;
+    this.#baseOffset = baseOffset;
+    this.#hasLogAppendTime = batches.hasLogAppendTime;
+    this.#baseTimestamp = view.getBigInt64(
+      at + (this.#hasLogAppendTime ? BATCH.maxTimestamp.at : BATCH.baseTimestamp.at),
+    );
+    this.#leaderEpoch = view.getInt32(at + BATCH.partitionLeaderEpoch.at);
+    return batches.isVisible && batches.count > 0;
+  }
+
+  #readRecords(batches: PartitionBatches): void {
+    let { source: memory, end } = batches;
+    let start = batches.start + BATCH_HEADER_SIZE;
+    // Without records, there is nothing to decompress, whatever the attributes say.
+    if (batches.compressionId !== 0 && (start < end || batches.count > 0)) {
+      memory = this.#inflate(batches, new Uint8Array(memory.buffer, memory.byteOffset + start, end - start));
+      start = 0;
+      end = memory.bytes.length;
+    }
+    if (memory !== this.#memory) this.#values.forget();
+    this.#memory = memory;
+    if (!this.#table.open(memory.bytes, start, end, batches.count)) batches.fail();
+  }
+
+  #inflate(batches: PartitionBatches, content: Uint8Array): BatchSource {
+    const inflated = codecOf(COMPRESSION_TYPES[batches.compressionId]!)?.inflate(content, this.#inflateOptions);
+    return inflated && !inflated.error ? createSource(inflated.bytes, this.#inflateOptions.maxBytes) : batches.fail();
+  }
+
+  /** Lets go of the partition's bytes. */
+  #close(): void {
+    this.#batches = undefined;
+    this.#memory = undefined;
+    this.#record = undefined;
+    this.#table.clear();
+  }
+}
+
+function refuseRead(): never {
+  throw new TypeError("the cursor isn't on a record: read it only after next() has returned true");
+}

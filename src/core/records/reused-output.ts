@@ -1,0 +1,17 @@
+import type { InflateOptions } from "../compression/index.ts";
+
+/** Returns a `keep` for decompressing that puts each output into the same memory, so only the last one is valid. */
+export function reuseOutput(): NonNullable<InflateOptions["keep"]> {
+  let buffer = new ArrayBuffer(0);
+  let capacity = 0;
+  return (shared) => {
+    const { length } = shared;
+    if (length > capacity) {
+      capacity = 1 << (32 - Math.clz32(length - 1));
+      buffer = new ArrayBuffer(capacity);
+    }
+    const copy = new Uint8Array(buffer, 0, length);
+    copy.set(shared);
+    return copy;
+  };
+}
