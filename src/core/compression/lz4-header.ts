@@ -1,4 +1,5 @@
 import { corrupt } from "./output.ts";
+import { readLittleEndian } from "./words.ts";
 import { xxhash32 } from "./xxhash32.ts";
 
 /** The first four bytes of an lz4 frame, as a little-endian number. */
@@ -15,13 +16,9 @@ interface Flags {
  * Reads the header of an lz4 frame, with Kafka's checks for records of this magic.
  * @throws WireError at the byte that Kafka refuses, or at the end of the bytes if the header is truncated
  */
-export function readLz4Header(
-  view: DataView,
-  bytes: Uint8Array,
-  magic: number,
-): { flags: Flags; maxBlock: number; end: number } {
+export function readLz4Header(bytes: Uint8Array, magic: number): { flags: Flags; maxBlock: number; end: number } {
   if (bytes.length < 7) throw corrupt("lz4: truncated frame header", bytes.length);
-  if (view.getUint32(0, true) !== LZ4_MAGIC) throw corrupt("lz4: expected an lz4 frame", 0);
+  if (readLittleEndian(bytes, 0) !== LZ4_MAGIC) throw corrupt("lz4: expected an lz4 frame", 0);
   const flg = bytes[4]!;
   const bd = bytes[5]!;
   if (flg >> 6 !== 1) throw corrupt(`lz4: expected frame version 1, got ${flg >> 6}`, 4);
@@ -37,10 +34,10 @@ export function readLz4Header(
   };
   const end = flags.contentSize ? 14 : 6;
   if (end >= bytes.length) throw corrupt("lz4: truncated frame header", bytes.length);
-  const checksum = (xxhash32(bytes.subarray(4, end)) >> 8) & 0xff;
+  const checksum = (xxhash32(bytes, 4, end) >> 8) & 0xff;
   if (magic > 0 && bytes[end] !== checksum)
     throw corrupt(`lz4: expected header checksum 0x${hex(checksum)}, got 0x${hex(bytes[end]!)}`, end);
-  return { flags, maxBlock: 2 ** (8 + 2 * sizeId), end: end + 1 };
+  return { flags, maxBlock: 1 << (8 + 2 * sizeId), end: end + 1 };
 }
 
 function hex(byte: number): string {

@@ -5,6 +5,7 @@ import { LZ4_MAGIC, readLz4Header } from "./lz4-header.ts";
 import { corrupt, inflateInto, type Output } from "./output.ts";
 import { compileLazily } from "./wasm/fast-blocks.ts";
 import { buildLz4Reader, buildLz4Writer } from "./wasm/lz4-code.ts";
+import { readLittleEndian, viewWords } from "./words.ts";
 import { xxhash32 } from "./xxhash32.ts";
 
 const BLOCK_SIZE_ID = 4;
@@ -35,8 +36,7 @@ export const lz4: CompressionCodec = completeCodec({
 type Remarks = Pick<Inflated, "wrongChecksum" | "flaw">;
 
 function read(bytes: Uint8Array, output: Output, magic: number): Remarks | undefined {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const { flags, maxBlock, end } = readLz4Header(view, bytes, magic);
+  const { flags, maxBlock, end } = readLz4Header(bytes, magic);
   let at = end;
   const take = (size: number, what: string): number => {
     if (size > bytes.length - at)
@@ -48,7 +48,7 @@ function read(bytes: Uint8Array, output: Output, magic: number): Remarks | undef
   /** The first block without content. Kafka takes a stored one for the end mark. */
   let emptyBlock: { at: number; outputLength: number; stored: boolean } | undefined;
   for (;;) {
-    const word = view.getUint32(take(4, "a block's size"), true);
+    const word = readLittleEndian(bytes, take(4, "a block's size"));
     if (word === 0 || (word === STORED && bytes.length - at <= checksumSize)) break;
     const outputLength = output.length;
     const stored = word >= STORED;
@@ -56,11 +56,11 @@ function read(bytes: Uint8Array, output: Output, magic: number): Remarks | undef
     if (size > maxBlock) throw corrupt(`lz4: expected a block of at most ${maxBlock} bytes, got ${size}`, at - 4);
     const start = take(size, "a block");
     const block = bytes.subarray(start, start + size);
-    if (flags.blockChecksum && view.getUint32(take(4, "a block's checksum"), true) !== xxhash32(block))
+    if (flags.blockChecksum && readLittleEndian(bytes, take(4, "a block's checksum")) !== xxhash32(block))
       throw corrupt("lz4: wrong checksum of a block", start);
     if (stored) output.push(block);
     else if (!getFastBlocks()?.read(block, maxBlock, output))
-      readLz4Block(bytes, view, start, start + size, maxBlock, output);
+      readLz4Block(bytes, viewWords(bytes), start, start + size, maxBlock, output);
     if (output.length === outputLength) emptyBlock ??= { at: start - 4, outputLength, stored };
   }
   if (emptyBlock && emptyBlock.outputLength < output.length) {
@@ -72,7 +72,7 @@ function read(bytes: Uint8Array, output: Output, magic: number): Remarks | undef
   if (bytes.length - at < checksumSize)
     return { flaw: corrupt(`lz4: expected 4 bytes for the content checksum, got ${bytes.length - at}`, at) };
   const computed = xxhash32(output.bytes.subarray(0, output.length));
-  const stored = view.getUint32(at, true);
+  const stored = readLittleEndian(bytes, at);
   return stored === computed ? undefined : { wrongChecksum: { stored, computed } };
 }
 
@@ -82,19 +82,18 @@ function write(bytes: Uint8Array): Uint8Array {
   const room = 11 + bytes.length + blocks * (4 + largestLz4Block(blockSize) - blockSize);
   const fast = getFastBlocks();
   const out = fast && room <= fast.scratch.length ? fast.scratch : new Uint8Array(room);
-  const view = new DataView(out.buffer, out.byteOffset);
-  const input = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const view = out === fast?.scratch ? fast.scratchView : viewWords(out);
   view.setUint32(0, LZ4_MAGIC, true);
   out[4] = 0x60;
   out[5] = BLOCK_SIZE_ID << 4;
-  out[6] = xxhash32(out.subarray(4, 6)) >> 8;
+  out[6] = xxhash32(out, 4, 6) >> 8;
   let to = 7;
   for (let at = 0; at < bytes.length; at += blockSize) {
     const end = Math.min(at + blockSize, bytes.length);
     const start = to + 4;
     to = fast
       ? fast.write(bytes.subarray(at, end), out, start)
-      : writeLz4Block(bytes, input, at, end, out, view, start);
+      : writeLz4Block(bytes, viewWords(bytes), at, end, out, view, start);
     const isStored = to - start >= end - at;
     if (isStored) {
       out.set(bytes.subarray(at, end), start);

@@ -4,6 +4,7 @@ import { corrupt, inflateInto, type Output } from "./output.ts";
 import { largestSnappyBlock, readSnappyBlock, writeSnappyBlock } from "./snappy-block.ts";
 import { compileLazily } from "./wasm/fast-blocks.ts";
 import { buildSnappyReader, buildSnappyWriter } from "./wasm/snappy-code.ts";
+import { readBigEndian, viewWords } from "./words.ts";
 
 /** Start of the xerial framing. Two int32 versions follow. */
 const MAGIC = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00];
@@ -35,10 +36,9 @@ export const snappy: CompressionCodec = completeCodec({
 });
 
 function read(bytes: Uint8Array, output: Output): void {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const readBlock = (start: number, end: number): void => {
     if (!getFastBlocks()?.read(bytes.subarray(start, end), output.left, output))
-      readSnappyBlock(bytes, view, start, end, output);
+      readSnappyBlock(bytes, viewWords(bytes), start, end, output);
   };
   if (STREAM_MAGIC.every((byte, i) => bytes[i] === byte))
     throw corrupt("snappy: expected Java's framing or a raw block, got the official stream format", 0);
@@ -52,7 +52,7 @@ function read(bytes: Uint8Array, output: Output): void {
       at += HEADER_SIZE;
       continue;
     }
-    const size = view.getInt32(at);
+    const size = readBigEndian(bytes, at);
     at += 4;
     if (size < 0 || size > bytes.length - at)
       throw corrupt(`snappy: expected a block of ${size} bytes, got ${bytes.length - at}`, at - 4);
@@ -71,8 +71,7 @@ function write(bytes: Uint8Array): Uint8Array {
   const room = HEADER_SIZE + blocks * (4 + largest);
   const fast = getFastBlocks();
   const out = fast && room <= fast.scratch.length ? fast.scratch : new Uint8Array(room);
-  const view = new DataView(out.buffer, out.byteOffset);
-  const input = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const view = out === fast?.scratch ? fast.scratchView : viewWords(out);
   out.set(MAGIC);
   view.setInt32(8, 1);
   view.setInt32(12, 1);
@@ -82,7 +81,7 @@ function write(bytes: Uint8Array): Uint8Array {
     const start = to + 4;
     to = fast
       ? fast.write(bytes.subarray(at, end), out, start)
-      : writeSnappyBlock(bytes, input, at, end, out, view, start);
+      : writeSnappyBlock(bytes, viewWords(bytes), at, end, out, view, start);
     view.setInt32(start - 4, to - start);
   }
   return out.subarray(0, to);

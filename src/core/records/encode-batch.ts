@@ -188,12 +188,14 @@ function checkProducer(
 
 function attributesOf(batch: BatchFields): number {
   const { compression = "none", timestampType = "CreateTime", transactional = false, control = false } = batch;
-  checkChoice(compression, COMPRESSION_TYPES, "compression");
-  checkChoice(timestampType, TIMESTAMP_TYPES, "timestampType");
-  checkChoice(transactional, BOOLEANS, "transactional");
-  checkChoice(control, BOOLEANS, "control");
+  // For a batch of one record, searching these lists takes as long as writing the record.
+  const compressionId = compression === "none" ? 0 : COMPRESSION_TYPES.indexOf(compression);
+  if (compressionId < 0) checkChoice(compression, COMPRESSION_TYPES, "compression");
+  if (timestampType !== "CreateTime") checkChoice(timestampType, TIMESTAMP_TYPES, "timestampType");
+  if (typeof transactional !== "boolean") checkChoice(transactional, BOOLEANS, "transactional");
+  if (typeof control !== "boolean") checkChoice(control, BOOLEANS, "control");
   return writeAttributes({
-    compressionId: COMPRESSION_TYPES.indexOf(compression),
+    compressionId,
     timestampType,
     transactional,
     control,

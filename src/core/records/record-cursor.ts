@@ -1,6 +1,5 @@
 import { COMPRESSION_TYPES, codecOf, type InflateOptions } from "../compression/index.ts";
 import { WireError } from "../error/index.ts";
-import { readNewText, TextWindow } from "../wire/index.ts";
 import type { RecordHeader } from "./batch.ts";
 import { exactInt64 } from "./check-fields.ts";
 import { checkPartition, type FetchedPartition } from "./fetched-partition.ts";
@@ -13,6 +12,13 @@ import { PartitionBatches } from "./partition-batches.ts";
 import type { RecordParts } from "./record-parts.ts";
 import { RecordTable } from "./record-table.ts";
 import { reuseOutput } from "./reused-output.ts";
+import { TextWindow } from "./text-window.ts";
+
+// The cursor's int64s are in a typed array, where V8 adds them without making bigints.
+const OFFSET = 0;
+const TIMESTAMP = 1;
+const BASE_OFFSET = 2;
+const BASE_TIMESTAMP = 3;
 
 /**
  * Moves over the records that {@link readPartition} returns, without making an object for each. Make one cursor, and open
@@ -22,7 +28,7 @@ export class RecordCursor {
   readonly #checksCrc: boolean;
   readonly #inflateOptions: InflateOptions;
   readonly #table = new RecordTable();
-  readonly #values = new TextWindow();
+  readonly #texts = new TextWindow();
   #batches: PartitionBatches | undefined;
   /** Has the current batch's records, decompressed. */
   #memory: BatchSource | undefined;
@@ -34,8 +40,7 @@ export class RecordCursor {
   #offsetAfter = 0n;
   /** Records with a delta from 0 to this one aren't before the fetch offset. That saves comparing bigints. */
   #lastNewDelta = 0;
-  #baseOffset = 0n;
-  #baseTimestamp = 0n;
+  readonly #int64s = new BigInt64Array(4);
   #hasLogAppendTime = false;
   #leaderEpoch = -1;
 
@@ -68,6 +73,11 @@ export class RecordCursor {
       const record = table.rows[this.#nextRow++]!;
       this.#record = record;
       const delta = record.offsetDelta;
+      const timestampDelta = this.#hasLogAppendTime ? 0 : record.timestampDelta;
+      const int64s = this.#int64s;
+      int64s[OFFSET] = int64s[BASE_OFFSET]! + BigInt(delta | 0);
+      int64s[TIMESTAMP] =
+        int64s[BASE_TIMESTAMP]! + (typeof timestampDelta === "number" ? BigInt(timestampDelta | 0) : timestampDelta);
       if ((delta >= 0 && delta <= this.#lastNewDelta) || this.offset >= this.#offsetBefore) return true;
     }
     return false;
@@ -85,15 +95,12 @@ export class RecordCursor {
 
   /** The record's offset in the log. */
   get offset(): bigint {
-    // `| 0` lets V8 convert the number without a call.
-    return BigInt.asIntN(64, this.#baseOffset + BigInt((this.#record ?? refuseRead()).offsetDelta | 0));
+    return this.#int64s[OFFSET]!;
   }
 
   /** Timestamp in ms. With LogAppendTime, all records of a batch have the same one. */
   get timestamp(): bigint {
-    const { timestampDelta } = this.#record ?? refuseRead();
-    const delta = this.#hasLogAppendTime ? 0 : timestampDelta;
-    return BigInt.asIntN(64, this.#baseTimestamp + (typeof delta === "number" ? BigInt(delta | 0) : delta));
+    return this.#int64s[TIMESTAMP]!;
   }
 
   /** The memory that has the key and the value, among other bytes. */
@@ -124,15 +131,13 @@ export class RecordCursor {
   /** Decodes the key as UTF-8. Invalid bytes become U+FFFD, as in Java. */
   keyText(): string | null {
     const { key, keySize } = this.#record ?? refuseRead();
-    const { bytes, view, byteOffset } = this.#memory!;
-    return keySize < 0 ? null : readNewText(bytes, key, view, byteOffset + key, keySize);
+    return keySize < 0 ? null : this.#texts.readKey(this.#memory!, key, keySize);
   }
 
   /** Decodes the value like {@link keyText}. While you keep a short value, it can keep 2 KiB in memory. */
   valueText(): string | null {
     const { value, valueSize } = this.#record ?? refuseRead();
-    const { bytes, view, byteOffset } = this.#memory!;
-    return valueSize < 0 ? null : this.#values.read(bytes, value, view, byteOffset + value, valueSize);
+    return valueSize < 0 ? null : this.#texts.readValue(this.#memory!, value, valueSize);
   }
 
   /** Reads the headers. Their values are views of {@link bytes}. */
@@ -170,9 +175,9 @@ export class RecordCursor {
     // Compaction can remove a batch's last records, but keeps its last offset.
     this.#offsetAfter = lastOffset + 1n;
     this.#lastNewDelta = baseOffset >= this.#offsetBefore ? lastDelta : -1;
-    this.#baseOffset = baseOffset;
+    this.#int64s[BASE_OFFSET] = baseOffset;
     this.#hasLogAppendTime = batches.hasLogAppendTime;
-    this.#baseTimestamp = view.getBigInt64(
+    this.#int64s[BASE_TIMESTAMP] = view.getBigInt64(
       at + (this.#hasLogAppendTime ? BATCH.maxTimestamp.at : BATCH.baseTimestamp.at),
     );
     this.#leaderEpoch = view.getInt32(at + BATCH.partitionLeaderEpoch.at);
@@ -188,7 +193,7 @@ export class RecordCursor {
       start = 0;
       end = memory.bytes.length;
     }
-    if (memory !== this.#memory) this.#values.forget();
+    if (memory !== this.#memory) this.#texts.forget();
     this.#memory = memory;
     if (!this.#table.open(memory.bytes, start, end, batches.count)) batches.fail();
   }

@@ -30,8 +30,6 @@ const MAX_CACHED_NAME_SIZE = 128;
 const MARGIN = 48;
 /** Stands for a position if a part of a record is invalid or too large. */
 const REFUSED = -1;
-/** Up to this size, a loop copies faster than the platform. */
-const SHORT = 8;
 /** Producers repeat a few header names, and encoding one costs more than the rest of a record. */
 const encodedNames = new Map<string, Uint8Array>();
 
@@ -138,15 +136,18 @@ export class RecordsWriter {
   #putPayload(start: number, payload: unknown, maxSize: number): number {
     if (start === REFUSED) return REFUSED;
     if (typeof payload === "string") return this.#putText(start, payload, maxSize);
-    if (payload !== null && !isUint8Array(payload)) return REFUSED;
-    const size = payload === null ? -1 : payload.length;
-    if (start + size > this.#limit && !this.#grow(start, size, size, maxSize)) return REFUSED;
+    if (payload === null) return this.#putNull(start, maxSize);
+    if (!isUint8Array(payload)) return REFUSED;
+    const size = payload.length;
+    if (size > this.#limit - start && !this.#grow(start, size, size, maxSize)) return REFUSED;
     const { memory } = this;
     const at = putVarint(memory, start, size | 0);
-    if (payload === null) return at;
-    if (size > SHORT) memory.set(payload, at);
-    else for (let i = 0; i < size; i++) memory[at + i] = payload[i]!;
+    memory.set(payload, at);
     return at + (size | 0);
+  }
+
+  #putNull(start: number, maxSize: number): number {
+    return start > this.#limit && !this.#grow(start, 0, 0, maxSize) ? REFUSED : putVarint(this.memory, start, -1);
   }
 
   #putText(start: number, text: string, maxSize: number): number {

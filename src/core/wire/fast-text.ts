@@ -36,7 +36,7 @@ export function readNewText(bytes: Uint8Array, at: number, view: DataView, posit
 }
 
 /** Checks at least one byte. The reads can overlap. */
-export function isAscii(view: DataView, at: number, size: number): boolean {
+function isAscii(view: DataView, at: number, size: number): boolean {
   if (size < 4) return (view.getInt8(at) | view.getInt8(at + (size >> 1)) | view.getInt8(at + size - 1)) >= 0;
   const last = at + size - 4;
   let all = view.getInt32(last, true);

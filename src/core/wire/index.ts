@@ -22,7 +22,7 @@ export { canFree, freeMemory } from "./free-memory.ts";
 export { fromHex, hex32, spacedHex, toHex } from "./hex.ts";
 export { INTEGER_RANGES, type IntegerType } from "./integer-ranges.ts";
 export { joinBytes } from "./join-bytes.ts";
-export { allocate, wholeView } from "./memory.ts";
+export { allocate, allocateText, wholeView } from "./memory.ts";
 export { type CodecParts, type Input, type MessageCodec, makeCodec } from "./message-codec.ts";
 export { plainBytes } from "./plain-bytes.ts";
 export { plainJson } from "./plain-json.ts";
@@ -30,7 +30,6 @@ export { type MessagePrefix, makePrefixedCodec, type PrefixField } from "./prefi
 export { type QuoteEscaper, quoteEscaper } from "./quote-escaper.ts";
 export { Reader } from "./reader.ts";
 export { cachedTexts, claimSlot, isCacheable } from "./text-cache.ts";
-export { TextWindow } from "./text-window.ts";
 export type { UnknownTag } from "./unknown-tag.ts";
 export { formatUtcTime } from "./utc-time.ts";
 export { decodeUtf8, encodeUtf8 } from "./utf8.ts";

@@ -52,7 +52,7 @@ export function recognizeFormat(bytes: Uint8Array): Verdict | undefined {
 
 function listLz4HeaderFaults(bytes: Uint8Array): string[] {
   try {
-    readLz4Header(new DataView(bytes.buffer, bytes.byteOffset, bytes.length), bytes, 2);
+    readLz4Header(bytes, 2);
     return [];
   } catch (error) {
     if (!(error instanceof WireError)) throw error;

@@ -1,4 +1,4 @@
-import type { WasmFunction } from "../../wire/index.ts";
+import { type WasmFunction, wasm } from "../../wire/index.ts";
 import { HASH_BITS, HASH_FACTOR, PATIENCE_BITS } from "../matches.ts";
 import {
   add,
@@ -98,12 +98,14 @@ export function writeBytes(value: Word, size: Word): Code {
   return block([store32(to, value), advance(to, size)]);
 }
 
-function copy(from: Code, size: Code): Code {
+/** @param least this many bytes are copied whatever the size, because a branch that depends on it is hard to predict */
+function copy(from: Code, size: Code, least: number): Code {
   const copy16 = (offset: Word): Code => store128(add(to, offset), load128(add(from, offset)));
+  const copyAt = (offset: number): Code => block([to, copied, wasm.load128(offset), wasm.store128(offset)]);
   return block([
-    copy16(0),
-    copy16(16),
-    set(copied, 32),
+    set(copied, from),
+    ...Array.from({ length: least / 16 }, (_, i) => copyAt(16 * i)),
+    set(copied, least),
     loopWhile(less(copied, size), [copy16(copied), advance(copied, 16)]),
     advance(to, size),
   ]);
@@ -114,7 +116,7 @@ export function readLiterals(): Code {
   return block([
     failIf(greater(add(at, literals), end)),
     failIf(greater(add(to, literals), limit)),
-    copy(at, literals),
+    copy(at, literals, 32),
     advance(at, literals),
   ]);
 }
@@ -128,7 +130,7 @@ export function readMatch(): Code {
     failIf(greater(add(to, length), limit)),
     when(
       atLeast(distance, 16),
-      [copy(from, length)],
+      [copy(from, length, 64)],
       [doWhile([store8(to, load8(from)), advance(to, 1), advance(length, -1)], length)],
     ),
   ]);
@@ -136,7 +138,7 @@ export function readMatch(): Code {
 
 /** Copies the {@link literals} that {@link forEachMatch} found to the output. */
 export function writeLiterals(): Code {
-  return copy(literalStart, literals);
+  return copy(literalStart, literals, 32);
 }
 
 /**

@@ -15,6 +15,7 @@ interface BlockModule {
 export interface FastBlocks {
   /** Memory that every call reuses. Output that is collected here needs no copy for each block. */
   scratch: Uint8Array;
+  scratchView: DataView;
   /**
    * Decompresses a block to at most `maxBytes`.
    * @returns false if the block is invalid or too large. It then adds no output, and the plain code takes over.
@@ -48,6 +49,7 @@ function compile(reader: Code[], writer: Code[]): FastBlocks | undefined {
   };
   return {
     scratch,
+    scratchView: new DataView(buffer, OUTPUT, CAPACITY),
     read(block, maxBytes, output) {
       if (block.length > CAPACITY) return false;
       const { isBorrowed, length } = output;

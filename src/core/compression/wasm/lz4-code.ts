@@ -16,6 +16,7 @@ import {
   writeLiterals,
 } from "./block-code.ts";
 import {
+  add,
   advance,
   and,
   atLeast,
@@ -25,6 +26,7 @@ import {
   equal,
   greater,
   less,
+  load8,
   load16,
   loopWhile,
   min,
@@ -42,12 +44,13 @@ export function buildLz4Reader(): Code[] {
   return [
     loopWhile(less(at, end), [
       readByte(tag),
-      readLength(literals, shiftRight(tag, 4)),
+      set(literals, shiftRight(tag, 4)),
+      when(equal(literals, 15), [addParts(literals)]),
       readLiterals(),
       when(less(at, end), [
         set(distance, load16(at)),
         advance(at, 2),
-        readLength(length, and(tag, 15)),
+        readMatchLength(),
         advance(length, SMALLEST_MATCH),
         readMatch(),
       ]),
@@ -56,9 +59,19 @@ export function buildLz4Reader(): Code[] {
   ];
 }
 
-function readLength(target: Code, firstPart: Code): Code {
-  const addParts = doWhile([failIf(atLeast(at, end)), readByte(part), advance(target, part)], equal(part, 255));
-  return block([set(target, firstPart), when(equal(target, 15), [addParts])]);
+/** Many matches have one more byte of length, so that byte is read without a branch. */
+function readMatchLength(): Code {
+  const isLong = equal(and(tag, 15), 15);
+  return block([
+    set(part, and(load8(at), subtract(0, isLong))),
+    set(length, add(and(tag, 15), part)),
+    advance(at, isLong),
+    when(equal(part, 255), [addParts(length)]),
+  ]);
+}
+
+function addParts(target: Code): Code {
+  return doWhile([failIf(atLeast(at, end)), readByte(part), advance(target, part)], equal(part, 255));
 }
 
 /** Returns the code of `writeLz4Block`. */

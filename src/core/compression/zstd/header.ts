@@ -66,6 +66,6 @@ function truncated(expected: number, left: number, at: number): WireError {
 function littleEndian(bytes: Uint8Array, at: number, width: number): number {
   if (at + width > bytes.length) throw truncated(width, Math.max(bytes.length - at, 0), Math.min(at, bytes.length));
   let value = 0;
-  for (let i = 0; i < width; i++) value += bytes[at + i]! * 2 ** (8 * i);
+  for (let i = 0, weight = 1; i < width; i++, weight *= 256) value += bytes[at + i]! * weight;
   return value;
 }
