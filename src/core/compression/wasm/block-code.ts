@@ -22,8 +22,8 @@ import {
   markEqualBytes,
   multiply,
   RETURN,
+  searchUntil,
   set,
-  shiftLeft,
   shiftRight,
   store8,
   store16,
@@ -153,13 +153,17 @@ export function forEachMatch(lastStart: Code, lastEnd: Code, write: Code[]): Cod
     advance(at, 1),
     set(tried, (1 << PATIENCE_BITS) + 1),
     loopWhile(atMost(at, lastStart), [
-      set(word, load32(at)),
-      set(slot, shiftLeft(shiftRight(multiply(word, HASH_FACTOR), 32 - HASH_BITS), 1)),
-      set(before, add(load16(slot), INPUT)),
-      store16(slot, subtract(at, INPUT)),
-      when(
-        equal(load32(before), word),
+      searchUntil(
         [
+          set(word, load32(at)),
+          set(slot, and(shiftRight(multiply(word, HASH_FACTOR), 31 - HASH_BITS), -2)),
+          set(before, load16(slot)),
+          store16(slot, subtract(at, INPUT)),
+          equal(block([before, wasm.load32(INPUT)]), word),
+        ],
+        [advance(at, shiftRight(tried, PATIENCE_BITS)), advance(tried, 1), atMost(at, lastStart)],
+        [
+          advance(before, INPUT),
           measureMatch(lastEnd),
           set(distance, subtract(at, before)),
           set(literals, subtract(at, literalStart)),
@@ -168,7 +172,6 @@ export function forEachMatch(lastStart: Code, lastEnd: Code, write: Code[]): Cod
           set(literalStart, at),
           set(tried, 1 << PATIENCE_BITS),
         ],
-        [advance(at, shiftRight(tried, PATIENCE_BITS)), advance(tried, 1)],
       ),
     ]),
     set(literals, subtract(end, literalStart)),

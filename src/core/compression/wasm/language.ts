@@ -111,3 +111,14 @@ export function doWhile(body: Code[], condition: Code): Code {
 export function loopWhile(condition: Code, body: Code[]): Code {
   return when(condition, [doWhile(body, condition)]);
 }
+
+/**
+ * Tests places until one fits, and then runs `found`. That is outside of the loop, so the loop keeps its variables in registers.
+ * @param test ends with whether the place fits
+ * @param step moves on, and ends with whether there is another place
+ */
+export function searchUntil(test: Code[], step: Code[], found: Code[]): Code {
+  const [startBlock, endBlock, leave, leaveIf] = [[0x02, 0x40], [0x0b], [0x0c, 1], [0x0d, 1]];
+  const loop = wasm.loopWhile(block([...test, leaveIf, ...step]));
+  return block([startBlock, startBlock, loop, leave, endBlock, ...found, endBlock]);
+}
