@@ -1,26 +1,33 @@
 // Records the state of the files that a build read and wrote, so that `./kwire` can tell whether any has changed since.
 // Plain JavaScript without dependencies: it runs on Node 20, before anything is installed.
 import { createRequire } from "node:module";
-import { dirname } from "node:path";
+import { dirname, posix } from "node:path";
 import { ROOT } from "./repository.mjs";
 
 /** @type {typeof import("node:fs")} An import would also load Node's streams, at each start of `./kwire`. */
-const { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } = createRequire(import.meta.url)("node:fs");
+const { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } = createRequire(import.meta.url)(
+  "node:fs",
+);
 
 const STAMPS = `${ROOT}.cache/stamps/`;
-const CATALOG_SOURCES = [
-  "catalog",
-  "scripts/bundle-catalog.ts",
-  "scripts/catalog",
-  "src/core/library-outcomes",
-  "src/generate/wireshark/lua",
-];
+const CATALOG_FOLDERS = ["catalog", "scripts/catalog", "src/core/library-outcomes", "src/generate/wireshark/lua"];
 const MANIFESTS = ["package.json", "package-lock.json", "node_modules/.package-lock.json", "tsconfig.json"];
 /** The command reads `scenarios/` and `adapters/` when it runs, so they aren't in the bundle. */
 const COMMAND_SOURCES = ["src", "catalog", "scripts", ...MANIFESTS];
 /** @type {string[]} The modules that `scripts/bundle-catalog.ts` writes. */
 const GENERATED = readFileSync(`${ROOT}.gitignore`, "utf8").match(/^src\/\S+/gm) ?? [];
 const CHANGED_BY_GENERATOR = new Set([...GENERATED, ...GENERATED.map(dirname)]);
+
+/** @type {() => string[]} Returns what the generator reads, and all modules that it imports. */
+function listCatalogSources() {
+  const modules = new Set(["scripts/bundle-catalog.ts"]);
+  for (const path of modules) {
+    if (GENERATED.includes(path) || !existsSync(ROOT + path)) continue;
+    for (const [target] of readFileSync(ROOT + path, "utf8").matchAll(/(?<=(?:from |import[ (])")\.[^"]+\.\w+(?=")/g))
+      modules.add(posix.join(path, "..", target));
+  }
+  return [...CATALOG_FOLDERS, ...modules];
+}
 
 /**
  * Returns a line for each file and folder. It has the ctime, because `cp -p` and `tar` can restore an mtime.
@@ -57,7 +64,7 @@ function matchesStamp(name, sources, bundle) {
 }
 
 /** @type {() => boolean} Whether the generated modules are up to date. */
-export const isCatalogCurrent = () => matchesStamp("catalog", CATALOG_SOURCES, []);
+export const isCatalogCurrent = () => matchesStamp("catalog", listCatalogSources(), []);
 
 /** @type {() => boolean} Whether `dist/bin/` is up to date. */
 export const isCommandCurrent = () => matchesStamp("command", COMMAND_SOURCES, ["dist/bin"]);
@@ -68,7 +75,7 @@ export const isCommandCurrent = () => matchesStamp("command", COMMAND_SOURCES, [
  * @returns {Promise<(() => void) | undefined>} on success, a function to call after bundling the command, to stamp that
  */
 export async function generateAndStamp(generate) {
-  const catalogSources = describe(CATALOG_SOURCES, CHANGED_BY_GENERATOR);
+  const catalogSources = describe(listCatalogSources(), CHANGED_BY_GENERATOR);
   const commandSources = describe(COMMAND_SOURCES, CHANGED_BY_GENERATOR);
   if (!(await generate())) return undefined;
   const generated = describe(GENERATED);

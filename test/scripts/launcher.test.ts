@@ -15,11 +15,14 @@ const FAKE_FILES = {
   "catalog/word": "old",
   "src/cli/main.ts": "old",
   "src/core/a.ts": "old",
+  "scripts/bundle-catalog.ts": 'await import("../src/tables.ts");',
+  "src/tables.ts": 'export * from "./suffix.ts";',
+  "src/suffix.ts": "",
   "node_modules/.package-lock.json": "{}",
   "node_modules/astro/package.json": '{ "bin": {} }',
   "node_modules/node/bin/node": `#!/bin/sh
 case $1 in
-  *bundle-catalog.ts) cp catalog/word src/new && mv src/new src/data.ts && eval "$IN_CATALOG" ;;
+  *bundle-catalog.ts) cat catalog/word src/suffix.ts > src/new && mv src/new src/data.ts && eval "$IN_CATALOG" ;;
   *bundle-library.ts) ;;
   *bundle-command.ts) mkdir -p dist/bin && cp program dist/bin/kwire.cjs && eval "$IN_COMMAND" ;;
   *main.ts) printf 'sources, %s catalogue' "$(cat src/data.ts)" ;;
@@ -80,6 +83,10 @@ posixTest.each([
 
 posixTest("./kwire generates the catalogue again after a change that keeps the size and the mtime", () => {
   expect(launchAfter(editKeepingTime("catalog/word"), buildCheckout())).toBe("sources, new catalogue");
+});
+
+posixTest("./kwire generates the catalogue again after a change in a module that the generator imports", () => {
+  expect(launchAfter("printf er > src/suffix.ts", buildCheckout())).toBe("sources, older catalogue");
 });
 
 posixTest.each([
