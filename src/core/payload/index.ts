@@ -10,6 +10,7 @@ export {
   keyText,
   type RecordContent,
   type RecordSide as Side,
+  SCHEMA_HEADER_SUFFIX,
   type SchemaId,
   type SchemaKey,
   schemaIdOf,

@@ -33,6 +33,8 @@ export interface SchemaReference extends SchemaKey {
 }
 
 const HEADER_KEYS: Readonly<Record<RecordSide, string>> = { key: "__key_schema_id", value: "__value_schema_id" };
+/** The names of both headers end with this. */
+export const SCHEMA_HEADER_SUFFIX = "_schema_id";
 /** Other bytes can start with a zero too, so a prefix needs a likely ID. Confluent Cloud counts from 100,001. */
 const MAX_PREFIX_ID = 10_000_000;
 const MAX_TOPIC_LENGTH = 249;

@@ -1,4 +1,4 @@
-import { COMPRESSION_TYPES, type CompressionType, codecOf } from "../compression/index.ts";
+import { COMPRESSION_TYPES, type CompressionType, codecOf, type InflateOptions } from "../compression/index.ts";
 import { type KwireError, WireError } from "../error/index.ts";
 import { checkBytes, crc32cFrom, wholeView } from "../wire/index.ts";
 import { readAttributes } from "./attributes.ts";
@@ -125,14 +125,17 @@ export class PlacedLazyBatch implements LazyBatch, BatchFacts {
   }
 
   /** Returns the bytes with the records, decompressed, and where in them they are. */
-  content(): BatchContent {
+  content(keep?: InflateOptions["keep"]): BatchContent {
     const { bytes, maxInflatedBytes } = this.#source;
     const start = this.#start + BATCH_HEADER_SIZE;
     const end = this.#end;
     // Without records, there is nothing to decompress, whatever the attributes say.
     if (this.compression === "none" || (start === end && this.count === 0))
       return contentOf(this, bytes, this.#source, start, end);
-    const inflated = codecOf(this.compression)?.inflate(bytes.subarray(start, end), { maxBytes: maxInflatedBytes });
+    const inflated = codecOf(this.compression)?.inflate(bytes.subarray(start, end), {
+      maxBytes: maxInflatedBytes,
+      keep,
+    });
     if (!inflated || inflated.error) throw this.failure();
     return contentOf(this, inflated.bytes, inflated.bytes, 0, inflated.bytes.length);
   }

@@ -4,6 +4,7 @@ import type { BatchFacts, IteratedBatch, IteratedRecord } from "./lazy-types.ts"
 import { MAX_INFLATED_BYTES } from "./options.ts";
 import { RecordIterator } from "./record-iterator.ts";
 import { createParts, type RecordParts, readParts } from "./record-parts.ts";
+import { reuseOutput } from "./reused-output.ts";
 
 /** Options for iterating over batches and records. */
 export interface LazyRecordsOptions {
@@ -40,9 +41,11 @@ export function iterateBatches(
   return placedBatches(bytes, options);
 }
 
+const keepVisited = /* @__PURE__ */ reuseOutput();
+
 /**
  * Passes the positions in each record of the first batch to a function, until that returns false.
- * It makes no views or bigints, and checks no CRC.
+ * It makes no views or bigints, and checks no CRC. All calls share their memory, so `visit` must keep nothing, and visit no other batch.
  * @throws KwireError like {@link iterateRecords}
  */
 export function visitRecordParts(
@@ -52,7 +55,7 @@ export function visitRecordParts(
 ): void {
   const [batch] = placedBatches(records, { checkCrc: false, maxInflatedBytes });
   if (!batch) return;
-  const { bytes, start, end } = batch.content();
+  const { bytes, start, end } = batch.content(keepVisited);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const record = createParts();
   let at = start;

@@ -1,5 +1,6 @@
 /** Questions about many exchanges: filters, totals, upgrades, and what couldn't be read. @module */
 
+export { type BatchScreen, createBatchScreen } from "./batch-screen.ts";
 export { type Blindspot, Coverage } from "./coverage.ts";
 export { CoveredFiles } from "./covered-files.ts";
 export { hasFailed, isFallback } from "./failed.ts";
@@ -27,7 +28,7 @@ export {
   publish,
   readCapture,
 } from "./read-capture.ts";
-export { keyForms, type RecordSearch, recordMatcher, startsText } from "./record-matcher.ts";
+export { type RecordSearch, recordMatcher } from "./record-matcher.ts";
 export { summaryOf } from "./row-summary.ts";
 export { apiTitle, delayText, problemsOf, shownTopics, someOf, warningsOf } from "./row-text.ts";
 export { openSource, type Source } from "./source.ts";

@@ -16,7 +16,8 @@ export interface RecordSearch {
   contains?: readonly string[] | undefined;
 }
 
-const BRACE = 0x7b;
+/** A value that starts with this byte is JSON, whatever schema its topic has. */
+export const BRACE = 0x7b;
 const BACKSLASH = 0x5c;
 
 /** @param topic for a record without its own */
@@ -81,14 +82,21 @@ export function keyForms(text: string): Uint8Array[] {
   return forms;
 }
 
+/** Returns how JSON can have a text in another form. */
+export function findJsonVariants(text: string): { member: string | undefined; mayBeEscaped: boolean } {
+  // People copy `"n": 60` from indented JSON.
+  const member = text.includes('":') ? text.replaceAll('": ', '":').replaceAll(', "', ',"') : undefined;
+  // Libraries for JSON differ in what they escape, but all leave letters and digits of ASCII alone.
+  const mayBeEscaped = /[^\w .,:-]/.test(text);
+  return { member, mayBeEscaped };
+}
+
+/** The screen in `batch-screen.ts` must pass each record that this matches or decodes. */
 function textMatcher(text: string, decode: Decoder, hasSchemas: boolean): Matcher {
   const inJson = JSON.stringify(text).slice(1, -1);
   const form = encodeUtf8(text);
-  // People copy `"n": 60` from indented JSON.
-  const member = text.includes('":') ? text.replaceAll('": ', '":').replaceAll(', "', ',"') : undefined;
+  const { member, mayBeEscaped } = findJsonVariants(text);
   const decodedForms = [text, inJson, member ?? text];
-  // Libraries for JSON differ in what they escape, but all leave letters and digits of ASCII alone.
-  const mayBeEscaped = /[^\w .,:-]/.test(text);
   const isIn = (bytes: Uint8Array | null): boolean => bytes !== null && includesBytes(bytes, form);
   const isInDecoded = (record: RecordContent, side: Side): boolean => {
     const bytes = record[side];

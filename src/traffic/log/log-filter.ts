@@ -2,7 +2,13 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import type { KwireError } from "../../core/error/index.ts";
 import type { PayloadSchemas } from "../../core/payload/index.ts";
 import { type AnyRecord, readRecords } from "../../core/protocol/index.ts";
-import { type OffsetRange, type RecordSearch, recordMatcher, timeMatcher } from "../analysis/index.ts";
+import {
+  createBatchScreen,
+  type OffsetRange,
+  type RecordSearch,
+  recordMatcher,
+  timeMatcher,
+} from "../analysis/index.ts";
 import type { RecordDecoder } from "./record-decoder.ts";
 import type { SegmentBatch } from "./segment-batch.ts";
 
@@ -44,6 +50,7 @@ export function logMatcher(filter: LogFilter, catalog: Catalog, decoder: RecordD
     !offset || offset.some((range) => first <= range.last && last >= range.first);
   const isKey = recordMatcher({ key }, payloads);
   const hasText = recordMatcher({ contains }, payloads);
+  const mayHaveText = createBatchScreen({ contains }, payloads);
   const hasKey = (record: AnyRecord): boolean => {
     if (!record.key || record.control) return false;
     if (isKey!(record)) return true;
@@ -57,10 +64,11 @@ export function logMatcher(filter: LogFilter, catalog: Catalog, decoder: RecordD
     (!hasText || (!own.control && hasText(own)));
   return {
     record,
-    batch({ baseOffset, lastOffset, producerId }, bytes) {
+    batch({ baseOffset, lastOffset, producerId, control }, bytes) {
       if (!overlaps(baseOffset, lastOffset)) return false;
       if (producer && !producer.includes(producerId)) return false;
       if (!isInTime && !isKey && !hasText) return true;
+      if (!control && !mayHaveText(bytes)) return false;
       let hasMatch = false;
       return readRecords(catalog, bytes, (own) => (hasMatch ||= record(own))) ?? hasMatch;
     },

@@ -1,18 +1,12 @@
 import type { Catalog } from "../../core/catalog/index.ts";
-import { KwireError } from "../../core/error/index.ts";
 import { type AnyRecord, readRecords } from "../../core/protocol/index.ts";
-import { BATCH, visitRecordParts } from "../../core/records/index.ts";
+import { BATCH } from "../../core/records/index.ts";
 import { wholeView } from "../../core/wire/index.ts";
+import type { BatchScreen } from "../../traffic/analysis/index.ts";
 import { type BatchHead, batchHeadAt, isOldFormatAt } from "../ledger/index.ts";
-import type { RecordScreen } from "./key-screen.ts";
 
 /** The number of batches without a match that are remembered, in each of two generations. */
 const MAX_MISSES = 100_000;
-/** Larger batches are only read in full. */
-const MAX_SCREENED_BYTES = 1 << 23;
-/** A batch that passes the screen is decompressed twice. So the screen is dropped if more than this share passes. */
-const MAX_PASSING_SHARE = 0.1;
-const FREE_PASSES = 100;
 
 /** A batch of magic 2, or the messages of an older format. */
 export interface ScannedBatch {
@@ -39,8 +33,7 @@ export class BatchScanner {
   unreadCount = 0;
   readonly #catalog: Catalog;
   readonly #matches: ((record: AnyRecord, topic: string) => boolean) | undefined;
-  readonly #screen: RecordScreen | undefined;
-  #passesLeft = FREE_PASSES;
+  readonly #screen: BatchScreen | undefined;
   /** The sum of a batch's size and timestamp, by its CRC. */
   #misses = new Map<number, number>();
   #olderMisses = new Map<number, number>();
@@ -48,7 +41,7 @@ export class BatchScanner {
   constructor(
     catalog: Catalog,
     matches: ((record: AnyRecord, topic: string) => boolean) | undefined,
-    screen?: RecordScreen,
+    screen?: BatchScreen,
   ) {
     this.#catalog = catalog;
     this.#matches = matches;
@@ -62,7 +55,7 @@ export class BatchScanner {
     const crc = head ? wholeView(bytes.buffer).getInt32(bytes.byteOffset + BATCH.crc.at) >> 1 : 0;
     const check = head ? (head.baseTimestamp + head.size) % 2 ** 30 : 0;
     if (crc !== 0 && (this.#misses.get(crc) ?? this.#olderMisses.get(crc)) === check) return;
-    if (head && !this.#mayMatch(bytes)) return this.#addMiss(crc, check);
+    if (head && this.#screen?.(bytes) === false) return this.#addMiss(crc, check);
     const matches = this.#matches;
     let index = 0;
     let hasMatch = false;
@@ -75,23 +68,6 @@ export class BatchScanner {
     });
     if (error) this.unreadCount++;
     else if (!hasMatch) this.#addMiss(crc, check);
-  }
-
-  /** Rules out most batches without making an object of each record. */
-  #mayMatch(batch: Uint8Array): boolean {
-    const screen = this.#screen;
-    if (!screen || this.#passesLeft <= 0) return true;
-    let passes = false;
-    try {
-      visitRecordParts(batch, MAX_SCREENED_BYTES, (view, record) => {
-        passes ||= screen(view, record);
-      });
-    } catch (error) {
-      if (!(error instanceof KwireError)) throw error;
-      passes = true;
-    }
-    this.#passesLeft += MAX_PASSING_SHARE - Number(passes);
-    return passes;
   }
 
   #addMiss(crc: number, check: number): void {

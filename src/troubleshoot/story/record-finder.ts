@@ -2,6 +2,7 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import type { PayloadSchemas } from "../../core/payload/index.ts";
 import {
   type CommandFilter,
+  createBatchScreen,
   matcherOf,
   type PlaceMatcher,
   placeMatcher,
@@ -20,7 +21,6 @@ import { BatchScanner } from "./batch-scanner.ts";
 import { carriedRecordsOf, isSecretTopic } from "./carried-records.ts";
 import { CommitLog } from "./commit-log.ts";
 import { FetchWatcher } from "./fetch-watcher.ts";
-import { screenKeys } from "./key-screen.ts";
 import { addSends, type Watch } from "./produce-watcher.ts";
 import { ReadTeller } from "./read-steps.ts";
 import { SearchLimits, type Unsearched } from "./search-limits.ts";
@@ -77,7 +77,7 @@ export class RecordFinder {
     const matches = recordMatcher(query, payloads, () => {
       this.hasUndecoded = true;
     });
-    const scanner = new BatchScanner(catalog, matches, screenKeys(query, payloads));
+    const scanner = new BatchScanner(catalog, matches, createBatchScreen(query, payloads));
     this.#watch = { ledger, commits, scanner, sightings: new Sightings(limit, maxBytes, this.#places.hasOffset) };
     this.#fetched = new FetchWatcher(this.#watch);
   }

@@ -1,9 +1,8 @@
 import { expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { BATCH, encodeBatch } from "../../../src/core/records/index.ts";
-import { recordMatcher } from "../../../src/traffic/analysis/index.ts";
+import { createBatchScreen, recordMatcher } from "../../../src/traffic/analysis/index.ts";
 import { BatchScanner, batchesIn } from "../../../src/troubleshoot/story/batch-scanner.ts";
-import { screenKeys } from "../../../src/troubleshoot/story/key-screen.ts";
 
 const batchWith = (key: string | null): Uint8Array =>
   encodeBatch({
@@ -12,7 +11,7 @@ const batchWith = (key: string | null): Uint8Array =>
 
 function search(key: string, batches: Uint8Array[]): { found: number[]; unread: number } {
   const query = { key: [key] };
-  const scanner = new BatchScanner(defaultCatalog(), recordMatcher(query), screenKeys(query));
+  const scanner = new BatchScanner(defaultCatalog(), recordMatcher(query), createBatchScreen(query));
   const found: number[] = [];
   for (const batch of batches.flatMap(batchesIn)) scanner.scan(batch, "orders", (_, index) => found.push(index));
   return { found, unread: scanner.unreadCount };

@@ -5,6 +5,7 @@ import { counted } from "../../../core/text/index.ts";
 import type { RecordSearch } from "../../../traffic/analysis/index.ts";
 import {
   CoveredFiles,
+  createBatchScreen,
   inFile,
   matcherOf,
   NearNames,
@@ -132,6 +133,7 @@ async function searchOf(
   const matches = recordMatcher(options, named, () => {
     search.hasUndecoded = true;
   })!;
-  const search: Search = { matches, isCarrier: carrierMatcher(catalog, names, matches), hasUndecoded: false };
+  const isCarrier = carrierMatcher(catalog, names, matches, createBatchScreen(options, named));
+  const search: Search = { matches, isCarrier, hasUndecoded: false };
   return search;
 }
