@@ -8,7 +8,7 @@
  * @module
  */
 
-import { plainBytes } from "../wire/index.ts";
+import { allocateText, plainBytes } from "../wire/index.ts";
 import { nodeZlib } from "./node-zlib.ts";
 
 /** Only add a release together with its row in `test/e2e/package/runtimes.test.ts`. */
@@ -47,6 +47,7 @@ interface OutputSizes {
   chunkSize: number;
 }
 
+/** A Buffer, like the results of the public functions. */
 let output: Uint8Array | undefined;
 
 /** A context of Node's zlib that is used again and again. It leaves all errors to the public functions. */
@@ -66,7 +67,7 @@ export class ZlibContext {
     const stream = this.#isAllowed && expected <= Math.min(maxBytes, CAPACITY - chunkSize) ? this.#open() : undefined;
     const state = stream?._writeState;
     if (!state || !stream._handle?.writeSync || !Number.isInteger(chunkSize)) return undefined;
-    output ??= new Uint8Array(CAPACITY);
+    output ??= allocateText(CAPACITY);
     const bytes = plainBytes(input);
     let unread = bytes.length;
     for (let size = 0; size + chunkSize <= CAPACITY; ) {

@@ -41,6 +41,8 @@ export class RecordCursor {
   /** Records with a delta from 0 to this one aren't before the fetch offset. That saves comparing bigints. */
   #lastNewDelta = 0;
   readonly #int64s = new BigInt64Array(4);
+  /** The same array, while the cursor is on a record. With a separate check, V8 would no longer inline the getters. */
+  #current: BigInt64Array | undefined;
   #hasLogAppendTime = false;
   #leaderEpoch = -1;
 
@@ -95,12 +97,12 @@ export class RecordCursor {
 
   /** The record's offset in the log. */
   get offset(): bigint {
-    return this.#int64s[OFFSET]!;
+    return (this.#current ?? refuseRead())[OFFSET]!;
   }
 
   /** Timestamp in ms. With LogAppendTime, all records of a batch have the same one. */
   get timestamp(): bigint {
-    return this.#int64s[TIMESTAMP]!;
+    return (this.#current ?? refuseRead())[TIMESTAMP]!;
   }
 
   /** The memory that has the key and the value, among other bytes. */
@@ -195,6 +197,7 @@ export class RecordCursor {
     }
     if (memory !== this.#memory) this.#texts.forget();
     this.#memory = memory;
+    this.#current = this.#int64s;
     if (!this.#table.open(memory.bytes, start, end, batches.count)) batches.fail();
   }
 
@@ -208,6 +211,7 @@ export class RecordCursor {
     this.#batches = undefined;
     this.#memory = undefined;
     this.#record = undefined;
+    this.#current = undefined;
     this.#table.clear();
   }
 }

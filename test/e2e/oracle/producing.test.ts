@@ -19,7 +19,7 @@ test("choosePartition agrees with Java's producer", async () => {
 
 const RECORDS = Array.from({ length: 200 }, (_, i) => ({
   timestamp: 1_700_000_000_000 + ((i * 7919 + 500) % 1000),
-  key: i % 3 === 0 ? null : Buffer.from(`order-${i}`),
+  key: i % 3 === 0 ? null : Buffer.from(`заказ-${i}`),
   value: Buffer.from(`{"id":${i * i}}`.repeat(i)),
   headers: i % 2 === 0 ? [] : [{ key: "ключ", value: Uint8Array.of(i) }],
 }));
@@ -54,7 +54,9 @@ test.each([
       headers: headers.map((header) => ({ key: header.key, value: toHex(header.value) })),
     })),
   };
-  for (const bytes of [builder.build(PRODUCER), encodeBatch({ ...options, ...PRODUCER, records })]) {
+  const strings = records.map((record) => ({ ...record, key: record.key?.toString(), value: record.value.toString() }));
+  const encoded = [records, strings].map((input) => encodeBatch({ ...options, ...PRODUCER, records: input }));
+  for (const bytes of [builder.build(PRODUCER), ...encoded]) {
     const { error, batches } = await decoder.ask({ schema: "records", hex: toHex(bytes) });
     expect(error).toBeUndefined();
     expect(batches).toMatchObject([expected]);

@@ -5,7 +5,7 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { readVectors } from "../../core/vectors/vectors.ts";
 import { copyInstalledProject } from "./installed-project.ts";
 import { outputOf, ROOT } from "./packed.ts";
@@ -59,6 +59,18 @@ test("examples/client.ts talks to mock-broker.ts through proxy.ts, and consumer.
     proxy.stop();
     broker.stop();
   }
+});
+
+test("the reference's fast consumer prints what its fast producer wrote", async () => {
+  const page = readFileSync(join(ROOT, "docs/library-reference.md"), "utf8");
+  const broker = await startServer("mock-broker.ts");
+  onTestFinished(() => void broker.stop());
+  let output = "";
+  for (const [, file, code] of page.matchAll(/```ts title="(fast-.*?)"\n(.*?)```/gs)) {
+    writeFileSync(join(consumer, file!), code!);
+    output += await outputOf(NODE, [file!, `${broker.port}`], { cwd: consumer });
+  }
+  expect(output).toBe(/```text\n(.*?)```/s.exec(page)![1]);
 });
 
 /** It only prints what the example delivers. */

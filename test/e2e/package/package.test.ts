@@ -1,6 +1,6 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { parse, stringify } from "lossless-json";
 import { rolldown } from "rolldown";
@@ -10,6 +10,7 @@ import { ENTRY_POINTS } from "../../../scripts/lib/entry-points.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { generateWireshark } from "../../../src/generate/index.ts";
 import { readVectors, type Vector } from "../../core/vectors/vectors.ts";
+import { installRuntime } from "./install-runtime.ts";
 import { copyInstalledProject } from "./installed-project.ts";
 import { bytesBelow, outputOf, ROOT } from "./packed.ts";
 import { startServing } from "./serving.ts";
@@ -250,12 +251,7 @@ describe.each([
 });
 
 async function installNode(release: string): Promise<string> {
-  const cwd = join(directory, `node-${release}`);
-  mkdirSync(cwd);
-  // Its program is fetched by the package's script.
-  writeFileSync(join(cwd, "package.json"), JSON.stringify({ private: true, allowScripts: { node: true } }));
-  await outputOf("npm", ["install", "--no-audit", "--no-fund", `node@${release}`], { cwd });
-  return join(cwd, "node_modules/node/bin");
+  return dirname(await installRuntime("node", release, directory));
 }
 
 function someVectors(): Vector[] {
