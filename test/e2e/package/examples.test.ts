@@ -62,13 +62,15 @@ test("examples/client.ts talks to mock-broker.ts through proxy.ts, and consumer.
 });
 
 test("the reference's fast consumer prints what its fast producer wrote", async () => {
-  const page = readFileSync(join(ROOT, "docs/library-reference.md"), "utf8");
+  const page = ["library", "library-reference"]
+    .map((name) => readFileSync(join(ROOT, `docs/${name}.md`), "utf8"))
+    .join("");
   const broker = await startServer("mock-broker.ts");
   onTestFinished(() => void broker.stop());
   let output = "";
-  for (const [, file, code] of page.matchAll(/```ts title="(fast-.*?)"\n(.*?)```/gs)) {
+  for (const [, file, code] of page.matchAll(/```ts title="((?:topics|fast-\w+)\.mts)"\n(.*?)```/gs)) {
     writeFileSync(join(consumer, file!), code!);
-    output += await outputOf(NODE, [file!, `${broker.port}`], { cwd: consumer });
+    output = await outputOf(NODE, [file!, `${broker.port}`, "orders"], { cwd: consumer });
   }
   expect(output).toBe(/```text\n(.*?)```/s.exec(page)![1]);
 });

@@ -62,7 +62,8 @@ Examples:
   kwire explain --json dump.bin | jq -r '.verdicts[0].title'
   kwire explain --lines < questions.jsonl      {"hex":"…"} or {"text":"…"} per line; "as" is optional
 
-Exit codes: 0 something was identified, 1 nothing was, or --corrected found no fix.`;
+Exit codes: 0 something was identified, 1 nothing was. With --corrected,
+1 also means that there is no fix.`;
 
 /** Adds `kwire explain`. */
 export function addExplain(program: Command, terminal: Terminal): void {
