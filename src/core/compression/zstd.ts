@@ -1,6 +1,6 @@
 import { WireError } from "../error/index.ts";
 import { plainBytes, Writer } from "../wire/index.ts";
-import { type CompressionCodec, completeCodec } from "./codec.ts";
+import { type CompressionCodec, completeCodec, type Inflated, type InflateOptions } from "./codec.ts";
 import { chooseChunkSize, chooseInflateChunkSize, type InflateSync, nodeZlib, tryInflate } from "./node-zlib.ts";
 import { copyToNewMemory, corrupt, inflateInto, type Output } from "./output.ts";
 import { ZlibContext } from "./zlib-context.ts";
@@ -23,28 +23,17 @@ const scratch = new Uint8Array(MAX_BLOCK);
 /** A context keeps the memory of its window. Levels up to 19 need at most this size. */
 const MAX_KEPT_WINDOW = 2 ** 23;
 const decompressor = new ZlibContext("createZstdDecompress");
+/** How many times longer than its input the last output was. A context wastes its work on an output that is too large. */
+let lastRatio = 1;
 /** For the level that was used last. */
 let compressor: { level: number | undefined; context: ZlibContext } | undefined;
 
 /** zstd frames, one after the other. Node's zlib reads them if it has zstd, else our own decoder. */
 export const zstd: CompressionCodec = completeCodec({
-  inflate: (bytes, { maxBytes, keep = copyToNewMemory }) => {
-    const shared = inflateInContext(bytes, maxBytes);
-    if (shared) return { bytes: keep(shared), error: undefined };
-    if (bytes.length < WORTH_A_CALL) {
-      const inflated = inflateInto(
-        Math.min(maxBytes, MAX_BLOCK),
-        0,
-        (output) => read(plainBytes(bytes), output, undefined),
-        scratch,
-        keep,
-      );
-      // zlib is faster for long output. It also accepts a few damaged frames, as Kafka does.
-      if (!inflated.error) return inflated;
-    }
-    const zlib = nodeZlib()?.zstdDecompressSync;
-    const expected = zlib ? 0 : bytes.length * USUAL_RATIO;
-    return inflateInto(maxBytes, expected, (output) => read(plainBytes(bytes), output, zlib));
+  inflate: (bytes, options) => {
+    const inflated = inflate(bytes, options);
+    lastRatio = inflated.bytes.length / (bytes.length || 1);
+    return inflated;
   },
   deflateTransient: (bytes, level) => {
     const params: Record<number, number> = level === undefined ? {} : { [LEVEL_PARAMETER]: level };
@@ -64,6 +53,25 @@ export const zstd: CompressionCodec = completeCodec({
   },
 });
 
+function inflate(bytes: Uint8Array, { maxBytes, keep = copyToNewMemory }: InflateOptions): Inflated {
+  const shared = inflateInContext(bytes, maxBytes);
+  if (shared) return { bytes: keep(shared), error: undefined };
+  if (bytes.length < WORTH_A_CALL) {
+    const inflated = inflateInto(
+      Math.min(maxBytes, MAX_BLOCK),
+      0,
+      (output) => read(plainBytes(bytes), output, undefined),
+      scratch,
+      keep,
+    );
+    // zlib is faster for long output. It also accepts a few damaged frames, as Kafka does.
+    if (!inflated.error) return inflated;
+  }
+  const zlib = nodeZlib()?.zstdDecompressSync;
+  const expected = zlib ? 0 : bytes.length * USUAL_RATIO;
+  return inflateInto(maxBytes, expected, (output) => read(plainBytes(bytes), output, zlib));
+}
+
 /** Only takes exactly one whole frame, because a context that stops inside a frame would continue it in the next call. */
 function inflateInContext(bytes: Uint8Array, maxBytes: number): Uint8Array | undefined {
   let header: ZstdFrameHeader;
@@ -75,7 +83,7 @@ function inflateInContext(bytes: Uint8Array, maxBytes: number): Uint8Array | und
   if (header.isSkippable || header.window > MAX_KEPT_WINDOW || findFrameEnd(bytes, header) !== bytes.length)
     return undefined;
   return decompressor.run(bytes, {
-    expected: header.contentSize ?? bytes.length,
+    expected: header.contentSize ?? bytes.length * lastRatio,
     // After a larger window, a context would accept copies from beyond this one.
     maxBytes: Math.min(maxBytes, header.window),
     chunkSize: chooseInflateChunkSize(header.contentSize ?? bytes.length * USUAL_RATIO, maxBytes),

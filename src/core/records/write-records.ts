@@ -176,8 +176,10 @@ export class RecordsWriter {
   #grow(start: number, smallest: number, largest: number, maxSize: number): boolean {
     // The record can still move back, if its length takes fewer bytes.
     if (start + smallest - this.#lengthWidth > maxSize) return false;
-    this.#limit = Math.max(start + largest, Math.min(2 * (start + smallest), maxSize));
-    const grown = allocate(this.#limit + MARGIN);
+    const end = start + smallest;
+    const limit = Math.max(end, Math.min(2 * end, maxSize)) + largest - smallest;
+    const grown = allocate(limit + MARGIN);
+    this.#limit = limit;
     grown.set(this.memory.subarray(0, start));
     this.memory = grown;
     return true;

@@ -40,7 +40,9 @@ test("a zstd frame with too small a window has the same result after one with a 
   const params = { [zlib.constants.ZSTD_c_contentSizeFlag]: 0 };
   const frame = zlib.zstdCompressSync(generateContent(1_500_000, randomOf(SEED)), { params });
   for (let windowCode = frame[5]!; windowCode >= 0; windowCode -= 8)
-    compare(() => codecOf("zstd")!.inflate(frame.with(5, windowCode), { maxBytes: 1 << 24 }));
+    // After the empty input, the codec expects a small output, and so tries its context.
+    for (const input of [frame, new Uint8Array(0), frame.with(5, windowCode)])
+      compare(() => codecOf("zstd")!.inflate(input, { maxBytes: 1 << 24 }));
 });
 
 test.each([
