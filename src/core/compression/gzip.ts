@@ -4,7 +4,7 @@ import { type CompressionCodec, completeCodec, type Inflated, type InflateOption
 import { checkTrailer, readMembers, startsMember, TRAILER_SIZE } from "./gzip-members.ts";
 import { chooseChunkSize, chooseInflateChunkSize, nodeZlib, tryInflate } from "./node-zlib.ts";
 import { copyToNewMemory, corrupt, inflateInto, type Output } from "./output.ts";
-import { readLittleEndian } from "./words.ts";
+import { readUint32LE } from "./words.ts";
 import { ZlibContext } from "./zlib-context.ts";
 
 export { inflateRaw } from "./deflate.ts";
@@ -36,7 +36,7 @@ export const gzip: CompressionCodec = completeCodec({
 function inflateByNode(bytes: Uint8Array, { maxBytes, keep = copyToNewMemory }: InflateOptions): Inflated | undefined {
   const zlib = nodeZlib();
   if (!zlib || bytes.length < SMALLEST) return undefined;
-  const expected = readLittleEndian(bytes, bytes.length - 4);
+  const expected = readUint32LE(bytes, bytes.length - 4);
   const shared = decompressor.run(bytes, { expected, maxBytes, chunkSize: chooseInflateChunkSize(expected, maxBytes) });
   if (shared) return { bytes: keep(shared), error: undefined };
   const inflated = tryInflate(zlib.gunzipSync, bytes, maxBytes, expected);

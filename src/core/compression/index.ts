@@ -7,6 +7,7 @@ export {
   type CompressionType,
   type Inflated,
   type InflateOptions,
+  type KeepOutput,
 } from "./codec.ts";
 export { type InflateStream, inflateStream } from "./inflate-stream.ts";
 export { codecOf, loadCodecs, rawDeflate } from "./load.ts";

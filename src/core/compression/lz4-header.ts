@@ -1,5 +1,5 @@
 import { corrupt } from "./output.ts";
-import { readLittleEndian } from "./words.ts";
+import { readUint32LE } from "./words.ts";
 import { xxhash32 } from "./xxhash32.ts";
 
 /** The first four bytes of an lz4 frame, as a little-endian number. */
@@ -18,7 +18,7 @@ interface Flags {
  */
 export function readLz4Header(bytes: Uint8Array, magic: number): { flags: Flags; maxBlock: number; end: number } {
   if (bytes.length < 7) throw corrupt("lz4: truncated frame header", bytes.length);
-  if (readLittleEndian(bytes, 0) !== LZ4_MAGIC) throw corrupt("lz4: expected an lz4 frame", 0);
+  if (readUint32LE(bytes, 0) !== LZ4_MAGIC) throw corrupt("lz4: expected an lz4 frame", 0);
   const flg = bytes[4]!;
   const bd = bytes[5]!;
   if (flg >> 6 !== 1) throw corrupt(`lz4: expected frame version 1, got ${flg >> 6}`, 4);

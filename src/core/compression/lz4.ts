@@ -5,7 +5,7 @@ import { LZ4_MAGIC, readLz4Header } from "./lz4-header.ts";
 import { corrupt, inflateInto, type Output } from "./output.ts";
 import { compileLazily } from "./wasm/fast-blocks.ts";
 import { buildLz4Reader, buildLz4Writer } from "./wasm/lz4-code.ts";
-import { readLittleEndian, viewWords } from "./words.ts";
+import { readUint32LE, viewWords } from "./words.ts";
 import { xxhash32 } from "./xxhash32.ts";
 
 const BLOCK_SIZE_ID = 4;
@@ -48,7 +48,7 @@ function read(bytes: Uint8Array, output: Output, magic: number): Remarks | undef
   /** The first block without content. Kafka takes a stored one for the end mark. */
   let emptyBlock: { at: number; outputLength: number; stored: boolean } | undefined;
   for (;;) {
-    const word = readLittleEndian(bytes, take(4, "a block's size"));
+    const word = readUint32LE(bytes, take(4, "a block's size"));
     if (word === 0 || (word === STORED && bytes.length - at <= checksumSize)) break;
     const outputLength = output.length;
     const stored = word >= STORED;
@@ -56,7 +56,7 @@ function read(bytes: Uint8Array, output: Output, magic: number): Remarks | undef
     if (size > maxBlock) throw corrupt(`lz4: expected a block of at most ${maxBlock} bytes, got ${size}`, at - 4);
     const start = take(size, "a block");
     const block = bytes.subarray(start, start + size);
-    if (flags.blockChecksum && readLittleEndian(bytes, take(4, "a block's checksum")) !== xxhash32(block))
+    if (flags.blockChecksum && readUint32LE(bytes, take(4, "a block's checksum")) !== xxhash32(block))
       throw corrupt("lz4: wrong checksum of a block", start);
     if (stored) output.push(block);
     else if (!getFastBlocks()?.read(block, maxBlock, output))
@@ -72,7 +72,7 @@ function read(bytes: Uint8Array, output: Output, magic: number): Remarks | undef
   if (bytes.length - at < checksumSize)
     return { flaw: corrupt(`lz4: expected 4 bytes for the content checksum, got ${bytes.length - at}`, at) };
   const computed = xxhash32(output.bytes.subarray(0, output.length));
-  const stored = readLittleEndian(bytes, at);
+  const stored = readUint32LE(bytes, at);
   return stored === computed ? undefined : { wrongChecksum: { stored, computed } };
 }
 

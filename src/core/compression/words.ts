@@ -1,12 +1,12 @@
-/** Reads the 32-bit words of a framing. Making a DataView for them takes as long as a small batch. @module */
+/** Reads the 32-bit words of a framing. Making a DataView for them would slow down small batches. @module */
 
 /** Reads an unsigned word in little-endian order. */
-export function readLittleEndian(bytes: Uint8Array, at: number): number {
+export function readUint32LE(bytes: Uint8Array, at: number): number {
   return (bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)) >>> 0;
 }
 
 /** Reads a signed word in big-endian order. */
-export function readBigEndian(bytes: Uint8Array, at: number): number {
+export function readInt32BE(bytes: Uint8Array, at: number): number {
   return (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!;
 }
 

@@ -1,4 +1,4 @@
-import { readLittleEndian, viewWords } from "./words.ts";
+import { readUint32LE, viewWords } from "./words.ts";
 
 const PRIMES = [0x9e3779b1, 0x85ebca77, 0xc2b2ae3d, 0x27d4eb2f, 0x165667b1] as const;
 
@@ -17,7 +17,7 @@ export function xxhash32(bytes: Uint8Array, start = 0, end: number = bytes.lengt
     hash = rotate(a, 1) + rotate(b, 7) + rotate(c, 12) + rotate(d, 18);
   } else hash = p5;
   hash = (hash + end - start) | 0;
-  for (; at + 4 <= end; at += 4) hash = Math.imul(rotate(hash + Math.imul(readLittleEndian(bytes, at), p3), 17), p4);
+  for (; at + 4 <= end; at += 4) hash = Math.imul(rotate(hash + Math.imul(readUint32LE(bytes, at), p3), 17), p4);
   for (; at < end; at++) hash = Math.imul(rotate(hash + Math.imul(bytes[at]!, p5), 11), p1);
   hash = Math.imul(hash ^ (hash >>> 15), p2);
   hash = Math.imul(hash ^ (hash >>> 13), p3);

@@ -1,5 +1,5 @@
 /**
- * Each call of Node's zlib makes a stream, a native context and an output buffer. For a usual batch, making and collecting
+ * Each call of Node's zlib makes a stream, a native context and an output buffer. For a small batch, making and collecting
  * those takes as long as the work. No public function runs an existing context synchronously, so this module uses the
  * private properties `_handle` and `_writeState`.
  *

@@ -23,18 +23,12 @@ const scratch = new Uint8Array(MAX_BLOCK);
 /** A context keeps the memory of its window. Levels up to 19 need at most this size. */
 const MAX_KEPT_WINDOW = 2 ** 23;
 const decompressor = new ZlibContext("createZstdDecompress");
-/** How many times longer than its input the last output was. A context wastes its work on an output that is too large. */
-let lastRatio = 1;
-/** For the level that was used last. */
+/** The compressor for the last level. */
 let compressor: { level: number | undefined; context: ZlibContext } | undefined;
 
 /** zstd frames, one after the other. Node's zlib reads them if it has zstd, else our own decoder. */
 export const zstd: CompressionCodec = completeCodec({
-  inflate: (bytes, options) => {
-    const inflated = inflate(bytes, options);
-    lastRatio = inflated.bytes.length / (bytes.length || 1);
-    return inflated;
-  },
+  inflate,
   deflateTransient: (bytes, level) => {
     const params: Record<number, number> = level === undefined ? {} : { [LEVEL_PARAMETER]: level };
     if (!compressor || compressor.level !== level) {
@@ -80,10 +74,11 @@ function inflateInContext(bytes: Uint8Array, maxBytes: number): Uint8Array | und
   } catch {
     return undefined;
   }
-  if (header.isSkippable || header.window > MAX_KEPT_WINDOW || findFrameEnd(bytes, header) !== bytes.length)
-    return undefined;
+  if (header.isSkippable || header.window > MAX_KEPT_WINDOW) return undefined;
+  const { end, largestOutput } = measureFrame(bytes, header);
+  if (end !== bytes.length) return undefined;
   return decompressor.run(bytes, {
-    expected: header.contentSize ?? bytes.length * lastRatio,
+    expected: header.contentSize ?? largestOutput,
     // After a larger window, a context would accept copies from beyond this one.
     maxBytes: Math.min(maxBytes, header.window),
     chunkSize: chooseInflateChunkSize(header.contentSize ?? bytes.length * USUAL_RATIO, maxBytes),
@@ -105,7 +100,7 @@ function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined):
     }
     const rest = bytes.subarray(at);
     const isWorthIt = frame < MAX_CALLS && (header.window < LARGE_WINDOW || rest.length > FEW_BYTES);
-    if (!zlib || !isWorthIt || output.left === 0 || findFrameEnd(bytes, header) > bytes.length) {
+    if (!zlib || !isWorthIt || output.left === 0 || measureFrame(bytes, header).end > bytes.length) {
       at = readByOurs(header);
       continue;
     }
@@ -120,15 +115,24 @@ function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined):
   }
 }
 
-/** Follows the headers of the blocks. Some releases of Node, such as 24.18, decompress a truncated frame without an error. */
-function findFrameEnd(bytes: Uint8Array, { end, hasChecksum }: ZstdFrameHeader): number {
+/**
+ * Follows the headers of a frame's blocks. A truncated frame ends after the bytes. Some releases of Node, such as 24.18,
+ * decompress one without an error.
+ */
+function measureFrame(
+  bytes: Uint8Array,
+  { end, hasChecksum, window }: ZstdFrameHeader,
+): { end: number; largestOutput: number } {
+  let largestOutput = 0;
   for (let at = end; at + 3 <= bytes.length; ) {
     const blockHeader = bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16);
     const repeatsOneByte = (blockHeader & 6) === 2;
+    const isCompressed = (blockHeader & 6) === 4;
     at += 3 + (repeatsOneByte ? 1 : blockHeader >> 3);
-    if (blockHeader & 1) return at + (hasChecksum ? 4 : 0);
+    largestOutput += isCompressed ? Math.min(window, MAX_BLOCK) : blockHeader >> 3;
+    if (blockHeader & 1) return { end: at + (hasChecksum ? 4 : 0), largestOutput };
   }
-  return bytes.length + 1;
+  return { end: bytes.length + 1, largestOutput };
 }
 
 /** Writes a frame without compression, for platforms that have none. */

@@ -8,8 +8,8 @@ import { MAX_BATCH_SIZE, type RecordInput } from "./write-records.ts";
 type ProducerFields = Pick<BatchFields, "producerId" | "producerEpoch" | "baseSequence" | "transactional">;
 type BuilderOptions = ProducerFields & Pick<BatchFields, "compression" | "compressionLevel"> & { maxBytes: number };
 
-/** Fills a record batch up to a size. */
-export interface BatchBuilder {
+/** Fills a record batch up to a size. `Payload` is as in {@link NewRecord}. */
+export interface BatchBuilder<Payload extends Uint8Array | string = Uint8Array> {
   /** Number of records. */
   readonly count: number;
   /** Size in bytes, with the header and without compression. */
@@ -19,7 +19,7 @@ export interface BatchBuilder {
    * Returns false if it doesn't fit. As in Java, the first record always fits.
    * @throws WireError `invalid-value` with the path, if a value doesn't fit its field. The batch stays as it was.
    */
-  tryAppend(record: RecordInput): boolean;
+  tryAppend(record: RecordInput<Payload>): boolean;
   /**
    * Returns the batch. It isn't compressed if only that would make it exceed `maxBytes`.
    * @param producer replaces these fields. To retry with a new epoch, call it again.
@@ -32,7 +32,7 @@ export interface BatchBuilder {
  * Starts a batch of at most `maxBytes`, counted before compression. The other options are as in {@link encodeBatch}.
  * @throws WireError `invalid-value` for an invalid size or compression type
  */
-export function createBatchBuilder(options: BuilderOptions): BatchBuilder {
+export function createBatchBuilder(options: BuilderOptions): BatchBuilder<Uint8Array | string> {
   const { maxBytes, compression = "none", compressionLevel, ...defaults } = options;
   checkChoice(compression, COMPRESSION_TYPES, "compression");
   checkInt(maxBytes, "maxBytes", 32);

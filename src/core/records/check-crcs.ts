@@ -7,7 +7,7 @@ const COVERED = BATCH.attributes.at;
 let copy: DataView | undefined;
 
 /**
- * Checks the CRCs of the next batches in one run, because ending a run takes as long as several kilobytes.
+ * Checks the CRCs of the next batches in one run, because ending a run takes as long as checking several kilobytes.
  *
  * A CRC register becomes 0 if it's fed its own value, and zeros keep it 0. So in a copy, the bytes between two batches become
  * the register that the first one's CRC promises, and then zeros. One wrong CRC is always found. Several cancel each other

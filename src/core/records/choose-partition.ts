@@ -1,5 +1,5 @@
-import { encodeUtf8, isUint8Array } from "../wire/index.ts";
-import { checkInt, checkPayload, invalid } from "./check-fields.ts";
+import { isUint8Array } from "../wire/index.ts";
+import { checkInt, invalid } from "./check-fields.ts";
 
 const SEED = 0x9747b28c;
 const MULTIPLIER = 0x5bd1e995;
@@ -7,15 +7,14 @@ const MULTIPLIER = 0x5bd1e995;
 /**
  * Returns the partition that Java's producer chooses for a key. A record without a key can go to any partition.
  * @param partitionCount all partitions of the topic, also those without a leader
- * @throws WireError `invalid-value` if the key is neither bytes nor a string, or the count isn't positive
+ * @throws WireError `invalid-value` if the key isn't bytes, or the count isn't positive
  * @source Kafka 4.3.1, `BuiltInPartitioner.partitionForKey`
  */
-export function choosePartition(key: Uint8Array | string, partitionCount: number): number {
-  if (typeof key === "string") checkPayload(key, "key");
-  else if (!isUint8Array(key)) throw invalid("expected bytes or a string", "key");
+export function choosePartition(key: Uint8Array, partitionCount: number): number {
+  if (!isUint8Array(key)) throw invalid("expected bytes", "key");
   checkInt(partitionCount, "partitionCount", 32);
   if (partitionCount < 1) throw invalid(`expected 1 or more, got ${partitionCount}`, "partitionCount");
-  return (hashMurmur2(typeof key === "string" ? encodeUtf8(key) : key) & 0x7fff_ffff) % partitionCount;
+  return (hashMurmur2(key) & 0x7fff_ffff) % partitionCount;
 }
 
 function hashMurmur2(bytes: Uint8Array): number {

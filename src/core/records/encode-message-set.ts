@@ -20,7 +20,9 @@ export interface NewMessageSet<Payload extends Uint8Array | string = Uint8Array>
   logAppendTime?: bigint | number;
 }
 
-type MessageSetInput = Omit<NewMessageSet, "records"> & { records: readonly Omit<RecordInput, "headers">[] };
+type MessageSetInput<Payload extends Uint8Array | string = Uint8Array | string> = Omit<NewMessageSet, "records"> & {
+  records: readonly Omit<RecordInput<Payload>, "headers">[];
+};
 
 /**
  * Writes messages of magic 0 or 1, one after the other. Compressed messages are wrapped in one message, which has the last
@@ -28,6 +30,8 @@ type MessageSetInput = Omit<NewMessageSet, "records"> & { records: readonly Omit
  * @throws WireError `invalid-value` with the path, if a value does not fit its field; KwireError `unsupported-field` if the
  * compression type is not loaded
  */
+export function encodeMessageSet(set: MessageSetInput): EncodedBytes;
+export function encodeMessageSet(set: MessageSetInput<Uint8Array>): EncodedBytes;
 export function encodeMessageSet(set: MessageSetInput): EncodedBytes {
   const { magic, compression = "none", timestampType = "CreateTime" } = set;
   checkSet(set);
@@ -109,6 +113,7 @@ interface MessageFields {
 function writeMessage(writer: Writer, { offset, magic, attributes, timestamp, key, value }: MessageFields): void {
   const room = (payload: MessageFields["key"]): number =>
     (payload?.length ?? 0) * (typeof payload === "string" ? 3 : 1);
+  // The magic, the attributes, a timestamp and two lengths take 18 bytes.
   const covered = new Uint8Array(18 + room(key) + room(value));
   const view = new DataView(covered.buffer);
   covered.set([magic, attributes]);

@@ -9,14 +9,14 @@ import type { LazyBatch } from "./lazy-types.ts";
 import { readBatches } from "./read-batches.ts";
 
 /** A partition of a Fetch response, from v4 on. */
-export interface FetchedPartition {
+export interface PartitionInput {
   errorCode?: number;
   records: Uint8Array | null;
   abortedTransactions?: readonly { producerId: bigint | number; firstOffset: bigint | number }[] | null;
 }
 
 /** @throws WireError `invalid-value` if it isn't a partition, or has an error code */
-export function checkPartition(partition: FetchedPartition): void {
+export function checkPartition(partition: PartitionInput): void {
   if (partition?.records === undefined) throw invalid("expected a partition of a Fetch response", "partition");
   if (partition.errorCode)
     throw invalid(
@@ -41,7 +41,7 @@ export function convertOldMessage(source: BatchSource, start: number, end: numbe
 }
 
 /** Returns a test for whether a batch is in an aborted transaction. It must see every batch, in order. */
-export function trackAborts({ abortedTransactions }: FetchedPartition): (batch: LazyBatch) => boolean {
+export function trackAborts({ abortedTransactions }: PartitionInput): (batch: LazyBatch) => boolean {
   const latestFirst = (abortedTransactions ?? [])
     .map(({ producerId, firstOffset }, index) => ({
       producerId: exactInt64(producerId, `abortedTransactions[${index}].producerId`),

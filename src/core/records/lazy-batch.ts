@@ -1,4 +1,4 @@
-import { COMPRESSION_TYPES, type CompressionType, codecOf, type InflateOptions } from "../compression/index.ts";
+import { COMPRESSION_TYPES, type CompressionType, codecOf, type KeepOutput } from "../compression/index.ts";
 import { type KwireError, WireError } from "../error/index.ts";
 import { checkBytes, crc32cFrom, wholeView } from "../wire/index.ts";
 import { readAttributes } from "./attributes.ts";
@@ -125,7 +125,7 @@ export class PlacedLazyBatch implements LazyBatch, BatchFacts {
   }
 
   /** Returns the bytes with the records, decompressed, and where in them they are. */
-  content(keep?: InflateOptions["keep"]): BatchContent {
+  content(keep?: KeepOutput): BatchContent {
     const { bytes, maxInflatedBytes } = this.#source;
     const start = this.#start + BATCH_HEADER_SIZE;
     const end = this.#end;

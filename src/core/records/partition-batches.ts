@@ -2,12 +2,12 @@ import { COMPRESSION_TYPES } from "../compression/index.ts";
 import { isUint8Array, plainBytes } from "../wire/index.ts";
 import { readAttributes } from "./attributes.ts";
 import { checkCrcs } from "./check-crcs.ts";
-import { convertOldMessage, type FetchedPartition, trackAborts } from "./fetched-partition.ts";
+import { convertOldMessage, type PartitionInput, trackAborts } from "./fetched-partition.ts";
 import { BATCH } from "./format.ts";
 import { type BatchSource, createSource, failureOf, findWholeBatchEnd, PlacedLazyBatch } from "./lazy-batch.ts";
 import type { LazyBatch } from "./lazy-types.ts";
 
-/** Moves over the whole batches of a fetched partition, and checks them. A usual batch takes no object. */
+/** Moves over the whole batches of a fetched partition, and checks them. It allocates nothing for most batches. */
 export class PartitionBatches {
   /** Has the current batch. For a message of magic 0 or 1, that is a converted copy. */
   declare source: BatchSource;
@@ -24,14 +24,18 @@ export class PartitionBatches {
   #nextStart = 0;
   /** No CRC before this position needs a check. Undefined if one is wrong, so that each batch is checked alone. */
   #checkedEnd: number | undefined;
+  /** Where the current batch's CRC is in the buffer, and what it was; -1 if there is no batch. */
+  #crcAt = -1;
+  #crc = 0;
 
-  constructor(partition: FetchedPartition, checkCrc: boolean, maxInflatedBytes: number) {
+  constructor(partition: PartitionInput, checkCrc: boolean, maxInflatedBytes: number) {
     this.#isAborted = (partition.abortedTransactions ?? []).length === 0 ? undefined : trackAborts(partition);
     const { records } = partition;
     // `cursor.bytes.slice` must copy, also if the input is a Buffer.
     this.#fetched = createSource(isUint8Array(records) ? plainBytes(records) : records, maxInflatedBytes);
     this.source = this.#fetched;
     this.#checkedEnd = checkCrc ? 0 : this.source.bytes.length;
+    if (this.source.bytes.length >= BATCH.attributes.at) this.#rememberCrc(0);
   }
 
   /**
@@ -50,6 +54,7 @@ export class PartitionBatches {
     this.end = end;
     if (fetched.bytes[start + BATCH.magic.at] !== 2) this.#convert();
     else if (end > (this.#checkedEnd ?? 0)) this.#checkCrc();
+    this.#rememberCrc(start);
 
     const { view, byteOffset } = this.source;
     const attributes = readAttributes(view.getInt16(byteOffset + this.start + BATCH.attributes.at), 2);
@@ -61,9 +66,19 @@ export class PartitionBatches {
     return true;
   }
 
+  /** Notices if a new frame has taken the partition's memory. It reaches a batch's CRC before its records. */
+  isOverwritten(): boolean {
+    return this.#crcAt >= 0 && this.#fetched.view.getInt32(this.#crcAt, true) !== this.#crc;
+  }
+
   /** Throws the error in the current batch. */
   fail(): never {
     throw failureOf(this.source, this.start, this.#index);
+  }
+
+  #rememberCrc(start: number): void {
+    this.#crcAt = this.#fetched.byteOffset + start + BATCH.crc.at;
+    this.#crc = this.#fetched.view.getInt32(this.#crcAt, true);
   }
 
   #checkCrc(): void {

@@ -2,15 +2,15 @@ import { COMPRESSION_TYPES, codecOf, type InflateOptions } from "../compression/
 import { WireError } from "../error/index.ts";
 import type { RecordHeader } from "./batch.ts";
 import { exactInt64 } from "./check-fields.ts";
-import { checkPartition, type FetchedPartition } from "./fetched-partition.ts";
+import { checkPartition, type PartitionInput } from "./fetched-partition.ts";
 import { BATCH, BATCH_HEADER_SIZE } from "./format.ts";
 import { type BatchSource, createSource } from "./lazy-batch.ts";
 import { readHeaders } from "./lazy-record.ts";
 import type { LazyRecordsOptions } from "./lazy-records.ts";
 import { MAX_INFLATED_BYTES } from "./options.ts";
 import { PartitionBatches } from "./partition-batches.ts";
+import { PartsTable } from "./parts-table.ts";
 import type { RecordParts } from "./record-parts.ts";
-import { RecordTable } from "./record-table.ts";
 import { reuseOutput } from "./reused-output.ts";
 import { TextWindow } from "./text-window.ts";
 
@@ -21,13 +21,13 @@ const BASE_OFFSET = 2;
 const BASE_TIMESTAMP = 3;
 
 /**
- * Moves over the records that {@link readPartition} returns, without making an object for each. Make one cursor, and open
+ * Moves over records by the rules of {@link readPartition}, without making an object for each. Make one cursor, and open
  * each fetched partition with it. Its `bytes` and header values are only valid until you call `next` or `open` again.
  */
 export class RecordCursor {
   readonly #checksCrc: boolean;
   readonly #inflateOptions: InflateOptions;
-  readonly #table = new RecordTable();
+  readonly #table = new PartsTable();
   readonly #texts = new TextWindow();
   #batches: PartitionBatches | undefined;
   /** Has the current batch's records, decompressed. */
@@ -42,7 +42,7 @@ export class RecordCursor {
   #lastNewDelta = 0;
   readonly #int64s = new BigInt64Array(4);
   /** The same array, while the cursor is on a record. With a separate check, V8 would no longer inline the getters. */
-  #current: BigInt64Array | undefined;
+  #readableInt64s: BigInt64Array | undefined;
   #hasLogAppendTime = false;
   #leaderEpoch = -1;
 
@@ -56,7 +56,7 @@ export class RecordCursor {
    * @param fetchOffset the offset that the request asked for
    * @throws WireError `invalid-value` if the partition has an error code
    */
-  open(partition: FetchedPartition, fetchOffset: bigint | number): void {
+  open(partition: PartitionInput, fetchOffset: bigint | number): void {
     this.#close();
     this.#fetchOffset = exactInt64(fetchOffset, "fetchOffset");
     this.#offsetAfter = this.#fetchOffset;
@@ -67,9 +67,11 @@ export class RecordCursor {
 
   /**
    * Moves to the next record. Returns false at the end, and before a damaged batch. Then fetch {@link nextOffset}.
-   * @throws WireError with the place if the damage comes first; KwireError `unsupported-field` if a compression type is not loaded
+   * @throws WireError with the place if the damage comes first; KwireError `unsupported-field` if a compression type is not loaded;
+   * TypeError if it notices that the partition's bytes have changed
    */
   next(): boolean {
+    if (this.#batches?.isOverwritten()) refuseOverwritten();
     const table = this.#table;
     while (this.#nextRow < table.length || this.#refill()) {
       const record = table.rows[this.#nextRow++]!;
@@ -97,12 +99,12 @@ export class RecordCursor {
 
   /** The record's offset in the log. */
   get offset(): bigint {
-    return (this.#current ?? refuseRead())[OFFSET]!;
+    return (this.#readableInt64s ?? refuseRead())[OFFSET]!;
   }
 
   /** Timestamp in ms. With LogAppendTime, all records of a batch have the same one. */
   get timestamp(): bigint {
-    return (this.#current ?? refuseRead())[TIMESTAMP]!;
+    return (this.#readableInt64s ?? refuseRead())[TIMESTAMP]!;
   }
 
   /** The memory that has the key and the value, among other bytes. */
@@ -197,7 +199,7 @@ export class RecordCursor {
     }
     if (memory !== this.#memory) this.#texts.forget();
     this.#memory = memory;
-    this.#current = this.#int64s;
+    this.#readableInt64s = this.#int64s;
     if (!this.#table.open(memory.bytes, start, end, batches.count)) batches.fail();
   }
 
@@ -211,11 +213,17 @@ export class RecordCursor {
     this.#batches = undefined;
     this.#memory = undefined;
     this.#record = undefined;
-    this.#current = undefined;
+    this.#readableInt64s = undefined;
     this.#table.clear();
   }
 }
 
 function refuseRead(): never {
   throw new TypeError("the cursor isn't on a record: read it only after next() has returned true");
+}
+
+function refuseOverwritten(): never {
+  throw new TypeError(
+    "the partition's bytes have changed: finish it before the frame reader's next push, or copy them",
+  );
 }

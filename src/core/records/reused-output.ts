@@ -1,7 +1,7 @@
-import type { InflateOptions } from "../compression/index.ts";
+import type { KeepOutput } from "../compression/index.ts";
 
 /** Returns a `keep` for decompressing that puts each output into the same memory, so only the last one is valid. */
-export function reuseOutput(): NonNullable<InflateOptions["keep"]> {
+export function reuseOutput(): KeepOutput {
   let buffer = new ArrayBuffer(0);
   let capacity = 0;
   return (shared) => {

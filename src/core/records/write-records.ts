@@ -18,8 +18,8 @@ export interface NewRecord<Payload extends Uint8Array | string = Uint8Array> {
 }
 
 /** A {@link NewRecord} whose key can be left out, which means null. */
-export type RecordInput = Omit<NewRecord<Uint8Array | string>, "key"> & {
-  key?: Uint8Array | string | null | undefined;
+export type RecordInput<Payload extends Uint8Array | string = Uint8Array | string> = Omit<NewRecord<Payload>, "key"> & {
+  key?: Payload | null | undefined;
 };
 
 /** A batch's length is an int32. */
@@ -50,7 +50,7 @@ export class RecordsWriter {
   /** A key or value can end here at most, unless the memory grows. */
   #limit = 0;
 
-  /** @param memory has at least room for the header and {@link MARGIN} */
+  /** @param memory to append a record, it needs room for the header and {@link MARGIN} */
   constructor(baseOffset: number | bigint, baseTimestamp: number | bigint, memory: Uint8Array) {
     this.baseOffset = baseOffset;
     this.baseTimestamp = baseTimestamp;

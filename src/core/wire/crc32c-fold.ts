@@ -1,5 +1,5 @@
 import { CASTAGNOLI, fillCrcTables, TABLES_SIZE } from "./crc-tables.ts";
-import { instantiate, type WasmFunction, wasm } from "./wasm-code.ts";
+import { createMemory, instantiate, type WasmFunction, wasm } from "./wasm-code.ts";
 
 /**
  * A CRC is the remainder of a division by a polynomial P, so it doesn't change if you xor the bytes with a multiple of
@@ -50,33 +50,34 @@ export interface CrcMemory {
   update(before: number, at: number, end: number): number;
 }
 
-interface FoldModule {
-  memory: { buffer: ArrayBuffer };
-  fold(from: number, size: number, register: number): void;
-}
+type Fold = (from: number, size: number, register: number) => void;
 
 /**
- * Compiles CRC-32C to WebAssembly with SIMD, and returns `size` bytes of its memory.
- * @param updateShort computes the CRC of inputs that are too short to fold
- * @returns undefined if there is no WebAssembly, or if a content security policy forbids it
+ * Returns `size` bytes of memory. Its first long CRC compiles the folding to WebAssembly with SIMD.
+ * @param updatePlainly takes short inputs, and all if WebAssembly is missing or a content security policy forbids it
  */
-export function compileCrc32c(size: number, updateShort: Crc): CrcMemory | undefined {
-  const module = instantiate<FoldModule>(Math.ceil((INPUT + size) / PAGE), [defineFold()]);
-  if (!module) return undefined;
-  const { fold, memory } = module;
+export function createCrcMemory(size: number, updatePlainly: Crc): CrcMemory {
+  const pages = Math.ceil((INPUT + size) / PAGE);
+  const memory = createMemory(pages) ?? { buffer: new ArrayBuffer(pages * PAGE) };
   const bytes = new Uint8Array(memory.buffer, INPUT, size);
   const view = new DataView(memory.buffer);
-  const tables = new Int32Array(TABLES_SIZE);
-  fillCrcTables(tables, CASTAGNOLI);
-  for (let i = 0; i < TABLES_SIZE; i++) view.setInt32(4 * i, tables[i]!, true);
+  let compiled: { fold?: Fold } | undefined;
+  const compile = (): { fold?: Fold } => {
+    const tables = new Int32Array(TABLES_SIZE);
+    fillCrcTables(tables, CASTAGNOLI);
+    for (let i = 0; i < TABLES_SIZE; i++) view.setInt32(4 * i, tables[i]!, true);
+    return { ...instantiate<{ fold: Fold }>(pages, [defineFold()], memory) };
+  };
   const update = (before: number, at: number, end: number): number => {
     let register = before;
-    for (let from = at; from < end; from += CRC_CHUNK) {
-      if (end - from < NEAR) return updateShort(register, bytes, from, end);
-      fold(INPUT + from, Math.min(end - from, CRC_CHUNK), register);
+    let from = at;
+    for (; end - from >= NEAR; from += CRC_CHUNK) {
+      compiled ??= compile();
+      if (!compiled.fold) break;
+      compiled.fold(INPUT + from, Math.min(end - from, CRC_CHUNK), register);
       register = view.getInt32(RESULT, true);
     }
-    return register;
+    return from < end ? updatePlainly(register, bytes, from, end) : register;
   };
   return { bytes, update };
 }

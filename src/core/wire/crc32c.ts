@@ -1,5 +1,5 @@
 import { CASTAGNOLI, fillCrcTables, TABLES_SIZE } from "./crc-tables.ts";
-import { CRC_CHUNK, type CrcMemory, compileCrc32c } from "./crc32c-fold.ts";
+import { CRC_CHUNK, type CrcMemory, createCrcMemory } from "./crc32c-fold.ts";
 import { plainBytes } from "./plain-bytes.ts";
 
 // As a constant of the module it is also constant for the compiler. As a parameter, it would halve the speed.
@@ -16,13 +16,8 @@ let memory: CrcMemory | undefined;
  * copies. The rest belongs to the encoder of batches.
  */
 export function getCrcMemory(): CrcMemory {
-  memory ??= compileCrc32c(CRC_CHUNK + DRAFT_SIZE, slicedCrc32c) ?? createPlainMemory();
+  memory ??= createCrcMemory(CRC_CHUNK + DRAFT_SIZE, slicedCrc32c);
   return memory;
-}
-
-function createPlainMemory(): CrcMemory {
-  const bytes = new Uint8Array(CRC_CHUNK + DRAFT_SIZE);
-  return { bytes, update: (before, at, end) => slicedCrc32c(before, bytes, at, end) };
 }
 
 /** Returns the CRC-32C (Castagnoli) of bytes, as an unsigned number. Record batches of magic 2 use it. */

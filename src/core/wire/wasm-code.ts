@@ -3,8 +3,8 @@ const NO_RESULT = 0x40;
 const END = 0x0b;
 const I32 = 0x7f;
 const TYPES = 1;
+const IMPORTS = 2;
 const FUNCTIONS = 3;
-const MEMORIES = 5;
 const EXPORTS = 7;
 const CODE = 10;
 
@@ -65,18 +65,33 @@ export interface WasmFunction {
 
 interface WasmRuntime {
   Module: new (bytes: Uint8Array) => object;
-  Instance: new (module: object) => { exports: unknown };
+  Instance: new (module: object, imports: object) => { exports: unknown };
+  Memory: new (pages: { initial: number; maximum: number }) => { buffer: ArrayBuffer };
+}
+
+const getRuntime = (): WasmRuntime => (globalThis as unknown as { WebAssembly: WasmRuntime }).WebAssembly;
+
+/** Returns memory of this number of pages, which never grows; undefined if there is no WebAssembly. */
+export function createMemory(pages: number): { buffer: ArrayBuffer } | undefined {
+  try {
+    return new (getRuntime().Memory)({ initial: pages, maximum: pages });
+  } catch {
+    return undefined;
+  }
 }
 
 /**
  * Compiles functions, and returns them together with a `memory` of this number of pages.
  * @returns undefined if there is no WebAssembly, or if a content security policy forbids it
  */
-export function instantiate<Exports>(pages: number, functions: readonly WasmFunction[]): Exports | undefined {
-  const { WebAssembly: runtime } = globalThis as { WebAssembly?: WasmRuntime };
-  if (!runtime) return undefined;
+export function instantiate<Exports>(
+  pages: number,
+  functions: readonly WasmFunction[],
+  memory: object | undefined = createMemory(pages),
+): Exports | undefined {
   try {
-    return new runtime.Instance(new runtime.Module(wasmModule(pages, functions))).exports as Exports;
+    const { Instance, Module } = getRuntime();
+    return new Instance(new Module(wasmModule(pages, functions)), { kwire: { memory } }).exports as Exports;
   } catch {
     return undefined;
   }
@@ -89,11 +104,11 @@ function wasmModule(pages: number, functions: readonly WasmFunction[]): Uint8Arr
   return Uint8Array.from([
     ...[0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00],
     ...section(TYPES, types),
+    ...section(IMPORTS, [[...text("kwire"), ...text("memory"), 0x02, 0x01, ...unsigned(pages), ...unsigned(pages)]]),
     ...section(
       FUNCTIONS,
       functions.map((_, i) => [i]),
     ),
-    ...section(MEMORIES, [[0x01, ...unsigned(pages), ...unsigned(pages)]]),
     ...section(EXPORTS, [[...text("memory"), 0x02, 0x00], ...exported]),
     ...section(CODE, code),
   ]);

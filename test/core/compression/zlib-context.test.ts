@@ -40,8 +40,7 @@ test("a zstd frame with too small a window has the same result after one with a 
   const params = { [zlib.constants.ZSTD_c_contentSizeFlag]: 0 };
   const frame = zlib.zstdCompressSync(generateContent(1_500_000, randomOf(SEED)), { params });
   for (let windowCode = frame[5]!; windowCode >= 0; windowCode -= 8)
-    // After the empty input, the codec expects a small output, and so tries its context.
-    for (const input of [frame, new Uint8Array(0), frame.with(5, windowCode)])
+    for (const input of [frame, frame.with(5, windowCode)])
       compare(() => codecOf("zstd")!.inflate(input, { maxBytes: 1 << 24 }));
 });
 
@@ -60,4 +59,17 @@ test.each([
   const run = () =>
     context.run(zlib.gzipSync("a".repeat(200)), { expected: 200, maxBytes: 200, chunkSize: 64 })?.length;
   expect([run(), run()]).toEqual(isUsed ? [200, 200] : [undefined, undefined]);
+});
+
+test.each([
+  [1_500_000, 0],
+  [2_500_000, 1],
+])("a zstd frame of %i bytes without its size takes %i public calls, and wastes no context", (size, calls) => {
+  const frame = zlib.zstdCompressSync(
+    new Uint8Array(size).map((_, i) => i),
+    { params: { [zlib.constants.ZSTD_c_contentSizeFlag]: 0 } },
+  );
+  const spies = [vi.spyOn(zlib, "zstdDecompressSync"), vi.spyOn(ZlibContext.prototype, "close")];
+  expect(codecOf("zstd")!.inflate(frame, { maxBytes: 1 << 24 }).bytes.length).toBe(size);
+  expect(spies.map(({ mock }) => mock.calls.length)).toEqual([calls, 0]);
 });

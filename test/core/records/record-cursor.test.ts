@@ -109,3 +109,14 @@ test("a wrong CRC is found in batches of any size and position", () => {
     expect(readByCursor({ records }, BigInt(index))).toMatchObject({ error: { path: `[${index}].crc` } });
   }
 });
+
+test.each([0, 1, 3])("it notices if other batches take its memory after %i records", (count) => {
+  const makeLog = (value: string) => Buffer.concat([0, 2].map((offset) => makeBatch(offset, [value, value])));
+  const records = makeLog("a");
+  const cursor = new RecordCursor();
+  cursor.open({ records }, 0);
+  for (let i = 0; i < count; i++) cursor.next();
+  records.set(makeLog("b"));
+  expect(() => cursor.next()).toThrow("the partition's bytes have changed");
+  expect(cursor.nextOffset).toBe(BigInt(count));
+});

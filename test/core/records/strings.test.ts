@@ -1,6 +1,6 @@
-import { expect, test } from "vitest";
+import { expect, expectTypeOf, test } from "vitest";
 import {
-  choosePartition,
+  type BatchBuilder,
   createBatchBuilder,
   encodeBatch,
   encodeBatchInto,
@@ -77,9 +77,14 @@ test("a batch can outgrow the shared memory", () => {
   expect([...written].map(({ value }, i) => decode(value) === values[i])).toEqual([true, true, true]);
 });
 
-test("a string key gets the partition of its UTF-8", () => {
-  // Java gives "abc" the partition 107.
-  expect(choosePartition("abc", 1000)).toBe(107);
-  expect(choosePartition("Zoë", 1000)).toBe(choosePartition(Buffer.from("Zoë"), 1000));
-  expect(() => choosePartition("\ud800", 3)).toThrow("key: expected valid Unicode");
+test("the types that programs read from still have only bytes", () => {
+  type ValueOf<Batch extends { records?: readonly { value: unknown }[] }> = NonNullable<Batch["records"]>[0]["value"];
+  type Input = Parameters<typeof encodeBatch | typeof encodeBatchInto | typeof encodeMessageSet>[0];
+  expectTypeOf<ValueOf<Input> | NewRecord["value"]>().toEqualTypeOf<Uint8Array | null>();
+  const builder: BatchBuilder = createBatchBuilder({ maxBytes: 99 });
+  const wrapper: BatchBuilder = {
+    ...builder,
+    tryAppend: (record) => record.value?.byteLength === 1 && builder.tryAppend(record),
+  };
+  expect(wrapper.tryAppend({ value: Uint8Array.of(7) })).toBe(true);
 });

@@ -1,6 +1,6 @@
 import { crc32 as zlibCrc32 } from "node:zlib";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { compileCrc32c, FOLD_DISTANCES } from "../../../src/core/wire/crc32c-fold.ts";
+import { createCrcMemory, FOLD_DISTANCES } from "../../../src/core/wire/crc32c-fold.ts";
 import { crc32, crc32c, encodeUtf8 } from "../../../src/core/wire/index.ts";
 import { randomOf, SEED } from "../../random.ts";
 
@@ -53,19 +53,23 @@ describe("CRC-32C by WebAssembly", () => {
   });
 
   test("is the definition's at each length of a small batch, from its attributes", () => {
-    const { bytes, update } = compileCrc32c(noise.length, defined)!;
+    const { bytes, update } = createCrcMemory(noise.length, defined);
     bytes.set(noise);
     for (let end = 21; end < 1200; end++) expect(update(-1, 21, end)).toBe(defined(-1, noise, 21, end));
   });
 
   test("goes on from any register, with any place in the bytes", () => {
-    const { bytes, update } = compileCrc32c(noise.length, defined)!;
+    const { bytes, update } = createCrcMemory(noise.length, defined);
     bytes.set(noise);
     for (const size of [
       0, 5, 271, 272, 273, 531, 532, 5_000, 10_560, 10_561, 70_000, 131_072, 131_343, 131_344, 390_000,
     ])
       expect(update(0x1234567, 11, 11 + size)).toBe(defined(0x1234567, noise, 11, 11 + size));
     expect(Buffer.compare(bytes, noise)).toBe(0);
+  });
+
+  test("long input doesn't go to the plain code", () => {
+    expect(createCrcMemory(999, () => 7).update(-1, 0, 999)).toBe(defined(-1, new Uint8Array(999)));
   });
 
   // In bits the distances are exponents, of a multiple of the polynomial; its eighth power has them in bytes.
@@ -84,6 +88,7 @@ describe("CRC-32C by WebAssembly", () => {
     [
       "may not be compiled",
       {
+        Memory: WebAssembly.Memory,
         Module: class {
           constructor() {
             throw new EvalError("blocked by a content security policy");
@@ -96,7 +101,7 @@ describe("CRC-32C by WebAssembly", () => {
     vi.resetModules();
     const fresh = await import("../../../src/core/wire/crc32c.ts");
     const folding = await import("../../../src/core/wire/crc32c-fold.ts");
-    expect(folding.compileCrc32c(1, defined)).toBeUndefined();
+    expect(folding.createCrcMemory(999, () => 7).update(0, 0, 999)).toBe(7);
     for (const size of SIZES) expect(fresh.crc32c(noise.subarray(0, size))).toBe(crc32c(noise.subarray(0, size)));
   });
 });

@@ -1,4 +1,5 @@
-import { copyFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { stripTypeScriptTypes } from "node:module";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
@@ -30,7 +31,8 @@ let cwd: string;
 
 beforeAll(() => {
   cwd = copyInstalledProject();
-  copyFileSync(new URL("data/fast-calls.mjs", import.meta.url), join(cwd, "fast-calls.mjs"));
+  const code = stripTypeScriptTypes(readFileSync(new URL("fast-calls.ts", import.meta.url), "utf8"));
+  writeFileSync(join(cwd, "fast-calls.mjs"), code.replace(/[./]+src\/public\/(\w+)\.ts/g, "kafka-wire/$1"));
   writeFileSync(join(cwd, "program.mjs"), PROGRAM);
 });
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));

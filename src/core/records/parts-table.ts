@@ -6,7 +6,7 @@ const MAX_ROWS = 4096;
  * The places of a batch's records. A damaged batch must give no record at all, so every record is read before the first one
  * is used. The table saves reading them twice, except those beyond its size.
  */
-export class RecordTable {
+export class PartsTable {
   /** Each batch fills the same objects. */
   readonly rows: RecordParts[] = [];
   /** Number of rows in use. */
