@@ -30,6 +30,8 @@ const MAX_CACHED_NAME_SIZE = 128;
 const MARGIN = 48;
 /** Stands for a position if a part of a record is invalid or too large. */
 const REFUSED = -1;
+/** Up to this size, a loop copies faster than the platform. */
+const SHORT = 8;
 /** Producers repeat a few header names, and encoding one costs more than the rest of a record. */
 const encodedNames = new Map<string, Uint8Array>();
 
@@ -142,7 +144,8 @@ export class RecordsWriter {
     if (size > this.#limit - start && !this.#grow(start, size, size, maxSize)) return REFUSED;
     const { memory } = this;
     const at = putVarint(memory, start, size | 0);
-    memory.set(payload, at);
+    if (size > SHORT) memory.set(payload, at);
+    else for (let i = 0; i < size; i++) memory[at + i] = payload[i]!;
     return at + (size | 0);
   }
 
