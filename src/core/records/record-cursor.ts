@@ -19,6 +19,11 @@ const OFFSET = 0;
 const TIMESTAMP = 1;
 const BASE_OFFSET = 2;
 const BASE_TIMESTAMP = 3;
+/** The last offset that isn't wanted any more: before the current batch, and after it. */
+const DONE_BEFORE = 4;
+const DONE_AFTER = 5;
+const MIN_INT64 = -0x8000_0000_0000_0000n;
+const NO_HEADERS: readonly RecordHeader[] = /* @__PURE__ */ Object.freeze([]);
 
 /**
  * Moves over records by the rules of {@link readPartition}, without making an object for each. Make one cursor, and open
@@ -35,12 +40,10 @@ export class RecordCursor {
   #record: RecordParts | undefined;
   #nextRow = 0;
   #fetchOffset = 0n;
-  /** The offset to fetch before the current batch, and after it. */
-  #offsetBefore = 0n;
-  #offsetAfter = 0n;
+  #hasAdvanced = false;
   /** Records with a delta from 0 to this one aren't before the fetch offset. That saves comparing bigints. */
   #lastNewDelta = 0;
-  readonly #int64s = new BigInt64Array(4);
+  readonly #int64s = new BigInt64Array(6);
   /** The same array, while the cursor is on a record. With a separate check, V8 would no longer inline the getters. */
   #readableInt64s: BigInt64Array | undefined;
   #hasLogAppendTime = false;
@@ -59,7 +62,8 @@ export class RecordCursor {
   open(partition: PartitionInput, fetchOffset: bigint | number): void {
     this.#close();
     this.#fetchOffset = exactInt64(fetchOffset, "fetchOffset");
-    this.#offsetAfter = this.#fetchOffset;
+    this.#int64s[DONE_AFTER] = this.#fetchOffset > MIN_INT64 ? this.#fetchOffset - 1n : MIN_INT64;
+    this.#hasAdvanced = false;
     this.#leaderEpoch = -1;
     checkPartition(partition);
     this.#batches = new PartitionBatches(partition, this.#checksCrc, this.#inflateOptions.maxBytes);
@@ -82,14 +86,14 @@ export class RecordCursor {
       int64s[OFFSET] = int64s[BASE_OFFSET]! + BigInt(delta | 0);
       int64s[TIMESTAMP] =
         int64s[BASE_TIMESTAMP]! + (typeof timestampDelta === "number" ? BigInt(timestampDelta | 0) : timestampDelta);
-      if ((delta >= 0 && delta <= this.#lastNewDelta) || this.offset >= this.#offsetBefore) return true;
+      if ((delta >= 0 && delta <= this.#lastNewDelta) || int64s[OFFSET] > int64s[DONE_BEFORE]!) return true;
     }
     return false;
   }
 
   /** The offset for the next Fetch. It can advance even without records. If you stop early, it follows the current record. */
   get nextOffset(): bigint {
-    return this.#record ? this.offset + 1n : this.#offsetAfter;
+    return this.#hasAdvanced ? this.#int64s[this.#record ? OFFSET : DONE_AFTER]! + 1n : this.#fetchOffset;
   }
 
   /** The leader epoch of the last batch before {@link nextOffset}; -1 if the offset didn't advance. */
@@ -145,10 +149,10 @@ export class RecordCursor {
   }
 
   /** Reads the headers. Their values are views of {@link bytes}. */
-  headers(): RecordHeader[] {
+  headers(): readonly RecordHeader[] {
     const { value, valueSize, end } = this.#record ?? refuseRead();
     const start = value + Math.max(valueSize, 0);
-    return start + 1 === end ? [] : readHeaders(this.#memory!, start);
+    return start + 1 === end ? NO_HEADERS : readHeaders(this.#memory!, start);
   }
 
   /** Fills the table with more records. Returns false at the end. */
@@ -160,7 +164,7 @@ export class RecordCursor {
       while (batches?.next()) if (this.#openBatch(batches)) return true;
     } catch (error) {
       this.#close();
-      if (!(error instanceof WireError && this.#offsetAfter > this.#fetchOffset)) throw error;
+      if (!(error instanceof WireError && this.#hasAdvanced)) throw error;
     }
     this.#close();
     return false;
@@ -173,15 +177,18 @@ export class RecordCursor {
     const baseOffset = view.getBigInt64(at + BATCH.baseOffset.at);
     const lastDelta = view.getInt32(at + BATCH.lastOffsetDelta.at);
     const lastOffset = BigInt.asIntN(64, baseOffset + BigInt(lastDelta));
-    if (lastOffset < this.#offsetAfter) return false;
+    const int64s = this.#int64s;
+    const done = int64s[DONE_AFTER]!;
+    if (lastOffset <= done) return false;
     if (batches.isVisible) this.#readRecords(batches);
-    this.#offsetBefore = this.#offsetAfter;
+    this.#hasAdvanced = true;
+    int64s[DONE_BEFORE] = done;
     // Compaction can remove a batch's last records, but keeps its last offset.
-    this.#offsetAfter = lastOffset + 1n;
-    this.#lastNewDelta = baseOffset >= this.#offsetBefore ? lastDelta : -1;
-    this.#int64s[BASE_OFFSET] = baseOffset;
+    int64s[DONE_AFTER] = lastOffset;
+    this.#lastNewDelta = baseOffset > done ? lastDelta : -1;
+    int64s[BASE_OFFSET] = baseOffset;
     this.#hasLogAppendTime = batches.hasLogAppendTime;
-    this.#int64s[BASE_TIMESTAMP] = view.getBigInt64(
+    int64s[BASE_TIMESTAMP] = view.getBigInt64(
       at + (this.#hasLogAppendTime ? BATCH.maxTimestamp.at : BATCH.baseTimestamp.at),
     );
     this.#leaderEpoch = view.getInt32(at + BATCH.partitionLeaderEpoch.at);
@@ -197,9 +204,11 @@ export class RecordCursor {
       start = 0;
       end = memory.bytes.length;
     }
-    if (memory !== this.#memory) this.#texts.forget();
-    this.#memory = memory;
-    this.#readableInt64s = this.#int64s;
+    if (memory !== this.#memory) {
+      this.#texts.forget();
+      this.#memory = memory;
+      this.#readableInt64s = this.#int64s;
+    }
     if (!this.#table.open(memory.bytes, start, end, batches.count)) batches.fail();
   }
 

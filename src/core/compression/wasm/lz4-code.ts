@@ -6,12 +6,14 @@ import {
   failIf,
   forEachMatch,
   length,
+  limit,
   literals,
   part,
   readByte,
   readLiterals,
   readMatch,
   tag,
+  to,
   writeBytes,
   writeLiterals,
 } from "./block-code.ts";
@@ -28,12 +30,14 @@ import {
   less,
   load8,
   load16,
+  load128,
   loopWhile,
   min,
   or,
   set,
   shiftLeft,
   shiftRight,
+  store128,
   subtract,
   type Word,
   when,
@@ -45,8 +49,12 @@ export function buildLz4Reader(): Code[] {
     loopWhile(less(at, end), [
       readByte(tag),
       set(literals, shiftRight(tag, 4)),
-      when(equal(literals, 15), [addParts(literals)]),
-      readLiterals(),
+      // A few literals stay within the gaps of the memory, so the later checks are enough for them.
+      when(
+        less(literals, 15),
+        [store128(to, load128(at)), advance(to, literals), advance(at, literals)],
+        [addParts(literals), readLiterals()],
+      ),
       when(less(at, end), [
         set(distance, load16(at)),
         advance(at, 2),
@@ -55,7 +63,7 @@ export function buildLz4Reader(): Code[] {
         readMatch(),
       ]),
     ]),
-    failIf(greater(at, end)),
+    failIf(or(greater(at, end), greater(to, limit))),
   ];
 }
 
