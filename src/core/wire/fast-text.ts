@@ -9,7 +9,6 @@ const { utf8Slice } = allocateText(0);
 
 /** Up to this length, creating characters here is faster than calling the platform's decoder. */
 const SHORT_READ = 24;
-const REPLACEMENT = /\ufffd/;
 
 /**
  * Decodes `size` bytes of UTF-8 inside `bytes`. Invalid bytes are replaced as in Java.
@@ -31,8 +30,7 @@ export function readNewText(bytes: Uint8Array, at: number, view: DataView, posit
   if (size <= SHORT_READ && isAscii(view, position, size)) return shortText(bytes, at, size);
   if (utf8Slice) {
     const text = utf8Slice.call(bytes, at, at + size);
-    // For ASCII, a regular expression gives up at once. Otherwise, `includes` is faster.
-    if (!(text.length === size ? REPLACEMENT.test(text) : text.includes("\ufffd"))) return text;
+    if (!text.includes("\ufffd")) return text;
   }
   return decodeUtf8(bytes.subarray(at, at + size)).text;
 }
