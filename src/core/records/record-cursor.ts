@@ -157,10 +157,13 @@ export class RecordCursor {
 
   /** Fills the table with more records. Returns false at the end. */
   #refill(): boolean {
-    const batches = this.#batches;
+    const continuesBatch = this.#table.left > 0;
+    // The whole batch was valid when it was opened.
+    if (continuesBatch && !this.#table.fill(this.bytes)) refuseOverwritten();
     this.#nextRow = 0;
+    if (continuesBatch) return true;
+    const batches = this.#batches;
     try {
-      if (this.#table.left > 0) return this.#table.fill(this.bytes) || batches!.fail();
       while (batches?.next()) if (this.#openBatch(batches)) return true;
     } catch (error) {
       this.#close();

@@ -1,4 +1,4 @@
-import { deepStrictEqual } from "node:assert";
+import { isDeepStrictEqual } from "node:util";
 import zlib from "node:zlib";
 import { afterEach, expect, test, vi } from "vitest";
 import { codecOf } from "../../../src/core/compression/index.ts";
@@ -15,7 +15,8 @@ afterEach(() => {
 function compare<Result>(convert: () => Result): Result {
   const result = convert();
   const spy = vi.spyOn(ZlibContext.prototype, "run").mockReturnValue(undefined);
-  deepStrictEqual(result, convert());
+  // Printing the differences of megabytes would take minutes.
+  expect(isDeepStrictEqual(result, convert())).toBe(true);
   spy.mockRestore();
   return result;
 }

@@ -88,3 +88,9 @@ test("a batch whose memory was transferred isn't read as empty", () => {
   bytes.buffer.transfer();
   expect(() => iterateRecords(bytes)).toThrow(TypeError);
 });
+
+test("`control` must be a boolean", () => {
+  expect(() => encodeBatchInto({ records: [], control: 1 as never }, new Uint8Array(99))).toThrow(
+    "control: expected true or false",
+  );
+});

@@ -2,7 +2,7 @@ import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
 import { checkCrcs } from "../../../src/core/records/check-crcs.ts";
 import { createSource } from "../../../src/core/records/lazy-batch.ts";
-import { encodeBatch, loadCodecs, RecordCursor } from "../../../src/public/records.ts";
+import { encodeBatch, encodeMessageSet, loadCodecs, RecordCursor } from "../../../src/public/records.ts";
 import { randomOf, SEED } from "../../random.ts";
 import { readByCursor, readObjects } from "./cursor-outcomes.ts";
 import { generateLog } from "./random-log.ts";
@@ -63,7 +63,11 @@ test("a batch with more records than the table is read whole, or not at all", ()
   const records = makeBatch(0, values);
   const cursor = new RecordCursor({ checkCrc: false });
   expect(readByCursor({ records }, 0n, cursor).rows.map((row) => row[5])).toEqual(values);
+  cursor.open({ records }, 8191);
+  cursor.next();
   records[records.length - 1] = 2;
+  expect(() => cursor.next()).toThrow("the partition's bytes have changed");
+  expect(cursor.nextOffset).toBe(8192n);
   expect(readByCursor({ records }, 0n, cursor)).toMatchObject({
     rows: [],
     error: { path: expect.stringContaining("[8999]") },
@@ -119,4 +123,15 @@ test.each([0, 1, 3])("it notices if other batches take its memory after %i recor
   records.set(makeLog("b"));
   expect(() => cursor.next()).toThrow("the partition's bytes have changed");
   expect(cursor.nextOffset).toBe(BigInt(count));
+});
+
+test("it reads old messages, and passes an empty batch that claims to be compressed", () => {
+  const empty = makeBatch(1, []).with(22, 1);
+  const records = Buffer.concat([
+    encodeMessageSet({ magic: 1, records: [{ value: "old" }] }),
+    empty,
+    makeBatch(2, ["new"]),
+  ]);
+  const { rows } = readByCursor({ records }, 0n, new RecordCursor({ checkCrc: false }));
+  expect(rows.map((row) => row[5])).toEqual(["old", "new"]);
 });

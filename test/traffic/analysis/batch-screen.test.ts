@@ -45,3 +45,13 @@ test("it rules out a batch without the text, unless a schema could decode it", (
     screen("a", undefined, ""),
   ]).toEqual([true, true, true, true]);
 });
+
+test("it rules out another key, unless a header could name its schema", () => {
+  const screen = (headers: { key: string; value: null }[]) =>
+    createBatchScreen({ key: ["a"] })(encodeBatch({ records: [{ key: "\x02b", value: "c", headers }] }));
+  expect([screen([]), screen([{ key: "__key_schema_id", value: null }])]).toEqual([false, true]);
+});
+
+test("it rules out a record that is shorter than the text", () => {
+  expect(createBatchScreen({ contains: ["a".repeat(99)] })(encodeBatch({ records: [{ value: "" }] }))).toBe(false);
+});
