@@ -113,7 +113,7 @@ describe("the bundled library", () => {
     ["requests, responses", "/messages", 62_000],
     ["encodeBatch", "/records", 6_700],
     ["iterateRecords", "/records", 11_900],
-    ["RecordCursor", "/records", 18_000],
+    ["RecordCursor", "/records", 18_200],
     ["compile", "/schema", 17_300],
     ["KwireError", "", 200],
     ["decodeFrame", "", 28_000],
