@@ -51,7 +51,7 @@ export interface NewBatch<Payload extends Uint8Array | string = Uint8Array>
 /** The fields of a batch's header. */
 export type BatchFields = Omit<NewBatch, "records">;
 
-/** Each encoder's last signature takes only bytes, because `Parameters<typeof encodeBatch>` is a released type. */
+// Each encoder's last signature takes only bytes, because `Parameters<typeof encodeBatch>` is a released type.
 type BatchInput<Payload extends Uint8Array | string = Uint8Array | string> =
   | (BatchFields & { records: readonly RecordInput<Payload>[] })
   | RecordBatch;

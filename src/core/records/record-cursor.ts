@@ -49,7 +49,8 @@ export class RecordCursor {
   #hasLogAppendTime = false;
   #leaderEpoch = -1;
 
-  constructor({ checkCrc = true, maxInflatedBytes = MAX_INFLATED_BYTES }: LazyRecordsOptions = {}) {
+  constructor(options: LazyRecordsOptions = {}) {
+    const { checkCrc = true, maxInflatedBytes = MAX_INFLATED_BYTES } = options;
     this.#checksCrc = checkCrc;
     this.#inflateOptions = { maxBytes: maxInflatedBytes, keep: reuseOutput() };
   }
