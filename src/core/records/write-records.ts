@@ -139,8 +139,10 @@ export class RecordsWriter {
     if (start === REFUSED) return REFUSED;
     if (typeof payload === "string") return this.#putText(start, payload, maxSize);
     if (payload === null) return this.#putNull(start, maxSize);
+    if (payload === undefined) return REFUSED;
+    // Reading the length first tells V8 the class, which makes the check free.
+    const size = (payload as Uint8Array).length;
     if (!isUint8Array(payload)) return REFUSED;
-    const size = payload.length;
     if (size > this.#limit - start && !this.#grow(start, size, size, maxSize)) return REFUSED;
     const { memory } = this;
     const at = putVarint(memory, start, size | 0);
@@ -169,10 +171,21 @@ export class RecordsWriter {
     let at = putVarint(this.memory, start, count);
     for (let i = 0; i < count; i++) {
       const header = headers[i];
-      at = this.#putPayload(at, encodeName(header?.key), maxSize);
+      at = this.#putName(at, header?.key, maxSize);
       at = this.#putPayload(at, header?.value, maxSize);
     }
     return at;
+  }
+
+  /** Names have their own code, so that the code for keys and values only meets the user's kind of array. */
+  #putName(start: number, name: string, maxSize: number): number {
+    const bytes = encodeName(name);
+    if (!bytes || start === REFUSED) return REFUSED;
+    const size = bytes.length | 0;
+    if (size > this.#limit - start && !this.#grow(start, size, size, maxSize)) return REFUSED;
+    const at = putVarint(this.memory, start, size);
+    this.memory.set(bytes, at);
+    return at + size;
   }
 
   /** Makes room for a key or value at `start`. Returns false if even its smallest size is too large for the batch. */
