@@ -204,6 +204,10 @@ test("the README's figures are those of bench/README.md", () => {
   expect(read("README.md")).toContain(
     `${Math.min(...ratios)} to ${Math.max(...ratios)} times as fast as tshark, in at most ${memory} MB`,
   );
+  const means = /bytes, geometric mean.*/.exec(read("bench/README.md"))![0].match(/[\d.]+/g)!;
+  expect(read("README.md")).toContain(
+    `${means[1]} times Java's speed, and reads them at ${means[5]}. Its simple calls reach ${means[0]} and ${means[4]}`,
+  );
 });
 
 test("the benchmarks that the manual names exist", () => {

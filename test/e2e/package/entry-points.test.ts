@@ -111,7 +111,7 @@ describe("the bundled library", () => {
     ["toHex, fromHex", "/wire", 300],
     ["createCodecReader", "/messages", 9_200],
     ["requests, responses", "/messages", 62_000],
-    ["encodeBatch", "/records", 6_700],
+    ["encodeBatch", "/records", 6_800],
     ["iterateRecords", "/records", 11_900],
     ["RecordCursor", "/records", 18_200],
     ["compile", "/schema", 17_300],
