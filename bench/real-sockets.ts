@@ -114,13 +114,15 @@ function printTask(turns: Turn[]): void {
   const turnsByColumn = Map.groupBy(turns, ({ column }) => column);
   const javaTurns = turnsByColumn.get(java)!;
   for (const column of columns) {
-    const ownTurns = turnsByColumn.get(column)!;
+    const clientTurns = turnsByColumn.get(column)!;
     printCells([
       turns[0]!.task,
       column.name,
-      median(ownTurns.map(({ cpuNanos, records }) => cpuNanos / records)).toFixed(0),
-      column === java ? "" : formatRange(ownTurns.map(({ cpuNanos }, round) => javaTurns[round]!.cpuNanos / cpuNanos)),
-      median(ownTurns.map(({ records, seconds }) => records / seconds / 1000)).toFixed(0),
+      median(clientTurns.map(({ cpuNanos, records }) => cpuNanos / records)).toFixed(0),
+      column === java
+        ? ""
+        : formatRange(clientTurns.map(({ cpuNanos }, round) => javaTurns[round]!.cpuNanos / cpuNanos)),
+      median(clientTurns.map(({ records, seconds }) => records / seconds / 1000)).toFixed(0),
     ]);
   }
 }

@@ -7,6 +7,7 @@ import { parseArgs } from "node:util";
 import { NODE } from "../scripts/lib/repository.mjs";
 import { installPackage, ROOT } from "../test/e2e/package/packed.ts";
 import { cpuTime } from "./cpu-time.ts";
+import { median } from "./data-path/table.ts";
 
 const ROUNDS = 21;
 const IMPORTS = 'import { requests } from "kafka-wire/messages"; import "kafka-wire/records";';
@@ -44,7 +45,7 @@ function writePrograms(folder: string, programs: Record<string, string>): Row[] 
   });
 }
 
-const medianMs = ({ seconds }: Row): number => 1000 * seconds.toSorted((a, b) => a - b)[ROUNDS >> 1]!;
+const medianMs = ({ seconds }: Row): number => 1000 * median(seconds);
 
 function printTable(heading: string, rows: Row[], baselineOf: (index: number) => Row): void {
   console.log(`${heading}\n  CPU ms  ratio  program`);

@@ -19,7 +19,7 @@ const DEFAULT_LEVEL = 6;
 const MAX_HEADER = 0x1_0000;
 /** Size of a header without a name, plus the trailer. */
 const SMALLEST = 10 + TRAILER_SIZE;
-/** The compressor has no such context. Node's zlib hashes a byte of the last input, so its output would vary. */
+/** Only the decompressor is reused. A reused compressor's output can depend on its previous input. */
 const decompressor = new ZlibContext("createGunzip");
 
 /**

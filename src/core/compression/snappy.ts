@@ -1,10 +1,10 @@
-import { plainBytes } from "../wire/index.ts";
+import { int32At, plainBytes } from "../wire/index.ts";
 import { type CompressionCodec, completeCodec } from "./codec.ts";
 import { corrupt, inflateInto, type Output } from "./output.ts";
 import { largestSnappyBlock, readSnappyBlock, writeSnappyBlock } from "./snappy-block.ts";
 import { compileLazily } from "./wasm/fast-blocks.ts";
 import { buildSnappyReader, buildSnappyWriter } from "./wasm/snappy-code.ts";
-import { readInt32BE, viewWords } from "./words.ts";
+import { viewWords } from "./words.ts";
 
 /** Start of the xerial framing. Two int32 versions follow. */
 const MAGIC = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00];
@@ -52,7 +52,7 @@ function read(bytes: Uint8Array, output: Output): void {
       at += HEADER_SIZE;
       continue;
     }
-    const size = readInt32BE(bytes, at);
+    const size = int32At(bytes, at);
     at += 4;
     if (size < 0 || size > bytes.length - at)
       throw corrupt(`snappy: expected a block of ${size} bytes, got ${bytes.length - at}`, at - 4);

@@ -116,8 +116,8 @@ function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined):
 }
 
 /**
- * Follows the headers of a frame's blocks. A truncated frame ends after the bytes. Some releases of Node, such as 24.18,
- * decompress one without an error.
+ * Follows the headers of a frame's blocks. If the frame is truncated, `end` is greater than `bytes.length`.
+ * Some releases of Node, such as 24.18, decompress a truncated frame without an error.
  */
 function measureFrame(
   bytes: Uint8Array,

@@ -1,6 +1,7 @@
 import type { API_KEYS, Direction } from "../catalog/index.ts";
 import type { ErrorCode } from "../error/index.ts";
-import { hasNoAcks, int16At, int32At, readRequestHeader, responseBodyStart } from "./header.ts";
+import { int32At } from "../wire/index.ts";
+import { hasNoAcks, int16At, readRequestHeader, responseBodyStart } from "./header.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import type { Piece, RequestPiece, ResponsePiece, SentRequest } from "./pieces.ts";
 

@@ -1,10 +1,9 @@
 import type { Direction } from "../catalog/index.ts";
 import { WireError } from "../error/index.ts";
-import { checkBytes } from "../wire/index.ts";
+import { checkBytes, int32At } from "../wire/index.ts";
 import { Connection, type ConnectionOptions, type Refusal, refusalOf } from "./connection.ts";
 import { FOREIGN_BYTES, recognizeForeign } from "./foreign.ts";
 import { FrameSearch, type Probe } from "./frame-search.ts";
-import { int32At } from "./header.ts";
 import type { Lenience } from "./lenience.ts";
 import type { BlockSource } from "./memory-pool.ts";
 import type { PendingRequests } from "./pending-requests.ts";

@@ -17,11 +17,6 @@ export function int16At(bytes: Uint8Array, at: number): number {
   return ((bytes[at]! << 24) | (bytes[at + 1]! << 16)) >> 16;
 }
 
-/** Reads an int32. Bytes after the end count as 0. */
-export function int32At(bytes: Uint8Array, at: number): number {
-  return (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!;
-}
-
 /** Reads the header of a request's frame. Returns undefined if the header is longer than the frame. */
 export function readRequestHeader(frame: Uint8Array, headerVersion: number): Header | undefined {
   const cursor = new Cursor(frame, BEFORE_CLIENT_ID);

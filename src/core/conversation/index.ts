@@ -6,7 +6,6 @@
 export { Connection, type KnownApis } from "./connection.ts";
 export { Conversation, type OnFault } from "./conversation.ts";
 export { type Foreign, KERBEROS_TOKEN, recognizeForeign } from "./foreign.ts";
-export { int32At } from "./header.ts";
 export { inVersion } from "./in-version.ts";
 export { Lenience } from "./lenience.ts";
 export { MemoryPool } from "./memory-pool.ts";

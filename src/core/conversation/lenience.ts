@@ -1,5 +1,5 @@
+import { int32At } from "../wire/index.ts";
 import type { Connection } from "./connection.ts";
-import { int32At } from "./header.ts";
 import type { RequestPiece, ResponsePiece, SentRequest } from "./pieces.ts";
 import type { Side } from "./side.ts";
 

@@ -1,3 +1,5 @@
+import { roundUpToPowerOf2 } from "../wire/index.ts";
+
 /** Larger blocks aren't kept. */
 const LARGEST_BLOCK = 1 << 21;
 const SMALLEST_STEP = 64;
@@ -68,7 +70,7 @@ export class MemoryPool {
   }
 
   #roundUp(length: number): number {
-    const step = Math.max((1 << (32 - Math.clz32(length - 1))) / this.#steps, SMALLEST_STEP);
+    const step = Math.max(roundUpToPowerOf2(length) / this.#steps, SMALLEST_STEP);
     return Math.ceil(length / step) * step;
   }
 }

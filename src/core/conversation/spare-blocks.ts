@@ -1,3 +1,4 @@
+import { roundUpToPowerOf2 } from "../wire/index.ts";
 import type { BlockSource } from "./memory-pool.ts";
 
 /** Larger blocks aren't kept. By default, a broker sends at most 55 MiB of records in a response. */
@@ -16,7 +17,7 @@ export class SpareBlocks implements BlockSource {
   /** Returns a block with room for `needed` bytes. A new one has less than twice as many. */
   take(needed: number): Uint8Array {
     if ((this.#free.at(-1)?.length ?? 0) >= needed) return this.#free.pop()!;
-    return new Uint8Array(needed > LARGEST_BLOCK ? needed : 1 << (32 - Math.clz32(needed - 1)));
+    return new Uint8Array(needed > LARGEST_BLOCK ? needed : roundUpToPowerOf2(needed));
   }
 
   giveBack(block: Uint8Array): void {

@@ -1,7 +1,7 @@
 import { allocate, CRC_CHUNK, crc32cFrom, getCrcMemory } from "../wire/index.ts";
 import { BATCH, BATCH_HEADER_SIZE } from "./format.ts";
 
-/** Below this size, `slice` is the fastest way to new memory. */
+/** Below this size, `slice` is faster than allocating and copying. */
 const MAX_SLICED = 1 << 12;
 
 /** The batch that is being written. It's in the CRC's own memory, so computing its CRC takes no copy. */
@@ -13,7 +13,7 @@ class Draft {
   readonly #byteOffset = this.bytes.byteOffset;
   readonly #header = this.bytes.subarray(0, BATCH_HEADER_SIZE);
   readonly view: DataView = new DataView(this.#buffer, this.#byteOffset);
-  /** What follows the header, if that is in other memory. Copying the batch forgets it. */
+  /** The bytes after the header, if they are in other memory. Copying the batch clears this field. */
   content: Uint8Array | undefined;
 
   /** Returns the batch with its CRC, in new memory. */

@@ -66,7 +66,7 @@ export class PartitionBatches {
     return true;
   }
 
-  /** Notices if a new frame has taken the partition's memory. It reaches a batch's CRC before its records. */
+  /** Whether a new frame has overwritten the current batch. Its CRC is enough to tell, because that comes before the records. */
   isOverwritten(): boolean {
     return this.#crcAt >= 0 && this.#fetched.view.getInt32(this.#crcAt, true) !== this.#crc;
   }

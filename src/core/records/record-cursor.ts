@@ -19,7 +19,7 @@ const OFFSET = 0;
 const TIMESTAMP = 1;
 const BASE_OFFSET = 2;
 const BASE_TIMESTAMP = 3;
-/** The last offset that isn't wanted any more: before the current batch, and after it. */
+/** The highest offset to skip: before the current batch, and after it. */
 const DONE_BEFORE = 4;
 const DONE_AFTER = 5;
 const MIN_INT64 = -0x8000_0000_0000_0000n;

@@ -1,4 +1,5 @@
 import type { KeepOutput } from "../compression/index.ts";
+import { roundUpToPowerOf2 } from "../wire/index.ts";
 
 /** Returns a `keep` for decompressing that puts each output into the same memory, so only the last one is valid. */
 export function reuseOutput(): KeepOutput {
@@ -7,7 +8,7 @@ export function reuseOutput(): KeepOutput {
   return (shared) => {
     const { length } = shared;
     if (length > capacity) {
-      capacity = 1 << (32 - Math.clz32(length - 1));
+      capacity = roundUpToPowerOf2(length);
       buffer = new ArrayBuffer(capacity);
     }
     const copy = new Uint8Array(buffer, 0, length);

@@ -54,7 +54,7 @@ type Fold = (from: number, size: number, register: number) => void;
 
 /**
  * Returns `size` bytes of memory. Its first long CRC compiles the folding to WebAssembly with SIMD.
- * @param updatePlainly takes short inputs, and all if WebAssembly is missing or a content security policy forbids it
+ * @param updatePlainly handles short inputs, and all inputs if WebAssembly is missing or a content security policy forbids it
  */
 export function createCrcMemory(size: number, updatePlainly: Crc): CrcMemory {
   const pages = Math.ceil((INPUT + size) / PAGE);

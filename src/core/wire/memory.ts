@@ -22,6 +22,11 @@ export function allocateText(size: number): TextBytes {
   return Buffer ? Buffer.allocUnsafeSlow(size) : new Uint8Array(size);
 }
 
+/** Rounds up a size of at most 1 GiB. */
+export function roundUpToPowerOf2(size: number): number {
+  return 1 << (32 - Math.clz32(size - 1));
+}
+
 /** Keeps the view of the last buffer, but not of a large one, because that would keep its memory. */
 const MAX_KEPT = 1 << 21;
 let keptBuffer: ArrayBufferLike | undefined;

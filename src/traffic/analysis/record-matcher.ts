@@ -82,7 +82,7 @@ export function keyForms(text: string): Uint8Array[] {
   return forms;
 }
 
-/** Returns how JSON can have a text in another form. */
+/** Returns the ways in which a text can look different in JSON. */
 export function findJsonVariants(text: string): { member: string | undefined; mayBeEscaped: boolean } {
   // People copy `"n": 60` from indented JSON.
   const member = text.includes('":') ? text.replaceAll('": ', '":').replaceAll(', "', ',"') : undefined;

@@ -1,7 +1,8 @@
 import { API_KEYS, type Catalog } from "../../core/catalog/index.ts";
-import { int32At, inVersion, type ResponsePiece } from "../../core/conversation/index.ts";
+import { inVersion, type ResponsePiece } from "../../core/conversation/index.ts";
 import type { SizedTypeLayout } from "../../core/layout/index.ts";
 import type { Mistake, SelfCount } from "../../core/mistakes/index.ts";
+import { int32At } from "../../core/wire/index.ts";
 import { NONE } from "./fact-finder.ts";
 import { type CapturedMessage, type DissectedMessage, isDamaged } from "./message.ts";
 import type { MessageDecoder } from "./message-decoder.ts";

@@ -1,5 +1,6 @@
-import { int32At, type KnownApis, type PendingRequests, type Refused } from "../../core/conversation/index.ts";
+import type { KnownApis, PendingRequests, Refused } from "../../core/conversation/index.ts";
 import { grouped } from "../../core/text/index.ts";
+import { int32At } from "../../core/wire/index.ts";
 
 /** Bytes that one side sent where a message should begin, although the capture lacks nothing before them. */
 export interface StrayBytes {
