@@ -13,6 +13,7 @@ export const RELEASE_ORDER: string[] = [
   "0.7.0",
   "0.8.0",
   "0.9.0",
+  "0.10.0",
 ];
 
 export const CORRECTIONS: Correction[] = [
