@@ -26,6 +26,7 @@ import { PRODUCER_CHANGES } from "./producer-changes.ts";
 import { PRODUCERS } from "./producers.ts";
 import { READ_BACK } from "./read-back.ts";
 import { RECORDS } from "./records.ts";
+import { TOOL_READS } from "./tool-reads.ts";
 import { TOPIC_CHANGES } from "./topic-changes.ts";
 import { TRANSACTION_ERRORS } from "./transaction-errors.ts";
 import { VALID_VERSIONS } from "./valid-versions.ts";
@@ -34,7 +35,7 @@ import { WAKING } from "./waking.ts";
 import { startWithAllPartitions } from "./without-growth.ts";
 
 /** The number of the suite that has all checks. */
-export const LATEST_BROKER_SUITE = 6;
+export const LATEST_BROKER_SUITE = 7;
 
 /** Returns the series for a broker. */
 export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_BROKER_SUITE): CheckSeries[] {
@@ -69,6 +70,7 @@ export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_B
     ...PRODUCER_CHANGES,
     ...MEMBER_CHANGES,
     ...VALID_VERSIONS,
+    ...TOOL_READS,
   ];
   const canGrow = advertised.apiKeys.some(({ apiKey }) => apiKey === defaultCatalog().api("CreatePartitions").apiKey);
   return allSeries

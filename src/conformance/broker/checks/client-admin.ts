@@ -45,6 +45,11 @@ function askAllSettings(resourceType: number, resourceName: string): RequestTo<"
   return { resources: [{ resourceType, resourceName, configurationKeys: null }], includeSynonyms: true };
 }
 
+/** Asks the leader of the series' topic for all its own settings. */
+export function askBrokerSettings(series: SeriesState): RequestTo<"DescribeConfigs"> {
+  return askAllSettings(SETTINGS_OF.broker, nameLeader(series));
+}
+
 function readOwnSettings(): CheckAction<"DescribeConfigs"> {
   const listNames = ({ results }: ResponseTo<"DescribeConfigs">): string[] =>
     (results[0]?.configs ?? []).flatMap(({ name, value }) => (value === RETENTION ? name : [])).sort();

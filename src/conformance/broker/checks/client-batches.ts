@@ -1,3 +1,4 @@
+import type { CompressionType } from "../../../core/compression/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { BATCH, encodeMessageSet, type NewMessageSet } from "../../../core/records/index.ts";
 import { crc32c, encodeUtf8 } from "../../../core/wire/index.ts";
@@ -22,8 +23,14 @@ const OLD_FORMATS = [
 const WRITE = { rule: "assign-offsets", api: "Produce", stopsSeries: true, only: /(?:errorCode|baseOffset)$/ } as const;
 const READ = { api: "Fetch", only: /\.(?:errorCode|highWatermark|records\.length|offset)$/ } as const;
 
+/** Returns the batch that a library has written in a compression type, with the current time. */
+export function findLibraryBatch(library: string, compression: CompressionType): Uint8Array {
+  const batches: Record<string, string> = WRITTEN[compression];
+  return moveToTime(batches[library]!, { time: Date.now() });
+}
+
 /** Returns a library's batch with the series' time, so that retention keeps it. */
-function moveToTime(base64: string, { time }: SeriesState): Uint8Array {
+function moveToTime(base64: string, { time }: Pick<SeriesState, "time">): Uint8Array {
   const batch = Buffer.from(base64, "base64");
   const shift = BigInt(time) - batch.readBigInt64BE(BATCH.baseTimestamp.at);
   for (const { at } of [BATCH.baseTimestamp, BATCH.maxTimestamp])

@@ -19,6 +19,8 @@ export interface ProducerIdentity {
 export interface ProduceOptions {
   /** The partition's number. */
   index?: number;
+  /** The whole batch. By default, kwire makes one of `values`. */
+  batch?: Uint8Array;
   values?: readonly string[];
   /** How old each record's timestamp is. By default, all have the current time. */
   agesMs?: readonly number[];
@@ -72,7 +74,7 @@ export async function produce(client: ImitatedClient, options: ProduceOptions = 
       throw new UseProblem("unclear", reason, { api, symptom: { kind: "missing-api" } });
   }
   const usualVersion = Math.min(findHighest("Produce"), highestVersion ?? Infinity);
-  const records = makeBatch(client, options);
+  const records = options.batch ?? makeBatch(client, options);
   return client.persist(async () => {
     const partition = (await client.findPartitions(index + 1))[index];
     if (client.has("assumesTopicIds") && client.topicId === ZERO_UUID && needsTopicId("Produce", usualVersion))

@@ -1,3 +1,4 @@
+import type { CompressionType } from "../../../core/compression/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
 import type { NewBatch } from "../../../core/records/index.ts";
 import type { Body } from "../model/check.ts";
@@ -25,6 +26,8 @@ export interface WireProfile {
   transactionTimeoutsMs: { idempotent: number; transactional: number };
   /** The header of a batch without a producer ID. */
   batch: Pick<NewBatch, "partitionLeaderEpoch" | "producerEpoch" | "baseSequence">;
+  /** Its default compression, if it has one. */
+  compression?: CompressionType;
   assignors: Readonly<Record<string, MemberBytes>>;
   assignment: MemberBytes;
   committedMetadata: "empty" | "null" | "member ID";

@@ -130,7 +130,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     },
     adminLookup: { isolationLevel: 0, timeoutMs: 15_000, currentLeaderEpoch: -1 },
     transactionTimeoutsMs: { idempotent: 0, transactional: 40_000 },
-    batch: { partitionLeaderEpoch: -1, baseSequence: 0 },
+    batch: { partitionLeaderEpoch: -1, baseSequence: 0 }, compression: "snappy",
     assignors: { "cooperative-sticky": { version: 3, end: "00000004 00000000 00000000 ffffffff ffff" } },
     assignment: { version: 0, end: NO_USER_DATA },
     committedMetadata: "member ID", autoCreates: [], leaveReason: "client leaving group per normal operation",

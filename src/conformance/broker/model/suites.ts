@@ -24,6 +24,8 @@ export const FIRST_SUITES = {
   applicationUses: 6,
   /** The recorded outcomes of the real libraries decide what a null, empty or negative value does to a use. */
   recordedOutcomes: 6,
+  /** The use `write` has each library's default compression. */
+  defaultCompression: 7,
 } as const;
 
 /** Whether a suite has a behaviour. */

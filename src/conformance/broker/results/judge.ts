@@ -22,6 +22,8 @@ export const CRASHED = "no broker";
 export const SILENT = "silence";
 /** The row that says whether a Fetch request without enough records took its time. */
 export const HAS_WAITED = "(has waited)";
+/** The row that says whether a broker lists a setting that tools need. */
+export const HAS_SETTING = "(has the setting)";
 /** The row that says whether a client without a login got what it asked for. */
 export const SERVED = "(serves the request)";
 

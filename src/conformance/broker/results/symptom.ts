@@ -10,6 +10,7 @@ import {
   type CheckFailure,
   type CheckResult,
   CRASHED,
+  HAS_SETTING,
   HAS_WAITED,
   isErrorRow,
   nameError,
@@ -182,6 +183,7 @@ function describeDifference(api: string, failure: CheckFailure, request: Body | 
   );
   if ((isAwaited && hasFewerRecords && isPosition) || (row === HAS_WAITED && rows[row] === "false"))
     return { ...ofApi("wrong-data", "responds without waiting for enough records"), field: "earlyResponse" };
+  if (row === HAS_SETTING) return ofApi("refused", "leaves out a broker setting that tools need");
   if (row.startsWith("(")) {
     if (row === HAS_WAITED)
       return { ...ofApi("wrong-data", "waits where Kafka responds at once"), field: "lateResponse" };

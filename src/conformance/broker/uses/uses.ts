@@ -1,6 +1,6 @@
 import type { ApiName } from "../../../core/messages/index.ts";
 import type { ClientRole, ImitatedClient } from "../imitation/imitated-client.ts";
-import { produce, writeIdempotently } from "../imitation/produce.ts";
+import { writeIdempotently } from "../imitation/produce.ts";
 import type { WireProfile } from "../imitation/profile.ts";
 import { CLIENT_PROFILES } from "../imitation/profiles.ts";
 import { commitTransaction } from "../imitation/transactional-producer.ts";
@@ -11,6 +11,7 @@ import { readProcessWrite } from "./read-process-write.ts";
 import { manageSettings } from "./topic-settings.ts";
 import { createAndDescribe } from "./topics.ts";
 import type { UseScene } from "./use-scene.ts";
+import { write } from "./write.ts";
 
 /** Something that applications do with a client. One script plays it for every client. */
 export interface BrokerUse {
@@ -60,7 +61,7 @@ const suite = FIRST_SUITES.applicationUses;
 // biome-ignore format: a table
 const USES: readonly BrokerUse[] = [
   { name: "write", title: "write", text: "writes records without idempotence", ...WRITING,
-    page: "guides/first-conversation/", apis: ["Metadata", "Produce"], play: (client) => produce(client) },
+    page: "guides/first-conversation/", apis: ["Metadata", "Produce"], play: write },
   { name: "read-in-group", title: "read in a group", text: "joins a group, reads records and commits its offset",
     ...READING, clientCount: 1, partitionCount: 1 },
   { name: "two-members", title: "two members", text: "shares two partitions with a second member",
