@@ -18,6 +18,17 @@ export const RELEASE_ORDER: string[] = [
 
 export const CORRECTIONS: Correction[] = [
   {
+    since: "0.10.0",
+    now: "`latestSuite` is 7",
+    example:
+      "conformance BROKER --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].latestSuite: 6 → 7",
+    covers: [
+      /^(?:conformance|test broker) .*\.latestSuite: [2-6] → 7$/,
+      // A suggested command names its suite, unless that is the latest.
+      /^test broker TAP --suite 6 .*\.command: "kwire test broker TAP (.*)" → "kwire test broker TAP --suite 6 \1"$/,
+    ],
+  },
+  {
     since: "0.8.0",
     now: "`explain` keeps the version of `--as`, a header or a pasted request",
     example:

@@ -2,8 +2,8 @@
 
 export type { BrokerCause } from "./causes/cause.ts";
 export { listSymptomKeys } from "./causes/findings.ts";
-export { isInRemovedVersions, listFailedUses } from "./causes/ranking.ts";
-export { listVersionSenders } from "./census/senders.ts";
+export { hasShownHarm, isInRemovedVersions, listFailedUses } from "./causes/ranking.ts";
+export { listCommonApis, listVersionSenders } from "./census/senders.ts";
 export { LATEST_BROKER_SUITE } from "./checks/all.ts";
 export { DURABILITY_CHECKS } from "./durability/checks.ts";
 export { recordedExpectations } from "./model/expectations.ts";

@@ -8,7 +8,7 @@ import { OddValues } from "../../../src/conformance/broker/imitation/odd-values.
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
 import { makeApplicationBroker } from "../../conformance/broker/applications/application-broker.ts";
-import { edit, editPartitions, hide, offerUpTo, set } from "../../conformance/broker/applications/faults.ts";
+import { edit, editPartitions, hide, offerUpTo, respond, set } from "../../conformance/broker/applications/faults.ts";
 import { withVirtualBroker } from "../../conformance/broker/durability/virtual-run.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
@@ -32,15 +32,22 @@ async function run(command: string, ...faults: RoughFault[]) {
 const closeAt = (name: ApiName, broken: number): RoughFault => ({
   intercept: ({ api, version }) => api.name === name && version === broken && "closed",
 });
-const DIFFERENCES = [closeAt("OffsetCommit", 1), closeAt("Heartbeat", 1)];
+const negativeThrottle: RoughFault = {
+  rewrite: (bytes, { api, version }) => (api.name === "Heartbeat" && version === 1 ? bytes.fill(255, 8, 12) : bytes),
+};
+const DIFFERENCES = [closeAt("OffsetCommit", 1), negativeThrottle];
 const notFenced = edit("EndTxn", set({ errorCode: 0 }));
 
 test("a correct broker passes every cell", async () => {
   const { code, stdout } = await run(FEW);
   expect(code).toBe(0);
   expect(stdout).toMatchInlineSnapshot(`
-    "127.0.0.1:1 has no failure (suite 6).
-    57 checks passed, 1467 skipped, 124 not applicable.
+    "127.0.0.1:1 has no failure (suite 7).
+    Common clients or tools use APIs that it lacks: DeleteGroups,
+    ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
+    AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
+    AlterClientQuotas, DescribeUserScramCredentials, DescribeProducers and 4 more.
+    57 checks passed, 1490 skipped, 124 not applicable.
 
                            Java    librdkafka  kafkajs  franz-go
     write                  passed  passed      passed   passed
@@ -66,8 +73,12 @@ test("only what you must fix is listed, and the differences are one line", async
   expect(code).toBe(3);
   expect(stdout).toMatchInlineSnapshot(`
     "127.0.0.1:1 has 1 thing that you must fix, and 2 other differences from Kafka
-    (suite 6).
-    54 checks passed, 3 failed, 1466 skipped, 124 not applicable.
+    (suite 7).
+    Common clients or tools use APIs that it lacks: DeleteGroups,
+    ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
+    AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
+    AlterClientQuotas, DescribeUserScramCredentials, DescribeProducers and 4 more.
+    54 checks passed, 3 failed, 1489 skipped, 124 not applicable.
 
                            Java        librdkafka  kafkajs  franz-go
     write                  passed      passed      passed   passed
@@ -121,10 +132,14 @@ test("differences alone fail the run, until the suggested command has written a 
   expect(code).toBe(3);
   expect(stdout).toMatchInlineSnapshot(`
     "127.0.0.1:1 has nothing that you must fix in the checks that ran, and 2
-    differences from Kafka (suite 6).
+    differences from Kafka (suite 7).
+    Common clients or tools use APIs that it lacks: DeleteGroups,
+    ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
+    AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
+    AlterClientQuotas, DescribeUserScramCredentials, DescribeProducers and 4 more.
     That doesn't prove that an application works: kwire ran none, and a program can
     depend on any difference.
-    55 checks passed, 2 failed, 1467 skipped, 124 not applicable.
+    55 checks passed, 2 failed, 1490 skipped, 124 not applicable.
 
                            Java    librdkafka  kafkajs  franz-go
     write                  passed  passed      passed   passed
@@ -140,8 +155,8 @@ test("differences alone fail the run, until the suggested command has written a 
     kwire imitated these libraries.
     To test restarts too, add -- and the command that starts your broker.
 
-      - Heartbeat closes the connection. That happens in v1, but not in v0, v2, v3,
-        v4.
+      - Heartbeat returns the wrong throttleTimeMs. That happens in v1, but not in
+        v0, v2, v3, v4. A throttle time is never negative.
         Fails bytes/Heartbeat/v1
       - OffsetCommit closes the connection. That happens in v1, but not in v2 to v9.
         It only shows with versions that Kafka 4 has removed, which you needn't
@@ -174,7 +189,7 @@ test.each<[string, RoughFault]>([
   ],
 ])("the suggested --skip '%s' removes the entry of a missing feature", async (pattern, fault) => {
   const { stdout } = await run(`${COMMAND} --only uses`, fault);
-  expect(stdout).toContain("has 1 thing that you must fix (suite 6).");
+  expect(stdout).toContain("has 1 thing that you must fix (suite 7).");
   expect(/To do without it, add --skip\s+'(\S+)'/.exec(stdout)?.[1]).toBe(pattern);
   expect(await run(`${COMMAND} --only uses --skip ${pattern}`, fault)).toEqual({
     code: 0,
@@ -209,7 +224,43 @@ test("with many long entries, the report has at most 50 lines of 80 columns", as
   // A reader copies commands and flags, so they stay whole.
   expect(lines.filter((line) => line.length > 80 && !/^ +(?:kwire |')/.test(line))).toEqual([]);
   expect(stdout).toMatch(/^\S+ has 7 things that you must fix/);
-  expect(stdout).toContain(
-    `\n${7 - stdout.match(/^ \d\. /gm)!.length} more thing to fix, and 2 other differences from Kafka.`,
-  );
+  const titled = Array.from(stdout.matchAll(/^ (\d)\. \S/gm), ([, number]) => number);
+  const inCells = new Set(Array.from(stdout.matchAll(/failed \((\d)\)/g), ([, number]) => number));
+  expect([titled.join(""), inCells.size]).toEqual(["1234567", 7]);
+  expect(stdout).toContain(" 7. The broker doesn't advertise AlterConfigs.\n\n");
+  expect(stdout).toContain("\n2 other differences from Kafka. To see everything, add --verbose.");
+});
+
+const closeAll = (name: ApiName): RoughFault => ({ intercept: ({ api }) => api.name === name && "closed" });
+const refuseKeys = respond("DescribeConfigs", ({ resources: [{ resourceType }] }) =>
+  resourceType === 4 ? { results: [{ errorCode: 42, resourceType }] } : false,
+);
+/** Leaves the checks of DeleteRecords, and of the broker's settings. */
+const ADMIN = `${COMMAND} --skip uses,manners,durability,${"a c d f g h i j l m n o p r s t w".split(" ").map((start) => `behaviour/${start}*`)}`;
+
+// biome-ignore format: a table
+test.each<[string, RoughFault]>([
+  ["stop advertising DeleteRecords v2, or add --skip '*/DeleteRecords/v2'", closeAt("DeleteRecords", 2)],
+  ["stop advertising DeleteRecords v0, or add --skip '*/DeleteRecords/v0'", closeAt("DeleteRecords", 0)],
+  ["add --skip '*/DeleteRecords/v1'", closeAt("DeleteRecords", 1)],
+  ["stop advertising DeleteRecords, or add --skip '*/DeleteRecords'", closeAll("DeleteRecords")],
+  ["add --skip 'behaviour/broker-settings/num.partitions,behaviour/broker-settings/default.replication.factor,behaviour/broker-settings/message.max.bytes'", refuseKeys],
+])("a failed valid request says how to decline it: %s", async (advice, fault) => {
+  const readAdvice = async (command: string) => {
+    const { stdout } = await run(`${command} --verbose`, fault);
+    return Array.from(stdout.replaceAll(/\s+/g, " ").matchAll(/To do without it, (.*?'\S+')/g), ([, text]) => text);
+  };
+  const before = await readAdvice(ADMIN);
+  expect(before).toContain(advice);
+  expect(await readAdvice(`${ADMIN} --skip ${advice.split(" ").at(-1)}`)).toHaveLength(before.length - 1);
+});
+
+test("one line names the common APIs that the broker lacks, unless they have an entry", async () => {
+  const readLine = async (command: string, ...faults: RoughFault[]) =>
+    /Common clients [^:]*: ([^.]*)\./.exec((await run(command, ...faults)).stdout)?.[1]!.split(/,\s| and /);
+  const names = await readLine(FEW, hide("CreatePartitions", "DescribeLogDirs", "EndTxn"));
+  expect(names!.slice(0, 4)).toEqual(["CreatePartitions", "DeleteGroups", "ConsumerGroupHeartbeat", "DescribeLogDirs"]);
+  expect([names!.includes("EndTxn"), names!.at(-1)]).toEqual([false, "6 more"]);
+  expect(await readLine(`${FEW} --verbose`)).toHaveLength(16);
+  expect(await readLine(`${COMMAND} --only bytes/Heartbeat`)).toBeUndefined();
 });

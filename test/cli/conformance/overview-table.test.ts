@@ -11,7 +11,7 @@ function place(row: string, result: BasicResult["result"], { isKnown = false, is
 test("a long table keeps the rows that fail, and joins the rest", () => {
   const placed = [..."abcdefghij"].map((row) => place(row, row === "j" ? "fail" : "pass"));
   const entries = [{ example: { id: "j" }, checks: [placed[9]!.check] }] as unknown as OverviewEntry[];
-  const lines = toPrintable(formatOverviewTable(foldRows(placed, entries), entries), false).split("\n");
+  const lines = toPrintable(formatOverviewTable(foldRows(placed, entries), entries).text, false).split("\n");
   expect(lines.slice(5)).toEqual([
     "f             1 passed",
     "j             1 of 1 failed (1)",
@@ -33,7 +33,17 @@ test.each<[string, BasicResult["result"], object?]>([
   ["0 passed, 1 note", "note"],
   ["not applicable", "absent"],
 ])("a cell says %s for %s", (text, result, options = {}) => {
-  expect(toPrintable(formatOverviewTable([place("a", result, options), place("b", "skipped")], []), false)).toBe(
+  expect(toPrintable(formatOverviewTable([place("a", result, options), place("b", "skipped")], []).text, false)).toBe(
     `a  ${text}\nb  skipped`,
   );
+});
+
+test("the table says which numbers its cells show", () => {
+  const placed = [place("a", "fail"), place("b", "fail", { isKnown: true }), place("c", "note", { isAlone: true })];
+  const entries = ["c", "a", "b", "a", "a"].map((id) => ({ checks: [{ id }] })) as unknown as OverviewEntry[];
+  const { text, numbers } = formatOverviewTable(placed, entries);
+  expect([toPrintable(text, false).match(/\(\d.*\)/g), numbers]).toEqual([
+    ["(2, 4, …)", "(1)"],
+    [1, 2, 4],
+  ]);
 });

@@ -46,8 +46,8 @@ describe("the report", () => {
     const listDetails = async (flags: string) => (await testBroker(flags)).stdout.match(/^(?:\d\. )?FAIL(?= \S+$)/gm);
     expect([await listDetails(ALL), await listDetails("--only bytes"), await listDetails(`${ALL} --verbose`)]).toEqual([
       null,
-      Array(5).fill("FAIL"),
-      ["1. FAIL", ...Array(6).fill("FAIL")],
+      ["1. FAIL", "2. FAIL", "3. FAIL", "4. FAIL", "5. FAIL"],
+      ["1. FAIL", "2. FAIL", "3. FAIL", "4. FAIL", "5. FAIL", "6. FAIL", "7. FAIL"],
     ]);
   });
 
@@ -116,7 +116,7 @@ describe("consent", () => {
     const { stdout } = await testBroker(ONLY);
     expect(stdout).toMatch(/^kwire left out 1 check /);
     expect(stdout).toContain(
-      `${command} --allow-changes\n\n${ADDRESS} has no failure in the checks that ran (suite 6).`,
+      `${command} --allow-changes\n\n${ADDRESS} has no failure in the checks that ran (suite 7).`,
     );
     expect((await testBroker(`${ONLY} --json`)).stderr).toContain(`${command} --json --allow-changes\n`);
   });
@@ -129,7 +129,7 @@ test("with a baseline, the default is that file's suite", async () => {
   const baseline = `--baseline ${file("kwire-baseline 1 broker --suite 2\r\n")}`;
   expect([await findSuite(baseline), await findSuite(`${baseline} --suite 3`)]).toEqual([2, 3]);
   await findSuite(`--baseline ${folder}/new.txt --update-baseline`);
-  expect(readFileSync(`${folder}/new.txt`, "utf8")).toMatch(/^kwire-baseline 1 broker --suite 6\n/);
+  expect(readFileSync(`${folder}/new.txt`, "utf8")).toMatch(/^kwire-baseline 1 broker --suite 7\n/);
   const newer = await testBroker(`--baseline ${file("kwire-baseline 1 broker --suite 99\n")}`);
   expect(newer).toMatchObject({
     code: 2,
@@ -172,13 +172,13 @@ test("a misspelt flag isn't taken for an adapter", async () => {
 });
 
 test("a lost check comes before the report, in the report's words", async () => {
-  startBroker();
+  startBroker().replies.ListGroups = () => ({ throttleTimeMs: -1 });
   const baseline = file("kwire-baseline 1 broker --suite 5\nbytes/ListGroups/v1\n");
   const { code, stdout } = await testBroker(`--only bytes --baseline ${baseline}`);
   expect([code, stdout]).toEqual([
     3,
     expect.stringMatching(
-      /\nLOST bytes\/ListGroups\/v1\n {2}failed: .* no longer passes 1 check of its baseline.*\n {2}- ListGroups closes/s,
+      /\nLOST bytes\/ListGroups\/v1\n {2}failed: .* no longer passes 1 check of its baseline.*\n {2}- ListGroups returns the wrong/s,
     ),
   ]);
 });
@@ -195,7 +195,7 @@ test.each([
 test.each(
   [
     [
-      `--only bytes/ApiVersions --baseline ${file("kwire-baseline 1 broker --suite 6\nbytes/ApiVersions/v4\n")}`,
+      `--only bytes/ApiVersions --baseline ${file("kwire-baseline 1 broker --suite 7\nbytes/ApiVersions/v4\n")}`,
       3,
       "no longer passes 1 check of its baseline",
     ],
@@ -206,7 +206,7 @@ test.each(
   startBroker();
   expect(await testBroker(flags)).toMatchObject({
     code,
-    stdout: expect.stringContaining(`${ADDRESS} ${answer} (suite 6).`),
+    stdout: expect.stringContaining(`${ADDRESS} ${answer} (suite 7).`),
   });
 });
 
@@ -221,7 +221,9 @@ test("the details have the request's values and the broker's error message", asy
 });
 
 test("Ctrl-C prints the report so far, and says so once", async () => {
-  startBroker().replies.ListGroups = () => void process.listeners("SIGINT").at(-1)!("SIGINT");
+  const { replies } = startBroker();
+  replies.DescribeGroups = () => ({ throttleTimeMs: -1 });
+  replies.ListGroups = () => void process.listeners("SIGINT").at(-1)!("SIGINT");
   const { code, stdout, stderr } = await testBroker("--only bytes");
   expect([code, stderr.includes("interrupted")]).toEqual([1, false]);
   expect(stdout).toMatch(
@@ -232,8 +234,8 @@ test("Ctrl-C prints the report so far, and says so once", async () => {
 test("an entry names the encoder's mistake", async () => {
   new MadeUpBroker("ListGroups:1-1").replies.ListGroups = () => new Uint8Array(6);
   const { stdout } = await testBroker("--skip uses,manners,behaviour");
-  expect(stdout.slice(stdout.indexOf("  - "), stdout.indexOf("Fails")).trim()).toMatchInlineSnapshot(`
-    "- ListGroups returns bytes that don't decode. The request is v1, but the
+  expect(stdout.slice(stdout.indexOf(" 1. "), stdout.indexOf("To do without")).trim()).toMatchInlineSnapshot(`
+    "1. ListGroups returns bytes that don't decode. The request is v1, but the
         response is v0. The message lacks ThrottleTimeMs, an int32 before ErrorCode
         (new in v1). The fix makes up a value: 0. Or, about as likely: The message
         lacks Groups, an array after ErrorCode."

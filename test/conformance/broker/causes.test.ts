@@ -11,6 +11,7 @@ import {
   type CheckFailure,
   type CheckResult,
   CRASHED,
+  HAS_SETTING,
   OUTCOME,
   RESPONDED,
   SERVED,
@@ -364,7 +365,7 @@ test("each fact of a check has its own sentence", async () => {
     with: { type: "json" },
   });
   const facts = new Set(recordings.flatMap(({ rows }) => Object.keys(rows).filter((row) => row.startsWith("("))));
-  expect([...facts].sort()).toEqual([...Object.keys(FACT_TEXTS), OUTCOME, SERVED, "(has waited)"].sort());
+  expect([...facts].sort()).toEqual([...Object.keys(FACT_TEXTS), OUTCOME, HAS_SETTING, SERVED, "(has waited)"].sort());
 });
 
 test("a use that gets no records joins a short log, but not null records", () => {

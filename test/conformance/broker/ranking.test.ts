@@ -56,7 +56,8 @@ test.each<[string, CauseClass, object]>([
   ["another missing refusal", "difference", returning("Produce", "NONE", "INVALID_REQUIRED_ACKS")],
   ["an ignored SIGTERM", "difference", { checks: [{ story: { key: IGNORES_SIGTERM } }] }],
   ["an unclear cell", "difference", { uses: listCells("write", 4, "note"), checks: [REMOVED] }],
-  ["an unreadable response that no cell needs", "difference", { harm: "unreadable", checks: [CURRENT] }],
+  ["a valid request that isn't served", "must-fix", { harm: "unreadable", isUnserved: true, checks: [CURRENT] }],
+  ["an unreadable response to an invalid request", "difference", { harm: "unreadable", checks: [CURRENT] }],
   ["a cause that only blocks checks", "difference", { blocked: [{}] }],
   ["a removed version", "removed-version", { checks: [REMOVED] }],
   ["a removed and a current version", "difference", { checks: [REMOVED, CURRENT] }],
@@ -80,11 +81,12 @@ const ORDER: [string, ...object[]][] = [
   ["a cell for two applications", { uses: listCells("topics", 1), applications: ["a", "b"] }],
   ["a cell for one application", { uses: listCells("topics", 1), applications: ["a"] }],
   ["a row", { uses: listCells("transaction", 4) }],
-  ["three cells", { uses: listCells("write", 3) }],
+  ["three cells", { uses: listCells("idempotent-write", 3) }],
   ["a loss in a restart", { losesData: true, example: { story: { signals: ["SIGKILL"] } } }],
-  ["a missing API for a row", { harm: "missing-api", uses: listCells("read-in-group", 4) }],
+  ["a missing API for a row", { harm: "missing-api", uses: listCells("two-members", 4) }],
   ["a missing API for a cell", { harm: "missing-api", uses: listCells("topics", 1) }],
   ["a loss in a removed version", { losesData: true, checks: [REMOVED] }],
+  ["a valid request that isn't served", { harm: "refused", isUnserved: true, blocked: [{}, {}, {}, {}] }],
   ["an unclear cell", { uses: listCells("write", 1, "note") }],
   ["two blocked checks", { blocked: [{}, {}] }],
   ["one blocked check", { blocked: [{}] }],
@@ -95,4 +97,17 @@ const ORDER: [string, ...object[]][] = [
 test("the worst cause comes first", () => {
   const causes = ORDER.flatMap(([title, ...variants]) => variants.map((facts) => makeCause(title, facts)));
   expect(rankCauses(causes.toReversed()).map(({ title }) => title)).toEqual(causes.map(({ title }) => title));
+});
+
+const READERS = listCells("read-in-group", 4);
+
+// biome-ignore format: a table
+test.each<[string, string, object, object]>([
+  ["two bugs that stop all readers", "a b crash", { uses: READERS.slice(0, 3) }, { uses: READERS.slice(3) }],
+  ["a bug and a missing API that stop all readers", "a b crash", { uses: READERS.slice(0, 3) }, { harm: "missing-api", uses: READERS.slice(3) }],
+  ["two bugs that leave one reader", "crash a b", { uses: READERS.slice(0, 2) }, { uses: READERS.slice(3) }],
+  ["missing APIs that stop all readers", "crash a b", { harm: "missing-api", uses: READERS.slice(0, 3) }, { harm: "missing-api", uses: READERS.slice(3) }],
+])("%s have the order %s", (_what, order, first, second) => {
+  const causes = [makeCause("b", second), makeCause("crash", { harm: "crash" }), makeCause("a", first)];
+  expect(rankCauses(causes).map(({ title }) => title)).toEqual(order.split(" "));
 });

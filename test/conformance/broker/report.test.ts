@@ -41,7 +41,7 @@ describe("the text", () => {
     expect(await check("bytes/ListGroups")).toMatchInlineSnapshot(`
       {
         "code": 0,
-        "stderr": "This was suite 1. For more checks, add --suite 6.
+        "stderr": "This was suite 1. For more checks, add --suite 7.
       ",
         "stdout": "127.0.0.1:1: 2 checks passed, none failed
 
@@ -145,7 +145,7 @@ describe("the text", () => {
     `);
   });
 
-  test("of a shape that no passed request has names it, and who sends it", async () => {
+  test("of a compression type that no passed request has names it, and who sends it", async () => {
     const broker = new MadeUpBroker(TOPICS);
     broker.replies.Produce = ({ body }, count) => ({
       responses: [
@@ -154,9 +154,8 @@ describe("the text", () => {
     });
     const only = "behaviour/compression-none/produce,behaviour/compression-gzip/produce";
     const { stdout } = await check(only, ["--allow-changes"], { columns: 100 });
-    expect(stdout).toMatch(/is\s+gzip\.\s+Senders\s+include\s+sarama\.\s+\(fails 1 check\)/);
     expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-      "Only the failed requests have this: Produce records.compression is gzip.",
+      "That happens with gzip, but not with uncompressed batches. Senders include sarama. (fails 1 check)",
     );
   });
 
@@ -243,9 +242,10 @@ test("--json has the evidence of a failure", async () => {
           "checks": [
             "bytes/ListGroups/v1",
           ],
-          "class": "difference",
+          "class": "must-fix",
           "clients": [],
           "command": "kwire conformance 127.0.0.1:1 --only bytes/ListGroups/v1",
+          "compression": null,
           "effect": "",
           "harm": "unreadable",
           "losesData": false,
@@ -328,7 +328,7 @@ test("--json has the evidence of a failure", async () => {
         "skipped": 0,
       },
       "error": null,
-      "latestSuite": 6,
+      "latestSuite": 7,
       "leftovers": [],
       "prefix": "PREFIX",
       "suite": 1,

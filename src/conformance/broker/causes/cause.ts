@@ -1,8 +1,12 @@
+import type { CompressionType } from "../../../core/compression/index.ts";
 import type { CheckResult } from "../results/judge.ts";
 import type { BrokerHarm } from "../results/symptom.ts";
-import type { VersionSplit } from "./traits.ts";
+import type { Split } from "./splits.ts";
 
-/** `must-fix` means that the run has shown harm. `removed-version` is a difference in versions that Kafka 4 has removed. */
+/**
+ * `must-fix` means that the run has shown harm, or that a valid request isn't served.
+ * `removed-version` is a difference in versions that Kafka 4 has removed.
+ */
 export type CauseClass = "must-fix" | "difference" | "removed-version";
 
 /** A cause before it is ranked. */
@@ -21,11 +25,14 @@ export interface BrokerCause<Check extends CheckResult = CheckResult> {
   /** The real applications that need a step which it fails. */
   applications: string[];
   losesData: boolean;
+  /** Whether it fails a valid request, in a version that Kafka 4 serves. */
+  isUnserved: boolean;
   /** Whether it covers all requests of some kind. Then its example is only one of many symptoms. */
   hasTrait: boolean;
   /** The fields that are only ever wrong together with the one in the title. */
   otherFields: string[];
-  versions: VersionSplit | null;
+  versions: Split<number> | null;
+  compression: Split<CompressionType> | null;
   /** What all its requests have, and no request that passed. It is a hint, and proves nothing. */
   shapes: string[];
   /** The clients of the census that send each of these shapes, and a version that failed. Without shapes, it is empty. */

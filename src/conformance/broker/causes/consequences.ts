@@ -116,6 +116,8 @@ function leadsTo(earlier: CheckFinding, later: CheckFinding): boolean {
   if (errors && errors.expected !== "NONE" && errors.got !== "NONE") return false;
   // A relation holds in any state, and a detour has built the state again.
   if (relation || later.failure.relation || earlier.failure.wasBypassed) return false;
+  // Whatever went wrong before, the broker has acknowledged these records.
+  if (later.failure.hidesRecords && !earlier.symptom.losesData) return false;
   // A reading request only shows that something hasn't happened. Another such request may show it again.
   if (haveSameRule(earlier, later) && (!isReading(earlier.api) || isReading(later.api))) return true;
   const hasLeftOtherState = !isReading(earlier.api) && listNeeds(later.failure.step).includes(findSubject(step));

@@ -1,22 +1,25 @@
 /** Tells what a broker's author must fix from the other differences, and puts both in order. @module */
 
-import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { CLIENT_PROFILES } from "../imitation/profiles.ts";
-import { isReading } from "../model/state-parts.ts";
 import { IGNORES_SIGTERM } from "../results/durability-fault.ts";
 import type { CheckResult } from "../results/judge.ts";
 import { lacksGuard } from "../results/lost-data.ts";
 import { findSymptom } from "../results/symptom.ts";
 import { USE_CHECKS, type UseCheck } from "../uses/uses.ts";
 import type { BrokerCause, CauseClass, CauseFacts } from "./cause.ts";
+import { needsRemovedVersion } from "./unserved.ts";
 
 const CLASSES: readonly CauseClass[] = ["removed-version", "difference", "must-fix"];
 
+/** Without one of these rows, no application works. */
+const BASIC_ROWS = ["write", "read-in-group"];
+
 /** A higher number comes first. The later ranks break ties. */
-const RANKS: readonly ((cause: BrokerCause) => number | boolean)[] = [
+const RANKS: readonly ((cause: BrokerCause, blockedRows: readonly string[]) => number | boolean)[] = [
   (cause) => CLASSES.indexOf(cause.class),
+  hasShownHarm,
   ({ example }) => example.failedRestart !== undefined,
-  stopsEveryClient,
+  (cause, blockedRows) => listFailedUses(cause).some(({ use }) => blockedRows.includes(use.name)),
   ({ harm }) => harm === "crash",
   (cause) => cause.harm === "open-access" || (losesCurrentData(cause) && !cause.example.story?.signals.length),
   ({ example }) => example.obstacle?.symptom.kind === "one-connection",
@@ -30,14 +33,21 @@ const RANKS: readonly ((cause: BrokerCause) => number | boolean)[] = [
 
 /** Gives each cause its class, and returns them with the worst first. */
 export function rankCauses<Check extends CheckResult>(causes: readonly CauseFacts<Check>[]): BrokerCause<Check>[] {
-  return causes
-    .map((cause) => ({ ...cause, class: classify(cause) }))
-    .sort((a, b) => RANKS.reduce((order, rank) => order || Number(rank(b)) - Number(rank(a)), 0));
+  const blockedRows = BASIC_ROWS.filter((row) => stopsEveryLibrary(row, causes));
+  const compare = (a: BrokerCause, b: BrokerCause): number =>
+    RANKS.reduce((order, rank) => order || Number(rank(b, blockedRows)) - Number(rank(a, blockedRows)), 0);
+  return causes.map((cause) => ({ ...cause, class: classify(cause) })).sort(compare);
 }
 
 function classify(cause: CauseFacts): CauseClass {
+  if (hasShownHarm(cause) || cause.isUnserved) return "must-fix";
+  return isInRemovedVersions(cause) ? "removed-version" : "difference";
+}
+
+/** Whether the run has shown what a cause does to data, to the broker or to a client. */
+export function hasShownHarm(cause: CauseFacts): boolean {
   const { harm, losesData, example, checks } = cause;
-  const mustFix =
+  return (
     harm === "crash" ||
     harm === "open-access" ||
     losesData ||
@@ -45,9 +55,8 @@ function classify(cause: CauseFacts): CauseClass {
     listFailedUses(cause).length > 0 ||
     example.obstacle?.symptom.kind === "one-connection" ||
     // In a story, a client has lost its data, or can't get at it.
-    checks.some(({ story }) => story && story.key !== IGNORES_SIGTERM);
-  if (mustFix) return "must-fix";
-  return isInRemovedVersions(cause) ? "removed-version" : "difference";
+    checks.some(({ story }) => story && story.key !== IGNORES_SIGTERM)
+  );
 }
 
 function losesCurrentData(cause: CauseFacts): boolean {
@@ -64,21 +73,15 @@ export function listFailedUses({ uses }: CauseFacts): UseCheck[] {
   return USE_CHECKS.filter(({ id }) => uses.some((use) => use.id === id && use.result === "fail"));
 }
 
-/** Whether no library can write, or none can read. A broker may lack groups on purpose. */
-function stopsEveryClient(cause: CauseFacts): boolean {
-  const failed = listFailedUses(cause);
-  const rows = cause.harm === "missing-api" ? ["write"] : ["write", "read-in-group"];
-  return rows.some((row) => failed.filter(({ use }) => use.name === row).length === CLIENT_PROFILES.length);
+/** Whether the causes together fail all cells of a row. A broker that only lacks APIs may lack groups on purpose. */
+function stopsEveryLibrary(row: string, causes: readonly CauseFacts[]): boolean {
+  const listCells = (cause: CauseFacts): UseCheck[] => listFailedUses(cause).filter(({ use }) => use.name === row);
+  const causesOfRow = causes.filter((cause) => listCells(cause).length > 0);
+  if (row !== "write" && causesOfRow.every(({ harm }) => harm === "missing-api")) return false;
+  return new Set(causesOfRow.flatMap(listCells)).size === CLIENT_PROFILES.length;
 }
 
-/** Whether each of its checks sends a version that Kafka 4 has removed, or reads what such a version has written. */
+/** Whether each of its checks needs a version that Kafka 4 has removed. */
 export function isInRemovedVersions({ checks, uses }: CauseFacts): boolean {
-  const needsRemoved = (check: CheckResult): boolean =>
-    isRemoved(check) || (isReading(check.api ?? "") && isRemoved(check.failure?.earlierSteps.at(-1) ?? {}));
-  return uses.length === 0 && checks.length > 0 && checks.every(needsRemoved);
-}
-
-function isRemoved({ api = "", version }: { api?: string; version?: number | undefined }): boolean {
-  const versions = defaultCatalog().findApi(api)?.versions;
-  return version !== undefined && versions !== undefined && version >= 0 && version < versions.lowest;
+  return uses.length === 0 && checks.length > 0 && checks.every(needsRemovedVersion);
 }

@@ -17,22 +17,14 @@ const POSITION = /\b(?:index|partitions?|partitionIndex(?:es)?|\w*offset)(?:\[\]
 export function findSuspectShapes(
   failed: readonly CheckResult[],
   harm: BrokerHarm,
-  allChecks: readonly CheckResult[],
-  answered: readonly DecodedFrame[],
+  handled: readonly DecodedFrame[],
 ): string[] {
   // If Kafka refuses a valid request, the reason is the cluster's state.
   if (harm === "wrong-error" || !failed.every(isOrdinary)) return [];
   // Wrong data can come from an earlier write.
   if (harm === "wrong-data") return [];
   const requests = failed.map(({ request }) => request!);
-  // At the level `bytes`, a request also passes if it is refused.
-  const failedIds = new Set(failed.map(({ id }) => id));
-  const passed = allChecks
-    .flatMap(
-      (check) => (wasHandled(check) && !failedIds.has(check.id) && check.kind !== "bytes" && check.request) || [],
-    )
-    .concat(answered)
-    .filter(({ api }) => api.name === requests[0]!.api.name);
+  const passed = handled.filter(({ api }) => api.name === requests[0]!.api.name);
   const passedVersions = new Set(passed.map(({ version }) => version));
   if (!requests.some(({ version }) => passedVersions.has(version))) return [];
   const passedShapes = new Set(passed.flatMap(listShapes));
@@ -50,6 +42,14 @@ export function listCommonSenders(shapes: readonly string[], failed: readonly Ch
     request ? listVersionSenders(request.api.name, request.version) : [],
   );
   return senders.filter((client) => [versionSenders, ...otherSenders].every((others) => others.includes(client)));
+}
+
+/** Returns the requests that the broker has understood, apart from those of the failed checks. */
+export function listHandled(failed: readonly CheckResult[], allChecks: readonly CheckResult[]): DecodedFrame[] {
+  const failedIds = new Set(failed.map(({ id }) => id));
+  // At the level `bytes`, a request also passes if it is refused.
+  const others = allChecks.filter(({ id, kind }) => !failedIds.has(id) && kind !== "bytes");
+  return others.filter(wasHandled).flatMap(({ request }) => request ?? []);
 }
 
 /** A wrong field elsewhere doesn't change that the broker has understood a request. */

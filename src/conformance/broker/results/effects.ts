@@ -80,6 +80,8 @@ export function describeEffect(api: string, symptom: FailureSymptom): string {
   const joinsAgain = hasTrait(defaultCatalog().findError(errors?.got ?? "")?.code ?? 0, "joinsAgain");
   if (harm === "refused" && /^(?:JoinGroup|SyncGroup|Heartbeat)$/.test(api) && joinsAgain)
     return "Clients have to join the group again.";
+  if (api === "ListOffsets" && symptom.losesData)
+    return "The latest offset leaves out acknowledged records, so a program that reads up to it misses them.";
   if (harm === "wrong-data") return findFieldEffect(api, symptom) ?? "";
   if (harm !== "wrong-error" || errors?.got === "NONE") return "";
   if (!errors) return "Without the closed connection, clients don't learn that the request has failed.";

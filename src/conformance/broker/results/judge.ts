@@ -105,6 +105,8 @@ export interface CheckFailure extends Difference, UseExchange {
   wasBypassed?: boolean;
   /** How many more records than Kafka's the log has after a Produce request, if kwire asked. */
   surplusRecords?: number | undefined;
+  /** Whether ListOffsets returns a latest offset that is at or below a record which the broker has acknowledged. */
+  hidesRecords?: boolean;
   /** Whether the step waited in vain for what Kafka does later. */
   isOverdue?: boolean;
   series: Pick<CheckSeries, "id" | "hasPlainWrites">;

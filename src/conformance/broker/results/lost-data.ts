@@ -28,6 +28,7 @@ export function showsLoss(api: string, failure: CheckFailure, request: Body | un
   const { row = "", rows, kafka, differingRows = [] } = failure;
   const field = nameField(row);
   if (api === "OffsetFetch") return field === "committedOffset" && rows[row] === "-1";
+  if (api === "ListOffsets") return field === "offset" && failure.hidesRecords === true;
   if (api !== "Fetch") return false;
   if (field === "records" || field === "offset")
     return kafka !== undefined && hasOtherRecords(row.slice(0, row.lastIndexOf(".records")), rows, kafka.rows);

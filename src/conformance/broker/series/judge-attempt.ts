@@ -67,6 +67,7 @@ export async function judgeAttempt(
   const isTolerant = suiteHas(context.links.suite, "tolerantReading");
   if (suiteHas(context.links.suite, "detours") && step.api === "Produce" && kafka)
     logEnds.noteWrite(attempt, kafka.rows);
+  logEnds.noteResponse(attempt);
   // At the level `bytes`, any response is right, even in a version that neither recorded release has.
   const expected =
     series.kind === "bytes"
@@ -84,7 +85,8 @@ export async function judgeAttempt(
   const contradictions = await checkRelations(context, attempt, seen, isTolerant ? differences : [], rightRows);
   if (differences.length + contradictions.length > 0) {
     const faults = [...differences, ...contradictions];
-    return describeFailures(attempt, isTolerant ? faults : faults.slice(0, 1), { rows, kafka, ...progress });
+    const evidence = { rows, kafka, hidesRecords: logEnds.hidesRecords(attempt), ...progress };
+    return describeFailures(attempt, isTolerant ? faults : faults.slice(0, 1), evidence);
   }
   if (context.relations.isFull) return { result: "skipped", reason: "the broker sent too many values to compare" };
   if (expected.length === 0) return { result: "skipped", reason: "no response of Kafka is recorded" };
@@ -196,7 +198,7 @@ async function hasKilledBroker(context: RunContext, { id, endpoint, reply }: Che
   return true;
 }
 
-type FailureEvidence = Pick<CheckFailure, "rows" | "kafka"> & StepProgress;
+type FailureEvidence = Pick<CheckFailure, "rows" | "kafka" | "hidesRecords"> & StepProgress;
 
 function describeFailures(
   attempt: CheckAttempt,

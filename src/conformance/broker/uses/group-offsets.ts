@@ -1,7 +1,7 @@
 import { errorCodes } from "../../../core/messages/index.ts";
 import { ImitatedFetcher, SPECIAL_TIMESTAMPS } from "../imitation/fetcher.ts";
 import type { CallResult, ImitatedClient } from "../imitation/imitated-client.ts";
-import { UseProblem } from "../imitation/problem.ts";
+import { blame, UseProblem } from "../imitation/problem.ts";
 import type { Body } from "../model/check.ts";
 import { awaitCommittedOffset, describeCommit } from "./committed-offsets.ts";
 import { commitPosition, readFirstRecords } from "./consume.ts";
@@ -101,8 +101,12 @@ async function lookUpOffsets(
       const isAsNew =
         timestamp === SPECIAL_TIMESTAMPS.newest &&
         records.some((record) => record.offset === offset && record.timestamp === newestTime);
-      if (offset !== expected && !isLikeNone && !isAsNew)
-        throw result.stops("offset", `returns offset ${offset} instead of ${expected} for ${what}`);
+      if (offset === expected || isLikeNone || isAsNew) return;
+      // The log has no transactions, so the isolation level makes no difference.
+      const losesData = timestamp === SPECIAL_TIMESTAMPS.latest && offset < expected;
+      throw blame(result.call, "stops", `returns offset ${offset} instead of ${expected} for ${what}`, {
+        symptom: { kind: "value", field: "offset", losesData },
+      });
     });
   await expectOffset(SPECIAL_TIMESTAMPS.earliest, first.offset, "the start of the log");
   await expectOffset(SPECIAL_TIMESTAMPS.latest, last.offset + 1n, "the end of the log");

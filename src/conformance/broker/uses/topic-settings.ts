@@ -16,6 +16,13 @@ const SETTINGS: Settings = {
   "retention.ms": "-1",
   "segment.bytes": "52428800",
 };
+/**
+ * A broker must list these as the topic's own. It must accept the others, but no application reads them back.
+ * @source ksqlDB, `KafkaTopicClientImpl`; Kafka Streams, `InternalTopicManager.validate`
+ */
+const READ_BACK = ["cleanup.policy", "retention.ms"];
+/** A broker needn't have segments. So it may ignore this setting, and list another value. */
+const IGNORABLE = "segment.bytes";
 /** This is Kafka's default, and must still become the topic's own setting. */
 const CHANGE: Settings = { "retention.ms": "604800000" };
 const DYNAMIC_TOPIC_CONFIG = 1;
@@ -64,7 +71,7 @@ async function createWithSettings(client: ImitatedClient, scene: UseScene): Prom
 }
 
 /**
- * Describes the topic until it has these settings as its own. Returns all its settings.
+ * Describes the topic until it has these settings, as far as applications need them. Returns all its settings.
  * @param change is to blame for a wrong setting, because DescribeConfigs was right before it
  */
 function awaitSettings(client: ImitatedClient, settings: Settings, change?: CallResult): Promise<Body[]> {
@@ -76,12 +83,14 @@ function awaitSettings(client: ImitatedClient, settings: Settings, change?: Call
     requireKnownSources(client, result, configs);
     for (const [name, value] of Object.entries(settings)) {
       const config = configs.find((candidate) => candidate.name === name);
+      const isReadBack = READ_BACK.includes(name);
+      if (!isReadBack && (!config || name === IGNORABLE)) continue;
       const setting = `\`${name}=${value}\``;
       const hasValue = config?.value?.split(",").sort().join() === value;
       if (!hasValue && change)
         throw change.stops("configs", `succeeds, but DescribeConfigs then lacks ${setting}`, "later");
       if (!hasValue) throw lacks(config ? "value" : "configs", `${setting}, which CreateTopics has accepted`, "later");
-      if ((config!.configSource ?? DYNAMIC_TOPIC_CONFIG) !== DYNAMIC_TOPIC_CONFIG)
+      if (isReadBack && (config!.configSource ?? DYNAMIC_TOPIC_CONFIG) !== DYNAMIC_TOPIC_CONFIG)
         throw lacks("configSource", `the \`configSource\` 1 for the topic's own setting ${setting}`, "later");
     }
     return configs;

@@ -20,6 +20,10 @@ const setInDescribed = (value: string, fields: Body) =>
 test.each([
   ["a correct broker", []],
   ["a list in another order", [setInDescribed("compact,delete", { value: "delete,compact" })]],
+  ["a broker without segments", [setInDescribed("52428800", { name: "other" })]],
+  ["a broker with a fixed size of segments", [setInDescribed("52428800", { value: "1024", configSource: 5 })]],
+  ["an unlisted timestamp type", [setInDescribed("CreateTime", { name: "other" })]],
+  ["a timestamp type that is listed as the default", [setInDescribed("CreateTime", { configSource: 5 })]],
 ])("%s passes", async (_what, faults) => {
   expect(await playRow(ROW, faults)).toMatchObject({ problems: [], passed: { length: 4 } });
 });
@@ -39,6 +43,10 @@ test.each<PlantedStop>([
   ["the source 0 in a synonym", setInDescribed("1000", { synonyms: [{ name: "a", source: 0 }] }), "java", `DescribeConfigs ${SOURCE_0}`, DESCRIBING],
   ["a missing setting", setInDescribed("compact,delete", { name: "other" }), ALL, NO_POLICY, DESCRIBING],
   ["a wrong value", setInDescribed("compact,delete", { value: "delete" }), ALL, NO_POLICY, DESCRIBING],
+  ["a missing retention", setInDescribed("-1", { name: "other" }),
+    ALL, "DescribeConfigs lacks `retention.ms=-1`, which CreateTopics has accepted", DESCRIBING],
+  ["an ignored timestamp type", setInDescribed("CreateTime", { value: "LogAppendTime" }),
+    ALL, "DescribeConfigs lacks `message.timestamp.type=CreateTime`, which CreateTopics has accepted", DESCRIBING],
   ["a missing result", edit("DescribeConfigs", set({ results: [] })), ALL, NO_POLICY, DESCRIBING],
   ["a default that isn't stored", setInDescribed("604800000", { configSource: 5 }),
     ALL, "DescribeConfigs lacks the `configSource` 1 for the topic's own setting `retention.ms=604800000`", "kafka-configs"],

@@ -65,7 +65,15 @@ export async function playRealUse(
     preparation.append(name, index, values, stage.clock, agesMs).catch(noteProblem);
   const topic = use.partitionCount > 0 ? await preparation.createTopic(name, use.partitionCount, () => {}) : {};
   if (topic.failure) noteProblem(topic.failure);
-  const isFinished = await REAL_USES[use.name]!({ run, useName: use.name, name, adminSettings, append, mayEnd });
+  const isFinished = await REAL_USES[use.name]!({
+    run,
+    useName: use.name,
+    name,
+    adminSettings,
+    defaultCompression: profile.compression,
+    append,
+    mayEnd,
+  });
   for (const end = now() + limitMs; ; await sleep(ROUND_MS)) {
     const isLastRound = run.hasEnded || now() >= end;
     if (await isFinished()) return { isFinished: true };

@@ -15,6 +15,7 @@ interface RealUse {
   useName: string;
   name: string;
   adminSettings: readonly string[];
+  defaultCompression: string | undefined;
   append(index: number, values: string[], agesMs?: readonly number[]): Promise<void>;
   mayEnd(): boolean;
 }
@@ -50,16 +51,18 @@ function startProgram({ run, useName, name, adminSettings }: RealUse): IsFinishe
   return () => run.list("done").length > 0;
 }
 
-function startProducer({ run, useName, name }: RealUse): IsFinished {
+function startProducer({ run, useName, name, defaultCompression = "none" }: RealUse): IsFinished {
+  const compression = useName === "write" ? defaultCompression : "none";
   const isTransaction = useName === "transaction";
   const record = { topic: name, partition: 0, timestamp: Date.now(), key: "6b", headers: [] };
-  const records = [0, 1, 2].map((id) => ({ ...record, id, value: `3${id}` }));
+  // franz-go only compresses a batch if that makes it smaller.
+  const records = [0, 1, 2].map((id) => ({ ...record, id, value: `3${id}`.repeat(compression === "none" ? 1 : 100) }));
   run.startAdapter({
     action: "produce",
     needs: ["produce"],
     idempotent: useName !== "write",
     transactionalId: isTransaction ? name : null,
-    compression: "none",
+    compression,
     rounds: [{ pauseMs: 0, end: isTransaction ? "commit" : "wait", records }],
   });
   return () => run.list("confirmed").length === 3 && (!isTransaction || run.list("transaction")[0]?.committed === true);

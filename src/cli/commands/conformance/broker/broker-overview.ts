@@ -11,11 +11,12 @@ import { wrap } from "../../../io/wrap.ts";
 import type { ConformanceFlags } from "../flags.ts";
 import type { FailureNews, Overview, OverviewEntry, PlacedCheck } from "../overview/overview.ts";
 import { joinMistakes } from "../report-parts.ts";
-import { CONTROLLER, describeMissingApis, formatNotes } from "./broker-text.ts";
-import { findSkipPattern, listHints } from "./cause-text.ts";
+import { CONTROLLER, formatNotes } from "./broker-text.ts";
+import { listHints } from "./cause-text.ts";
 import { describeLeftOut } from "./consent.ts";
+import { describeDeclining } from "./declining.ts";
 import { failureText } from "./failure-text.ts";
-import { describeFinishLine } from "./finish-line.ts";
+import { describeCommonApis, describeFinishLine } from "./finish-line.ts";
 import { listProcessCaveats, listUnplayed, quoteOutput, summarizeCrash } from "./process-text.ts";
 import { describeSurvival } from "./survival-text.ts";
 
@@ -34,6 +35,10 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
   const causes = report.listCauses();
   const toFix = causes.filter((cause) => cause.class === "must-fix");
   const differences = causes.slice(toFix.length).map((cause) => toEntry(cause, columns));
+  const entries = toFix.map((cause) => ({
+    ...toEntry(cause, columns),
+    declining: describeDeclining(cause, checks, flags),
+  }));
   const visible = toFix.length > 0 && !flags.verbose && !flags.only ? toFix : causes;
   const hasEntry = (id: string): boolean => visible.some((cause) => cause.uses.some((use) => use.id === id));
   const unexplained = uses.find(
@@ -48,7 +53,6 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
       `${unexplained.id}${unexplained.cell === "unclear" ? " is unclear" : ""}: ${unexplained.check.reason}.`,
     uncompared.length > 0 &&
       `kwire gave up comparing ${counted(uncompared.length, "value")}, such as ${uncompared[0]!.subject}. So a check may have passed with a wrong one.`,
-    flags.verbose === true && !isController && describeMissingApis(report.listMissingApis()),
     error instanceof ForcedStop && `Topics, groups and ACLs that start with ${prefix} may be left.`,
   ];
   const ofUses = uses.map(
@@ -66,8 +70,12 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
     caption: uses.length > 0 ? `kwire imitated these libraries.${legend}` : undefined,
     hasGaps: listUnplayed(report).length > 0,
     belowTable: describeSurvival(report),
-    entries: toFix.map((cause) => toEntry(cause, columns)),
-    finishLine: { differences, ...describeFinishLine(report, causes, flags) },
+    entries,
+    finishLine: {
+      differences,
+      missingApis: describeCommonApis(report, causes, flags),
+      ...describeFinishLine(report, causes, flags),
+    },
     caveats: caveats.filter((caveat): caveat is string => Boolean(caveat)),
     formatNotes: () => formatNotes(checks).map((note) => wrap(note, columns)),
   };
@@ -82,7 +90,6 @@ function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined): 
     example: { id: example.id, command: example.checkCommand },
     checks: [...checks, ...uses],
     blockedCount: blocked.length,
-    skip: findSkipPattern(cause),
     formatDetails: () => failureText(cause, "", columns, true),
   };
 }

@@ -81,10 +81,14 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
-/** Names the first of the APIs that a broker lacks. */
-export function describeMissingApis(apis: readonly string[]): string {
+function describeMissingApis(apis: readonly string[]): string {
+  return apis.length > 0 ? `Missing APIs: ${nameFirstApis(apis)}.` : "";
+}
+
+/** Names the first APIs of a list, and counts the others. */
+export function nameFirstApis(apis: readonly string[]): string {
   const more = apis.length > SHOWN_APIS ? ` and ${apis.length - SHOWN_APIS} more` : "";
-  return apis.length > 0 ? `Missing APIs: ${apis.slice(0, SHOWN_APIS).join(", ")}${more}.` : "";
+  return apis.slice(0, SHOWN_APIS).join(", ") + more;
 }
 
 function describeUncompared({ uncompared }: BrokerReport): string[] {

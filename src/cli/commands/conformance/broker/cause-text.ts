@@ -1,34 +1,25 @@
-import {
-  type BrokerCause,
-  isInRemovedVersions,
-  listFailedUses,
-  USE_CHECKS,
-} from "../../../../conformance/broker/index.ts";
-import { groupsOf } from "../../../../core/collections/index.ts";
+import { type BrokerCause, isInRemovedVersions } from "../../../../conformance/broker/index.ts";
+import type { CompressionType } from "../../../../core/compression/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 
 /** Returns the sentences that narrow down where a fault is. */
 export function listHints(cause: BrokerCause): string[] {
-  const { otherFields, versions, shapes } = cause;
+  const { otherFields, versions, compression, shapes } = cause;
   return [
     otherFields.length > 0 && `Also wrong: ${otherFields.map((field) => `\`${field}\``).join(", ")}.`,
-    versions !== null &&
-      `That happens in ${formatVersions(versions.failed)}, but not in ${formatVersions(versions.passed)}.`,
+    versions !== null && describeVersions(cause),
+    compression !== null &&
+      `That happens with ${formatCompression(compression.failed)}, but not with ${formatCompression(compression.passed)}.`,
     isInRemovedVersions(cause) && "It only shows with versions that Kafka 4 has removed, which you needn't serve.",
-    shapes.length > 0 && `Only the failed requests have this: ${shapes.join(", and ")}.`,
+    shapes.length > 0 && compression === null && `Only the failed requests have this: ${shapes.join(", and ")}.`,
   ].filter((hint) => hint !== false);
 }
 
-/** Returns the value of `--skip` for the cells that a missing feature fails. You can't decline writing or reading. */
-export function findSkipPattern(cause: BrokerCause): string | undefined {
-  if (cause.harm !== "missing-api" || ["Metadata", "Produce", "Fetch"].includes(cause.example.api!)) return undefined;
-  const rows = groupsOf(listFailedUses(cause), ({ use }) => use);
-  const patterns = rows.flatMap((cells) => {
-    const [{ use }] = cells;
-    const isWholeRow = USE_CHECKS.every((cell) => cell.use !== use || cells.includes(cell));
-    return isWholeRow ? `uses/*/${use.name}` : cells.map(({ id }) => id);
-  });
-  return patterns.join() || undefined;
+function describeVersions({ versions, example, checks }: BrokerCause): string {
+  const { failed, passed } = versions!;
+  const failsInOthers = checks.some(({ api, version }) => api === example.api && !failed.includes(version!));
+  const subject = failsInOthers ? "For this request, that" : "That";
+  return `${subject} happens in ${formatVersions(failed)}, but not in ${formatVersions(passed)}.`;
 }
 
 /** Says what a fix would gain: `stops 2 uses, fails 5 checks, blocks 40`. */
@@ -43,7 +34,13 @@ export function countEffects({ uses, checks, blocked }: BrokerCause): string {
   return counts.filter(Boolean).join(", ");
 }
 
-function formatVersions(versions: readonly number[]): string {
+function formatCompression(types: readonly CompressionType[]): string {
+  const names = types.map((type) => (type === "none" ? "uncompressed batches" : type));
+  return new Intl.ListFormat("en-GB", { type: "disjunction" }).format(names);
+}
+
+/** Returns `v3`, `v3 and v5` or `v3 to v5`. */
+export function formatVersions(versions: readonly number[]): string {
   const isRange = versions.length > 2 && versions.at(-1)! - versions[0]! === versions.length - 1;
   return isRange
     ? `v${versions[0]} to v${versions.at(-1)}`

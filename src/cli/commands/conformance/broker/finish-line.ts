@@ -2,11 +2,13 @@ import {
   type BrokerCause,
   type BrokerEntry,
   type BrokerReport,
+  listCommonApis,
   USE_CHECKS,
 } from "../../../../conformance/broker/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 import type { ConformanceFlags } from "../flags.ts";
 import type { FinishLine } from "../overview/overview.ts";
+import { nameFirstApis } from "./broker-text.ts";
 
 /** Says how much a broker's author must still fix. */
 export function describeFinishLine(
@@ -38,6 +40,22 @@ export function describeFinishLine(
     limits: `That doesn't prove that an application works: kwire ran none, and a program can depend on any difference.${blocking}`,
     ...(flags.baseline === undefined && { baselineCommand: report.baselineCommand }),
   };
+}
+
+/** Names the APIs that common clients or tools use, and that the broker lacks. It leaves out those that have an entry. */
+export function describeCommonApis(
+  report: BrokerReport,
+  causes: readonly BrokerCause[],
+  { only, verbose }: ConformanceFlags,
+): string | undefined {
+  if (only || report.isController) return undefined;
+  const withEntry = causes.filter((cause) => cause.class === "must-fix" && cause.harm === "missing-api");
+  const apis = listCommonApis().filter(
+    (api) => !report.hasApi(api) && !withEntry.some(({ example }) => example.api === api),
+  );
+  if (apis.length === 0) return undefined;
+  const names = verbose ? apis.join(", ") : nameFirstApis(apis);
+  return `Common clients or tools use ${apis.length > 1 ? "APIs" : "an API"} that it lacks: ${names}.`;
 }
 
 /** Only a whole run with a clear table can say that nothing must be fixed. */

@@ -13,6 +13,8 @@ const MAX_ROWS = 8;
 export interface OverviewCell {
   text: string;
   colour?: Parameters<typeof style>[0];
+  /** The numbers of the entries that its text points to. */
+  numbers?: readonly number[];
 }
 
 /** Makes a long table fit. It keeps the row of the first thing to fix and the rows with the most failures, and joins the others. */
@@ -31,11 +33,14 @@ export function foldRows(placed: readonly PlacedCheck[], entries: readonly Overv
   return [...placed.filter(({ row }) => kept.includes(row)), ...others];
 }
 
-/** Returns the table of results, or nothing if it has only one cell. A failure has the number of its entry. */
-export function formatOverviewTable(placed: readonly PlacedCheck[], entries: readonly OverviewEntry[]): string {
+/** Returns the table of results, with the numbers of the entries that it points to. A table with one cell is empty. */
+export function formatOverviewTable(
+  placed: readonly PlacedCheck[],
+  entries: readonly OverviewEntry[],
+): { text: string; numbers: number[] } {
   const rows = [...new Set(placed.map(({ row }) => row))];
   const columns = [...groupsByKey(placed, ({ column }) => column)];
-  if (rows.length * columns.length < 2) return "";
+  if (rows.length * columns.length < 2) return { text: "", numbers: [] };
   const idsOfEntries = entries.map(({ checks }) => new Set(checks.map(({ id }) => id)));
   const resultColumns = columns.map(([name, ofColumn]): OverviewCell[] => {
     const cells = groupsByKey(ofColumn, ({ row }) => row);
@@ -48,7 +53,8 @@ export function formatOverviewTable(placed: readonly PlacedCheck[], entries: rea
       .join(GAP)
       .trimEnd(),
   );
-  return lines.filter(Boolean).join("\n");
+  const shownNumbers = new Set(resultColumns.flat().flatMap(({ numbers = [] }) => numbers));
+  return { text: lines.filter(Boolean).join("\n"), numbers: [...shownNumbers].sort((a, b) => a - b) };
 }
 
 /** Gives the cells of a column their colours and one width. */
@@ -66,19 +72,22 @@ function describeCell(placed: readonly PlacedCheck[], idsOfEntries: readonly Rea
   const judged = checks.filter(({ result }) => result !== "skipped" && result !== "absent");
   if (judged.length === 0)
     return { text: checks.some(({ result }) => result === "skipped") ? "skipped" : "not applicable", colour: "gray" };
-  const numbers = idsOfEntries.flatMap((ids, index) => (judged.some(({ id }) => ids.has(id)) ? index + 1 : []));
-  const more = numbers.length > SHOWN_NUMBERS ? ", …" : "";
-  const pointer = numbers.length > 0 ? ` (${numbers.slice(0, SHOWN_NUMBERS).join(", ")}${more})` : "";
+  const allNumbers = idsOfEntries.flatMap((ids, index) => (judged.some(({ id }) => ids.has(id)) ? index + 1 : []));
+  const numbers = allNumbers.slice(0, SHOWN_NUMBERS);
+  const more = allNumbers.length > SHOWN_NUMBERS ? ", …" : "";
+  const pointer = numbers.length > 0 ? ` (${numbers.join(", ")}${more})` : "";
   const failed = judged.filter((check) => hasFailed(check) || check.isProblem);
   if (failed.length > 0) {
     const text = isAlone ? "failed" : `${failed.length} of ${judged.length} failed`;
     return failed.every(({ isKnown }) => isKnown)
       ? { text: isAlone ? "known failure" : `${text} (known)`, colour: "yellow" }
-      : { text: text + pointer, colour: "red" };
+      : { text: text + pointer, colour: "red", numbers };
   }
   const noteCount = judged.filter(({ result }) => result === "note").length;
   if (isAlone)
-    return noteCount > 0 ? { text: `unclear${pointer}`, colour: "yellow" } : { text: "passed", colour: "green" };
+    return noteCount > 0
+      ? { text: `unclear${pointer}`, colour: "yellow", numbers }
+      : { text: "passed", colour: "green" };
   return {
     text: `${judged.length - noteCount} passed${noteCount > 0 ? `, ${counted(noteCount, "note")}` : ""}`,
     colour: "green",

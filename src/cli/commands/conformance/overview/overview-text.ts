@@ -47,17 +47,22 @@ function formatParts(
   const listed = shown.map((entry, index) => formatEntry(entry, label(index), columns));
   if (entries.length > 0 && shown.length > entries.length)
     listed.splice(entries.length, 0, "\nOther differences from Kafka:");
-  const table = formatOverviewTable(flags.verbose ? overview.table : foldRows(overview.table, entries), entries);
+  const placed = flags.verbose ? overview.table : foldRows(overview.table, entries);
+  const { text: table, numbers } = formatOverviewTable(placed, entries);
+  // Each number in a cell gets at least its title.
+  const titledNumbers = numbers.filter((number) => number > shown.length);
+  for (const number of titledNumbers)
+    listed.push(formatItem(`${number}. `, [formatTitle(entries[number - 1]!)], columns));
   const notes = hasDetails ? overview.formatNotes() : [];
   const unchecked = hasDetails ? listUnchecked(report) : [];
   const hidesNotes = hasDetails
     ? Math.max(notes.length, unchecked.length) > limit
     : report.checks.some(({ result }) => result !== "pass");
   const command = !hasDetails && shown[0]?.example.command;
-  const hidden = countHidden(entries, differences, shown.length);
+  const hidden = countHidden(entries, differences, shown.length + titledNumbers.length);
   const ending = [
     ...caveats.map((caveat) => paragraph(oneLine(caveat))),
-    (hidden || hidesNotes) && paragraph(`${hidden}To see everything, add --verbose.`),
+    (hidden || hidesNotes || titledNumbers.length > 0) && paragraph(`${hidden}To see everything, add --verbose.`),
     command &&
       `For the details${entries.length + differences.length > 1 ? " of the first" : ""}, run:\n${formatToCopy(command)}`,
     baselineCommand &&
@@ -129,6 +134,7 @@ function formatResult(
     : "";
   return [
     style(colour, oneLine(`${subject} ${answer} (${scope}).`)),
+    ...(finishLine?.missingApis ? [finishLine.missingApis] : []),
     ...(finishLine?.limits && lostCount === 0 ? [finishLine.limits] : []),
     `${counts.filter(Boolean).join(", ")}.${strictness}`,
   ];
@@ -136,10 +142,18 @@ function formatResult(
 
 function formatEntry(entry: OverviewEntry, label: string, columns: number | undefined): string {
   const lines = [
-    `${style("bold", shorten(entry.title))} ${shorten(entry.explanation)}`.trimEnd(),
-    ...(entry.skip ? [`To do without it, add --skip '${entry.skip}'`] : []),
+    `${formatTitle(entry)} ${shorten(entry.explanation)}`.trimEnd(),
+    ...(entry.declining ? [entry.declining] : []),
     style("gray", oneLine(nameChecks(entry))),
   ];
+  return formatItem(label, lines, columns);
+}
+
+function formatTitle({ title }: OverviewEntry): string {
+  return style("bold", shorten(title));
+}
+
+function formatItem(label: string, lines: readonly string[], columns: number | undefined): string {
   return (
     label.padStart(INDENT.length) + wrap(lines.map((line) => INDENT + prose(line)).join("\n"), columns).trimStart()
   );

@@ -10,8 +10,8 @@ export interface OverviewEntry {
   /** The checks that it fails, or makes unclear. */
   checks: readonly BasicResult[];
   blockedCount?: number;
-  /** The value of `--skip` that leaves out a missing feature. */
-  skip?: string | undefined;
+  /** A sentence on how to do without the feature. */
+  declining?: string | undefined;
   formatDetails(): string;
 }
 
@@ -32,6 +32,8 @@ export interface FinishLine {
   answer: string;
   /** What a run with only differences doesn't prove. */
   limits?: string;
+  /** A sentence that names the common APIs which the broker lacks. */
+  missingApis?: string | undefined;
   /** The command that writes a baseline, if that is the next step. */
   baselineCommand?: string;
 }

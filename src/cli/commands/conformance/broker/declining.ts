@@ -1,0 +1,93 @@
+/** Says how a broker's author can do without a feature, instead of fixing it. @module */
+
+import {
+  type BrokerCause,
+  type CheckResult,
+  hasShownHarm,
+  listFailedUses,
+  USE_CHECKS,
+} from "../../../../conformance/broker/index.ts";
+import { compilePatterns } from "../../../../conformance/shared/index.ts";
+import { groupsOf } from "../../../../core/collections/index.ts";
+import type { ConformanceFlags } from "../flags.ts";
+import { formatVersions } from "./cause-text.ts";
+
+/** You can't decline connecting, writing or reading. */
+const BASIC_APIS = ["ApiVersions", "Metadata", "Produce", "Fetch"];
+/** A longer value of `--skip` would push other entries off the screen. */
+const LONGEST_SKIP = 200;
+
+/** Returns the sentence for a thing to fix, or nothing if it can't be declined. */
+export function describeDeclining(
+  cause: BrokerCause,
+  checks: readonly CheckResult[],
+  { only, verbose }: ConformanceFlags,
+): string | undefined {
+  if (hasShownHarm(cause)) {
+    const cells = listCellsToSkip(cause).join();
+    return cells ? `To do without it, add --skip '${cells}'` : undefined;
+  }
+  // A few checks don't show what else works.
+  const skip = (only ? cause.checks.map(({ id }) => id) : listChecksToSkip(cause, checks)).join();
+  const offer = only ? undefined : nameFailingOffer(cause, checks);
+  const fits = verbose || skip.length <= LONGEST_SKIP;
+  const skipping = fits ? `add --skip '${skip}'` : "add the --skip that --verbose prints.";
+  return `To do without it, ${offer ? `stop advertising ${offer}, or ` : ""}${skipping}`;
+}
+
+/** Returns the patterns for the cells that a missing feature fails. */
+function listCellsToSkip(cause: BrokerCause): string[] {
+  if (cause.harm !== "missing-api" || BASIC_APIS.includes(cause.example.api!)) return [];
+  const rows = groupsOf(listFailedUses(cause), ({ use }) => use);
+  return rows.flatMap((cells) => {
+    const [{ use }] = cells;
+    const isWholeRow = USE_CHECKS.every((cell) => cell.use !== use || cells.includes(cell));
+    return isWholeRow ? `uses/*/${use.name}` : cells.map(({ id }) => id);
+  });
+}
+
+/** Returns a few patterns that match a cause's checks, and no other check that has run. */
+function listChecksToSkip(cause: BrokerCause, checks: readonly CheckResult[]): string[] {
+  const failedIds = cause.checks.map(({ id }) => id);
+  const judged = checks.filter(({ result }) => result !== "skipped" && result !== "absent");
+  const otherIds = judged.map(({ id }) => id).filter((id) => !failedIds.includes(id));
+  const patterns: string[] = [];
+  const countMatches = (pattern: string): number => failedIds.filter(compilePatterns([pattern])).length;
+  for (const id of failedIds) {
+    if (compilePatterns(patterns)(id)) continue;
+    const safePatterns = listPatterns(id).filter((pattern) => !otherIds.some(compilePatterns([pattern])));
+    const [widest = id] = safePatterns.sort((a, b) => countMatches(b) - countMatches(a));
+    patterns.push(widest);
+  }
+  return patterns;
+}
+
+/** Returns patterns that match an ID. The ID itself comes first. */
+function listPatterns(id: string): string[] {
+  const parts = id.split("/");
+  const beginnings = parts.slice(1).map((_, index) => parts.slice(0, parts.length - index).join("/"));
+  const inAnyVersion = beginnings.map((beginning) => beginning.replace(/-v\d+/, "-v*"));
+  const inAnySeries = beginnings.flatMap((beginning) => [
+    beginning.replace(/^behaviour\/[^/]+\//, "*/"),
+    beginning.replace(/^bytes\//, "*/"),
+  ]);
+  return [...new Set([...beginnings, ...inAnyVersion, ...inAnySeries])];
+}
+
+/** Names what a broker can leave out of ApiVersions without losing anything that works. */
+function nameFailingOffer(cause: BrokerCause, checks: readonly CheckResult[]): string | undefined {
+  const { example, versions } = cause;
+  // At the level `bytes`, a request also passes if it is refused.
+  const working = checks.filter(
+    ({ api, kind, result }) => api === example.api && kind !== "bytes" && result === "pass",
+  );
+  if (cause.checks.some(({ api }) => api !== example.api)) return undefined;
+  if (!versions) return working.length > 0 || BASIC_APIS.includes(example.api!) ? undefined : example.api;
+  const { failed, passed } = versions;
+  // A broker advertises a range, so it can only drop the versions at one end.
+  const isAtEnd = failed[0] === passed.at(-1)! + 1 || failed.at(-1) === passed[0]! - 1;
+  const worksAtThatEnd = working.some(({ version }) =>
+    failed[0]! > passed[0]! ? version! >= failed[0]! : version! <= failed.at(-1)!,
+  );
+  return isAtEnd && !worksAtThatEnd ? `${example.api} ${formatVersions(failed)}` : undefined;
+}
