@@ -257,7 +257,7 @@ test.each<[string, RoughFault]>([
 
 test("one line names the common APIs that the broker lacks, unless they have an entry", async () => {
   const readLine = async (command: string, ...faults: RoughFault[]) =>
-    /Common clients [^:]*: ([^.]*)\./.exec((await run(command, ...faults)).stdout)?.[1]!.split(/,\s| and /);
+    /Common clients [^:]*: ([^.]*)\./.exec((await run(command, ...faults)).stdout)?.[1]?.split(/,\s| and /);
   const names = await readLine(FEW, hide("CreatePartitions", "DescribeLogDirs", "EndTxn"));
   expect(names!.slice(0, 4)).toEqual(["CreatePartitions", "DeleteGroups", "ConsumerGroupHeartbeat", "DescribeLogDirs"]);
   expect([names!.includes("EndTxn"), names!.at(-1)]).toEqual([false, "6 more"]);

@@ -3,6 +3,7 @@ import {
   type BrokerEntry,
   type BrokerReport,
   findSymptom,
+  hasShownHarm,
   listSymptomKeys,
 } from "../../../../conformance/broker/index.ts";
 import { capital, counted } from "../../../../core/text/index.ts";
@@ -109,7 +110,7 @@ function explainCause(cause: BrokerCause): string {
   if (!failure.relation && findSymptom(example).isPlainValue)
     return `${consequence} ${capital(failure.reason)}.`.trim();
   const rule = failure.relation ? failure.rule.text : `Expected: ${failure.rule.text}`;
-  return cause.class === "must-fix" ? `${consequence} ${rule}`.trim() : rule;
+  return hasShownHarm(cause) ? `${consequence} ${rule}`.trim() : rule;
 }
 
 /** A cause is new if this check is its example, and no use has shown it before. */

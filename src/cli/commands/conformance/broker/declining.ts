@@ -31,7 +31,7 @@ export function describeDeclining(
   const skip = (only ? cause.checks.map(({ id }) => id) : listChecksToSkip(cause, checks)).join();
   const offer = only ? undefined : nameFailingOffer(cause, checks);
   const fits = verbose || skip.length <= LONGEST_SKIP;
-  const skipping = fits ? `add --skip '${skip}'` : "add the --skip that --verbose prints.";
+  const skipping = fits ? `add --skip '${skip}'` : "skip its checks: --verbose prints the --skip for them.";
   return `To do without it, ${offer ? `stop advertising ${offer}, or ` : ""}${skipping}`;
 }
 
