@@ -5,6 +5,8 @@ import { constants } from "node:os";
 /** A process that runs. */
 export interface RunningProcess {
   pid: number;
+  /** The name of its program. */
+  name: string;
   parent: number;
   group: number;
   /** What it does with SIGTERM. Only Linux tells, so elsewhere it counts as caught. */
@@ -55,12 +57,12 @@ function listFromProc(): RunningProcess[] {
   older.listedAt = performance.now();
   return pids.flatMap((pid) => {
     if (older.pids.has(pid)) return [];
-    const [, rest] = /^\d+ \(.*\) (.*)/s.exec(readProcFile(pid, "stat")) ?? [];
+    const [, name, rest] = /^\d+ \((.*)\) (.*)/s.exec(readProcFile(pid, "stat")) ?? [];
     if (!rest) return [];
     const { 0: state, 1: parent, 2: group, 17: threads, 19: start, 30: ignored, 31: caught } = rest.split(" ");
     if (state === "Z" && Number(threads) <= 1) return [];
     const sigterm = hasSigterm(caught) ? "caught" : hasSigterm(ignored) ? "ignored" : "default";
-    return { pid, sigterm, parent: Number(parent), group: Number(group), start: Number(start) };
+    return { pid, name: name!, sigterm, parent: Number(parent), group: Number(group), start: Number(start) };
   });
 }
 
@@ -69,11 +71,12 @@ function hasSigterm(mask: string | undefined): boolean {
 }
 
 function listFromPs(): RunningProcess[] {
-  const columns = ["pid", "ppid", "pgid", "state", "lstart"].flatMap((column) => ["-o", `${column}=`]);
+  const columns = ["pid", "ppid", "pgid", "state", "lstart", "ucomm"].flatMap((column) => ["-o", `${column}=`]);
   const { stdout } = spawnSync("/bin/ps", ["-A", ...columns], { encoding: "utf8", env: { LC_ALL: "C" } });
-  const rows = (stdout ?? "").matchAll(/^ *(\d+) +(\d+) +(\d+) +[^Z ]+ +(.{24})/gm);
-  return Array.from(rows, ([, pid, parent, group, start]) => ({
+  const rows = (stdout ?? "").matchAll(/^ *(\d+) +(\d+) +(\d+) +[^Z ]+ +(.{24}) *(\S*)/gm);
+  return Array.from(rows, ([, pid, parent, group, start, name]) => ({
     pid: Number(pid),
+    name: name!,
     parent: Number(parent),
     group: Number(group),
     start: Date.parse(start!),

@@ -2,6 +2,7 @@ import type { ChildProcess } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { spawnSync } from "cross-spawn";
 import { Descendants, type RunningProcess } from "./descendants.ts";
+import { listPipes } from "./pipes.ts";
 import { StopOrder } from "./stop-order.ts";
 
 /** Windows has neither process groups nor signals. */
@@ -59,10 +60,8 @@ export class ProcessTree {
       send(-this.#root, "SIGKILL");
       return true;
     }
-    const order = new StopOrder(
-      running.filter(({ pid }) => !isForbidden(pid)),
-      graceMs,
-    );
+    const permitted = running.filter(({ pid }) => !isForbidden(pid));
+    const order = new StopOrder(permitted, graceMs, listPipes(permitted));
     const startTime = performance.now();
     let deadline = startTime;
     while (running.length > 0) {

@@ -6,7 +6,7 @@ const PATIENCE_MS = 100;
 
 /** Returns processes from ID 1 on, each the parent of the next. */
 function makeChain(...reactions: RunningProcess["sigterm"][]): RunningProcess[] {
-  return reactions.map((sigterm, index) => ({ pid: index + 1, parent: index, group: 1, start: 0, sigterm }));
+  return reactions.map((sigterm, index) => ({ pid: index + 1, name: "", parent: index, group: 1, start: 0, sigterm }));
 }
 
 test("each parent gets its time to stop its children, and no process gets two signals", () => {
@@ -18,6 +18,13 @@ test("each parent gets its time to stop its children, and no process gets two si
 test("a parent that ignores the signal gets no time", () => {
   const chain = makeChain("ignored", "caught");
   expect(new StopOrder(chain, PATIENCE_MS).takeDue(chain, 0)).toEqual([1, 2]);
+});
+
+test("`timeout` gets no signal, and its child takes its turn", () => {
+  const chain = makeChain("caught", "caught", "caught");
+  chain[1]!.name = "timeout";
+  const order = new StopOrder(chain, PATIENCE_MS);
+  expect([0, 99, 100, 900].map((now) => order.takeDue(chain, now))).toEqual([[1], [], [3], []]);
 });
 
 test.each([
@@ -37,4 +44,51 @@ test("a child that has used up its handler gets no signal, and neither does a ne
   const order = new StopOrder(chain, PATIENCE_MS);
   order.takeDue(chain, 0);
   expect([500, 900].flatMap((now) => order.takeDue(makeChain("caught", "default", "default"), now))).toEqual([]);
+});
+
+/** Returns a wrapper, a shell, and the shell's two children 3 and 4. The first of them writes into the second. */
+function makePipeline(writerReaction: RunningProcess["sigterm"], readerReaction: RunningProcess["sigterm"]) {
+  const processes = makeChain("caught", "default", writerReaction, readerReaction);
+  const [writer, reader] = [processes[2]!, processes[3]!];
+  reader.parent = writer.parent;
+  const order = new StopOrder(processes, 30_000, [{ writer, reader }]);
+  order.takeDue(processes, 0);
+  order.takeDue([writer, reader], 0);
+  return { order, writer, reader };
+}
+
+test.each(["caught", "default"] as const)(
+  "a writer (%s) and a reader with a handler get the signal together",
+  (reaction) => {
+    const { order, writer, reader } = makePipeline(reaction, "caught");
+    expect([2999, 3000].map((now) => order.takeDue([writer, reader], now))).toEqual([[], [3, 4]]);
+  },
+);
+
+test("a reader without a handler has time to pass on its writer's last lines", () => {
+  const { order, writer, reader } = makePipeline("caught", "default");
+  expect([2999, 3000, 9000].map((now) => order.takeDue([writer, reader], now))).toEqual([[], [3], []]);
+  expect([9499, 9500].map((now) => order.takeDue([reader], now))).toEqual([[], [4]]);
+});
+
+test("a reader doesn't wait forever for a writer that keeps running", () => {
+  const { order, writer, reader } = makePipeline("caught", "default");
+  expect([3000, 32_999, 33_000].map((now) => order.takeDue([writer, reader], now))).toEqual([[3], [], [4]]);
+});
+
+test("a parent that reads from its child still comes first", () => {
+  const chain = makeChain("caught", "caught");
+  const order = new StopOrder(chain, PATIENCE_MS, [{ writer: chain[1]!, reader: chain[0]! }]);
+  expect([0, 100].map((now) => order.takeDue(chain, now))).toEqual([[1], [2]]);
+});
+
+test("processes that read from each other both get the signal", () => {
+  const [first, second] = makeChain("caught", "caught") as [RunningProcess, RunningProcess];
+  second.parent = first.parent;
+  const pipes = [
+    { writer: second, reader: first },
+    { writer: first, reader: second },
+  ];
+  const order = new StopOrder([first, second], PATIENCE_MS, pipes);
+  expect([0, 1].flatMap((now) => order.takeDue([first, second], now))).toEqual([2, 1]);
 });

@@ -1,34 +1,116 @@
+import { spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { expect, test } from "vitest";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, test, vi } from "vitest";
 import { startGroup } from "../../../src/live/process/index.ts";
 
-/** Prints a line for each signal, and one when it has saved its data. */
-const SERVICE = `process.on("SIGTERM", () => {
-  console.log("signal");
-  setTimeout(() => { console.log("saved"); process.exit(); }, 300);
+/**
+ * Logs each signal, and that it has saved its data. It writes these events into a file too.
+ * It also logs while it waits, and dies if nothing reads its log. With QUIET, it only prints the first line.
+ */
+const SERVICE = `const fs = require("node:fs");
+const log = (line) => process.env.QUIET || fs.writeSync(1, line + "\\n");
+const note = (event) => { fs.appendFileSync("events", event + "\\n"); log(event); };
+process.on("SIGTERM", () => {
+  note("signal");
+  setTimeout(() => { note("saved"); process.exit(); }, 300);
 });
-setTimeout(() => {}, 60000);
-console.log("ready");`;
+setInterval(log, 100, "waiting");
+setTimeout(process.exit, 170000);
+fs.writeSync(1, "ready\\n");`;
 
-test.runIf(process.platform === "linux").each([
-  ["dies at once", '"$@"; true', 60_000],
-  ["passes it on", `trap 'sleep 0.1; kill $!; wait' TERM; "$@" & wait`, 60_000],
-  ["passes it on, and exits", `trap 'kill $!' TERM; "$@" & wait`, 60_000],
-  ["passes it to its whole group", `exec timeout 99 sh -c '"$@"; true' sh "$@"`, 60_000],
-  ["ignores it", `trap '' TERM; "$@"; true`, 60_000],
-  ["only handles it after the service", `trap true TERM; "$@"; true`, 4000],
-  [
-    "needs another child until then",
-    `sleep 60 & A=$!; trap 'kill $!; wait $!; kill $A || echo early' TERM; "$@" & wait`,
-    60_000,
-  ],
-])("a service gets one SIGTERM behind a script that %s", async (_, script, graceMs) => {
-  const group = await startGroup(["sh", "-c", script, "sh", process.execPath, "-e", SERVICE], {}, { stdio: "pipe" });
+interface Wrapper {
+  name: string;
+  /** Starts `"$@"`, or the same command from the Makefile or package.json. */
+  script: string;
+  graceMs?: number;
+  signalsGroup?: boolean;
+}
+
+const NPM_START = "npm start --silent --no-update-notifier";
+const WRAPPERS: Wrapper[] = [
+  { name: "no wrapper", script: 'exec "$@"' },
+  { name: "make", script: "exec make --silent" },
+  { name: "npm start", script: `exec ${NPM_START}` },
+  { name: "timeout", script: 'exec timeout 170 "$@"' },
+  { name: "timeout and a script", script: `exec timeout 170 sh -c '"$@"; true' sh "$@"` },
+  { name: "timeout and npm start", script: `exec timeout 170 ${NPM_START}` },
+  {
+    name: "a script that passes it to its whole group",
+    script: `trap 'trap - TERM; kill 0' TERM; sh -c '"$@"; true' sh "$@" & wait`,
+    signalsGroup: true,
+  },
+  { name: "a script that dies at once", script: '"$@"; true' },
+  { name: "a script with a trap for EXIT", script: `exec bash -c 'trap : EXIT; "$@"' bash "$@"`, graceMs: 4000 },
+  { name: "a script that passes it on", script: `trap 'sleep 0.1; kill $!; wait' TERM; "$@" & wait` },
+  { name: "a script that passes it on, and exits", script: `trap 'kill $!' TERM; "$@" & wait` },
+  { name: "a script that ignores it", script: `trap '' TERM; "$@"; true` },
+  { name: "a script that only handles it after the service", script: `trap true TERM; "$@"; true`, graceMs: 6000 },
+  {
+    name: "a script that needs another child until then",
+    script: `sleep 170 & A=$!; trap 'kill $!; wait $!; kill $A || echo early' TERM; "$@" & wait`,
+  },
+];
+
+interface Layout {
+  name: string;
+  /** The command that the wrapper runs. */
+  inner: string;
+  /** The command that runs the wrapper as `"$@"`. */
+  outer?: string;
+}
+
+const START = `"${process.execPath}" service.cjs`;
+const LAYOUTS: Layout[] = [
+  { name: "without a pipe", inner: START },
+  { name: "with a pipe", inner: `${START} | tee log` },
+  { name: "with a pipe after the wrapper", inner: START, outer: '"$@" | cat | tee log' },
+  { name: "with a process substitution", inner: `bash -c 'exec ${START} > >(tee log)'` },
+];
+
+const hasMake = spawnSync("make", ["--version"]).status === 0;
+const root = mkdtempSync(join(tmpdir(), "kwire-wrappers-"));
+// Most cases only wait.
+vi.setConfig({ maxConcurrency: 12 });
+afterAll(() => {
+  vi.resetConfig();
+  rmSync(root, { recursive: true });
+});
+
+/** Starts the service, stops it, and returns what happened. */
+async function stopService({ script, graceMs = 60_000 }: Wrapper, { inner, outer }: Layout, isQuiet: boolean) {
+  const folder = mkdtempSync(join(root, "service-"));
+  writeFileSync(join(folder, "service.cjs"), SERVICE);
+  writeFileSync(join(folder, "events"), "");
+  writeFileSync(join(folder, "Makefile"), `run:\n\t${inner}\n`);
+  writeFileSync(join(folder, "package.json"), JSON.stringify({ scripts: { start: inner } }));
+  // Bash replaces itself with a simple command.
+  const wrapped = ["sh", "-c", script, "sh", "bash", "-c", inner];
+  const command = ["sh", "-c", `cd "$0"; ${outer ?? 'exec "$@"'}`, folder, ...wrapped];
+  const group = await startGroup(command, { QUIET: isQuiet ? "1" : "" }, { stdio: "pipe" });
   let output = "";
   const stdout = group.pipes.stdout!.on("data", (chunk) => {
     output += chunk;
   });
   await once(stdout, "data");
   const [wasEnough] = await Promise.all([group.end(graceMs), once(stdout, "end")]);
-  expect([wasEnough, output]).toEqual([true, "ready\nsignal\nsaved\n"]);
+  const events = readFileSync(join(folder, "events"), "utf8");
+  return { wasEnough, events, output: output.replaceAll("waiting\n", "") };
+}
+
+describe.runIf(process.platform === "linux").concurrent("a service gets one SIGTERM, and closes", () => {
+  const wrappers = WRAPPERS.filter(({ name }) => hasMake || name !== "make");
+  const cases = wrappers.flatMap((wrapper) =>
+    LAYOUTS.map((layout) => [wrapper.name, layout.name, wrapper, layout] as const),
+  );
+
+  test.each(cases)("behind %s, %s", async (_wrapperName, _layoutName, wrapper, layout) => {
+    // A wrapper that signals its whole group kills `tee` itself.
+    const isQuiet = wrapper.signalsGroup === true && layout !== LAYOUTS[0];
+    const result = await stopService(wrapper, layout, isQuiet);
+    const output = isQuiet ? "ready\n" : "ready\nsignal\nsaved\n";
+    expect(result).toEqual({ wasEnough: true, events: "signal\nsaved\n", output });
+  });
 });
