@@ -88,3 +88,15 @@ test("the types that programs read from still have only bytes", () => {
   };
   expect(wrapper.tryAppend({ value: Uint8Array.of(7) })).toBe(true);
 });
+
+test("the types that programs derive from a builder have only bytes, although it takes strings", () => {
+  const builder = createBatchBuilder({ maxBytes: 99 });
+  type Append = typeof builder.tryAppend | ReturnType<typeof createBatchBuilder>["tryAppend"];
+  expectTypeOf<Parameters<Append>[0]["value"]>().toEqualTypeOf<Uint8Array | null>();
+  const declared: BatchBuilder<Uint8Array | string> = builder;
+  expectTypeOf<Parameters<typeof declared.tryAppend>[0]["value"]>().toEqualTypeOf<Uint8Array | string | null>();
+  expect([builder.tryAppend({ key: "a", value: Uint8Array.of(7) }), declared.tryAppend({ value: "b" })]).toEqual([
+    true,
+    true,
+  ]);
+});
