@@ -4,10 +4,9 @@ import { createRequire } from "node:module";
 import { dirname, posix } from "node:path";
 import { ROOT } from "./repository.mjs";
 
+const require = createRequire(import.meta.url);
 /** @type {typeof import("node:fs")} An import would also load Node's streams, at each start of `./kwire`. */
-const { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } = createRequire(import.meta.url)(
-  "node:fs",
-);
+const { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } = require("node:fs");
 
 const STAMPS = `${ROOT}.cache/stamps/`;
 const CATALOG_FOLDERS = ["catalog", "scripts/catalog", "src/core/library-outcomes", "src/generate/wireshark/lua"];
@@ -17,6 +16,7 @@ const COMMAND_SOURCES = ["src", "catalog", "scripts", ...MANIFESTS];
 /** @type {string[]} The modules that `scripts/bundle-catalog.ts` writes. */
 const GENERATED = readFileSync(`${ROOT}.gitignore`, "utf8").match(/^src\/\S+/gm) ?? [];
 const CHANGED_BY_GENERATOR = new Set([...GENERATED, ...GENERATED.map(dirname)]);
+const READ_ONLY_ERRORS = ["EACCES", "EPERM", "EROFS"];
 
 /** @type {() => string[]} Returns what the generator reads, and all modules that it imports. */
 function listCatalogSources() {
@@ -46,17 +46,40 @@ function describe(paths, omitted) {
   return lines;
 }
 
-/** @type {(name: string, state: string) => void} */
-function writeStamp(name, state) {
-  mkdirSync(STAMPS, { recursive: true });
-  writeFileSync(STAMPS + name, state);
+/** @type {(sources: string[], bundle: string[]) => string} */
+function describeBuild(sources, bundle) {
+  return describe(sources, CHANGED_BY_GENERATOR) + describe(GENERATED) + describe(bundle);
 }
 
-/** @type {(name: string, sources: string[], bundle: string[]) => boolean} */
-function matchesStamp(name, sources, bundle) {
+/** @type {() => string} Hashes the command's sources and its bundle. That is slower than `describe`, but a copy has the same hash. */
+function hashCommand() {
+  /** @type {typeof import("node:crypto")} */
+  const { createHash } = require("node:crypto");
+  const hash = createHash("sha256");
+  const queue = [...COMMAND_SOURCES, "dist/bin"];
+  for (const path of queue) {
+    const stats = statSync(ROOT + path, { throwIfNoEntry: false });
+    if (stats?.isFile()) hash.update(`${path} ${stats.size}\n`).update(readFileSync(ROOT + path));
+    if (stats?.isDirectory()) for (const name of readdirSync(ROOT + path).sort()) queue.push(`${path}/${name}`);
+  }
+  return hash.digest("hex");
+}
+
+/** @type {(name: string, state: string) => void} A stamp only saves time, so a read-only checkout goes on without it. */
+function writeStamp(name, state) {
   try {
-    const stamp = readFileSync(STAMPS + name, "utf8");
-    return stamp === describe(sources, CHANGED_BY_GENERATOR) + describe(GENERATED) + describe(bundle);
+    mkdirSync(STAMPS, { recursive: true });
+    writeFileSync(STAMPS + name, state);
+  } catch (error) {
+    const { code = "" } = /** @type {NodeJS.ErrnoException} */ (error);
+    if (!READ_ONLY_ERRORS.includes(code)) throw error;
+  }
+}
+
+/** @type {(name: string, readState: () => string) => boolean} */
+function matchesStamp(name, readState) {
+  try {
+    return readFileSync(STAMPS + name, "utf8") === readState();
   } catch {
     // There is no stamp, or a folder has just been deleted.
     return false;
@@ -64,10 +87,13 @@ function matchesStamp(name, sources, bundle) {
 }
 
 /** @type {() => boolean} Whether the generated modules are up to date. */
-export const isCatalogCurrent = () => matchesStamp("catalog", listCatalogSources(), []);
+export const isCatalogCurrent = () => matchesStamp("catalog", () => describeBuild(listCatalogSources(), []));
+
+/** @type {() => boolean} */
+const isCommandUntouched = () => matchesStamp("command", () => describeBuild(COMMAND_SOURCES, ["dist/bin"]));
 
 /** @type {() => boolean} Whether `dist/bin/` is up to date. */
-export const isCommandCurrent = () => matchesStamp("command", COMMAND_SOURCES, ["dist/bin"]);
+export const isCommandCurrent = () => isCommandUntouched() || matchesStamp("command-hash", hashCommand);
 
 /**
  * Generates the catalogue's modules and stamps them. It looks at the sources first, so an edit during the build counts.
@@ -80,5 +106,10 @@ export async function generateAndStamp(generate) {
   if (!(await generate())) return undefined;
   const generated = describe(GENERATED);
   writeStamp("catalog", catalogSources + generated);
-  return () => writeStamp("command", commandSources + generated + describe(["dist/bin"]));
+  return () => {
+    writeStamp("command", commandSources + generated + describe(["dist/bin"]));
+    const hash = hashCommand();
+    // After an edit during the build, the hash would be that of other sources than the bundle's.
+    if (isCommandUntouched()) writeStamp("command-hash", hash);
+  };
 }

@@ -22,7 +22,8 @@ const FAKE_FILES = {
   "node_modules/astro/package.json": '{ "bin": {} }',
   "node_modules/node/bin/node": `#!/bin/sh
 case $1 in
-  *bundle-catalog.ts) cat catalog/word src/suffix.ts > src/new && mv src/new src/data.ts && eval "$IN_CATALOG" ;;
+  *bundle-catalog.ts) data=$(cat catalog/word src/suffix.ts)
+    [ "$data" = "$(cat src/data.ts)" ] || { printf %s "$data" > src/new && mv src/new src/data.ts; } && eval "$IN_CATALOG" ;;
   *bundle-library.ts) ;;
   *bundle-command.ts) mkdir -p dist/bin && cp program dist/bin/kwire.cjs && eval "$IN_COMMAND" ;;
   *main.ts) printf 'sources, %s catalogue' "$(cat src/data.ts)" ;;
@@ -95,4 +96,36 @@ posixTest.each([
   [{ IN_COMMAND: "kill -9 $$" }, "old"],
 ])("./kwire runs the sources after a build with %j", (hooks, word) => {
   expect(launchAfter("true", buildCheckout(hooks))).toBe(`sources, ${word} catalogue`);
+});
+
+/** Root may write everywhere, so each Node process first becomes the user `nobody`. */
+const WITHOUT_ROOT = "--import=data:text/javascript,if(process.getuid()===0)process.setuid(65534)";
+
+/** Copies a built checkout, changes the copy, and makes it read-only. Returns its folder. */
+function copyReadOnly(change: string): string {
+  const cwd = mkdtempSync(join(tmpdir(), "kwire copy "));
+  onTestFinished(() => {
+    execFileSync("chmod", ["-R", "u+w", cwd]);
+    rmSync(cwd, { recursive: true });
+  });
+  execFileSync("sh", ["-c", `cp -a "$0/." . && ${change} && chmod -R a+rX,a-w .`, buildCheckout()], { cwd });
+  return cwd;
+}
+
+posixTest.each([
+  ["true", /^bundle /, 3],
+  [editKeepingTime("src/core/a.ts"), /^sources, old catalogue$/, 0],
+  ["echo >> dist/bin/kwire.cjs", /^sources, old catalogue$/, 0],
+  ["rm -r dist .cache", /^sources, old catalogue$/, 0],
+])("in a read-only copy, ./kwire runs what is up to date after `%s`", (change, output, code) => {
+  const env = { ...process.env, NODE_OPTIONS: WITHOUT_ROOT };
+  const { stdout, stderr, status } = spawnSync("./kwire", { cwd: copyReadOnly(change), env, encoding: "utf8" });
+  expect([stdout, status], stderr).toEqual([expect.stringMatching(output), code]);
+});
+
+posixTest("in a read-only copy, ./kwire fails instead of running an outdated catalogue", () => {
+  const cwd = copyReadOnly("printf new > catalog/word");
+  const env = { ...process.env, NODE_OPTIONS: WITHOUT_ROOT };
+  const { stdout, status } = spawnSync("./kwire", { cwd, env, encoding: "utf8" });
+  expect([stdout, status === 0]).toEqual(["", false]);
 });
