@@ -12,6 +12,8 @@ export interface Differences {
   facts?: Record<string, RegExp>;
   /** By program: the edit after which it prints the same today. */
   upgrades?: Record<string, (code: string) => string>;
+  /** The derived types that differ, as `types.test.ts` prints them. */
+  types?: string[];
 }
 
 const TREE = /^.*\[0x\w+, \d+B\]|^\w+: \w+$|^\w+ v\d+, byte \w+, \w+|^\d.*/gm;
@@ -29,6 +31,7 @@ export const LASTING_FACTS: Record<string, RegExp> = {
 
 /** By release. */
 export const DIFFERENCES: Record<string, Differences> = {
+  "0.9.0": { types: ["kafka-wire/records: createBatchBuilder().tryAppend(0).value: no longer has string"] },
   "0.3.0": { upgrades: { "tap-report.ts": (code) => code.replace(/lost-responses|moved-coordinator/g, "$&@0.3") } },
   "995ee40": {
     commands: {

@@ -1,5 +1,5 @@
 // `npm run record-release -- NAME [CHECKOUT]`: records what a release offers in `data/NAME.json.gz`, and its results,
-// IDs and suites in `data/NAME/`. The tests in this folder then hold every later version to it.
+// IDs, suites and types in `data/NAME/`. The tests in this folder then hold every later version to it.
 // Run `npm run build` in the checkout first.
 // Programs in `data/NAME/` are recorded with the examples.
 
@@ -9,12 +9,13 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { declaredExports } from "./declared-exports.ts";
+import { describeTypes, SAMPLE_CODECS } from "./describe-types.ts";
 import { recordFaultyRuns } from "./faulty-runs.ts";
 import { LINKS, MESSAGES, SHAPES, USES_GENERATED } from "./probes.ts";
 import { recordIds } from "./record-ids.ts";
 import { recordResults } from "./record-results.ts";
 import { recordSuites } from "./record-suites.ts";
-import { addResults, type Release, readRecording, recordOnce, writeProject } from "./release.ts";
+import { addResults, type Release, readRecording, recordOnce, type TypeGraph, writeProject } from "./release.ts";
 import { shapeOf } from "./shapes.ts";
 
 const [name, checkout = "."] = process.argv.slice(2);
@@ -55,13 +56,25 @@ function filesIn(folder: string, ending: RegExp): string[] {
     .sort();
 }
 
-function recordExports(): Release["exports"] {
+/** Returns each entry point, such as `/wire`, with its built module. */
+function listModules(): [entry: string, file: string][] {
   const entries = Object.entries(manifest.exports).filter(([entry]) => !/internal|package\.json/.test(entry));
   const modules = entries.flatMap(([entry, target]) => {
     const stars = entry.endsWith("*") ? filesIn(join(root, target, ".."), /\.js$/) : [""];
     return stars.map((file) => [entry.slice(1), target].map((text) => text.replace("*", file.slice(0, -3))));
   });
-  return Object.fromEntries(modules.map(([entry, target]) => [entry, declaredExports(join(root, target!))]));
+  return modules.map(([entry, target]) => [entry!, join(root, target!)]);
+}
+
+function recordExports(): Release["exports"] {
+  return Object.fromEntries(listModules().map(([entry, file]) => [entry, declaredExports(file)]));
+}
+
+async function recordTypes(): Promise<TypeGraph> {
+  const codecs = Object.values(SAMPLE_CODECS).map((codec) => `/codecs/${codec}`);
+  const modules = listModules().filter(([entry]) => !entry.startsWith("/codecs/") || codecs.includes(entry));
+  const declarations = modules.map(([entry, file]) => [manifest.name + entry, file.replace(/\.js$/, ".d.ts")]);
+  return describeTypes(Object.fromEntries(declarations));
 }
 
 async function recordFlags(path: string[]): Promise<Release["flags"]> {
@@ -138,6 +151,7 @@ async function recordRelease(): Promise<Release> {
 }
 
 await recordOnce(name, recordRelease);
+await recordOnce(`${name}/types`, recordTypes);
 await addResults(name, (stored) => recordResults(join(root, manifest.bin.kwire), stored));
 const run = async (args: string[]) => ({ code: 0, stdout: await kwire(args) });
 await recordOnce(`${name}/ids`, () => recordIds(root, run, require(manifest.name)));

@@ -60,7 +60,26 @@ export interface FaultyRun {
   testReport?: { code: number; jsonKeys: string[]; junitNames: string[] };
 }
 
-type Recording = Release | Results | Ids | Suites | FaultyRun[];
+/** The types of a release's exported values. A number is an index in `nodes`. Since 0.8.0. */
+export interface TypeGraph {
+  /** By `ENTRY POINT: NAME`. */
+  exports: Record<string, number>;
+  nodes: TypeNode[];
+}
+
+/** A union, a named type, or an object with `members`. A function is an object with a `call`. */
+export interface TypeNode {
+  union?: number[];
+  /** A primitive, a literal, or a type of the platform such as `Promise`. */
+  name?: string;
+  typeArguments?: number[];
+  /** The key of an optional member ends with `?`. */
+  members?: Record<string, number>;
+  /** The key of a parameter is its position, with `?` if it's optional. */
+  call?: { parameters: Record<string, number>; result: number };
+}
+
+type Recording = Release | Results | Ids | Suites | FaultyRun[] | TypeGraph;
 
 /** An exported name. */
 export interface Export {
@@ -92,8 +111,13 @@ export function readReleases(): [string, Release][] {
 
 /** Reads the suites of each release that has them, with its name. */
 export function readSuites(): [string, Suites][] {
-  const names = readdirSync(DATA).filter((name) => existsSync(join(DATA, name, `suites${ENDING}`)));
-  return names.map((name) => [name, readRecording<Suites>(`${name}/suites`)]);
+  return readParts<Suites>("suites");
+}
+
+/** Reads a part such as `types` of each release that has it, with the release's name. */
+export function readParts<Content extends Recording>(part: string): [string, Content][] {
+  const names = readdirSync(DATA).filter((name) => existsSync(join(DATA, name, part + ENDING)));
+  return names.map((name) => [name, readRecording<Content>(`${name}/${part}`)]);
 }
 
 /** Reads `NAME`, or a part such as `NAME/results`. */
