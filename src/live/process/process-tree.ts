@@ -70,7 +70,7 @@ export class ProcessTree {
       for (const pid of duePids) send(pid, "SIGTERM");
       // The wait for its parent doesn't shorten a child's time.
       if (duePids.length > 0) deadline = Math.min(now, startTime + graceMs) + graceMs;
-      if (now >= deadline) break;
+      if (now >= (order.hasWaiting() ? startTime + 2 * graceMs : deadline)) break;
       await sleep(POLL_MS);
       running = this.#list();
     }

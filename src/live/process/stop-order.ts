@@ -28,15 +28,25 @@ export class StopOrder {
   /** When each got its signal, or was gone without one. */
   readonly #turnTimes = new Map<number, number>();
   readonly #lastSeenTimes = new Map<number, number>();
+  /** The pipes whose reader waits for the writer. */
   readonly #pipes: Pipe[] = [];
+  /** The pipes whose reader must come first, such as a wrapper that copies its child's output. */
+  readonly #reversedPipes: Pipe[] = [];
   readonly #patienceMs: number;
 
   /** @param patienceMs how long a parent has to stop its children, and a writer to exit */
   constructor(processes: readonly RunningProcess[], patienceMs: number, pipes: readonly Pipe[] = []) {
     this.#processes = new Map(processes.map((entry) => [entry.pid, entry]));
     this.#patienceMs = patienceMs;
-    // Two processes must not wait for each other.
-    for (const pipe of pipes) if (!this.#listPredecessors(pipe.writer).has(pipe.reader)) this.#pipes.push(pipe);
+    for (const pipe of pipes) {
+      const isReversed = this.#listPredecessors(pipe.writer).has(pipe.reader);
+      (isReversed ? this.#reversedPipes : this.#pipes).push(pipe);
+    }
+  }
+
+  /** Whether a process still waits for its turn. */
+  hasWaiting(): boolean {
+    return this.#turnTimes.size < this.#processes.size;
   }
 
   /**
@@ -46,6 +56,8 @@ export class StopOrder {
   takeDue(running: readonly RunningProcess[], now: number, killedPid?: number): number[] {
     const current = new Map(running.map((entry) => [entry.pid, entry]));
     for (const pid of current.keys()) this.#lastSeenTimes.set(pid, now);
+    const hasDiedOfSignal = ({ pid, sigterm }: RunningProcess): boolean =>
+      !current.has(pid) && (sigterm !== "caught" || pid === killedPid);
     const isDue = (child: RunningProcess): boolean => {
       const parent = this.#processes.get(child.parent);
       if (!parent) return true;
@@ -53,12 +65,14 @@ export class StopOrder {
       if (waitedMs < 0) return false;
       if (waitedMs >= this.#patienceMs || parent.sigterm === "ignored" || isSpared(parent)) return true;
       if (current.has(parent.pid)) return false;
+      // Its next log line would kill a child that has lost its reader.
+      if (this.#reversedPipes.some(({ writer, reader }) => writer === child && hasDiedOfSignal(reader))) return true;
       // A wrapper can pass the signal on, and exit without waiting. A child without a handler wouldn't have survived that.
       // It still waits along with a reader that has one, so that the reader's input doesn't end early.
       const readers = this.#pipes.filter(({ writer }) => writer === child).map(({ reader }) => reader);
       const hasHandler = [child, ...readers].some(({ sigterm }) => sigterm === "caught");
       if (!hasHandler || !this.#hasCatchingAncestor(child)) return true;
-      return (parent.sigterm !== "caught" || parent.pid === killedPid) && waitedMs >= DOUBT_MS;
+      return hasDiedOfSignal(parent) && waitedMs >= DOUBT_MS;
     };
     const duePids: number[] = [];
     for (const [pid, before] of this.#processes) {

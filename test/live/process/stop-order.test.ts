@@ -92,3 +92,13 @@ test("processes that read from each other both get the signal", () => {
   const order = new StopOrder([first, second], PATIENCE_MS, pipes);
   expect([0, 1].flatMap((now) => order.takeDue([first, second], now))).toEqual([2, 1]);
 });
+
+test.each([
+  { killedPid: 1, due: [2] },
+  { killedPid: undefined, due: [] },
+])("a child doesn't wait if the signal has killed the parent that read its log: %j", ({ killedPid, due }) => {
+  const chain = makeChain("caught", "caught");
+  const order = new StopOrder(chain, PATIENCE_MS, [{ writer: chain[1]!, reader: chain[0]! }]);
+  order.takeDue(chain, 0);
+  expect(order.takeDue(chain.slice(1), 1, killedPid)).toEqual(due);
+});

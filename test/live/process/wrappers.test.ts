@@ -44,6 +44,11 @@ const WRAPPERS: Wrapper[] = [
   },
   { name: "a script that dies at once", script: '"$@"; true' },
   { name: "a script with a trap for EXIT", script: `exec bash -c 'trap : EXIT; "$@"' bash "$@"`, graceMs: 4000 },
+  {
+    name: "a script that passes it to one with a trap for EXIT",
+    script: `trap 'kill $!; wait' TERM; bash -c 'trap : EXIT; "$@"' bash "$@" & wait`,
+    graceMs: 6000,
+  },
   { name: "a script that passes it on", script: `trap 'sleep 0.1; kill $!; wait' TERM; "$@" & wait` },
   { name: "a script that passes it on, and exits", script: `trap 'kill $!' TERM; "$@" & wait` },
   { name: "a script that ignores it", script: `trap '' TERM; "$@"; true` },
@@ -112,5 +117,17 @@ describe.runIf(process.platform === "linux").concurrent("a service gets one SIGT
     const result = await stopService(wrapper, layout, isQuiet);
     const output = isQuiet ? "ready\n" : "ready\nsignal\nsaved\n";
     expect(result).toEqual({ wasEnough: true, events: "signal\nsaved\n", output });
+  });
+
+  test.each([
+    ["a named pipe", `mkfifo pipe; cat pipe & ${START} > pipe`],
+    ["a reader behind a script", `${START} | sh -c 'tee log; true'`],
+  ])("if it logs through %s", async (_, inner) => {
+    const result = await stopService(
+      { name: "", script: `trap 'kill $!; wait' TERM; "$@" & wait` },
+      { name: "", inner },
+      false,
+    );
+    expect(result).toMatchObject({ wasEnough: true, events: "signal\nsaved\n" });
   });
 });
