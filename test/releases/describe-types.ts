@@ -36,8 +36,12 @@ export const SAMPLE_CODECS: Record<string, string> = {
   TopicRecord: "topic-record",
 };
 
-/** Describes what the modules export. They are source or declaration files, by the name that programs import. */
-export function describeTypes(modules: Record<string, string>): TypeGraph {
+/**
+ * Describes what the modules export.
+ * @param modules source or declaration files, by the name that programs import
+ * @param omitted the names of exports to leave out
+ */
+export function describeTypes(modules: Record<string, string>, omitted: readonly string[] = []): TypeGraph {
   const folder = mkdtempSync(join(tmpdir(), "kwire-types-"));
   const config = join(folder, "tsconfig.json");
   const paths = Object.fromEntries(Object.entries(modules).map(([entry, file]) => [entry, [file]]));
@@ -53,6 +57,7 @@ export function describeTypes(modules: Record<string, string>): TypeGraph {
     for (const [entry, file] of Object.entries(modules)) {
       const module = checker.getSymbolAtLocation(program.getSourceFile(file)!)!;
       for (const exported of checker.getExportsOfModule(module)) {
+        if (omitted.includes(exported.name)) continue;
         const symbol = exported.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported;
         if (symbol.flags & SymbolFlags.Value) exports[`${entry}: ${exported.name}`] = describer.addSymbol(symbol);
       }

@@ -4,11 +4,15 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { ENTRY_POINTS } from "../../scripts/lib/entry-points.ts";
 import { kwire } from "../cli/run.ts";
+import { chooseByTier } from "../sample.ts";
 import { compareTypes } from "./compare-types.ts";
 import { describeTypes, SAMPLE_CODECS } from "./describe-types.ts";
 import { DIFFERENCES } from "./differences.ts";
 import { listReleases, ROOT } from "./library.ts";
 import { readParts, readRecording, type TypeGraph, writeProject } from "./release.ts";
+
+/** These tables of generated codecs take most of the time. A sample still has their frames, through `createFrameReader`. */
+const OMITTED = chooseByTier<string[]>({ all: [], slow: ["requests", "responses"] });
 
 const folder = mkdtempSync(join(tmpdir(), "kwire-derived-types-"));
 beforeAll(() => writeProject(folder, {}));
@@ -27,7 +31,7 @@ describe("the parameters and results of all functions and methods", () => {
     await kwire(["generate", "ts", "--messages", messages, "--extension", "ts", "--out", folder]);
     for (const codec of Object.values(SAMPLE_CODECS))
       modules[`kafka-wire/codecs/${codec}`] = join(folder, `${codec}.ts`);
-    current = describeTypes(modules);
+    current = describeTypes(modules, OMITTED);
   });
 
   test("are recorded for the last release", () => {
@@ -35,7 +39,9 @@ describe("the parameters and results of all functions and methods", () => {
   });
 
   test.each(releases)("are those of release %s", (name, released) => {
-    expect(compareTypes(released, current)).toEqual(DIFFERENCES[name]?.types ?? []);
+    const sampled = Object.entries(released.exports).filter(([key]) => !OMITTED.includes(key.split(": ")[1]!));
+    const exports = Object.fromEntries(sampled);
+    expect(compareTypes({ ...released, exports }, current)).toEqual(DIFFERENCES[name]?.types ?? []);
   });
 });
 
