@@ -119,13 +119,13 @@ posixTest.each([
   ["rm -r dist .cache", /^sources, old catalogue$/, 0],
 ])("in a read-only copy, ./kwire runs what is up to date after `%s`", (change, output, code) => {
   const env = { ...process.env, NODE_OPTIONS: WITHOUT_ROOT };
-  const { stdout, stderr, status } = spawnSync("./kwire", { cwd: copyReadOnly(change), env, encoding: "utf8" });
+  const { stdout, stderr, status } = spawnSync("sh", ["kwire"], { cwd: copyReadOnly(change), env, encoding: "utf8" });
   expect([stdout, status], stderr).toEqual([expect.stringMatching(output), code]);
 });
 
 posixTest("in a read-only copy, ./kwire fails instead of running an outdated catalogue", () => {
   const cwd = copyReadOnly("printf new > catalog/word");
   const env = { ...process.env, NODE_OPTIONS: WITHOUT_ROOT };
-  const { stdout, status } = spawnSync("./kwire", { cwd, env, encoding: "utf8" });
+  const { stdout, status } = spawnSync("sh", ["kwire"], { cwd, env, encoding: "utf8" });
   expect([stdout, status === 0]).toEqual(["", false]);
 });

@@ -75,7 +75,7 @@ const LAYOUTS: Layout[] = [
   { name: "with a process substitution", inner: `bash -c 'exec ${START} > >(tee log)'` },
 ];
 
-const hasMake = spawnSync("make", ["--version"]).status === 0;
+const hasMake = spawnSync("sh", ["-c", "command -v make"]).status === 0;
 const root = mkdtempSync(join(tmpdir(), "kwire-wrappers-"));
 // Most cases only wait.
 vi.setConfig({ maxConcurrency: 12 });
