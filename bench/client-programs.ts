@@ -2,14 +2,15 @@
 // Needs Java 17, Maven and Python 3.
 // Run: node bench/client-programs.ts [--runs COUNT] [--broker HOST:PORT] [FILE...]
 import { spawnSync } from "node:child_process";
-import { copyFileSync, readdirSync } from "node:fs";
+import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { listFolder } from "../src/live/folders/index.ts";
 import { ADVICE } from "../test/e2e/clients/install.ts";
 import { Cluster } from "../test/e2e/kafka/cluster.ts";
 
 const FOLDER = join(import.meta.dirname, "../examples/losses");
-const PROGRAMS = readdirSync(FOLDER);
+const PROGRAMS = listFolder(FOLDER);
 
 const { values, positionals: files } = parseArgs({
   allowPositionals: true,

@@ -7,7 +7,7 @@
 // that folder describes the format. If you can't find a cause, suspect the adapter or the check.
 // Some failures are races. If a known one is gone, repeat its check with --only before you publish the pass.
 import { spawnSync } from "node:child_process";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import {
@@ -20,6 +20,7 @@ import {
 } from "../site/src/clients/results.ts";
 import { describeShippedAdapter } from "../src/conformance/client/explore/shipped-adapter.ts";
 import { CLIENT_CHECKS } from "../src/conformance/client/index.ts";
+import { listFolder } from "../src/live/folders/index.ts";
 import { type ClientLibrary, LIBRARIES } from "../test/e2e/clients/libraries.ts";
 
 /** What `--json` prints. */
@@ -61,7 +62,7 @@ async function runChecks(library: ClientLibrary): Promise<Report> {
 }
 
 function readCommands(name: string): Pick<TestedLibrary, "setup" | "adapter"> {
-  const file = readdirSync(join(ROOT, "adapters/client")).find((candidate) => candidate.startsWith(`${name}.`))!;
+  const file = listFolder(join(ROOT, "adapters/client")).find((candidate) => candidate.startsWith(`${name}.`))!;
   const { setup, command } = describeShippedAdapter(file, readText(`adapters/client/${file}`));
   return { setup, adapter: command };
 }

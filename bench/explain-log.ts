@@ -4,12 +4,13 @@
 // With --against, the path of another build's kwire.cjs, it compares with that build instead.
 
 import { createHash } from "node:crypto";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
+import { listFolder } from "../src/live/folders/index.ts";
 import { cpuTime } from "./cpu-time.ts";
 
 const { values } = parseArgs({ options: { pairs: { type: "string", default: "5" }, against: { type: "string" } } });
@@ -26,7 +27,7 @@ const PRINT_MEMORY = 'data:text/javascript,process.on("exit",()=>console.error(p
 
 const folder = mkdtempSync(join(tmpdir(), "kwire-log-"));
 try {
-  const all = recorded(...readdirSync(RECORDED));
+  const all = recorded(...listFolder(RECORDED));
   measure("all programs", filled(all));
   for (const name of ["broker", "java", "librdkafka", "kafkajs"]) measure(name, filled(recorded(`${name}.txt`)));
   // kwire remembers lines that differ only in numbers. Here it can't.

@@ -1,6 +1,6 @@
 // Writes `src/core/catalog/catalog-*.ts` from `catalog/`, and from those the types, API keys and error codes
 // of `src/core/messages/`, if they aren't up to date. Also embeds the Lua files of the Wireshark plugin.
-import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { ApiGuide, PackedApiError } from "../src/core/catalog/api-guide.ts";
@@ -16,6 +16,7 @@ import {
   packedPaths,
 } from "../src/core/catalog/packed-catalog.ts";
 import { loadSchema, type MessageSchema } from "../src/core/schema/index.ts";
+import { listFolder } from "../src/live/folders/index.ts";
 import type { Area, Situation } from "../src/troubleshoot/situations/situation.ts";
 import { checked, expandFollows, withSharedTexts } from "./catalog/check-situation.ts";
 import { describeLibraryStops } from "./catalog/library-stops.ts";
@@ -32,7 +33,7 @@ const MESSAGES = new URL("../src/core/messages/", import.meta.url);
 const readText = (path: string): string => readFileSync(new URL(path, DIRECTORY), "utf8");
 const read = (path: string) => JSON.parse(readText(path));
 const names = (folder: string): string[] =>
-  readdirSync(new URL(folder, DIRECTORY))
+  listFolder(new URL(folder, DIRECTORY))
     .map((file) => basename(file, ".json"))
     .sort();
 

@@ -1,8 +1,9 @@
 // `npm run catalog`: downloads Kafka's jars from Maven, extracts the facts of their schemas and writes `catalog/`. Then
 // it lists our descriptions that are the same as Kafka's.
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
+import { listFolder } from "../src/live/folders/index.ts";
 import { catalogFiles, writeCatalogFiles } from "./catalog/catalog-files.ts";
 import { readErrorCodes } from "./catalog/error-codes.ts";
 import { readJarSchemas } from "./catalog/jar-schemas.ts";
@@ -57,7 +58,7 @@ function writeCatalog(): void {
 function readDescriptions(): Descriptions {
   const folder = `${DIRECTORY}descriptions/`;
   return Object.fromEntries(
-    readdirSync(folder).map((file) => [basename(file, ".json"), JSON.parse(readFileSync(folder + file, "utf8"))]),
+    listFolder(folder).map((file) => [basename(file, ".json"), JSON.parse(readFileSync(folder + file, "utf8"))]),
   );
 }
 

@@ -7,7 +7,9 @@ import { run } from "./lib/run.mjs";
 
 const [name = "", ...args] = process.argv.slice(2);
 const names = ["", "record/"].flatMap((folder) =>
-  readdirSync(`${ROOT}scripts/${folder}`).flatMap((file) => (file.endsWith(".ts") ? folder + file.slice(0, -3) : [])),
+  readdirSync(`${ROOT}scripts/${folder}`).flatMap((file) =>
+    /^[\w-]+\.ts$/.test(file) ? folder + file.slice(0, -3) : [],
+  ),
 );
 if (!names.includes(name)) {
   console.error(`Usage: npm run script -- NAME [ARGUMENTS]\n\n  ${names.join("\n  ")}\n`);

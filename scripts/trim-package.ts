@@ -1,9 +1,10 @@
 // Makes `dist/` smaller.
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
+import { listFilesBelow } from "../src/live/folders/index.ts";
 import { ROOT } from "./lib/repository.mjs";
 
 // The compiler indents with four spaces. These files have no text that spans lines.
-for (const name of readdirSync(`${ROOT}dist`, { recursive: true, encoding: "utf8" })) {
+for (const name of listFilesBelow(`${ROOT}dist`)) {
   if (!/^codecs.*\.js$|\.d\.ts$/.test(name)) continue;
   const text = readFileSync(`${ROOT}dist/${name}`, "utf8");
   writeFileSync(

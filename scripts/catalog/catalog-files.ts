@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "../../src/live/folders/index.ts";
 import type { ErrorCode } from "./error-codes.ts";
 import { type KipsByVersion, kipsByVersion, mergeKips } from "./kips.ts";
 import { messageHistory, place, type ReleaseSchemas, type SchemaForm } from "./message-history.ts";
@@ -64,7 +65,7 @@ export function writeCatalogFiles(directory: string, files: ReadonlyMap<string, 
   const changed: string[] = [];
   for (const folder of OWN_FOLDERS) {
     mkdirSync(join(directory, folder), { recursive: true });
-    for (const file of readdirSync(join(directory, folder))) {
+    for (const file of listFolder(join(directory, folder))) {
       const path = `${folder}/${file}`;
       if (files.has(path)) continue;
       rmSync(join(directory, path));

@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { listFilesBelow } from "../../src/live/folders/index.ts";
 import { fetchJars, jarPath } from "./maven.ts";
 
 /** The release of each library that is read, as its package manager names it. */
@@ -83,7 +84,7 @@ export function jarFolder(artifact: string, version: string): string {
 
 /** Returns the paths of some files below a folder, sorted. */
 export function pathsIn(folder: string, isWanted: (path: string) => boolean): string[] {
-  return readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(isWanted).sort();
+  return listFilesBelow(folder).filter(isWanted).sort();
 }
 
 function textsIn(folder: string, isWanted: (path: string) => boolean): string[] {

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { RolldownOutput } from "rolldown";
+import { listFolder } from "../../src/live/folders/index.ts";
 
 const PACKAGE_FOLDER = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/;
 
@@ -13,7 +14,7 @@ export function collectLicenses(output: RolldownOutput["output"]): string {
 
 function readLicense(folder: string): string {
   const { name, license, repository } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
-  const file = readdirSync(folder).find((file) => /^licen[cs]e/i.test(file));
+  const file = listFolder(folder).find((file) => /^licen[cs]e/i.test(file));
   if (file !== undefined) return `${name}\n\n${readFileSync(join(folder, file), "utf8").trim()}\n`;
   return `${name}\n\nLicense: ${license}. The package has no file for it: see ${repository.url}\n`;
 }

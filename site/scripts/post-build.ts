@@ -1,7 +1,8 @@
 // Finishes the site once all its files are there. The service worker comes last, so a folder that has it is complete.
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { guideList } from "../src/lib/guides.ts";
+import { listFolderEntries } from "../src/lib/list-folder.ts";
 import { makeAssetLinksRelative } from "./relative-links.ts";
 
 const DIST = new URL("../dist/", import.meta.url);
@@ -14,11 +15,11 @@ writeFileSync(new URL("sw.js", DIST), serviceWorker());
  * changes with the scripts and styles.
  */
 function serviceWorker(): string {
-  const assets = readdirSync(new URL("_/", DIST)).sort();
+  const assets = listBuiltNames("_/");
   const version = createHash("sha256").update(assets.join()).digest("hex").slice(0, 12);
   const guideFiles = [
     "",
-    ...readdirSync(new URL("guides/", DIST)).filter((name) => name.endsWith(".pcap")),
+    ...listBuiltNames("guides/").filter((name) => name.endsWith(".pcap")),
     ...guideList.map(({ slug }) => `${slug}/`),
   ].map((name) => `guides/${name}`);
   const pages = [
@@ -39,6 +40,11 @@ function serviceWorker(): string {
   const source = readFileSync(new URL("../src/service-worker.js", import.meta.url), "utf8");
   return source
     .replace("VERSION", version)
-    .replace("NAMES", readdirSync(DIST).sort().join(" "))
+    .replace("NAMES", listBuiltNames("./").join(" "))
     .replace("FIRST_FILES", files.join(" "));
+}
+
+function listBuiltNames(folder: string): string[] {
+  const entries = listFolderEntries(new URL(folder, DIST));
+  return entries.map(({ name }) => name).sort();
 }

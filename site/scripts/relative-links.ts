@@ -1,4 +1,5 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
+import { listFolderEntries } from "../src/lib/list-folder.ts";
 
 /** The start of an absolute link into `_/`, with the path of `KWIRE_URL` if it has one. */
 const ASSET_FOLDER = /( href="| src="|url\()\/(?:[^"()]*\/)?_\//g;
@@ -8,7 +9,7 @@ const ASSET_FOLDER = /( href="| src="|url\()\/(?:[^"()]*\/)?_\//g;
  * In pages and their styles, Astro only writes absolute links.
  */
 export function makeAssetLinksRelative(folder: URL, root = ""): void {
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
+  for (const entry of listFolderEntries(folder)) {
     if (entry.isDirectory()) makeAssetLinksRelative(new URL(`${entry.name}/`, folder), `${root}../`);
     else if (entry.name === "index.html") replaceAssetFolder(new URL(entry.name, folder), `${root}_/`);
     else if (entry.name.endsWith(".css")) replaceAssetFolder(new URL(entry.name, folder), "./");

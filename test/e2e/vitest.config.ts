@@ -45,8 +45,9 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+/** In vitest, `*` also matches a leading dot, as in the `._NAME` of macOS. */
 function findTests(folder: string): string {
-  return `test/e2e/${folder}/*.test.ts`;
+  return `test/e2e/${folder}/[^.]*.test.ts`;
 }
 
 function project(name: string, options: object) {

@@ -1,8 +1,9 @@
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, existsSync, openSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, existsSync, openSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { BROKER_SCRIPT, until } from "../../../test/e2e/kafka/cluster.ts";
 
 /** The release for all versions that it serves. */
@@ -27,7 +28,7 @@ export function buildPrograms(directory: string): void {
   if (!existsSync(join(directory, STREAMS_JAR)))
     execFileSync("mvn", ["-B", "-q", "dependency:copy", artifact, "-DoutputDirectory=."], options);
   const folder = join(import.meta.dirname, "java");
-  const sources = readdirSync(folder).map((name) => join(folder, name));
+  const sources = listFolder(folder).map((name) => join(folder, name));
   execFileSync("javac", ["-proc:none", "-cp", resolveClassPath(NEW_RELEASE), "-d", "classes", ...sources], options);
 }
 

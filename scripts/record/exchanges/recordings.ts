@@ -1,6 +1,7 @@
 // Reads and writes catalog/exchanges/.
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { listFolder } from "../../../src/live/folders/index.ts";
 
 const FOLDER = join(import.meta.dirname, "../../../catalog/exchanges");
 
@@ -19,7 +20,7 @@ export interface Recording {
 
 /** Returns the entries of all files. */
 export function readRecordings(): Recording[] {
-  return readdirSync(FOLDER).flatMap((name) => {
+  return listFolder(FOLDER).flatMap((name) => {
     const entries: Omit<Recording, "api">[] = JSON.parse(readFileSync(join(FOLDER, name), "utf8"));
     return entries.map((entry) => ({ api: basename(name, ".json"), ...entry }));
   });

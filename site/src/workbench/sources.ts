@@ -1,3 +1,4 @@
+import { isAddedByMacos } from "kafka-wire/internal/text";
 import type { Bench } from "./bench.ts";
 import { keepTap } from "./kept-tap.ts";
 import type { TabName } from "./listing/capture-tabs.ts";
@@ -66,7 +67,10 @@ export class Sources {
    * Opens files from the reader. Schemas are added to what is open.
    * @param areSchemas whether the reader said so. Otherwise their names decide.
    */
-  takeFiles(files: readonly File[], areSchemas = false): void {
+  takeFiles(chosen: readonly File[], areSchemas = false): void {
+    // To open a folder, people select all its files.
+    const ownFiles = chosen.filter(({ name }) => !isAddedByMacos(name));
+    const files = ownFiles.length > 0 ? ownFiles : chosen;
     const text = files.length === 1 ? `Opening ${files[0]!.name}` : "Opening the files";
     whenLoaded(text, import("./schemas/take-schemas.ts"), async ({ takeSchemas }) => {
       const [first, ...more] = await takeSchemas(files, areSchemas);

@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import {
   type Api,
@@ -10,6 +10,7 @@ import {
 } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import type { MessageLayout } from "../../core/layout/index.ts";
+import { listFolder } from "../../live/folders/index.ts";
 import type { Terminal } from "../io/terminal.ts";
 
 /** The options that choose the message schemas of a command. */
@@ -62,7 +63,7 @@ export async function openCatalog(terminal: Terminal, options: CatalogFlags): Pr
 
 function hasPayloadSchemas(path: string): boolean {
   try {
-    return (statSync(path).isDirectory() ? readdirSync(path) : [path]).some((name) => /\.(?:avsc|proto)$/i.test(name));
+    return (statSync(path).isDirectory() ? listFolder(path) : [path]).some((name) => /\.(?:avsc|proto)$/i.test(name));
   } catch {
     return false;
   }

@@ -1,8 +1,9 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { sep } from "node:path";
 import type { Command } from "commander";
 import { KwireError } from "../../core/error/index.ts";
 import { compileWildcard } from "../../core/text/index.ts";
+import { listFolder } from "../../live/folders/index.ts";
 
 const AFTER_SEPARATOR = sep === "/" ? /(?<=\/)/ : /(?<=[/\\])/;
 
@@ -63,7 +64,7 @@ function namesIn(folder: string, pattern: string): string[] {
   const isMatch = compileWildcard(fold(pattern));
   const isHidden = (name: string): boolean => name.startsWith(".") && !pattern.startsWith(".");
   try {
-    return readdirSync(folder || ".").filter((name) => isMatch(fold(name)) && !isHidden(name));
+    return listFolder(folder || ".").filter((name) => isMatch(fold(name)) && !isHidden(name));
   } catch {
     // As in a shell, nothing matches in a folder that can't be listed.
     return [];

@@ -1,5 +1,6 @@
 import { type UnzipFileInfo, unzipSync } from "fflate";
 import { KwireError } from "../../core/error/index.ts";
+import { isAddedByMacos } from "../../core/text/index.ts";
 import {
   MAX_FILE_BYTES,
   MAX_FILES,
@@ -35,7 +36,7 @@ function listEntries(archive: Uint8Array, path: string): Map<string, UnzipFileIn
   let count = 0;
   unzip(archive, path, (entry) => {
     if (++count > MAX_ENTRIES) throw tooMuch(path, `expected at most ${MAX_ENTRIES} entries`);
-    entries.set(entry.name, entry);
+    if (!isAddedByMacos(entry.name)) entries.set(entry.name, entry);
     return false;
   });
   return entries;

@@ -1,10 +1,11 @@
 /** Reads message schemas from files, directories, Kafka checkouts and jars. Needs Node. @module */
 
-import { readdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
 import { Catalog, defaultCatalog, extendCatalog } from "../../core/catalog/index.ts";
 import { formatSchemaProblem, KwireError, SchemaError, type SchemaProblem } from "../../core/error/index.ts";
 import { checkHeaderVersions, type MessageSchema, parseSchema } from "../../core/schema/index.ts";
+import { listFolderEntries } from "../../live/folders/index.ts";
 import { readBounded } from "./read-bounded.ts";
 import {
   MAX_FILE_BYTES,
@@ -157,7 +158,7 @@ function listJsonFiles(root: string): string[] {
   const found: string[] = [];
   let visited = 0;
   const visit = (folder: string): void => {
-    for (const entry of readdirSync(join(root, folder), { withFileTypes: true })) {
+    for (const entry of listFolderEntries(join(root, folder))) {
       if (++visited > MAX_VISITED) throw tooMuch(root, `expected at most ${MAX_VISITED} files and folders in it`);
       const path = `${folder}${entry.name}`;
       if (!entry.isDirectory()) {

@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { KwireError } from "../../core/error/index.ts";
+import { listFolderEntries } from "../../live/folders/index.ts";
 import { NOT_FOUND } from "./site-listener.ts";
 
 /**
@@ -26,7 +27,7 @@ export function exportSite(site: ReadonlyMap<string, Uint8Array>, directory: str
 
 /** Returns the first path below `folder` that the site doesn't have, or has with other content. */
 function findOtherFile(files: ReadonlyMap<string, Uint8Array>, directory: string, folder: string): string | undefined {
-  for (const entry of readdirSync(join(directory, folder), { withFileTypes: true })) {
+  for (const entry of listFolderEntries(join(directory, folder))) {
     const path = `${folder}/${entry.name}`;
     const bytes = files.get(path);
     if (entry.isDirectory() && !bytes) {

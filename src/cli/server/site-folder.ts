@@ -1,11 +1,9 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { join, relative, sep } from "node:path";
+import { readFileSync } from "node:fs";
+import { listFilesBelow } from "../../live/folders/index.ts";
 
 /** Lists the files below a folder as paths of addresses: `/Vote/v2/index.html`. */
 export function sitePaths(directory: string): string[] {
-  return readdirSync(directory, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => `/${relative(directory, join(parentPath, name)).replaceAll(sep, "/")}`);
+  return listFilesBelow(directory).map((path) => `/${path}`);
 }
 
 /** Returns the files below a folder by their paths. */

@@ -2,6 +2,7 @@
 
 export { delay, duration, formatMs } from "./durations.ts";
 export { escapeCharacter, escapeHidden, HIDDEN_CHARACTER } from "./hidden-characters.ts";
+export { isAddedByMacos } from "./macos-files.ts";
 export { capital, describeHits, listed, named, quoted } from "./names.ts";
 export { amount, amountOf, counted, grouped, rate, times } from "./numbers.ts";
 export { type AddressKeys, formatInstallCommand, type ProjectAddresses, parseAddresses } from "./project-addresses.ts";

@@ -1,7 +1,8 @@
 import { X509Certificate } from "node:crypto";
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { KwireError } from "../../core/error/index.ts";
+import { listFolder } from "../folders/index.ts";
 import { cleanPem, type Identity, identityOfStore, isStore, type PemKind, trustOfStore } from "../net/index.ts";
 import { decodeLeniently, readSmallFile } from "./small-files.ts";
 
@@ -68,7 +69,7 @@ function isFolder(path: string): boolean {
 function readFolder(location: string): string {
   let names: string[];
   try {
-    names = readdirSync(location).filter((name) => HASHED_NAME.test(name));
+    names = listFolder(location).filter((name) => HASHED_NAME.test(name));
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     throw new KwireError(`cannot read the folder (${code})`, { code: "file", location, cause });

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { didYouMean, KwireError } from "../../core/error/index.ts";
+import { listFolder } from "../folders/index.ts";
 import { findPackagePath } from "../package/index.ts";
 import { parseRule } from "./parse-rule.ts";
 
@@ -13,7 +14,7 @@ const BEFORE_COMMENT = /^(?:"[^"]*"|(?<=\S)#|[^#])*/;
 
 /** The names of the scenarios that come with kwire. */
 export function scenarioNames(): string[] {
-  return readdirSync(shippedFolder())
+  return listFolder(shippedFolder())
     .filter((file) => file.endsWith(EXTENSION))
     .map((file) => file.slice(0, -EXTENSION.length))
     .sort();

@@ -1,8 +1,8 @@
 // kwire plays a broker or a voter, to send the versions that today's nodes no longer choose.
-import { readdirSync } from "node:fs";
 import type { StructValue } from "../../../../src/core/layout/index.ts";
 import { newTopicId as newUuid } from "../../../../src/core/messages/index.ts";
 import { type Channel, SOFTWARE } from "../../../../src/live/client/index.ts";
+import { listFolder } from "../../../../src/live/folders/index.ts";
 import type { Fields } from "../fields.ts";
 import { NODES, PORTS } from "../host.ts";
 import { CLUSTER_ID as clusterId, DIRECTORY_IDS, listLogDirectories, readBrokerEpoch } from "../nodes.ts";
@@ -46,7 +46,7 @@ export async function playActiveController(player: Player): Promise<void> {
   await shrinkIsr(player, leader, 2, 2);
   await registerBroker(player, leader);
 
-  const files = readdirSync(`${listLogDirectories(leaderId)[0]}/__cluster_metadata-0`);
+  const files = listFolder(`${listLogDirectories(leaderId)[0]}/__cluster_metadata-0`);
   const [endOffset, epoch] = files
     .sort()
     .find((name) => /[1-9].*\.checkpoint$/.test(name))!

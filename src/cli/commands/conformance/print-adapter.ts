@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join, parse } from "node:path";
+import { listFolder } from "../../../live/folders/index.ts";
 import { findPackagePath } from "../../../live/package/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { wrongUsage } from "./flags.ts";
@@ -14,7 +15,7 @@ const ALIASES: ReadonlyMap<string, string> = new Map([
 export function listAdapterFiles(kind: "client" | "codec"): Map<string, string> {
   const folder = findPackagePath(`adapters/${kind}`);
   return new Map(
-    readdirSync(folder)
+    listFolder(folder)
       .sort()
       .map((file) => [parse(file).name, join(folder, file)]),
   );

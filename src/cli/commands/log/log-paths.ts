@@ -1,6 +1,7 @@
-import { type Dirent, lstatSync, readdirSync, realpathSync, type Stats, statSync } from "node:fs";
+import { type Dirent, lstatSync, realpathSync, type Stats, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { KwireError } from "../../../core/error/index.ts";
+import { listFolderEntries } from "../../../live/folders/index.ts";
 import { checkFolderName, type LogFile, parseLogName, TRANSIENT } from "../../../traffic/log/index.ts";
 import { expectKind } from "../../io/file-kind.ts";
 import { fileError } from "../../io/input.ts";
@@ -85,7 +86,7 @@ export function logFile(terminal: Terminal, path: string): LogFile {
 }
 
 function entriesIn(path: string): Dirent[] {
-  return readdirSync(path, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
+  return listFolderEntries(path).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /** Leaves out pipes and devices, which may never end, and the broker's own temporary files. */

@@ -1,8 +1,9 @@
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { KwireError } from "../../../core/error/index.ts";
 import type { PayloadSchemas } from "../../../core/payload/index.ts";
 import { readSmallFile } from "../../../live/client/index.ts";
+import { listFolderEntries } from "../../../live/folders/index.ts";
 
 const SCHEMA_FILE = /\.(?:avsc|proto|json|protoset|desc|binpb)$/i;
 const MAX_ENTRIES = 50_000;
@@ -65,7 +66,7 @@ function schemaFilesIn(folder: string): string[] {
 
 function entriesOf(folder: string): { name: string; isDirectory(): boolean }[] {
   try {
-    return readdirSync(folder, { withFileTypes: true });
+    return listFolderEntries(folder);
   } catch (error) {
     throw fileError(folder, `cannot read the folder (${(error as NodeJS.ErrnoException).code})`);
   }

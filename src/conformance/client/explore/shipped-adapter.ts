@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { delimiter, join, parse } from "node:path";
+import { listFolder } from "../../../live/folders/index.ts";
 import { findPackagePath } from "../../../live/package/index.ts";
 
 /** An adapter of `--print-adapter`. */
@@ -22,7 +23,7 @@ const KWIRE_CALL = /(?<=^(?:#|\/\/)(?:\t| {3}))kwire .+? -- /m;
 export function findShippedAdapter(command: readonly string[]): ShippedAdapter | undefined {
   const folder = findPackagePath("adapters/client");
   const paths = command.flatMap((word) => word.split(delimiter));
-  for (const file of readdirSync(folder)) {
+  for (const file of listFolder(folder)) {
     const { ext } = parse(file);
     const source = readFileSync(join(folder, file), "utf8");
     const sourcePaths = paths.flatMap((path) => [path, ...(COMPILED.includes(ext) ? listSources(path, ext) : [])]);

@@ -1,7 +1,8 @@
-import { readdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { KwireError } from "../../../core/error/index.ts";
 import { readRuleLines } from "../../../live/faults/index.ts";
+import { listFolder } from "../../../live/folders/index.ts";
 import type { ClientCheck } from "../check.ts";
 import { toCheck } from "./case-check.ts";
 import { parseCase } from "./case-file.ts";
@@ -30,7 +31,7 @@ export function readCases(fileOrFolder: string): ClientCheck[] {
 function listFiles(path: string): string[] {
   try {
     if (!statSync(path).isDirectory()) return [path];
-    const names = readdirSync(path).filter((name) => name.toLowerCase().endsWith(EXTENSION) && !name.startsWith("."));
+    const names = listFolder(path).filter((name) => name.toLowerCase().endsWith(EXTENSION) && !name.startsWith("."));
     return names
       .sort()
       .map((name) => join(path, name))

@@ -1,5 +1,6 @@
-import { readdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { listFolder } from "../../folders/index.ts";
 import { squashName } from "./application/documents.ts";
 import { listVariables } from "./application/overrides.ts";
 import { APPLICATION_FILE } from "./application/profiles.ts";
@@ -37,9 +38,9 @@ export function listRelatedFiles(file: ConfigFile): RelatedFile[] {
   const project = findProjectFolder(join(root, basename(tested)));
   const roots = family === "application" ? [root, project, join(project, "src/main/resources")] : [root, project];
   const configs = roots.flatMap((folder) => [join(folder, "config"), join(folder, "META-INF")]);
-  const folders = new Set([...roots, ...configs, ...configs.flatMap(listFolder)]);
+  const folders = new Set([...roots, ...configs, ...configs.flatMap(listPaths)]);
   const isInSpringConfig = application?.sections[0]?.isSpring === true && dirname(tested) === join(root, "config");
-  return [...folders].flatMap(listFolder).flatMap((path) => {
+  return [...folders].flatMap(listPaths).flatMap((path) => {
     const variant = findVariant(path, family);
     const isBase = variant === "" && [path, tested].every((name) => APPLICATION_FILE.test(basename(name)));
     const isApplied = path === tested || (application && isBase && dirname(path) === dirname(tested));
@@ -87,9 +88,9 @@ export function mayRun(profile: string, chosen: string[] | undefined): boolean {
   return !chosen || chosen.map(squashName).includes(squashName(profile));
 }
 
-function listFolder(folder: string): string[] {
+function listPaths(folder: string): string[] {
   try {
-    return readdirSync(folder).map((name) => join(folder, name));
+    return listFolder(folder).map((name) => join(folder, name));
   } catch {
     return [];
   }

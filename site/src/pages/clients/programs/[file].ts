@@ -1,12 +1,13 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../../lib/library/module.ts";
+import { listFolderEntries } from "../../../lib/list-folder.ts";
 
 const FOLDER = join(ROOT, "examples/losses");
 
 /** Lists the programs that show a library's bug on real Kafka. */
 export function getStaticPaths(): { params: { file: string } }[] {
-  return readdirSync(FOLDER).map((file) => ({ params: { file } }));
+  return listFolderEntries(FOLDER).map(({ name }) => ({ params: { file: name } }));
 }
 
 /** One of those programs. */

@@ -1,6 +1,6 @@
-import { readdirSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
 import { KwireError } from "../../../../core/error/index.ts";
+import { listFolder } from "../../../folders/index.ts";
 import { readSmallFile } from "../../small-files.ts";
 import type { Property } from "../properties.ts";
 import { parseDocuments, squashName } from "./documents.ts";
@@ -25,7 +25,7 @@ export function applyProfiles(
   chosen: string | undefined,
 ): { properties: Property[]; profiles: string[]; isProfileChosen: boolean; undecided: Property[] } {
   const [isSpringName, fileProfile] = APPLICATION_FILE.exec(basename(path)) ?? [];
-  const siblings = isSpringName ? readdirSync(dirname(path)).filter((name) => APPLICATION_FILE.test(name)) : [];
+  const siblings = isSpringName ? listFolder(dirname(path)).filter((name) => APPLICATION_FILE.test(name)) : [];
   siblings.sort((a, b) => EXTENSIONS.indexOf(extname(a)) - EXTENSIONS.indexOf(extname(b)));
   const readProfile = (profile: string | undefined): Property[][] =>
     siblings

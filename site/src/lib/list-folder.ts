@@ -1,0 +1,7 @@
+import { type Dirent, readdirSync } from "node:fs";
+import { isAddedByMacos } from "kafka-wire/internal/text";
+
+/** Lists a folder for the site's build, without the files that macOS adds. */
+export function listFolderEntries(folder: string | URL): Dirent[] {
+  return readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !isAddedByMacos(name));
+}
