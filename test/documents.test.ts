@@ -1,12 +1,13 @@
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { posix } from "node:path";
 import { expect, test } from "vitest";
 import { manual } from "../site/src/manual/pages.ts";
 import { renderPage } from "../site/src/manual/render-page.ts";
+import { listFolder } from "../src/live/folders/index.ts";
 import { filesBelow, readText } from "./source-file.ts";
 
 const documents = [
-  ...readdirSync(".").filter((file) => file.endsWith(".md")),
+  ...listFolder(".").filter((file) => file.endsWith(".md")),
   "catalog/README.md",
   "oracle/README.md",
   ...[".github", "bench", "docs", "site/src", "src", "test/core", "test/traffic"].flatMap((folder) =>

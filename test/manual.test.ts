@@ -1,7 +1,7 @@
 // Runs the `sh` and `console` blocks of the manual. Commands that need a network, root or a browser are in `shell` blocks.
 
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -9,6 +9,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { GROUPS, type ListedPage, PAGES } from "../site/src/manual/contents.ts";
 import { TEST_COMMANDS } from "../site/src/testing/commands.ts";
 import { readScenario } from "../src/live/faults/index.ts";
+import { listFolder } from "../src/live/folders/index.ts";
 import { runPipeline } from "./cli/pipeline.ts";
 import { kwire, type Run } from "./cli/run.ts";
 import { FOLLOWED_GUIDES } from "./e2e/package/guides/followed-guides.ts";
@@ -44,7 +45,7 @@ afterAll(() => {
 });
 
 test("the site has every page of docs/", () => {
-  const written = readdirSync(`${ROOT}docs`).filter((name) => name.endsWith(".md"));
+  const written = listFolder(`${ROOT}docs`).filter((name) => name.endsWith(".md"));
   expect(files.filter((file) => file.startsWith("docs/")).sort()).toEqual(written.map((name) => `docs/${name}`).sort());
 });
 

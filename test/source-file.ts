@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseSync, Visitor } from "oxc-parser";
+import { listFilesBelow } from "../src/live/folders/index.ts";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 
@@ -26,8 +27,7 @@ const GENERATED = [
 
 /** Lists the files below a folder, as paths from the root of the checkout, in order. */
 export function filesBelow(folder: string, ending: RegExp): string[] {
-  const names = readdirSync(ROOT + folder, { recursive: true, encoding: "utf8" });
-  const paths = names.map((name) => `${folder}/${name.replaceAll("\\", "/")}`);
+  const paths = listFilesBelow(ROOT + folder).map((path) => `${folder}/${path}`);
   return paths
     .filter((path) => ending.test(path) && !GENERATED.includes(path) && !path.includes("/node_modules/"))
     .sort();

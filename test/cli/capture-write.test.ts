@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { listFolder } from "../../src/live/folders/index.ts";
 import type { Finding } from "../../src/troubleshoot/diagnosis/index.ts";
 import { posixTest } from "../posix.ts";
 import { sample } from "../sample.ts";
@@ -35,7 +36,7 @@ async function findingsOf(capture: string | Uint8Array): Promise<Finding[]> {
   return JSON.parse((await printed("diagnose", capture, "--json")).stdout).findings;
 }
 
-const RECORDINGS = readdirSync(INCIDENTS).filter((name) => name.endsWith(".gz"));
+const RECORDINGS = listFolder(INCIDENTS).filter((name) => name.endsWith(".gz"));
 
 test.each(sample(RECORDINGS, { fast: 3, slow: RECORDINGS.length / 3 }))(
   "a copy of %s has its findings",

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -7,6 +7,7 @@ import { gunzipSync } from "node:zlib";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { encodeBatch } from "../../src/core/records/index.ts";
 import { crc32c, encodeUtf8 } from "../../src/core/wire/index.ts";
+import { listFilesBelow } from "../../src/live/folders/index.ts";
 import { posixTest } from "../posix.ts";
 import { documentedColumns, readParquet } from "./parquet/read-parquet.ts";
 import { kwire } from "./run.ts";
@@ -14,7 +15,7 @@ import { kwire } from "./run.ts";
 /** Files of a broker's log folder. Next to each is what Kafka's own dump tool prints for it. */
 const LOGS = fileURLToPath(new URL("logdir/", import.meta.url));
 
-const dumps = readdirSync(LOGS, { recursive: true, encoding: "utf8" })
+const dumps = listFilesBelow(LOGS)
   .filter((name) => /\.dump\.txt(\.gz)?$/.test(name))
   .sort();
 

@@ -1,13 +1,14 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Catalog, defaultCatalog } from "../../src/core/catalog/index.ts";
 import { loadSchema } from "../../src/core/schema/index.ts";
 import { toHex } from "../../src/core/wire/index.ts";
 import { fillDoc, findExchange, type RecordedExchange } from "../../src/inspect/samples/index.ts";
+import { listFolder } from "../../src/live/folders/index.ts";
 import { kwire, kwireBytes } from "./run.ts";
 
 const FOLDER = new URL("../../catalog/exchanges/", import.meta.url);
-const exchanges = readdirSync(FOLDER).flatMap((file) =>
+const exchanges = listFolder(FOLDER).flatMap((file) =>
   (JSON.parse(readFileSync(new URL(file, FOLDER), "utf8")) as RecordedExchange<string>[]).map((exchange) => ({
     ...exchange,
     api: file.replace(".json", ""),

@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { KwireError } from "../../src/core/error/index.ts";
+import { listFolder } from "../../src/live/folders/index.ts";
 import { readCapture } from "../../src/traffic/analysis/index.ts";
 import { diagnose } from "../../src/troubleshoot/diagnosis/index.ts";
 import { damaged, randomOf } from "../random.ts";
@@ -22,7 +23,7 @@ interface Sample {
 /** Reads the captures that are mutated. */
 export function samplesOf(kind: keyof typeof FOLDERS): Sample[] {
   return FOLDERS[kind].flatMap((folder) =>
-    readdirSync(`test/traffic/${folder}`)
+    listFolder(`test/traffic/${folder}`)
       .filter((name) => /\.pcap(ng)?(\.gz)?$/.test(name))
       .map((name) => {
         const [path, keys] = [name, name.replace(/\..*/, ".keylog")].map((file) => `test/traffic/${folder}/${file}`);

@@ -1,14 +1,14 @@
 import { spawnSync } from "node:child_process";
-import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { FOLDERS } from "../../scripts/lib/ci-jobs.ts";
 import { planStages } from "../../scripts/lib/ci-stages.ts";
 import { measureCpuSince } from "../../scripts/lib/cpu-time.ts";
 import { ROOT } from "../../scripts/lib/repository.mjs";
+import { listFolderEntries } from "../../src/live/folders/index.ts";
 import { readText } from "../source-file.ts";
 
 test("each folder of test/e2e is a part of .ci/run, of its script and of the workflow", () => {
-  const entries = readdirSync(`${ROOT}test/e2e`, { withFileTypes: true });
+  const entries = listFolderEntries(`${ROOT}test/e2e`);
   expect(entries.filter(({ name }) => name.endsWith(".test.ts"))).toEqual([]);
   const folders = entries.flatMap((entry) => (entry.isDirectory() ? entry.name : []));
   const listWords = (path: string, list: RegExp) => list.exec(readText(path))![1]!.split(/,? /).sort();

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { ROWS } from "../../bench/client-losses/rows.ts";
 import { describeAbsence } from "../../site/src/clients/absence-text.ts";
@@ -17,6 +17,7 @@ import { describeLosses, listOverviewRows, type SummaryRow, summarize } from "..
 import { judgeCell, listOutcomes, listTestedRules } from "../../site/src/clients/table.ts";
 import { describeTrials } from "../../site/src/clients/trial-text.ts";
 import { CLIENT_CHECKS } from "../../src/conformance/client/index.ts";
+import { listFolder } from "../../src/live/folders/index.ts";
 
 const readData = (name: string): string =>
   readFileSync(new URL(`../../site/src/clients/${name}.json`, import.meta.url), "utf8");
@@ -49,7 +50,7 @@ test("each program belongs to one cause, and installs the version that was read"
   const claims = Object.entries(confirmations).flatMap(([release, causes]) =>
     causes.flatMap(({ realKafka }) => realKafka?.program ?? []).map((program) => ({ release, program })),
   );
-  expect(claims.map(({ program }) => program).sort()).toEqual(readdirSync(folder).sort());
+  expect(claims.map(({ program }) => program).sort()).toEqual(listFolder(folder).sort());
   for (const { release, program } of claims) {
     const source = readFileSync(new URL(program, folder), "utf8");
     const [library, version] = release.split(" ");

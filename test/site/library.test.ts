@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, test } from "vitest";
 import { escapeHtml } from "../../site/src/lib/html.ts";
@@ -7,9 +7,10 @@ import { parseDocstring } from "../../site/src/lib/library/docstring.ts";
 import { entries, homeOf } from "../../site/src/lib/library/entries.ts";
 import { examples } from "../../site/src/lib/library/examples.ts";
 import { exportHtml, GROUPS, pointerHtml, summaryOf } from "../../site/src/lib/library/export-html.ts";
+import { listFolder } from "../../src/live/folders/index.ts";
 
 test("every entry point of the package has a page and says what it is for", () => {
-  const files = readdirSync("src/public").filter((file) => file.endsWith(".ts"));
+  const files = listFolder("src/public").filter((file) => file.endsWith(".ts"));
   const names = files.map((file) => `kafka-wire/${file}`.replace(/(\/index)?\.ts$/, ""));
   expect(entries.map(({ name }) => name).sort()).toEqual(names.sort());
   expect(entries.filter(({ about }) => about === "" || about.includes("@")).map(({ name }) => name)).toEqual([]);
@@ -73,7 +74,7 @@ test("constants made from the catalogue are summed up", () => {
 });
 
 test("every program of examples/ is on a page, with what it prints", () => {
-  const files = readdirSync("examples").filter((file) => file.endsWith(".ts"));
+  const files = listFolder("examples").filter((file) => file.endsWith(".ts"));
   expect(examples.map(({ id }) => `${id}.ts`).sort()).toEqual(files.sort());
   for (const { entry, output } of examples) {
     expect(entries.map(({ slug }) => slug)).toContain(entry);

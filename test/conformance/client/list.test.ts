@@ -1,9 +1,9 @@
-import { readdirSync } from "node:fs";
 import { parse } from "node:path";
 import { expect, test } from "vitest";
 import { CLIENT_CHECKS } from "../../../src/conformance/client/index.ts";
 import { groupChecksByRule } from "../../../src/conformance/rule-checks.ts";
 import { getRule } from "../../../src/core/rules/index.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { readText } from "../../source-file.ts";
 
@@ -32,7 +32,7 @@ test("the contract's page has each feature that a check needs", () => {
   );
 });
 
-test.each(readdirSync(new URL("../../../adapters/client", import.meta.url)))("%s says how to run it", async (file) => {
+test.each(listFolder(new URL("../../../adapters/client", import.meta.url)))("%s says how to run it", async (file) => {
   const { stdout } = await kwire(["conformance", "--client", "--print-adapter", parse(file).name]);
   expect(stdout.split("\n").slice(0, 15).join("\n")).toContain("kwire test client --");
 });

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { type ApiGuide, defaultCatalog, releaseCatalog } from "../../../src/core/catalog/index.ts";
 import { guideFacts } from "../../../src/inspect/render/index.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 
 const DIRECTORY = new URL("../../../catalog/apis/", import.meta.url);
 const catalog = defaultCatalog();
@@ -15,7 +16,7 @@ interface Entry {
   action: string;
 }
 const files = new Map(
-  readdirSync(DIRECTORY).map((file) => [
+  listFolder(DIRECTORY).map((file) => [
     file.replace(/\.json$/, ""),
     JSON.parse(readFileSync(new URL(file, DIRECTORY), "utf8")) as ApiGuide & { errors: Entry[]; sources: string[] },
   ]),

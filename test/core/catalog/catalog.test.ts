@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { catalogData, catalogParts } from "../../../src/core/catalog/catalog-data.ts";
@@ -7,6 +7,7 @@ import { catalogWords } from "../../../src/core/catalog/catalog-words.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { loadSchema, type MessageSchema } from "../../../src/core/schema/index.ts";
 import { schemaObject } from "../../../src/inspect/render/index.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 
 const DIRECTORY = new URL("../../../catalog/", import.meta.url);
 const catalog = defaultCatalog();
@@ -14,7 +15,7 @@ const catalog = defaultCatalog();
 const read = (path: string): string => readFileSync(new URL(path, DIRECTORY), "utf8");
 
 const names = (folder: string): string[] =>
-  readdirSync(new URL(folder, DIRECTORY)).map((file) => file.replace(/\.json$/, ""));
+  listFolder(new URL(folder, DIRECTORY)).map((file) => file.replace(/\.json$/, ""));
 const pastForms = (name: string): { first: string; last: string; schema: object }[] =>
   JSON.parse(read(`past/${name}.json`));
 const history = catalog.history!;

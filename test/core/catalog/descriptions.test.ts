@@ -1,11 +1,12 @@
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { describeLibraryStops } from "../../../scripts/catalog/library-stops.ts";
 import { sameSentences } from "../../../scripts/catalog/same-sentences.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { type FieldSchema, loadSchema, type MessageSchema } from "../../../src/core/schema/index.ts";
 import { renderSchemaJson } from "../../../src/inspect/render/index.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 
 const DIRECTORY = new URL("../../../catalog/", import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, DIRECTORY), "utf8");
@@ -86,7 +87,7 @@ test("the error code that a message's description names is next to that message"
 });
 
 test("every description that is written has its field", () => {
-  const stale = readdirSync(new URL("descriptions/", DIRECTORY)).flatMap((file) => {
+  const stale = listFolder(new URL("descriptions/", DIRECTORY)).flatMap((file) => {
     const name = file.replace(/\.json$/, "");
     const entries: [string, string][] = Object.entries(JSON.parse(read(`descriptions/${file}`)));
     return entries

@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { PayloadSchemas, type RecordContent } from "../../../src/core/payload/index.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { hex } from "./helpers.ts";
 
 /** A value that Confluent's serializers wrote. */
@@ -16,7 +17,7 @@ const SCHEMAS = new URL("../../../examples/schemas/", import.meta.url);
 
 /** The schemas of the samples, by file name. */
 export const SCHEMA_FILES: ReadonlyMap<string, Uint8Array> = new Map(
-  readdirSync(SCHEMAS).map((name) => [name, new Uint8Array(readFileSync(new URL(name, SCHEMAS)))]),
+  listFolder(SCHEMAS).map((name) => [name, new Uint8Array(readFileSync(new URL(name, SCHEMAS)))]),
 );
 
 /** The first value of each topic in `examples/orders.pcap.gz`. */

@@ -1,11 +1,12 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parseSchema } from "../../../src/core/schema/index.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 
 /** Each file begins with the problems that it has, a comment for each: `// 3:12: /fields/0/type: …`. */
 function readFiles(folder: string): { name: string; text: string; expected: string[] }[] {
   const url = new URL(`${folder}/`, import.meta.url);
-  return readdirSync(url).map((name) => {
+  return listFolder(url).map((name) => {
     const text = readFileSync(new URL(name, url), "utf8");
     const expected = [...text.matchAll(/^\/\/ (\d+:\d+: \/.*)$/gm)].map((match) => match[1]!);
     return { name, text, expected };

@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { isSafeNumber, parse } from "lossless-json";
 import { type Catalog, defaultCatalog, releaseCatalog } from "../../../src/core/catalog/index.ts";
 import type { JsonValue } from "../../../src/core/codec/index.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 
 /**
  * A message as Kafka's own code writes it; oracle/README.md says how they are made. All bytes are hex.
@@ -51,7 +52,7 @@ const DATA = new URL("data/", import.meta.url);
 
 /** Reads all vectors, file by file. */
 export function* readVectors(): Iterable<Vector> {
-  for (const file of readdirSync(DATA).sort()) {
+  for (const file of listFolder(DATA).sort()) {
     if (!file.endsWith(".jsonl.gz")) continue;
     // What the newest release has lost was written by an older one: kafka-3.9.jsonl.gz.
     const release = /^kafka-(\d+\.\d+)\./.exec(file)?.[1];

@@ -1,9 +1,10 @@
 /// <reference lib="dom" />
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import type { BrowserContextOptions, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { encodeBatch } from "../../../src/core/records/index.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { axeViolations } from "./axe.ts";
 import { focused, open, useSite } from "./open-site.ts";
 
@@ -116,7 +117,7 @@ test("schema files decode records, in their tab, in a message and in the editor"
   await shows(page, "#records output", /^1 record$/);
   await shows(page, "#records .schema-note", /^Schema 1 wasn't found/);
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.click("text=Add schemas")]);
-  await chooser.setFiles(readdirSync(REGISTRY).map((name) => REGISTRY + name));
+  await chooser.setFiles(listFolder(REGISTRY).map((name) => REGISTRY + name));
   await shows(page, "#records .values", /Avro, schema 1.*9007199254740993.*"city": "Zürich"/);
   expect(await page.locator(".schema-note").count()).toBe(0);
   await page.click("#records .values >> text=Zürich");

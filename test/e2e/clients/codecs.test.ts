@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join, parse } from "node:path";
 import { expect, test, vi } from "vitest";
 import { TEST_COMMANDS } from "../../../site/src/testing/commands.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { elided } from "../../elided.ts";
 import { readText } from "../../source-file.ts";
@@ -21,7 +22,7 @@ async function findFailures(library: string): Promise<string[]> {
   return causes.flatMap(({ result, id }) => (result === "fail" ? id : [])).sort();
 }
 
-test.each(readdirSync(ADAPTERS))("--print-adapter prints %s, which says how to run it", async (file) => {
+test.each(listFolder(ADAPTERS))("--print-adapter prints %s, which says how to run it", async (file) => {
   const { stdout } = await kwire(["conformance", "--codec", "--print-adapter", parse(file).name]);
   expect(stdout).toBe(readFileSync(join(ADAPTERS, file), "utf8"));
   expect(stdout).toContain("kwire test codec -- ");

@@ -1,10 +1,11 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { readVectors } from "../../core/vectors/vectors.ts";
 import { FIRST_BUILDS_MS, startDecoder, startEncoder } from "./client.ts";
 
@@ -20,10 +21,10 @@ describe("the vectors are what Kafka writes", () => {
   }, FIRST_BUILDS_MS);
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  const files = readdirSync(DATA).filter((file) => file.endsWith(".jsonl.gz"));
+  const files = listFolder(DATA).filter((file) => file.endsWith(".jsonl.gz"));
 
   test("there is a file for each artifact, and for each earlier release", () => {
-    expect(readdirSync(directory).filter((file) => file.endsWith(".jsonl.gz"))).toEqual(files);
+    expect(listFolder(directory).filter((file) => file.endsWith(".jsonl.gz"))).toEqual(files);
   });
 
   test.for(files)("%s", (file) => {

@@ -1,17 +1,18 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { readVectors } from "../../core/vectors/vectors.ts";
 import { copyInstalledProject } from "./installed-project.ts";
 import { outputOf, ROOT } from "./packed.ts";
 
 const FOLDER = join(ROOT, "examples");
-const programs = readdirSync(FOLDER).filter((file) => file.endsWith(".ts"));
+const programs = listFolder(FOLDER).filter((file) => file.endsWith(".ts"));
 /** What a program prints can come a little later. */
 const POLL = { timeout: 30_000 };
 /** Programs that need each other, or a browser. */

@@ -1,5 +1,4 @@
 import { createHash, createHmac, pbkdf2Sync } from "node:crypto";
-import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import WRITTEN from "../../../src/conformance/broker/checks/client-batches.json" with { type: "json" };
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
@@ -8,6 +7,7 @@ import { listRules } from "../../../src/core/rules/index.ts";
 import { findFormatPage } from "../../../src/inspect/encodings/index.ts";
 import { findBytesContent, listBytesContents, listFormats, traceSample } from "../../../src/inspect/formats/index.ts";
 import { fieldsOf } from "../../../src/inspect/render/index.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
 
@@ -46,7 +46,7 @@ test("show knows each page that a field or a format links to", async () => {
 });
 
 test("each file is a page, and no name or ID has two meanings", () => {
-  const files = readdirSync(new URL("../../../catalog/formats/", import.meta.url));
+  const files = listFolder(new URL("../../../catalog/formats/", import.meta.url));
   expect(new Set(listFormats().map(({ slug }) => `${slug}.json`))).toEqual(new Set(files));
   const ruleIds = [...listRules(), ...listFormats().flatMap(({ rules }) => rules)].map(({ id }) => id);
   expect(ruleIds).toEqual([...new Set(ruleIds)]);

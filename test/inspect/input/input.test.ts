@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { KwireError } from "../../../src/core/error/index.ts";
 import { fromHex, toHex } from "../../../src/core/wire/index.ts";
 import { type BytesReading, readInput } from "../../../src/inspect/input/index.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { randomOf, SEED } from "../../random.ts";
 import { writers } from "./writers.ts";
 
@@ -16,7 +17,7 @@ function bytesOf(input: string | Uint8Array): BytesReading {
 }
 
 describe("what tools and languages printed of the same 100 bytes", () => {
-  test.each(readdirSync(DATA))("%s", (file) => {
+  test.each(listFolder(DATA))("%s", (file) => {
     const { bytes, error } = bytesOf(new Uint8Array(readFileSync(new URL(file, DATA))));
     expect(error).toBeUndefined();
     // Node prints no more than 50 bytes of a Buffer; 40 were asked for.

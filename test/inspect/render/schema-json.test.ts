@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { loadSchema, type MessageSchema, parseSchema } from "../../../src/core/schema/index.ts";
 import { renderSchemaJson } from "../../../src/inspect/render/schema-json.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 
 /** All that a schema says, without where it says it. */
 function facts(schema: MessageSchema): string {
@@ -74,7 +75,7 @@ describe("a schema as JSON", () => {
 
 describe("a schema that is written is read as itself", () => {
   const folder = new URL("../../core/schema/good/", import.meta.url);
-  const files = readdirSync(folder).map((name) => ({ name, text: readFileSync(new URL(name, folder), "utf8") }));
+  const files = listFolder(folder).map((name) => ({ name, text: readFileSync(new URL(name, folder), "utf8") }));
   test.each([...files, { name: "ballot", text: renderSchemaJson(ballot) }])("$name", ({ name, text }) => {
     const { schema } = parseSchema(text, name);
     const again = parseSchema(renderSchemaJson(schema!), name);

@@ -1,7 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { startRegistry } from "./stub-registry.ts";
@@ -10,7 +11,7 @@ const CAPTURE = "examples/orders.pcap.gz";
 const SCHEMAS = "examples/schemas";
 const STORES = "test/live/client/data/stores";
 const TYPES: Record<string, string | undefined> = { proto: "PROTOBUF", json: "JSON" };
-const schemas = readdirSync(SCHEMAS).map((file) => {
+const schemas = listFolder(SCHEMAS).map((file) => {
   const [id, extension] = file.split(".");
   return { id, guid: id, schemaType: TYPES[extension!], schema: readFileSync(`${SCHEMAS}/${file}`, "utf8") };
 });

@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { packetsOf } from "../../e2e/tools/wireshark/pcap.ts";
 import { readData } from "../dissect/data.ts";
@@ -19,7 +20,7 @@ test.each([
   ["ring", 30],
   ["rotated", 1200],
 ])("the files of %s are read in the order of their first packets", async (name, exchanges) => {
-  const files = readdirSync(DATA)
+  const files = listFolder(DATA)
     .filter((file) => file.startsWith(name))
     .map((file) => `${DATA}/${file}`);
   for (const order of [files, files.toReversed()]) {

@@ -1,7 +1,8 @@
 // @isolated: it measures the memory of its process.
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { gunzipSync, gzipSync, zstdCompressSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { CaptureReader } from "../../../src/traffic/capture/index.ts";
 import { randomOf, SEED } from "../../random.ts";
 
@@ -49,7 +50,7 @@ const BASE = read(gunzipSync(readFileSync(new URL("../dissect/data/kafkajs-none.
 const OTHERS = ["missing", "midstream", "one-direction", "port-reuse", "snap96", "cut-short"];
 
 describe("the same traffic in another form has the same bytes", () => {
-  const names = readdirSync(DATA)
+  const names = listFolder(DATA)
     .map((file) => file.replace(/\.gz$/, ""))
     .filter((name) => !OTHERS.some((other) => name.startsWith(other)) && !/^(any|lo|dumpcap|tshark)/.test(name));
 

@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { readCapture } from "../../../src/traffic/analysis/index.ts";
 
 const FOLDER = "test/traffic/capture/networks";
@@ -13,7 +14,7 @@ test.each(CASES)(
   "$name has each request that the broker logged once, from the real client",
   async ({ name, requests }) => {
     // In this order, 10 comes before 2.
-    const files = readdirSync(FOLDER)
+    const files = listFolder(FOLDER)
       .filter((file) => file.startsWith(`${name}.pcap`))
       .sort();
     const capture = readCapture(

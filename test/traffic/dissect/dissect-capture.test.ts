@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { OutputBuffer } from "../../../src/cli/io/output-buffer.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import {
   type CapturedMessage,
   type DissectedMessage,
@@ -62,7 +63,7 @@ function lineOf({ kind, bytes, request }: CapturedMessage): string {
   return [kind === "request" ? "Q" : "R", size, apiKey, apiVersion, correlationId].join("\t");
 }
 
-const names = readdirSync(new URL("data/", import.meta.url))
+const names = listFolder(new URL("data/", import.meta.url))
   .filter((file) => file.endsWith(".pcap.gz"))
   .map((file) => file.replace(".pcap.gz", ""));
 

@@ -1,7 +1,8 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { crc32, crc32c } from "../../../src/core/wire/index.ts";
+import { listFilesBelow } from "../../../src/live/folders/index.ts";
 
 /** Files that a Kafka 4.4 broker wrote, apart from the old formats, which its classes wrote. */
 export const LOGS = fileURLToPath(new URL("../../cli/logdir/", import.meta.url));
@@ -21,7 +22,7 @@ export const ENDINGS = [
   "quorum-state",
 ];
 
-const NAMES = readdirSync(LOGS, { recursive: true, encoding: "utf8" }).sort();
+const NAMES = listFilesBelow(LOGS).sort();
 
 /** Returns the paths in {@link LOGS} of the files of a kind. */
 export function filesOf(ending: string): string[] {

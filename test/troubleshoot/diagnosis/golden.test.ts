@@ -1,15 +1,15 @@
 // To rewrite the texts: npm test -- test/troubleshoot/diagnosis/golden.test.ts --update
 // Then check each changed number against `kwire capture FILE --ndjson`.
 
-import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { openSource } from "../../../src/traffic/analysis/index.ts";
 import { diagnoseFiles, type PictureLine, type ShownFinding } from "../../../src/troubleshoot/diagnosis/index.ts";
 import { sample } from "../../sample.ts";
 
 const FOLDER = "test/troubleshoot/diagnosis";
 const CAPTURES = ["data", "advice"].flatMap((folder) =>
-  readdirSync(`${FOLDER}/${folder}`)
+  listFolder(`${FOLDER}/${folder}`)
     .filter((file) => file.endsWith(".gz"))
     .map((file) => ({ path: `${FOLDER}/${folder}/${file}`, golden: `${file.split(".")[0]}.txt` })),
 );
@@ -50,5 +50,5 @@ test.each(sample(CAPTURES, { fast: 3 }))("$golden is the whole diagnosis of its 
 
 test("each golden text has a capture", () => {
   const names = CAPTURES.map(({ golden }) => golden);
-  expect(readdirSync(`${FOLDER}/golden`).filter((name) => !names.includes(name))).toEqual([]);
+  expect(listFolder(`${FOLDER}/golden`).filter((name) => !names.includes(name))).toEqual([]);
 });

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { requests, responses } from "../../../src/core/messages/index.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { diagnose } from "../../../src/public/traffic.ts";
 import { kwire } from "../../cli/run.ts";
 import { packetsOf, writePcap } from "../../e2e/tools/wireshark/pcap.ts";
@@ -40,7 +41,7 @@ test.each(
 });
 
 test("index.jsonl has each capture", () => {
-  const files = readdirSync(DATA).filter((file) => file.endsWith(".gz"));
+  const files = listFolder(DATA).filter((file) => file.endsWith(".gz"));
   expect(new Set(RECORDINGS.map(({ file }) => file))).toEqual(new Set(files));
 });
 

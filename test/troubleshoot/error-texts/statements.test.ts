@@ -1,11 +1,11 @@
 // The warnings and errors from the programs' sources: how they are listed and stored.
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are code of Scala and JavaScript
-import { readdirSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { INTERNAL, readLabels } from "../../../scripts/record/statements/labels.ts";
 import { phrasesOf } from "../../../scripts/record/statements/list.ts";
 import { SOURCES } from "../../../scripts/record/statements/sources.ts";
 import { templateAt } from "../../../scripts/record/statements/templates.ts";
+import { listFolder } from "../../../src/live/folders/index.ts";
 import { findSituation, type Program } from "../../../src/troubleshoot/situations/index.ts";
 
 const PROGRAMS = Object.keys(SOURCES) as Program[];
@@ -35,7 +35,7 @@ describe("the message of a call", () => {
 
 describe("catalog/statements", () => {
   test("has a file for each program", () => {
-    const files = readdirSync(new URL("../../../catalog/statements/", import.meta.url));
+    const files = listFolder(new URL("../../../catalog/statements/", import.meta.url));
     expect(files.sort()).toEqual(PROGRAMS.map((program) => `${program}.json`).sort());
   });
 

@@ -1,9 +1,10 @@
 import { execFileSync } from "node:child_process";
-import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { listFolder } from "../../../../src/live/folders/index.ts";
 import { kwire } from "../../../cli/run.ts";
 import { ENGINES, installEngines } from "./engines.ts";
 
@@ -15,7 +16,7 @@ const [captures, tables] = [join(directory, "captures"), join(directory, "tables
 beforeAll(() => {
   mkdirSync(captures);
   const data = `${ROOT}test/traffic/dissect/data/`;
-  for (const file of readdirSync(data)) if (file.endsWith(".pcap.gz")) copyFileSync(data + file, join(captures, file));
+  for (const file of listFolder(data)) if (file.endsWith(".pcap.gz")) copyFileSync(data + file, join(captures, file));
   installEngines();
 });
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -41,8 +42,8 @@ function run(script: string, ...args: string[]): string[] {
 }
 
 test("DuckDB and Spark give the same answers about the same captures", async () => {
-  for (const file of readdirSync(captures)) await kwire(["capture", join(captures, file), "--parquet", tables]);
-  expect(readdirSync(tables)).toHaveLength(68);
+  for (const file of listFolder(captures)) await kwire(["capture", join(captures, file), "--parquet", tables]);
+  expect(listFolder(tables)).toHaveLength(68);
   const answers = run("examples/duckdb/questions.py", tables);
   // The broker's request log has 34 client IDs. One is its own connection to the controller, which is older than the captures.
   expect(answers).toContain('{"software": "apache-kafka-java 4.4.0", "clients": 33}');

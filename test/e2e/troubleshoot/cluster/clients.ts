@@ -1,8 +1,9 @@
 import { execFile, spawn } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
+import { listFolder } from "../../../../src/live/folders/index.ts";
 import type { Cluster } from "../../kafka/cluster.ts";
 
 const SOURCES = join(import.meta.dirname, "clients");
@@ -31,7 +32,7 @@ export class Clients implements Disposable {
     await run("mvn", ["-B", "-q", "-f", pom, "dependency:build-classpath", `-Dmdep.outputFile=${file}`]);
     const classes = join(this.#cluster.directory, "classes");
     this.#classPath = classes + delimiter + readFileSync(file, "utf8");
-    const sources = readdirSync(SOURCES).filter((name) => name.endsWith(".java"));
+    const sources = listFolder(SOURCES).filter((name) => name.endsWith(".java"));
     await run("javac", ["-proc:none", "-cp", this.#classPath, "-d", classes, ...sources], { cwd: SOURCES });
   }
 
