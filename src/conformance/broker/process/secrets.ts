@@ -11,8 +11,20 @@ const VALUE = /^(?:"([^"]*)"|'([^']*)'|(\d+)(?=,"|\})|([^\s"';]+))/d;
 const URL_PASSWORD =
   /(?<=(?:^|=|:\/\/)[\w.%-]{0,99}:)(?!\d+[,/]|\/\/)\S{1,300}(?=@)|(?<=https?:\/\/)[\w.%-]{1,300}(?=@)/g;
 const NAME_OF_LOGINS = /users?$/i;
-const NAME_OF_NO_SECRET = /^-*(?:no|disable)-|(?:file|path|dir|location|enabled?|mechanisms?|size|[._-]ms)$/i;
-const VALUE_OF_NO_SECRET = /^(?:|true|false|none|plain|sasl|scram(?:-sha-\d+)?|on|off)$/i;
+/** Kafka's super users are principals, and have no passwords. */
+const NAME_OF_SUPER_USERS = /super[._-]?users?$/i;
+const PRINCIPALS = /^User:[^:]+(?:[;,]User:[^:]+)*$/;
+const NAME_OF_NO_SECRET = /^-*(?:no|disable)-|(?:file|path|dir|location)$/i;
+/** The values that switch a feature or choose its mode. */
+const MODE =
+  /^(?:|true|false|on|off|yes|no|none|enabled|disabled|required|requested|optional|plain|sasl|scram(?:-sha-\d+)?|gssapi|oauth(?:bearer)?|ssl|m?tls)$/i;
+/** Endings that don't change what a name means: `TOKEN_VALUE`, `TOKEN_V2`. */
+const NEUTRAL_ENDING = /[._-](?:value|[a-z]\d+)$/i;
+const WORD = /[A-Z]?[a-z]+|[A-Z]+/g;
+const AMOUNT = /^\d{1,3}(?:0*|ms|[smhd])$/;
+/** Programs generate these secrets, so they don't look like a `PLAIN_VALUE`. A password can look like anything. */
+const GENERATED_SECRET = /token|bearer|jwt|signature|cookie|authorization/gi;
+const PLAIN_VALUE = /^(?:\d{1,10}|[a-z]{1,15}(?:\.[a-z]+|[_-][a-z]{1,15})*|https?:\/\/[\w.:/-]+)$/i;
 /** A shorter secret would match ordinary output. */
 const SHORTEST_SEARCHED = 4;
 /** Texts such as `api_key=18` explain a crash. A separator at these places keeps them from being hidden or unescaped. */
@@ -83,9 +95,24 @@ function listValues(word: string, previousWord: string): NamedRange[] {
   return ranges.filter(({ start }) => !isScript || !"$`".includes(word[start]!)).sort((a, b) => a.start - b.start);
 }
 
-/** Removes the name's dashes, because a broker's `-p` is a port and not a password. */
+/**
+ * The last word of a name says what its value is: `--admin-token`, but `--token-ttl`. If only an earlier word announces a
+ * secret, the value must look like a setting too, because of names such as `PASSWORD_ADMIN` and `sasl.jaas.config`.
+ */
 function isSecret(name: string, value: string): boolean {
   const isPath = /[./]/.test(value) && existsSync(value);
-  if (isPath || NAME_OF_NO_SECRET.test(name) || VALUE_OF_NO_SECRET.test(value)) return false;
-  return (NAME_OF_LOGINS.test(name) && value.includes(":")) || hasMarkedSecret(`${name.replace(/^-+/, "")}=value`);
+  if (isPath || NAME_OF_NO_SECRET.test(name) || MODE.test(value)) return false;
+  if (NAME_OF_SUPER_USERS.test(name) && PRINCIPALS.test(value)) return false;
+  if (NAME_OF_LOGINS.test(name) && value.includes(":")) return true;
+  if (!announcesSecret(name)) return false;
+  const lastWord = name.replace(NEUTRAL_ENDING, "").match(WORD)?.at(-1) ?? name;
+  if (announcesSecret(lastWord.toLowerCase())) return true;
+  const mayBePassword = announcesSecret(name.replace(GENERATED_SECRET, "x"));
+  const isSetting = AMOUNT.test(value) || (PLAIN_VALUE.test(value) && !mayBePassword);
+  return !isSetting;
+}
+
+/** Removes the name's dashes, because a broker's `-p` is a port and not a password. */
+function announcesSecret(name: string): boolean {
+  return hasMarkedSecret(`${name.replace(/^-+/, "")}=value`);
 }

@@ -40,9 +40,42 @@ test.each([
   "sh -c './broker --password $PASSWORD'",
   "sh -c 'PASSWORD=$(cat file) ./broker'",
   "./broker --no-auth 9092 --auth scram --token-bucket-size 100 --user kafka --p 1",
+  "./broker --override ssl.client.auth=required --auth disabled --token-ttl 60 --tokenTtl 1h",
+  "./broker --super-users User:admin 'KAFKA_SUPER_USERS=User:a;User:CN=b,O=c'",
+  "./broker --password-min-length 8 --secret-rotation 24h delegation.token.max.lifetime.ms=604800000",
+  "./broker --jwt-audience my-broker sasl.oauthbearer.token.endpoint.url=https://localhost:8443/token",
+  "./broker listener.name.a.oauthbearer.sasl.server.callback.handler.class=org.example.OAuthBearerValidatorHandler",
 ])("%s stays as it is", (line) => {
   const { text, secrets } = hideSecretArguments(split(line));
   expect([split(text), secrets.size]).toEqual([split(line), 0]);
+});
+
+const SECRET_NAMES = [
+  ...["--password", "--sasl-pass", "--secret-key", "--api-key", "--apiKey", "--token", "--auth", "--admin-token-2"],
+  ...["AWS_SECRET_ACCESS_KEY", "ssl.keystore.key", "password.encoder.old.secret", "delegation.token.master.key"],
+  ...["TOKEN_VALUE", "API_TOKEN_V2"],
+];
+const NAMES_WITH_SUFFIX = ["PASSWORD_ADMIN", "SECRET_KEY_BASE", "user_admin", "basic.auth.user.info"];
+
+test.each([
+  ...SECRET_NAMES.flatMap((name) => ["changeit", "100"].map((value) => [name, value])),
+  ...NAMES_WITH_SUFFIX.flatMap((name) => ["changeit", "1234"].map((value) => [name, value])),
+  ["TOKEN_ADMIN", "hunter2"],
+  ["TOKEN_ADMIN", "qwhZkdPwmxnvbRtyualsk"],
+  ["--token-url", "https://localhost/token?key=hunter"],
+  ["--auth", "user:pass"],
+  ["--users", "User:changeit"],
+  ["--super-users", "user:changeit"],
+  ["--super-users", "User:admin:changeit"],
+  ["--super-users", "User:admin,bob:changeit"],
+])("%s=%s is hidden", (name, value) => {
+  const { secrets } = hideSecretArguments(["./broker", `${name}=${value}`]);
+  expect([...secrets.values()]).toEqual([value]);
+});
+
+test("a crash keeps a word that is also the value of a setting", () => {
+  const crash = "topic name is required";
+  expect(hideSecretOutput(crash, ["./broker", "ssl.client.auth=required"])).toBe(crash);
 });
 
 test.each([
