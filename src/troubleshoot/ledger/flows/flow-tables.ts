@@ -32,15 +32,11 @@ export type PartitionFigures = Counts<"confirmed" | "unconfirmed" | "lost" | "en
 
 /** Explains the question mark in a table, if it has one. */
 export function legendOf(flows: readonly TopicFlow[]): string | undefined {
-  if (isOfCluster(flows))
-    return flows.some(({ seen }) => seen)
-      ? "? means that a partition is missing: it has no commit, or kwire got no offset."
-      : undefined;
-  return flowRowsOf(flows).some(({ Topic, group, ...counts }) =>
-    Object.values(counts).some((cell) => cell.endsWith("?")),
-  )
-    ? "? means that the capture, or your filter, leaves out a part of this number."
-    : undefined;
+  const cells = flowRowsOf(flows).flatMap(({ Topic, group, ...counts }) => Object.values(counts));
+  if (!cells.some((cell) => cell.includes("?"))) return undefined;
+  return isOfCluster(flows)
+    ? "? means that a partition is missing: it has no commit, or kwire got no offset."
+    : "? means that the capture, or your filter, leaves out a part of this number.";
 }
 
 /** Keeps the topics and readers that the filters for topics, partitions, groups and client IDs name. */
@@ -141,7 +137,9 @@ export function flowRowsOf(flows: readonly TopicFlow[]): Record<string, string>[
 export function countText<Key extends string>(counts: Counts<Key>, key: Key): string {
   const exact: number | null = counts[key];
   const seen = counts.seen?.[key];
-  return exact !== null ? grouped(exact) : seen === undefined ? "-" : `${grouped(seen)}?`;
+  if (exact !== null) return grouped(exact);
+  // A part of 0 says nothing about the whole.
+  return seen ? `${grouped(seen)}?` : "-";
 }
 
 /** Writes the time from a producer to a reader, or a dash if it is unknown. */

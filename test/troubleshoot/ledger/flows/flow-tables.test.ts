@@ -112,6 +112,13 @@ describe("the table of flows", () => {
     expect(flowRowsOf(topicFlowsOf(flows)).map((row) => Object.values(row).join("|"))).toEqual(rows);
   });
 
+  test("has a dash for a lag that may be higher than 0, and JSON keeps the part that was seen", () => {
+    const flows = topicFlowsOf([flow({ readers: [reader("g", { lag: partial(0) })] })]);
+    expect(flowRowsOf(flows)).toMatchObject([{ lag: "-" }]);
+    expect(legendOf(flows)).toBeUndefined();
+    expect(flows).toMatchObject([{ lag: null, seen: { lag: 0 } }]);
+  });
+
   test("explains a question mark in a number, but not one in a name", () => {
     const legend = (...flows: PartitionFlow[]): string | undefined => legendOf(topicFlowsOf(flows));
     expect(legend(flow(), flow({ topic: "b", confirmed: partial(3) }))).toBe(
