@@ -12,6 +12,7 @@ import {
  */
 export function packSchema(schema: MessageSchema): PackedSchema {
   const { name, type, apiKey, listeners, fields, commonStructs } = schema;
+  const headers = schema.headerVersions?.map(({ versions, headerVersion }) => [versions, String(headerVersion)]);
   return {
     name,
     type,
@@ -19,6 +20,7 @@ export function packSchema(schema: MessageSchema): PackedSchema {
     ...(listeners.length > 0 ? { listeners: [...listeners] } : {}),
     validVersions: String(schema.validVersions),
     ...ranges({ deprecatedVersions: schema.deprecatedVersions, flexibleVersions: schema.flexibleVersions }),
+    ...(headers && { headerVersions: Object.fromEntries(headers) }),
     ...flags({ latestVersionUnstable: schema.latestVersionUnstable }),
     fields: fields.map(packField),
     ...(commonStructs.length > 0

@@ -35,6 +35,8 @@ export interface PackedHead {
   validVersions: string;
   deprecatedVersions?: string;
   flexibleVersions?: string;
+  /** The header version for each range of versions: `{ "0-1": "1", "2+": "2" }`. */
+  headerVersions?: Record<string, string>;
   latestVersionUnstable?: boolean;
   /** Full text of the schema, if it is kept word for word. */
   text?: string;

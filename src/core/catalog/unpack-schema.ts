@@ -73,6 +73,7 @@ export function unpackSchema(
     validVersions: range(packed.validVersions),
     deprecatedVersions: range(packed.deprecatedVersions),
     flexibleVersions: range(packed.flexibleVersions),
+    ...(packed.headerVersions && { headerVersions: unpackHeaderVersions(packed.headerVersions) }),
     listeners: packed.listeners ?? [],
     latestVersionUnstable: packed.latestVersionUnstable ?? false,
     get fields() {
@@ -91,6 +92,15 @@ export function unpackSchema(
       },
     },
   };
+}
+
+function unpackHeaderVersions(packed: Record<string, string>): MessageSchema["headerVersions"] {
+  const headers = Object.entries(packed).map(([versions, header]) => ({
+    versions: range(versions),
+    headerVersion: Number(header),
+  }));
+  // An object lists keys such as "2" before all others.
+  return headers.sort((a, b) => a.versions.lowest - b.versions.lowest);
 }
 
 function place(range: PackedField["range"]): TextRange {

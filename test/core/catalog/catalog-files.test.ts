@@ -6,6 +6,9 @@ import { catalogFiles, writeCatalogFiles } from "../../../scripts/catalog/catalo
 import type { JarSchema } from "../../../scripts/catalog/jar-schemas.ts";
 import { kipsByVersion } from "../../../scripts/catalog/kips.ts";
 import { messageHistory } from "../../../scripts/catalog/message-history.ts";
+import { packSchema } from "../../../scripts/catalog/pack-schema.ts";
+import { unpackSchema } from "../../../src/core/catalog/index.ts";
+import type { PackedSchema } from "../../../src/core/catalog/packed-catalog.ts";
 import { loadSchema } from "../../../src/core/schema/index.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "kwire-catalog-"));
@@ -192,5 +195,28 @@ describe("KIP numbers", () => {
   ];
   test.each(cases)("$name", ({ comments, kips }) => {
     expect(kipsByVersion(`{ "name": "X",\n  ${comments}\n  "fields": [] }`)).toEqual(kips);
+  });
+});
+
+describe("a schema keeps its headerVersions", () => {
+  const ping = jarSchema(
+    "kafka-clients",
+    "common/message/PingRequest.json",
+    `{ "type": "request", "apiKey": 7, "name": "PingRequest", "validVersions": "0-3", "flexibleVersions": "2+",
+       "headerVersions": { "0-1": "1", "2": "2", "3+": "3" }, "fields": [] }`,
+  );
+  const written = catalogFiles({ releases: [{ release: "9.8", schemas: [ping] }], newest: "9.8.7", errors: [] });
+
+  test.each<[string, PackedSchema]>([
+    ["in its file of the catalogue", JSON.parse(written.get("schemas/PingRequest.json")!)],
+    ["if it's packed with its text", packSchema(ping.schema)],
+  ])("%s", (_, packed) => {
+    const { headerVersions } = unpackSchema(
+      packed,
+      () => new Map(),
+      () => packed,
+    );
+    const headers = headerVersions?.map(({ versions, headerVersion }) => `${versions}: ${headerVersion}`);
+    expect(headers).toEqual(["0-1: 1", "2: 2", "3+: 3"]);
   });
 });
