@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { startProgress } from "./progress.mjs";
 import { NODE, ROOT } from "./repository.mjs";
 import { run } from "./run.mjs";
+import { requireSupportedSystem } from "./system-support.mjs";
 
 /** npm passes its options on to scripts. These are about kwire's package, not about the tools that build it. */
 const OUTER_OPTIONS = ["global", "location", "install_links", "dry_run", "omit", "allow_scripts"];
@@ -37,6 +38,7 @@ function isInstalled(packages) {
  * @param {readonly number[]} [limitsMs]
  */
 export async function ensureInstalled(packages = "all", limitsMs = LIMITS_MS) {
+  requireSupportedSystem();
   if (isInstalled(packages)) return;
   if (lstatSync(`${ROOT}node_modules`, { throwIfNoEntry: false })?.isSymbolicLink()) {
     console.error(

@@ -1,12 +1,13 @@
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect } from "vitest";
+import { isWorkingLoader } from "../../scripts/lib/system-support.mjs";
 import { posixTest } from "../posix.ts";
 
 const parent = mkdtempSync(join(tmpdir(), "kwire-install-"));
@@ -26,7 +27,7 @@ function checkout(npm: string, limitsMs?: number[]) {
   writeFileSync(join(directory, "install.mjs"), program);
   const env = { ...process.env, PATH: directory + delimiter + process.env.PATH };
   const install = (packages = "all") => spawn(process.execPath, [join(directory, "install.mjs"), packages], { env });
-  return { directory, log: join(directory, "npm.log"), install };
+  return { directory, log: join(directory, "npm.log"), env, install };
 }
 
 posixTest("packages are installed once, even if the first of two processes is killed", async () => {
@@ -75,4 +76,59 @@ posixTest("an npm that always hangs ends the installation with an error", async 
   const [stderr, exit] = await Promise.all([text(child.stderr), once(child, "exit")]);
   expect(stderr).toMatch(/kwire: npm ci didn't finish in [\d.]+ s\. Run `npm ci --loglevel=http`/);
   expect(exit).toEqual([1, null]);
+});
+
+const WINDOWS_ON_ARM = { platform: "win32", arch: "arm64" };
+/** This machine has no loader for another processor. */
+const WITHOUT_GLIBC = { platform: "linux", arch: process.arch === "x64" ? "arm64" : "x64" };
+
+/** Runs a shell command in a checkout, where Node reports another system. The checkout's own Node is a shell script. */
+function runOnSystem(system: object, command: string, ownNode?: string) {
+  const { directory, log, env } = checkout(FINISH);
+  for (const file of ["kwire", ".gitignore"]) cpSync(new URL(`../../${file}`, import.meta.url), join(directory, file));
+  const preload = `for (const [key, value] of Object.entries(${JSON.stringify(system)})) Object.defineProperty(process, key, { value });`;
+  writeFileSync(join(directory, "system.cjs"), preload);
+  if (ownNode) {
+    mkdirSync(join(directory, "node_modules/node/bin"), { recursive: true });
+    writeFileSync(join(directory, "node_modules/node/bin/node"), ownNode, { mode: 0o755 });
+    writeFileSync(join(directory, "node_modules/.package-lock.json"), "{}");
+  }
+  const { status, stderr } = spawnSync("sh", ["-c", command], {
+    cwd: directory,
+    env: { ...env, NODE_OPTIONS: "--require ./system.cjs" },
+    encoding: "utf8",
+  });
+  return { status, stderr, hasRunNpm: existsSync(log) };
+}
+
+posixTest.each([
+  ["node scripts/start.mjs", "Windows on Arm", WINDOWS_ON_ARM],
+  ["node scripts/refresh.mjs", "Windows on Arm", WINDOWS_ON_ARM],
+  ["node scripts/test.mjs", "Linux without glibc", WITHOUT_GLIBC],
+  ["./kwire", "Linux without glibc", WITHOUT_GLIBC],
+])("`%s` names the tarball on %s, and installs nothing", (command, name, system) => {
+  const { status, stderr, hasRunNpm } = runOnSystem(system, command);
+  expect(stderr).toMatch(new RegExp(`^kwire: .* isn't available for ${name}.*\\nInstall the tarball instead`));
+  expect([status, hasRunNpm]).toEqual([1, false]);
+});
+
+posixTest("./kwire prints only that error if its installed Node can't start", () => {
+  const { status, stderr } = runOnSystem(WITHOUT_GLIBC, "./kwire", "#!/no/such/loader\n");
+  expect(stderr).toMatch(/^kwire: a checkout needs its own copy of Node/);
+  expect(status).toBe(1);
+});
+
+posixTest("a checkout whose Node starts isn't refused", () => {
+  const run = runOnSystem(WITHOUT_GLIBC, "node install.mjs essentials", "#!/bin/sh\n");
+  expect(run).toEqual({ status: 0, stderr: "", hasRunNpm: false });
+});
+
+posixTest.each([
+  ["abc-glibc-2.42", true],
+  ["abc-stub-ld-x86_64-unknown-linux-musl", false],
+])("a link to %s is a working loader: %s", (name, isWorking) => {
+  const folder = mkdtempSync(join(parent, "store-"));
+  writeFileSync(join(folder, name), "");
+  symlinkSync(name, join(folder, "ld.so"));
+  expect(isWorkingLoader(join(folder, "ld.so"))).toBe(isWorking);
 });
