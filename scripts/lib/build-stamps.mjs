@@ -55,9 +55,12 @@ function describeBuild(sources, bundle) {
 function hashCommand() {
   /** @type {typeof import("node:crypto")} */
   const { createHash } = require("node:crypto");
+  /** @type {typeof import("../../src/core/text/macos-files.ts")} Only the checkout's own Node gets here, and it loads TypeScript. */
+  const { isAddedByMacos } = require("../../src/core/text/macos-files.ts");
   const hash = createHash("sha256");
   const queue = [...COMMAND_SOURCES, "dist/bin"];
   for (const path of queue) {
+    if (isAddedByMacos(path)) continue;
     const stats = statSync(ROOT + path, { throwIfNoEntry: false });
     if (stats?.isFile()) hash.update(`${path} ${stats.size}\n`).update(readFileSync(ROOT + path));
     if (stats?.isDirectory()) for (const name of readdirSync(ROOT + path).sort()) queue.push(`${path}/${name}`);

@@ -1,6 +1,7 @@
 // The names that users write into their programs: scenarios, and the IDs of situations, findings, gotchas and checks.
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { listFolder } from "../../src/live/folders/index.ts";
 import type * as Library from "../../src/public/index.ts";
 import type { Ids } from "./release.ts";
 import type { Run } from "./result.ts";
@@ -15,7 +16,7 @@ interface SituationEntry {
 }
 
 function readFiles(folder: string): Record<string, string> {
-  return Object.fromEntries(readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), "utf8")]));
+  return Object.fromEntries(listFolder(folder).map((file) => [file, readFileSync(join(folder, file), "utf8")]));
 }
 
 function readSituations(root: string): SituationEntry[] {

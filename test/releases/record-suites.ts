@@ -1,8 +1,9 @@
 // What `kwire conformance` promises: the checks of each suite, their case files, the vectors, and the adapters that users have copied.
 import { createHash } from "node:crypto";
-import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { listFolder } from "../../src/live/folders/index.ts";
 import type { Suites } from "./release.ts";
 import type { Run } from "./result.ts";
 
@@ -33,7 +34,7 @@ export async function hashVectors(run: Run, flags: string[] = []): Promise<Suite
   const folder = mkdtempSync(join(tmpdir(), "kwire-vectors-"));
   try {
     await run(["generate", "vectors", "--out", folder, ...flags], "");
-    const lines = readdirSync(folder).flatMap((file) => readFileSync(join(folder, file), "utf8").trimEnd().split("\n"));
+    const lines = listFolder(folder).flatMap((file) => readFileSync(join(folder, file), "utf8").trimEnd().split("\n"));
     const vectors = lines.map((line) => ({ ...JSON.parse(line), about: undefined }));
     const sets = Map.groupBy(vectors, ({ schema, version }) => `${schema}:${version}`);
     const hash = (set: object[]) => createHash("sha256").update(JSON.stringify(set)).digest("hex").slice(0, 16);

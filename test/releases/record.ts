@@ -4,10 +4,11 @@
 // Programs in `data/NAME/` are recorded with the examples.
 
 import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { listFilesBelow } from "../../src/live/folders/index.ts";
 import { declaredExports } from "./declared-exports.ts";
 import { describeTypes, SAMPLE_CODECS } from "./describe-types.ts";
 import { recordFaultyRuns } from "./faulty-runs.ts";
@@ -49,9 +50,7 @@ async function ifOffered<T>(record: () => Promise<T>): Promise<T[]> {
 }
 
 function filesIn(folder: string, ending: RegExp): string[] {
-  const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
-  return files
-    .map((file) => file.replaceAll("\\", "/"))
+  return listFilesBelow(folder)
     .filter((file) => ending.test(file))
     .sort();
 }

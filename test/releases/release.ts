@@ -1,6 +1,7 @@
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
+import { listFolder } from "../../src/live/folders/index.ts";
 
 /** What a release offered, as the release itself reported it. */
 export interface Release {
@@ -99,11 +100,11 @@ export const ZONE = "Europe/Berlin";
 
 /** Reads all recordings, with their names. The files in `data/NAME/programs/` are added to a release's programs. */
 export function readReleases(): [string, Release][] {
-  const names = readdirSync(DATA).flatMap((file) => (file.endsWith(ENDING) ? [file.slice(0, -ENDING.length)] : []));
+  const names = listFolder(DATA).flatMap((file) => (file.endsWith(ENDING) ? [file.slice(0, -ENDING.length)] : []));
   return names.map((name) => {
     const release = readRecording<Release>(name);
     const folder = join(DATA, name, "programs");
-    for (const file of existsSync(folder) ? readdirSync(folder) : [])
+    for (const file of existsSync(folder) ? listFolder(folder) : [])
       release.programs[file] = readFileSync(join(folder, file), "utf8");
     return [name, release];
   });
@@ -116,7 +117,7 @@ export function readSuites(): [string, Suites][] {
 
 /** Reads a part such as `types` of each release that has it, with the release's name. */
 export function readParts<Content extends Recording>(part: string): [string, Content][] {
-  const names = readdirSync(DATA).filter((name) => existsSync(join(DATA, name, part + ENDING)));
+  const names = listFolder(DATA).filter((name) => existsSync(join(DATA, name, part + ENDING)));
   return names.map((name) => [name, readRecording<Content>(`${name}/${part}`)]);
 }
 

@@ -7,7 +7,7 @@ import { ROOT } from "../../scripts/lib/repository.mjs";
 import { posixTest } from "../posix.ts";
 
 const LIBRARIES = ["build-stamps.mjs", "build-steps.ts", "repository.mjs"].map((name) => `scripts/lib/${name}`);
-const REAL_FILES = ["kwire", "scripts/check-bundle.mjs", "scripts/refresh.mjs", ...LIBRARIES];
+const REAL_FILES = ["kwire", "scripts/check-bundle.mjs", "scripts/refresh.mjs", "src/core/text/macos-files.ts", ...LIBRARIES];
 const FAKE_FILES = {
   ".gitignore": "src/data.ts\n",
   "package.json": '{ "type": "module" }',
@@ -114,6 +114,7 @@ function copyReadOnly(change: string): string {
 
 posixTest.each([
   ["true", /^bundle /, 3],
+  ["touch src/.DS_Store catalog/._word", /^bundle /, 3],
   [editKeepingTime("src/core/a.ts"), /^sources, old catalogue$/, 0],
   ["echo >> dist/bin/kwire.cjs", /^sources, old catalogue$/, 0],
   ["rm -r dist .cache", /^sources, old catalogue$/, 0],

@@ -99,11 +99,11 @@ const LISTS_FOLDER = /\b(?:readdir|opendir|unzip)(?:Sync)?\b|\bimport\.meta\.glo
 /** The files that list a folder or an archive without `isAddedByMacos`, and why they may. */
 const EXEMPT_FILES = {
   "scripts/catalog/jar-schemas.ts": "reads Maven's jars",
-  "scripts/lib/build-stamps.mjs": "runs on Node 20, and only notices changes",
   "scripts/record/broker-failures/host.ts": "reads /proc",
   "scripts/record/evidence/source-places.ts": "reads Maven's jars",
   "scripts/script.mjs": "runs on Node 20, and only takes names of scripts",
   "src/live/process/descendants.ts": "reads /proc",
+  "src/live/process/pipes.ts": "reads /proc",
   "src/traffic/log/read-log.ts": "can't import Node's modules, and only takes names of segments",
 };
 
