@@ -1,7 +1,7 @@
 import type { CompressionType } from "../../../core/compression/index.ts";
 import type { CheckResult } from "../results/judge.ts";
 import type { BrokerHarm } from "../results/symptom.ts";
-import type { Split } from "./splits.ts";
+import type { CauseSplit } from "./splits.ts";
 
 /**
  * `must-fix` means that the run has shown harm, or that a valid request isn't served.
@@ -31,8 +31,8 @@ export interface BrokerCause<Check extends CheckResult = CheckResult> {
   hasTrait: boolean;
   /** The fields that are only ever wrong together with the one in the title. */
   otherFields: string[];
-  versions: Split<number> | null;
-  compression: Split<CompressionType> | null;
+  versions: CauseSplit<number> | null;
+  compression: CauseSplit<CompressionType> | null;
   /** What all its requests have, and no request that passed. It is a hint, and proves nothing. */
   shapes: string[];
   /** The clients of the census that send each of these shapes, and a version that failed. Without shapes, it is empty. */

@@ -13,7 +13,7 @@ import { listHandled } from "./suspects.ts";
 import { needsRemovedVersion } from "./unserved.ts";
 
 /** The values with which a request shows a symptom, and those with which it doesn't. */
-export interface Split<Value> {
+export interface CauseSplit<Value> {
   failed: Value[];
   passed: Value[];
 }
@@ -28,7 +28,7 @@ const VERSION_IN_ID = /(?:[/-]v\d+|-oldest)(?=\/|$)/;
 export function splitVersions(
   group: readonly BrokerFinding[],
   allChecks: readonly CheckResult[],
-): Split<number> | null {
+): CauseSplit<number> | null {
   const { api, symptom } = group[0]!;
   if (group.some((finding) => finding.api !== api || finding.check.request?.api.name !== api)) return null;
   // Each write changes the values that the next version gets.
@@ -68,7 +68,7 @@ export function splitCompression(
   group: readonly BrokerFinding[],
   allChecks: readonly CheckResult[],
   handled: readonly DecodedFrame[],
-): Split<CompressionType> | null {
+): CauseSplit<CompressionType> | null {
   // Wrong data can come from an earlier write.
   if (group.some(({ api, symptom }) => api !== "Produce" || symptom.field)) return null;
   const current = group.filter(({ check }) => !needsRemovedVersion(check));
