@@ -88,7 +88,7 @@ export const APPLICATION_FAULTS: readonly ApplicationFault[] = [
         if (!partition.errorCode && partition.offset === -1n) partition.offset = 3n;
     },
     row: "group-offsets",
-    libraries: "java librdkafka",
+    libraries: "java",
     blame: /^ListOffsets v\d+ returns offset 3 instead of -1 for a time after the last record/,
   },
   {

@@ -23,6 +23,7 @@ export class ImitatedFetcher {
   readonly #client: ImitatedClient;
   readonly index: number;
   readonly #written = new Set<string>();
+  #lastCommittedOffset = -1n;
   #session: { sessionId: number; sessionEpoch: number } | undefined;
 
   constructor(client: ImitatedClient, index: number) {
@@ -39,7 +40,7 @@ export class ImitatedFetcher {
   }
 
   /** Sends one ListOffsets request. */
-  async listOffset(timestamp: bigint): Promise<{ offset: bigint; result: CallResult }> {
+  async listOffset(timestamp: bigint): Promise<{ offset: bigint; foundTimestamp: bigint; result: CallResult }> {
     const client = this.#client;
     const { leader, leaderEpoch } = (await client.findPartitions(this.index + 1))[this.index]!;
     const { currentLeaderEpoch = leaderEpoch, ...ofAdmin } = client.role === "admin" ? client.profile.adminLookup : {};
@@ -52,8 +53,9 @@ export class ImitatedFetcher {
       topics: [{ name: client.name, partitions }],
     };
     const result = await client.call(leader, "ListOffsets", request);
-    const { offset, oldStyleOffsets = [offset] } = findPartition(client, result, result.body.topics, this.index);
-    return { offset: oldStyleOffsets[0] ?? -1n, result };
+    const found = findPartition(client, result, result.body.topics, this.index);
+    const { offset, oldStyleOffsets = [offset], timestamp: foundTimestamp = -1n } = found;
+    return { offset: oldStyleOffsets[0] ?? -1n, foundTimestamp, result };
   }
 
   /** Fetches until it has these values. */
@@ -112,17 +114,21 @@ export class ImitatedFetcher {
           throw misleads("abortedTransactions", `gives ${reader} the record at offset ${offset}, ${fates.get(value)}`);
         if (value !== missing.shift())
           throw misleads("records", `gives ${reader} the wrong record at offset ${offset}`);
+        this.#lastCommittedOffset = offset;
       }
       if (missing.length > 0) throw result.stops("records", `doesn't give ${reader} all committed records`, "later");
     });
   }
 
-  /** Fetches until it is at the end of the log, as an application does to restore its state. */
+  /**
+   * Fetches until it is at the end of the log, as an application does to restore its state.
+   * The end may come before the last markers, because those aren't a part of any state.
+   */
   async readToEnd(): Promise<void> {
     await this.#client.persist(async () => {
       const { offset, result } = await this.listOffset(SPECIAL_TIMESTAMPS.latest);
       if (this.position < offset) await this.readCommitted(this.position, []);
-      if (this.position !== offset)
+      if (this.position < offset || offset <= this.#lastCommittedOffset)
         throw result.stops(
           "offset",
           `ends the log at offset ${offset}, but Fetch takes a reader to ${this.position}`,

@@ -104,8 +104,8 @@ export type ClientHabit =
   | "resetsAsMember"
   /** It refuses to send a version that lacks what the application asks for. Others send it anyway. */
   | "refusesOldVersions"
-  /** If no record is as late as a time, its admin client returns the end of the log. */
-  | "findsEndForLateTime"
+  /** It throws if a lookup by time returns an offset without a timestamp. */
+  | "needsFoundTimestamp"
   /** It only sends a transaction's offsets when it commits. */
   | "abortsWithoutOffsets"
   | "usesFetchSessions"

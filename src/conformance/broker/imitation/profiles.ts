@@ -38,7 +38,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     committedMetadata: "empty", autoCreates: ["producer", "consumer", "list"], leaveReason: "the consumer is being closed",
     habits: [
       "namesNode", "fallsBackToV0", "usesTransactionV2", "usesFetchSessions", "sendsLeaderEpochs", "assumesTopicIds",
-      "refusesOldVersions",
+      "refusesOldVersions", "needsFoundTimestamp",
     ],
     coordinatorsById: { transaction: "if listed" },
     copesWithout: ["OffsetFetch.partitions", "FindCoordinator.key"],
@@ -101,7 +101,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     committedMetadata: "null", autoCreates: ["producer", "consumer", "list"],
     habits: [
       "asksVersionsOnce", "stepsDownVersions", "ignoresLowestVersion", "listsAllTopics", "initsAtController",
-      "acceptsShortVersions", "resetsAsMember", "findsEndForLateTime",
+      "acceptsShortVersions", "resetsAsMember",
     ],
     coordinatorsById: { group: "always", transaction: "always" },
     copesWithout: [
@@ -136,7 +136,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     committedMetadata: "member ID", autoCreates: [], leaveReason: "client leaving group per normal operation",
     habits: [
       "stepsDownAfterReset", "namesNode", "adminNamesNode", "usesTransactionV2", "usesFetchSessions",
-      "sendsLeaderEpochs", "namesMemberInOffsetFetch", "dropsIdempotence", "findsEndForLateTime", "abortsWithoutOffsets",
+      "sendsLeaderEpochs", "namesMemberInOffsetFetch", "dropsIdempotence", "abortsWithoutOffsets",
     ],
     coordinatorsById: { group: "always", transaction: "always" }, copesWithout: ["InitProducerId.producerId"],
     stopsAt: ["refusalNotInV0", "brokenBatch", "readReplica"], ignoredErrors: [PARTITION_ERROR],

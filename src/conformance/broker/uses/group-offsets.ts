@@ -95,8 +95,10 @@ async function lookUpOffsets(
   const findOffset = (time: bigint): bigint => records.find(({ timestamp }) => timestamp >= time)?.offset ?? -1n;
   const expectOffset = (timestamp: bigint, expected: bigint, what: string): Promise<void> =>
     admin.persist(async () => {
-      const { offset, result } = await partition.listOffset(timestamp);
-      const isLikeNone = expected < 0n && offset === last.offset + 1n && admin.has("findsEndForLateTime");
+      const { offset, foundTimestamp, result } = await partition.listOffset(timestamp);
+      // If no record is late enough, applications start at the end of the log anyway.
+      const isUsable = foundTimestamp >= 0n || !admin.has("needsFoundTimestamp");
+      const isLikeNone = expected < 0n && offset === last.offset + 1n && isUsable;
       // Releases of Kafka choose differently among records with the newest timestamp.
       const isAsNew =
         timestamp === SPECIAL_TIMESTAMPS.newest &&

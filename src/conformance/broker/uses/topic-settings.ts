@@ -17,8 +17,8 @@ const SETTINGS: Settings = {
   "segment.bytes": "52428800",
 };
 /**
- * A broker must list these as the topic's own. It must accept the others, but no application reads them back.
- * @source ksqlDB, `KafkaTopicClientImpl`; Kafka Streams, `InternalTopicManager.validate`
+ * A broker must list these as the topic's own, because programs read them back. It only has to accept the others.
+ * @source ksqlDB, `KafkaTopicClientImpl.getTopicCleanupPolicy`; Kafka, `ConfigCommand`, which shows a changed retention
  */
 const READ_BACK = ["cleanup.policy", "retention.ms"];
 /** A broker needn't have segments. So it may ignore this setting, and list another value. */

@@ -72,8 +72,8 @@ test.each<PlantedStop>([
   ["a wrong end", replaceOffset(3n, 2n), ALL, "ListOffsets returns offset 2 instead of 3 for the end of the log", ""],
   ["a time that finds its batch", replaceOffset(1n, 0n),
     ALL, "ListOffsets returns offset 0 instead of 1 for the time of a batch's second record", `Flink, ${OFFSETS}`],
-  ["a late time that finds the end", replaceOffset(-1n, 3n),
-    "java librdkafka", "ListOffsets returns offset 3 instead of -1 for a time after the last record", `Flink, ${OFFSETS}`],
+  ["a late time that finds the end, without a timestamp", replaceOffset(-1n, 3n),
+    "java", "ListOffsets returns offset 3 instead of -1 for a time after the last record", `Flink, ${OFFSETS}`],
   ["a late time that finds the start", replaceOffset(-1n, 0n),
     ALL, "ListOffsets returns offset 0 instead of -1 for a time after the last record", `Flink, ${OFFSETS}`],
   ["a time that must be exact", exactTimes,
@@ -117,4 +117,12 @@ test("any of the records with the newest timestamp is right", async () => {
     ),
   );
   expect((await playRow(ROW, [sameTimes, editLookup((time) => time === -3n && 2n)])).problems).toEqual([]);
+});
+
+test("a late time may find the end of the log, with a timestamp", async () => {
+  const findsEnd = editPartitions(
+    "ListOffsets",
+    (partition, { timestamp }) => partition.offset === -1n && set({ offset: 3n, timestamp })(partition),
+  );
+  expect((await playRow(ROW, findsEnd)).problems).toEqual([]);
 });

@@ -74,7 +74,7 @@ test.each<PlantedStop>([
 test.each<PlantedStop>([
   ["a record that never comes", editFetchFrom(7n, { records: new Uint8Array() }), ALL, `Fetch doesn't give ${READER} 7 all committed records`, "Flink"],
   ["an end after the last marker", endLogAt(10n), "java", "ListOffsets ends the log at offset 10, but Fetch takes a reader to 9", "Kafka Connect"],
-  ["an end before the last marker", endLogAt(8n), "java", "ListOffsets ends the log at offset 8, but Fetch takes a reader to 9", "Kafka Connect"],
+  ["an end at the last record", endLogAt(7n), "java", "ListOffsets ends the log at offset 7, but Fetch takes a reader to 9", "Kafka Connect"],
   ["a producer that can't come back", edit("InitProducerId", (body) => body.producerEpoch > 0 && set({ errorCode: errorCodes.INVALID_TXN_STATE })(body)),
     ALL, "InitProducerId returns INVALID_TXN_STATE", "Kafka Connect, Flink"],
   ["a first epoch of 1", startsAtEpoch1, "java", "InitProducerId gives a new transactional ID the epoch 1 instead of 0", "Flink"],
@@ -107,4 +107,8 @@ test("the clients look up both coordinators, and no topic by its ID", async () =
   ]);
   expect(keyTypes).toEqual(new Set([0, 1]));
   expect(topicNames).not.toContain(null);
+});
+
+test("the log may end before its last marker", async () => {
+  expect((await playRow(ROW, endLogAt(8n))).problems).toEqual([]);
 });
