@@ -1,6 +1,7 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import type { Expected } from "../explanation/index.ts";
 import type { VersionSource } from "./encoder/explain-fields.ts";
+import type { SearchScope } from "./encoder/search.ts";
 import type { Pattern } from "./make-patterns.ts";
 import { Meter } from "./meter.ts";
 import { modelOf } from "./model.ts";
@@ -26,6 +27,8 @@ export interface Hint extends Expected {
   correlationId?: number;
   /** Whether the paste says that bytes are left out. */
   isShortened?: boolean | undefined;
+  /** With a scope, only the named message is read. */
+  scope?: SearchScope;
 }
 
 /**
@@ -47,6 +50,7 @@ export function findCandidates(
   const givenBy = findVersionSource(hint, model.patterns);
   const add = (pattern: Pattern, framing: Candidate["framing"], at: number, possible = pattern.versions): void => {
     if (framing !== (hint.framing ?? framing)) return;
+    if (hint.scope && pattern.name !== hint.name) return;
     const hasVersion = framing !== "body" && pattern.type !== "response";
     const isGiven =
       givenBy && !hasVersion && pattern.name === hint.name && pattern.type === (hint.direction ?? pattern.type);

@@ -73,6 +73,7 @@ function countFaults(verdict: Verdict): number {
   return decoded!.error && decoded!.error.code !== "limit" ? Infinity : Number(findFraming(verdict) === "frame");
 }
 
-function isTruncatedFrame({ isTruncated, decoded }: Verdict): boolean {
+/** Whether a verdict reads the start of a frame whose size is believable. */
+export function isTruncatedFrame({ isTruncated, decoded }: Verdict): boolean {
   return isTruncated === true && readInt32(decoded!.bytes, 0) < MAX_TRUNCATED_SIZE;
 }

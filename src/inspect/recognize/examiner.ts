@@ -1,8 +1,9 @@
 import { type Catalog, headerVersionOf } from "../../core/catalog/index.ts";
 import type { NodeBudget } from "../../core/trace/index.ts";
-import type { DecodedBytes, PasteFraming } from "../explanation/index.ts";
+import type { DecodedBytes } from "../explanation/index.ts";
 import { decodeReading } from "./decode-reading.ts";
 import type { MessageReading } from "./encoder/expected-message.ts";
+import type { SearchScope } from "./encoder/search.ts";
 import type { StepBudget } from "./encoder/skimmer.ts";
 import { findMistakes, MAX_SEARCH_STEPS, type MistakeReport, type SearchBudget } from "./find-mistakes.ts";
 import { applyFix, withOwnSize } from "./fix.ts";
@@ -13,8 +14,8 @@ import type { Candidate } from "./ranking.ts";
 
 /** The work that is left for an explanation: nodes of trees, steps of ranking messages, and steps of finding mistakes. */
 export interface Budget extends NodeBudget, StepBudget {
-  /** A search in a wrong framing can take all its steps, so each framing has its own. */
-  search: Record<PasteFraming, SearchBudget>;
+  /** All frames and framings of an input share it. */
+  search: SearchBudget;
 }
 
 /** The bytes as one candidate. */
@@ -27,27 +28,28 @@ export interface Examination {
   report: MistakeReport | undefined;
 }
 
-/** Decodes bytes as a candidate, and finds their mistakes. */
-export type Examiner = (candidate: Candidate) => Examination;
+/** Decodes bytes as a candidate, and finds their mistakes. An earlier result is reused, whatever its `scope`. */
+export type Examiner = (candidate: Candidate, scope?: SearchScope) => Examination;
 
 /** Returns an examiner that does the work for each reading once. */
 export function createExaminer(catalog: Catalog, bytes: Uint8Array, priced: PricedBytes, budget: Budget): Examiner {
   const examined = new Map<string, Examination>();
-  const examine: Examiner = (candidate) => {
+  const examine: Examiner = (candidate, scope) => {
     const reading = chooseReading(catalog, candidate);
     const nodes = { left: budget.left };
     const decoded = decodeReading(catalog, reading, candidate.framing === "frame" ? withOwnSize(bytes) : bytes, nodes);
     const report = findMistakes(catalog, reading, bytes, {
       source: candidate.source,
-      budget: budget.search[candidate.framing],
+      budget: budget.search,
       decoded,
       priced,
+      scope,
     });
     return { reading, decoded, nodeCount: budget.left - nodes.left, report };
   };
-  return (candidate) => {
+  return (candidate, scope) => {
     const key = JSON.stringify([chooseReading(catalog, candidate), candidate.source]);
-    if (!examined.has(key)) examined.set(key, examine(candidate));
+    if (!examined.has(key)) examined.set(key, examine(candidate, scope));
     return examined.get(key)!;
   };
 }

@@ -2,6 +2,7 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import { hasOwnSize } from "../../core/protocol/index.ts";
 import { explainFewBytes, type Verdict } from "../explanation/index.ts";
 import { findCandidates, type Hint } from "./candidates.ts";
+import type { SearchScope } from "./encoder/search.ts";
 import { type Budget, createExaminer, priceMistakes } from "./examiner.ts";
 import { describeFallback, isApiVersionsFallback } from "./expectation.ts";
 import { foreignVerdict, unknownBytes } from "./foreign.ts";
@@ -27,12 +28,12 @@ export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget
   if (plain) return [plain];
   const priced = new PricedBytes(modelOf(catalog).prices, bytes.subarray(0, MAX_PRICED_BYTES));
   const context = { catalog, bytes, budget, hint, examine: createExaminer(catalog, bytes, priced, { ...budget }) };
-  const before = { ...budget };
-  // Each framing gets the same budget, and the most expensive one is charged.
-  const rank = (framing?: Hint["framing"]): Verdict[] => {
-    const share = { ...before };
-    const verdicts = rankVerdicts(priced, { ...context, budget: share, hint: { ...hint, framing } });
-    budget.steps = Math.min(budget.steps, share.steps);
+  const nodesLeft = budget.left;
+  // The framings share their steps. Only the largest tree is charged, because the others are mostly dropped.
+  const rank = (framing?: Hint["framing"], scope?: SearchScope): Verdict[] => {
+    const share = { ...budget, left: nodesLeft };
+    const verdicts = rankVerdicts(priced, { ...context, budget: share, hint: { ...hint, framing, scope } });
+    budget.steps = share.steps;
     budget.left = Math.min(budget.left, share.left);
     return verdicts;
   };
@@ -50,7 +51,7 @@ function rankVerdicts(priced: PricedBytes, context: AnswerContext): Verdict[] {
   // Guessed messages would use up the steps that the batches need.
   const skipsSearch = !isSized && (hint.isShortened || (!isTold(hint) && priced.batchBits(0, priced.size) < 0));
   const candidates = findCandidates(catalog, priced, isSized, hint, budget, (candidate, winningBits) =>
-    skipsSearch ? Infinity : priceMistakes(catalog, candidate, bytes, examine(candidate), winningBits),
+    skipsSearch ? Infinity : priceMistakes(catalog, candidate, bytes, examine(candidate, hint.scope), winningBits),
   );
   const answers = [
     ...messageAnswers(candidates, context),

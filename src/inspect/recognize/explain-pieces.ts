@@ -26,9 +26,7 @@ export function explainPieces(catalog: Catalog, reading: BytesReading, expected:
   const hint = { ...named, framing: expected?.framing, isShortened: isShortened(reading) };
   const notes = [...reading.notes, ...others.map((other) => `Read as ${format}; it could also be ${other.format}.`)];
   if (error) notes.push(`${error.message}. Only the bytes before it are explained.`);
-  const steps = MAX_SEARCH_STEPS;
-  const search = { frame: { steps }, "no-size-prefix": { steps }, body: { steps }, records: { steps } };
-  const budget = { left: MAX_NODES, steps: MAX_STEPS, search };
+  const budget = { left: MAX_NODES, steps: MAX_STEPS, search: { steps: MAX_SEARCH_STEPS } };
   const firstOffsets = hint.framing ? [] : (reading.firstOffsets ?? []);
   const dumps = [reading.bytes, ...reading.more].filter(({ length }) => length > 0);
   const pieces = dumps.flatMap((dump) => {

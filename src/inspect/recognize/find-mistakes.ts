@@ -17,6 +17,7 @@ import {
   type RecordsField,
   startsInsideBatch,
 } from "./encoder/records-field.ts";
+import type { SearchScope } from "./encoder/search.ts";
 import type { StepBudget } from "./encoder/skimmer.ts";
 import type { Way } from "./encoder/way.ts";
 import { isApiVersionsFallback } from "./expectation.ts";
@@ -59,6 +60,7 @@ export interface MistakeOptions {
   /** The tree of the bytes with their right size, and their prices, if the caller has those already. */
   decoded?: DecodedBytes | undefined;
   priced?: PricedBytes | undefined;
+  scope?: SearchScope;
 }
 
 /** The steps of one search. They limit its time, and give the same answer on every machine. */
@@ -143,7 +145,7 @@ function findChanges(
   options: MistakeOptions,
 ): FieldsAnswer | undefined {
   const { bytes, root, error, findings } = decoded;
-  const { source, intended, budget = { steps: MAX_SEARCH_STEPS } } = options;
+  const { source, intended, scope, budget = { steps: MAX_SEARCH_STEPS } } = options;
   const inBatches = (changes: ByteChange[]): FieldsAnswer => ({ bits: Infinity, lead: [], changes, ties: [] });
   if (reading.kind === "records")
     return inBatches(correctBatches(bytes, { start: 0, end: bytes.length, isProduced: false }, budget));
@@ -164,7 +166,7 @@ function findChanges(
   const cause = `${JSON.stringify(reading)} ${error?.path?.replace(/\[\d+\]/g, "")}`;
   const knownWays = findKnownWays(budget, cause);
   const answer = explainFields(
-    { parts, bytes: priced, start, end: bytes.length, budget, isGuess: !source, knownWays },
+    { parts, bytes: priced, start, end: bytes.length, budget, isGuess: !source, scope, knownWays },
     { catalog, reading, corrector, source, isIntended: intended && ((changes) => canLeadTo(bytes, changes, intended)) },
   );
   return answer && !intended ? leadWithPlainReading(answer, decoded) : answer;

@@ -3,8 +3,9 @@ import { hasOwnSize } from "../../core/protocol/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import type { PasteFraming, Verdict } from "../explanation/index.ts";
 import type { Hint } from "./candidates.ts";
-import { chooseReadings, findFraming, rateSize, readInt32 } from "./compare-framings.ts";
+import { chooseReadings, findFraming, isTruncatedFrame, rateSize, readInt32 } from "./compare-framings.ts";
 import { decodeReading } from "./decode-reading.ts";
+import type { SearchScope } from "./encoder/search.ts";
 import type { AnswerContext } from "./message-answer.ts";
 import { MARGIN, type MessageFraming } from "./ranking.ts";
 
@@ -26,7 +27,10 @@ const MAX_COMPARED_NODES = 5000;
  * request before, a size that matches, or a valid reading. Otherwise the framing is marked as assumed.
  * @param rank returns the verdicts in one framing, or in whichever is the cheapest
  */
-export function settleFraming(context: AnswerContext, rank: (framing?: MessageFraming) => Verdict[]): Verdict[] {
+export function settleFraming(
+  context: AnswerContext,
+  rank: (framing?: MessageFraming, scope?: SearchScope) => Verdict[],
+): Verdict[] {
   const { bytes, hint } = context;
   const cheapest = rank();
   const first = cheapest[0]!;
@@ -48,7 +52,9 @@ export function settleFraming(context: AnswerContext, rank: (framing?: MessageFr
 
   const isExpected = ({ names, kind }: Verdict): boolean =>
     !isNamed || (names?.[0] === hint.name && kind === (hint.direction ?? kind));
-  const readings = FRAMINGS.map((framing) => rank(framing)[0]!).filter(
+  // In any framing, only a single mistake competes with the valid start of a frame.
+  const scope = isTruncatedFrame(first) && first.certainty === "certain" ? "one-mistake" : undefined;
+  const readings = FRAMINGS.map((framing) => rank(framing, scope)[0]!).filter(
     (verdict) => findFraming(verdict) && isExpected(verdict),
   );
   const byHeader = isNamed && readings.find(hasRequestHeader);
@@ -56,7 +62,9 @@ export function settleFraming(context: AnswerContext, rank: (framing?: MessageFr
   // Enough mistakes fit almost any framing. So they don't replace a far cheaper reading that blames nobody.
   const maxBits = isNamed && (first.fix || first.isTruncated || rateSize(first) < 0) ? Infinity : first.bits! + MARGIN;
   const chosen = chooseReadings(readings.filter(({ bits }) => bits! < maxBits));
-  if (chosen.length > 1)
+  // A framing whose search ran out of steps may be the right one.
+  const isUnfinished = context.budget.search.steps <= 0 && chosen[0]?.fix !== undefined;
+  if (chosen.length > 1 || isUnfinished)
     return chosen.map((verdict, i) => markAssumed(i === 0 && rateSize(verdict) === 2 ? verdict : doubt(verdict)));
   if (!chosen[0] || findFraming(chosen[0]) === findFraming(first)) return cheapest.map(markAssumed);
   return (isNamed ? chosen : [...chosen, first].map(doubt)).map(markAssumed);

@@ -62,7 +62,7 @@ function messageVerdict(group: readonly Candidate[], certainty: Certainty, conte
     .filter(({ pattern, framing }) => pattern.name === near[0] && pattern.layout === layout && framing === best.framing)
     .flatMap((own) => own.versions.flatMap(([version, bits]) => (bits < least + FAR ? version : [])))
     .sort((a, b) => a - b);
-  const examination = examine(best);
+  const examination = examine(best, hint.scope);
   const { reading, report } = examination;
   const isTruncated = best.faults.size === "truncated" && !report?.fix;
   const decoded = isTruncated ? decodeReading(catalog, reading, bytes, budget) : { ...examination.decoded, bytes };

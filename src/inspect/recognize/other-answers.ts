@@ -72,11 +72,10 @@ export function recordsVerdict(catalog: Catalog, bytes: Uint8Array, budget: Budg
   const isValid =
     !suspect ||
     (suspect.of === TRUNCATED_BATCH &&
-      correctBatches(bytes, { start: suspect.start, end: suspect.end, isProduced: false }, budget.search.records)
-        .length === 0);
+      correctBatches(bytes, { start: suspect.start, end: suspect.end, isProduced: false }, budget.search).length === 0);
   const report = isValid
     ? undefined
-    : findMistakes(catalog, reading, bytes, { source: undefined, budget: budget.search.records, decoded });
+    : findMistakes(catalog, reading, bytes, { source: undefined, budget: budget.search, decoded });
   const magic = (report?.fix ? applyFix(bytes, report.fix) : bytes)[BATCH.magic.at]!;
   const title = magic < 2 ? `Message set of magic ${magic}` : batches;
   if (report) {

@@ -130,7 +130,11 @@ export class Ranking {
     const isWhole = best.faults.rest === 0 && this.#isBelievable(best);
     if (best.source && (isWhole || best.faults.size === "truncated")) return [best];
     // A response's correlation ID can look like the header of a request.
-    return all.filter(({ source }) => source && !(isWhole && source === "header"));
+    const named = all.filter(({ source }) => source && !(isWhole && source === "header"));
+    // The searches share their steps, so a frame comes last if its size is far off.
+    const isFarOff =
+      this.#sizeFault(0) === "is wrong" && Math.abs(this.#claimed - this.#bytes.size) > this.#bytes.size / 2;
+    return isFarOff ? named.sort((a, b) => Number(a.framing === "frame") - Number(b.framing === "frame")) : named;
   }
 
   #isBelievable({ bits }: Candidate): boolean {

@@ -13,6 +13,9 @@ import { extendEncoder, priceWay, RIGHT_ENCODER } from "./encoder.ts";
 import type { StepBudget } from "./skimmer.ts";
 import { createPart, createTake, type EncodedPart, findLeastSize, type Take, type Way } from "./way.ts";
 
+/** Limits a search to one common mistake. Looking for several takes about 30 times as long. */
+export type SearchScope = "one-mistake" | undefined;
+
 /** Some bytes, and the parts that they should have. */
 export interface SearchTask {
   parts: readonly EncodedPart[];
@@ -22,6 +25,7 @@ export interface SearchTask {
   budget: StepBudget;
   /** Whether nobody has said that the bytes are this message. */
   isGuess: boolean;
+  scope?: SearchScope;
   /** The wrong ways of earlier bytes that failed alike. They are tried first, and a search adds those that it finds. */
   knownWays?: Set<Way> | undefined;
 }

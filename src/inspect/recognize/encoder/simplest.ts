@@ -67,7 +67,8 @@ function searchAllWays(task: SearchTask, isTruncated?: (start: TruncatedStart) =
     task.isGuess ? MAX_GUESSED_PRICE : MAX_PRICE,
     bound ? bound.encoder.price + measureTie(bound) + measureOddness(task, bound) : Infinity,
   );
-  const needsMore = maxPrice > ONE_MISTAKE && !(truncated && isTruncated?.(truncated));
+  const isLimited = task.scope === "one-mistake" || (truncated && isTruncated?.(truncated));
+  const needsMore = maxPrice > ONE_MISTAKE && !isLimited;
   const wide = needsMore ? searchEncoders(task, { maxPrice, maxBits, dropsLagging: true }).attempts : [];
   return { attempts: keepCredible(task, [...simple, ...wide]), truncated };
 }
