@@ -70,3 +70,16 @@ test.each([
 test("explain reads standard input for a dash", async () => {
   expect((await kwire(["explain", "--brief", "-"], STREAM)).stdout).toContain("couldn't decompress a batch");
 });
+
+test("a second ApiVersions request comes from a SASL listener, and scripts still get the ID of 0.9.0", async () => {
+  const text =
+    "java.lang.IllegalStateException: Unexpected ApiVersions request received during SASL authentication state HANDSHAKE_REQUEST";
+  const { situation } = explain(defaultCatalog(), text).verdicts[0]!;
+  expect(situation).toMatchObject({ id: "login-unexpected", variant: "api-versions-repeated" });
+  const { stdout } = await kwire(["explain", text]);
+  expect(stdout).toContain("Send ApiVersions once");
+  expect(stdout).not.toMatch(/PLAINTEXT|remove/);
+  expect(answerTo("Unexpected handshake request with client mechanism PLAIN, enabled mechanisms are []")).toBe(
+    "login-unexpected",
+  );
+});
