@@ -20,6 +20,9 @@ const NATIVE_FRAME = /(?:@|\bat|\b[ps][cp]=|^\s{0,9}#?\d{1,3}[.:]?(?: {1,9}\S{1,
 /** Hex among words: a run that starts as sizes and offsets do, or is too long for an ID; or eight bytes in pairs. A file name isn't hex, and neither is the address of a Java lambda. */
 const RUN =
   /(?<![\w.-])(?!(?<=\/)0x)(?:0x)?(?:00[0-9a-f]{14,}|[0-9a-f]{96,})(?![\w-]|\.[a-z])|(?<![\w.:-])(?:[0-9a-f]{2} ){7,}[0-9a-f]{2}(?![\w-])/i;
+/** A shorter run, which only counts if a message is expected. Unlike an ID or a number, a body has zeros at an end, or two in a row. */
+const BODY_RUN =
+  /(?<![\w./-])(?:0x)?(?=0|\d{0,93}[a-f])(?=(?:[\da-f]{2}){0,46}(?:0000|00\b)|00)(?:[\da-f]{2}){4,47}(?![\w-]|\.\w)/i;
 const REPEATED =
   "expected an offset after *: the number of repeated rows is unknown (hexdump and od print all rows with -v)";
 
@@ -94,6 +97,11 @@ export function readHexAmongWords(text: string): Spelled | undefined {
   return withSlip(text, rows, bad, more) ?? inLines(text, rows);
 }
 
+/** Reads hex among words that is too short or too unlike a frame for {@link readHexAmongWords}. */
+export function readBodyAmongWords(text: string): Spelled | undefined {
+  return BODY_RUN.test(text) ? inLines(text, [...rowsOf(text)], BODY_RUN) : undefined;
+}
+
 /** Hex with one word in it that isn't: the bytes before it are kept. */
 function withSlip(text: string, rows: readonly Row[], bad: Piece, more: readonly Piece[]): Spelled | undefined {
   const isStar = bad.text === "*" && more.every((word) => word.text === "*");
@@ -106,14 +114,14 @@ function withSlip(text: string, rows: readonly Row[], bad: Piece, more: readonly
 }
 
 /** Lines of hex among lines of words, or long runs of it within them. */
-function inLines(text: string, rows: readonly Row[]): Spelled | undefined {
+function inLines(text: string, rows: readonly Row[], pattern: RegExp = RUN): Spelled | undefined {
   const found = rows.map((row): Row => {
     const isRow = row.words.length === 0 && (digitsIn([row]) >= 16 || /^\s*(?:0x|\\x)[0-9a-f]{8}/i.test(row.line));
     if (isRow || row.isBlank) return row;
-    const run = RUN.exec(row.line);
+    const run = pattern.exec(row.line);
     // 32 digits are an ID.
-    const inner =
-      run && run[0].length !== 32 && !NATIVE_FRAME.test(row.line) ? rowOf(run[0], row.at + run.index) : undefined;
+    const isId = pattern === RUN && run?.[0].length === 32;
+    const inner = run && !isId && !NATIVE_FRAME.test(row.line) ? rowOf(run[0], row.at + run.index) : undefined;
     return inner ? { ...inner, isStart: true } : { ...row, hex: [], isBlank: !HEADING.test(row.line) };
   });
   const read = joined(text, found);

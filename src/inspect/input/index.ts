@@ -2,7 +2,7 @@
 
 export { damagedText, TextStream } from "./damaged-text.ts";
 export { decodeText, encodingOf, findMisencoding, type TextEncoding, textOfBytes } from "./decode-text.ts";
-export { readInput } from "./read-input.ts";
+export { findExpectedBytes, readInput } from "./read-input.ts";
 export {
   type BytesReading,
   type InputReading,

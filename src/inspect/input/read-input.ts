@@ -7,7 +7,7 @@ import { cleaned } from "./clean.ts";
 import { findMisencoding, textOfBytes } from "./decode-text.ts";
 import { readDump } from "./dump.ts";
 import { readEncodedLiteral, readEncodedStrings } from "./encoded-strings.ts";
-import { readHex, readHexAmongWords } from "./hex.ts";
+import { readBodyAmongWords, readHex, readHexAmongWords } from "./hex.ts";
 import { readJson } from "./json-bytes.ts";
 import { withoutPacketHeaders } from "./packet.ts";
 import { type BytesReading, type InputReading, MAX_BYTES, MAX_PARTS, type Spelled } from "./reading.ts";
@@ -40,6 +40,12 @@ export function readInput(input: string | Uint8Array): InputReading {
   const spelled = readSpelled(text) ?? readFrames(text);
   if (spelled) return reading(withoutPacketHeaders(withOthers(text, spelled)), text, notes);
   return { kind: "text", text, reason: "it has only words, or numbers that aren't a list of bytes" };
+}
+
+/** Looks again at a text without bytes, because a message is expected in it. A log line may have its body, as hex. */
+export function findExpectedBytes(found: InputReading): InputReading {
+  const body = found.kind === "bytes" ? undefined : readBodyAmongWords(found.text);
+  return body ? reading(body, found.text, []) : found;
 }
 
 /** Readers in the order in which they are believed. */

@@ -11,7 +11,7 @@ import {
   verdictOf,
   withoutSecrets,
 } from "../../inspect/explanation/index.ts";
-import { damagedText, MAX_TEXT_LENGTH, readInput, textOfBytes } from "../../inspect/input/index.ts";
+import { damagedText, findExpectedBytes, MAX_TEXT_LENGTH, readInput, textOfBytes } from "../../inspect/input/index.ts";
 import {
   addPayloads,
   explainPieces,
@@ -94,7 +94,7 @@ function explainInput(catalog: Catalog, input: string | Uint8Array, expected: Ex
   if (isDamagedText && (hasStamps(written) || readLog().verdicts[0]?.certainty === "certain"))
     return logExplanation(readLog());
   const { text = "" } = found;
-  const reading = expected ? found : withoutSecretBytes(found);
+  const reading = expected ? findExpectedBytes(found) : withoutSecretBytes(found);
   const only = (verdicts: Verdict[]): Explanation => ({
     format: undefined,
     notes: [],

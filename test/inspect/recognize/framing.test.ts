@@ -1,12 +1,13 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { explainBytes } from "../../../src/inspect/recognize/explain-bytes.ts";
 import type { Expected } from "../../../src/inspect/recognize/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { withSize } from "../../site/wrong-messages.ts";
 import { locatePaste, toPaste } from "./paste-forms.ts";
-import { explainAndFix, readWrongFrames } from "./wrong-frames.ts";
+import { explainAndFix, hintOf, readWrongFrames } from "./wrong-frames.ts";
 
 const METADATA_1: Expected = { name: "Metadata", version: 1, direction: "response" };
 const METADATA_3: Expected = { ...METADATA_1, version: 3 };
@@ -192,4 +193,72 @@ test("zeros at the start of a body aren't taken for a correlation ID", () => {
   const as = { name: "AlterPartitionReassignmentsResponse", version: 0 };
   const body = "00000000 0000 00 02 076f7264657273 02 00000001 0000 00 00 00 00".replaceAll(" ", "");
   expect(explainAndFix(`00${body}`, as).fixed).toBe(body);
+});
+
+describe("next to the valid start of a frame, another framing", () => {
+  const as: Expected = { name: "Metadata", version: 12, direction: "response" };
+
+  test("is shown if it needs one mistake", () => {
+    const entry = readWrongFrames("unseen-encoders.jsonl").find(({ id }) => id === "b11")!;
+    const { verdicts } = explainAs(`000000c9${entry.hex.slice(16)}`, hintOf(entry));
+    expect(verdicts).toMatchObject([{ isTruncated: true }, { assumedFraming: "no-size-prefix", mistakes: [{}] }]);
+  });
+
+  test("gets no search for several mistakes, and takes its steps from the one budget", () => {
+    const start = "000000d1" + "0000000700" + "00000000" + "04" + "000000010962726f6b65722d31000023840000" + "00000002";
+    const bytes = Buffer.from(start, "hex");
+    const budget = { left: 500_000, steps: 4_000_000, search: { steps: 200_000 } };
+    expect(explainBytes(defaultCatalog(), bytes, budget, { ...as, trust: 1 })).toMatchObject([{ isTruncated: true }]);
+    expect(budget.search.steps).toBeGreaterThan(100_000);
+    expect(budget.search.steps).toBeLessThan(200_000);
+  });
+});
+
+test("a fix is only possible if the steps ran out before all framings were searched", () => {
+  const bytes = Buffer.from(`075bcd1500000000${BODY_1.slice(0, -8)}`, "hex");
+  const explainWithin = (steps: number) => {
+    const search = { steps };
+    const budget = { left: 500_000, steps: 4_000_000, search };
+    const [verdict] = explainBytes(defaultCatalog(), bytes, budget, { ...METADATA_1, trust: 1 });
+    return { verdict, usedSteps: steps - search.steps };
+  };
+  const { verdict, usedSteps } = explainWithin(8_000_000);
+  expect(verdict!.certainty).not.toBe("possible");
+  expect(explainWithin(usedSteps - 1).verdict).toMatchObject({ certainty: "possible", fix: {} });
+});
+
+describe("a body in a log line", () => {
+  const as: Expected = { name: "Heartbeat", version: 4, direction: "request" };
+  const line = readFileSync(locatePaste("body-in-log.txt"), "utf8").trim();
+  const body = line.split(" ").at(-1)!;
+
+  test.each([
+    line,
+    `INFO trace=4bf92f3577b34da6a3ce929d0e0e4736 body=${body} timeout=30000000`,
+    `{"level":"debug","msg":"received ${body} from the client"}`,
+  ])("is read if a message is expected: %s", (text) => {
+    const { bytes, verdicts } = explainAs(text, as);
+    expect(bytes).toEqual(new Uint8Array(Buffer.from(body, "hex")));
+    expect(verdicts[0]).toMatchObject({ title: "Heartbeat request v4", faults: [] });
+  });
+
+  test("may be short", () => {
+    const { verdicts } = explainAs("DEBUG sending response 00000000001b", { ...as, version: 1, direction: "response" });
+    expect(verdicts[0]).toMatchObject({ title: "Heartbeat response v1", faults: [] });
+  });
+
+  test("gets no fix if the log has shortened it", () => {
+    expect(explainAs(`DEBUG received: ${body.slice(0, -12)}...`, as).verdicts[0]).toMatchObject({
+      faults: [expect.stringContaining("Truncated")],
+      fix: undefined,
+    });
+  });
+
+  test.each([
+    [line, undefined],
+    ["DEBUG trace 4bf92f3577b34da6a3ce929d0e0e4736 took 30000000 ns", as],
+    ["DEBUG member 3f2a0000-77b3-4da6-a3ce-929d0e0e4700 joined at 10:00:00.00001200", as],
+  ])("isn't read without a hint, and an ID or a number isn't one: %s", (text, hint) => {
+    expect(explainAs(text, hint).bytes).toBeUndefined();
+  });
 });
