@@ -7,6 +7,7 @@ import { type Budget, createExaminer, priceMistakes } from "./examiner.ts";
 import { describeFallback, isApiVersionsFallback } from "./expectation.ts";
 import { foreignVerdict, unknownBytes } from "./foreign.ts";
 import { settleFraming } from "./framing.ts";
+import { withholdHarmfulFix } from "./leftover-text.ts";
 import { type AnswerContext, messageAnswers } from "./message-answer.ts";
 import { modelOf } from "./model.ts";
 import { otherAnswers, recordsVerdict } from "./other-answers.ts";
@@ -37,7 +38,8 @@ export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget
     budget.left = Math.min(budget.left, share.left);
     return verdicts;
   };
-  return hint.framing ? rank(hint.framing) : settleFraming(context, rank);
+  const verdicts = hint.framing ? rank(hint.framing) : settleFraming(context, rank);
+  return verdicts.map(withholdHarmfulFix);
 }
 
 function isTold({ name, trust, framing }: Hint): boolean {

@@ -1,13 +1,14 @@
 import type { Catalog } from "../../core/catalog/index.ts";
-import { hasOwnSize } from "../../core/protocol/index.ts";
 import { joinBytes } from "../../core/wire/index.ts";
-import type { Expected, Explanation, Verdict } from "../explanation/index.ts";
+import type { Expected, Explanation } from "../explanation/index.ts";
 import { type BytesReading, isShortened } from "../input/index.ts";
+import { addRest } from "./buffer-rest.ts";
 import { holdToExpected } from "./expectation.ts";
-import { explainBytes, explainUnpaired } from "./explain-bytes.ts";
+import { explainUnpaired } from "./explain-bytes.ts";
 import { MAX_SEARCH_STEPS } from "./find-mistakes.ts";
-import { explainFrames, framesVerdict, splitFrames } from "./frames.ts";
+import { explainFrames, framesVerdict } from "./frames.ts";
 import { checkFirstOffset } from "./missing-start.ts";
+import { splitDumps } from "./split-dumps.ts";
 
 /** Maximum work for an explanation. A node takes about 100 bytes. */
 const MAX_NODES = 500_000;
@@ -29,20 +30,13 @@ export function explainPieces(catalog: Catalog, reading: BytesReading, expected:
   const budget = { left: MAX_NODES, steps: MAX_STEPS, search: { steps: MAX_SEARCH_STEPS } };
   const firstOffsets = hint.framing ? [] : (reading.firstOffsets ?? []);
   const dumps = [reading.bytes, ...reading.more].filter(({ length }) => length > 0);
-  const pieces = dumps.flatMap((dump) => {
-    if ((hint.framing ?? "frame") !== "frame") return [dump];
-    const [first, ...rest] = splitFrames(dump);
-    // Many bodies start with a number that could be a size. It is one if a second size fits, or a whole request.
-    const isRequest = ({ kind, faults }: Verdict): boolean => kind === "request" && faults.length === 0;
-    const isStream =
-      rest.length > 0 &&
-      (hasOwnSize(rest[0]!) || !hasOwnSize(first!) || isRequest(explainBytes(catalog, first!, budget, hint)[0]!));
-    return isStream ? [first!, ...rest] : [dump];
-  });
+  const pieces = splitDumps(catalog, dumps, budget, hint);
   const bytes = dumps.length > 1 ? joinBytes(dumps) : reading.bytes;
   if (pieces.length === 1) {
-    const verdicts = explainUnpaired(catalog, bytes, budget, hint).map((verdict) => holdToExpected(verdict, hint));
-    return { format, notes, bytes, verdicts: checkFirstOffset(verdicts, firstOffsets[0]), frames: [] };
+    const { bytes: piece, rest } = pieces[0]!;
+    const verdicts = explainUnpaired(catalog, piece, budget, hint).map((verdict) => holdToExpected(verdict, hint));
+    const checked = checkFirstOffset(verdicts, firstOffsets[0]);
+    return { format, notes, bytes, verdicts: addRest(catalog, checked, rest, budget), frames: [] };
   }
   const frames = explainFrames(catalog, pieces, budget, hint);
   if (dumps.length === 1 && !hint.framing && frames[0]!.verdicts[0]!.faults.length > 0) {
@@ -52,7 +46,7 @@ export function explainPieces(catalog: Catalog, reading: BytesReading, expected:
       return { format, notes, bytes, verdicts: verdicts.map((verdict) => holdToExpected(verdict, hint)), frames: [] };
   }
   for (const [i, frame] of frames.entries())
-    frame.verdicts = checkFirstOffset(frame.verdicts, firstOffsets[i === 0 ? 0 : dumps.indexOf(pieces[i]!)]);
+    frame.verdicts = checkFirstOffset(frame.verdicts, firstOffsets[i === 0 ? 0 : dumps.indexOf(pieces[i]!.bytes)]);
   if (frames.length < pieces.length)
     notes.push(`Explained only the first ${frames.at(-1)!.end} of ${bytes.length} bytes.`);
   return { format, notes, bytes, verdicts: [framesVerdict(frames)], frames };

@@ -5,6 +5,7 @@ import { counted } from "../../core/text/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import type { DecodedBytes, EncoderMistake, Fix, Reading } from "../explanation/index.ts";
 import { correctBatches } from "./batches/correct-batches.ts";
+import { findRestFaults } from "./buffer-rest.ts";
 import { decodeReading, decodingFaults } from "./decode-reading.ts";
 import { applyChanges, type ByteChange, listMistakes } from "./encoder/change.ts";
 import { Corrector } from "./encoder/corrector.ts";
@@ -23,6 +24,7 @@ import type { Way } from "./encoder/way.ts";
 import { isApiVersionsFallback } from "./expectation.ts";
 import { createFix, withOwnSize } from "./fix.ts";
 import { describeSizeFault, findSizeFault } from "./frame-size.ts";
+import { markDroppedText, markHarmfulFix } from "./leftover-text.ts";
 import { correctMembers } from "./member-mistakes.ts";
 import { modelOf } from "./model.ts";
 import { addLastByte, leadWithPlainReading, mayLackLastByte } from "./plain-reading.ts";
@@ -87,6 +89,9 @@ export function findMistakes(
     decodeWithinLimit(catalog, reading, isSized ? withOwnSize(message) : message, maxNodes);
   const decoded = options.decoded ?? decode(bytes, MAX_NODES);
   if (!decoded) return undefined;
+  // A caller with its own tree has split the input itself, and a test vector shows what belongs to the message.
+  const restFaults = !options.decoded && !options.intended && findRestFaults(reading, { ...decoded, bytes });
+  if (restFaults) return reportWithoutFix(restFaults, Infinity);
   let answer = findChanges(catalog, reading, { ...decoded, bytes }, options);
   const { intended } = options;
   if (intended && endsEarly(bytes, intended) && !canLeadTo(bytes, answer?.changes ?? [], intended)) {
@@ -116,7 +121,8 @@ export function findMistakes(
     ...decodingFaults({ ...fixed, error: undefined }),
   ];
   const faults = [...lead, ...mistakes.map(({ text }) => text), ...ties, ...remaining];
-  return { faults, remaining, mistakes, fix: createFix(bytes, changes, isSized), bits, mistakeBits };
+  const fix = markHarmfulFix(createFix(bytes, changes, isSized), changes, lead);
+  return { faults, remaining, mistakes, fix, bits, mistakeBits };
 }
 
 function reportWithoutFix(faults: string[], bits: number): MistakeReport {
@@ -169,7 +175,9 @@ function findChanges(
     { parts, bytes: priced, start, end: bytes.length, budget, isGuess: !source, scope, knownWays },
     { catalog, reading, corrector, source, isIntended: intended && ((changes) => canLeadTo(bytes, changes, intended)) },
   );
-  return answer && !intended ? leadWithPlainReading(answer, decoded) : answer;
+  if (!answer || intended) return answer;
+  const plainAnswer = leadWithPlainReading(answer, decoded);
+  return { ...plainAnswer, changes: markDroppedText(plainAnswer.changes, decoded) };
 }
 
 /** Searches inside subscriptions and assignments. A test vector has random bytes there. */

@@ -1,6 +1,7 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import { type Explanation, type Verdict, verdictOf } from "../explanation/index.ts";
+import { addRest, type BufferRest } from "./buffer-rest.ts";
 import type { Hint } from "./candidates.ts";
 import { readInt32 } from "./compare-framings.ts";
 import type { Budget } from "./examiner.ts";
@@ -14,6 +15,12 @@ const SMALLEST = 8;
 const LOOK_AHEAD = 3;
 const MAX_NAMED = 3;
 const MAX_FRAMES = 1000;
+
+/** The bytes of one message in a paste. */
+export interface Piece {
+  bytes: Uint8Array;
+  rest?: BufferRest | undefined;
+}
 
 /** Splits bytes by the size in front of each frame. The last piece is the rest, whatever its size says. */
 export function splitFrames(bytes: Uint8Array): Uint8Array[] {
@@ -41,14 +48,14 @@ function beginsFrame(bytes: Uint8Array, at: number, framesLeft: number = LOOK_AH
 /** Explains frames while the budget lasts. A response is read as that of its request. */
 export function explainFrames(
   catalog: Catalog,
-  pieces: readonly Uint8Array[],
+  pieces: readonly Piece[],
   budget: Budget,
   hint: Hint,
 ): Explanation["frames"] {
   const frames: { start: number; end: number; verdicts: Verdict[] }[] = [];
   /** Requests without a response so far, by their correlation IDs. */
   const sent = new Map<number, PastedRequest>();
-  for (const piece of pieces.slice(0, MAX_FRAMES)) {
+  for (const { bytes: piece, rest } of pieces.slice(0, MAX_FRAMES)) {
     const { verdicts, request } = explainAfterRequests(catalog, piece, sent, budget, hint);
     if (frames.length > 0 && (budget.steps < 0 || budget.left < 0)) break;
     const { reading, kind, names } = verdicts[0]!;
@@ -61,7 +68,8 @@ export function explainFrames(
     // A conversation has other messages too, and a response has the version of its request.
     const isExpected = !request && names?.[0] === hint.name && kind === (hint.direction ?? kind);
     const shown = isExpected ? verdicts.map((verdict) => holdToExpected(verdict, hint)) : verdicts;
-    frames.push({ start, end: start + piece.length, verdicts: shown });
+    const end = start + piece.length + (rest?.bytes.length ?? 0);
+    frames.push({ start, end, verdicts: addRest(catalog, shown, rest, budget) });
   }
   return frames;
 }

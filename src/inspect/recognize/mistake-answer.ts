@@ -2,6 +2,7 @@ import type { Reading } from "../explanation/index.ts";
 import { countMistakes, numberFaults } from "./fault-lines.ts";
 import type { MistakeReport } from "./find-mistakes.ts";
 import { applyFix } from "./fix.ts";
+import { withholdHarmfulFix } from "./leftover-text.ts";
 
 /** What a command says about malformed bytes. Only `fix` has values of the message. */
 export interface MistakeAnswer {
@@ -14,10 +15,11 @@ export interface MistakeAnswer {
 }
 
 /** Splits the result of a search into what any command can print, and what may be secret. */
-export function toMistakeAnswer(reading: Reading, bytes: Uint8Array, report: MistakeReport): MistakeAnswer {
+export function toMistakeAnswer(reading: Reading, bytes: Uint8Array, found: MistakeReport): MistakeAnswer {
+  const report = withholdHarmfulFix(found);
   const headline = [nameReading(reading), countMistakes(report)].filter(Boolean).join(": ");
   const { faults, remaining, fix } = report;
-  const lines = numberFaults(report).slice(0, faults.length - remaining.length);
+  const lines = numberFaults(report).slice(0, fix ? faults.length - remaining.length : undefined);
   return { headline, lines, fix: fix && { text: fix.text, bytes: applyFix(bytes, fix), faults: remaining } };
 }
 

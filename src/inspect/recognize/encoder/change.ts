@@ -5,6 +5,10 @@ import type { EncoderMistake } from "../../explanation/index.ts";
 export interface ByteChange extends ByteEdit {
   /** The text of the mistake that it corrects. A length or a CRC that only follows from other changes has none. */
   mistake?: string | undefined;
+  /** Whether it removes bytes that are no field in any version. */
+  isUnexplained?: boolean;
+  /** Whether it removes leftover bytes that contain text. */
+  dropsText?: boolean;
 }
 
 /** Returns how many bytes the changes add. */

@@ -48,6 +48,7 @@ export class Corrector {
         remove: take.contentStart - at,
         insert: movedValues.get(entry) ?? this.#correctPart(entry),
         mistake,
+        isUnexplained: way.flaw?.kind === "extra" || way.flaw?.kind === "trailing",
       };
     });
   }
