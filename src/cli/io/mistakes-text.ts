@@ -7,7 +7,7 @@ import { prose } from "./wrap.ts";
 const MAX_CORRECTED_BYTES = 256;
 
 /** Returns the mistakes of an encoder as lines for `wrap`. They have no values of the message. */
-export function formatMistakes({ headline, lines }: Omit<MistakeAnswer, "fix">, indent = ""): string {
+export function formatMistakes({ headline, lines }: Pick<MistakeAnswer, "headline" | "lines">, indent = ""): string {
   const paragraphs = lines.map((line) => indent + formatFaultLine(line));
   return [indent + style("bold", oneLine(headline)), ...paragraphs].join("\n");
 }

@@ -5,7 +5,7 @@ import { type MalformedBytes, type MistakeAnswer, nameMistakes, SearchQuota } fr
 export interface MistakeEvidence {
   malformed?: MalformedBytes | undefined;
   /** Only the first result of each cause has it. It has no fix, because reports get shared. */
-  mistakes?: Omit<MistakeAnswer, "fix"> | undefined;
+  mistakes?: Pick<MistakeAnswer, "headline" | "lines"> | undefined;
 }
 
 /**

@@ -52,7 +52,7 @@ export function explainFrames(
   budget: Budget,
   hint: Hint,
 ): Explanation["frames"] {
-  const frames: { start: number; end: number; verdicts: Verdict[] }[] = [];
+  const frames: { start: number; end: number; verdicts: readonly Verdict[] }[] = [];
   /** Requests without a response so far, by their correlation IDs. */
   const sent = new Map<number, PastedRequest>();
   for (const { bytes: piece, rest } of pieces.slice(0, MAX_FRAMES)) {

@@ -12,15 +12,18 @@ export interface MistakeAnswer {
   lines: string[];
   /** It has the corrected bytes, and what is still wrong in them. All of it may be secret. */
   fix: { text: string; bytes: Uint8Array; faults: string[] } | undefined;
+  /** Whether the only fix would remove text. */
+  isFixWithheld: boolean;
 }
 
 /** Splits the result of a search into what any command can print, and what may be secret. */
 export function toMistakeAnswer(reading: Reading, bytes: Uint8Array, found: MistakeReport): MistakeAnswer {
   const report = withholdHarmfulFix(found);
-  const headline = [nameReading(reading), countMistakes(report)].filter(Boolean).join(": ");
+  const headline = [nameReading(reading), countMistakes(found)].filter(Boolean).join(": ");
   const { faults, remaining, fix } = report;
   const lines = numberFaults(report).slice(0, fix ? faults.length - remaining.length : undefined);
-  return { headline, lines, fix: fix && { text: fix.text, bytes: applyFix(bytes, fix), faults: remaining } };
+  const correction = fix && { text: fix.text, bytes: applyFix(bytes, fix), faults: remaining };
+  return { headline, lines, fix: correction, isFixWithheld: fix !== found.fix };
 }
 
 function nameReading(reading: Reading): string {

@@ -21,10 +21,13 @@ export async function describeRequestMistakes(
   const { verdicts, frames } = explain(catalog, input.subarray(requests[index]!.bytes.byteOffset - input.byteOffset));
   const verdict = (frames[0]?.verdicts ?? verdicts)[0]!;
   const { kind, reading, decoded } = verdict;
-  if (kind !== "request" || !verdict.fix || !reading || !decoded) return undefined;
+  if (kind !== "request" || verdict.faults.length === 0 || !reading || !decoded) return undefined;
   const answer = await nameMistakes(catalog, { reading, bytes: decoded.bytes, source: "header" });
-  if (!answer?.fix) return undefined;
-  const { headline, lines, fix } = answer;
+  if (!answer) return undefined;
+  const { lines, fix } = answer;
+  const headline = `${index > 0 ? `Frame ${index + 1}, ` : ""}${answer.headline}`;
+  if (answer.isFixWithheld) return formatMistakes({ headline, lines });
+  if (!fix || !verdict.fix) return undefined;
   // `send` never prints a request, and a fix can quote some of its bytes.
   const { blanked } = blankSecrets(catalog, openDoc(catalog, { subject: reading, bytes: fix.bytes, locks: [] }));
   // What the fix removes is in no field, so it may be a secret too.
@@ -33,8 +36,5 @@ export async function describeRequestMistakes(
   );
   const fixLine =
     blanked.length > 0 || removesData ? "For the fix, pass the request to kwire decode." : `Fix: ${fix.text}.`;
-  return formatMistakes({
-    headline: `${index > 0 ? `Frame ${index + 1}, ` : ""}${headline}`,
-    lines: [...lines, fixLine],
-  });
+  return formatMistakes({ headline, lines: [...lines, fixLine] });
 }
