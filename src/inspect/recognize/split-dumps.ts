@@ -8,6 +8,7 @@ import type { Budget } from "./examiner.ts";
 import { explainBytes, explainUnpaired } from "./explain-bytes.ts";
 import { applyFix } from "./fix.ts";
 import { explainFrames, type Piece, splitFrames } from "./frames.ts";
+import { hasRequestHeader } from "./framing.ts";
 
 const NO_HINT: Hint = { trust: 0 };
 
@@ -58,7 +59,8 @@ function splitBuffer(
   const rest = dump.subarray(end);
   const isRemovable = whole?.fix !== undefined && isSameBytes(applyFix(dump, whole.fix), frame);
   // A few bytes fit some response by chance, so they don't overrule the mistakes of a longer message.
-  if (verdict.certainty === "possible" && whole?.fix && !isRemovable && rest.some(Boolean)) return undefined;
+  const hasRival = whole?.fix !== undefined && !isRemovable && (whole.kind === "response" || hasRequestHeader(whole));
+  if (verdict.certainty === "possible" && hasRival && rest.some(Boolean)) return undefined;
   return [...pieces.slice(0, count - 1), { bytes: frame, rest: { bytes: rest, isRemovable } }];
 }
 
@@ -70,6 +72,6 @@ function readsAsFrame(verdict: Verdict, bytes: Uint8Array): boolean {
   if (hasSizeThatCountsItself) return true;
   if (!framing || !bytes.some(Boolean)) return false;
   if (framing === "frame") return !assumedFraming || rateSize(verdict) === 2 || isTruncatedFrame(verdict);
-  const isGuess = faults.length === 0 && (certainty === "possible" || (framing === "body" && kind === "request"));
+  const isGuess = faults.length === 0 && (certainty !== "certain" || (framing === "body" && kind === "request"));
   return !assumedFraming && !isGuess;
 }

@@ -42,6 +42,11 @@ describe.each([
   });
 });
 
+test("stale bytes aren't a frame just because they fit some response without a size", () => {
+  const stale = "6465727300000001000000000000000100000000";
+  expect(explainAs(RESPONSE + stale).verdicts[0]!.faults[0]).toBe(describeRest("20 bytes"));
+});
+
 test("a printed read buffer isn't called valid, and none of its fields is blamed", async () => {
   const args = ["--as", "Metadata 1 response", locatePaste("padded.txt")];
   const { stdout, code } = await kwire(["explain", "--no-tree", ...args]);
