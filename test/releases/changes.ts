@@ -25,8 +25,29 @@ export const CORRECTIONS: Correction[] = [
     covers: [
       /^(?:conformance|test broker) .*\.latestSuite: [2-6] → 7$/,
       // A suggested command names its suite, unless that is the latest.
-      /^test broker TAP --suite 6 .*\.command: "kwire test broker TAP (.*)" → "kwire test broker TAP --suite 6 \1"$/,
+      /^test broker TAP --suite 5 .*\.command: "kwire test broker TAP (.*)" → "kwire test broker TAP --suite 5 \1"$/,
     ],
+  },
+  {
+    since: "0.10.0",
+    now: "now have the class `must-fix`",
+    example:
+      'conformance TAP --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].causes[0].class: "difference" → "must-fix"',
+    covers: [/^(?:conformance|test broker) TAP .*\.class: "difference" → "must-fix"$/],
+  },
+  {
+    since: "0.10.0",
+    now: "It counts those bytes as one fault",
+    example:
+      'explain 000000120003000100000007000474657374ffffffff000000000000000000000000 --json: .output[0].verdicts[0].kind: "frames" → "request"',
+    covers: [/^explain \w+ffffffff0{24} --json: \.output\[0\]\.(?:frames|verdicts\[0\]\.(?:kind|faults)): /],
+  },
+  {
+    since: "0.10.0",
+    now: "No fix removes text that is left over",
+    example:
+      "explain 00000040000e0003000000040003617070000267310000000100026d31ffff0000000100026d310000000000010005616c70686100000002000000000000000100000000 --corrected | exit: .code: 0 → 1",
+    covers: [/^explain 00000040000e\w+ --corrected \| exit: \.code: 0 → 1$/],
   },
   {
     since: "0.8.0",
@@ -55,17 +76,6 @@ export const CORRECTIONS: Correction[] = [
     example:
       'explain 000000160003000100000007000464656d6f7fffffff7fff7fff --json: .output[0].verdicts[0].certainty: "certain" → "likely"',
     covers: [/^explain \w+7fff7fff --json: .*\.certainty: "certain" → "likely"$/],
-  },
-  {
-    since: "0.9.0",
-    now: "`latestSuite` is 6",
-    example:
-      "conformance BROKER --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].latestSuite: 5 → 6",
-    covers: [
-      /^(?:conformance|test broker) .*\.latestSuite: [2-5] → 6$/,
-      // A suggested command names its suite, unless that is the latest.
-      /^test broker TAP --suite 5 .*\.command: "kwire test broker TAP (.*)" → "kwire test broker TAP --suite 5 \1"$/,
-    ],
   },
   {
     since: "0.9.0",
