@@ -7,7 +7,13 @@ import { ROOT } from "../../scripts/lib/repository.mjs";
 import { posixTest } from "../posix.ts";
 
 const LIBRARIES = ["build-stamps.mjs", "build-steps.ts", "repository.mjs"].map((name) => `scripts/lib/${name}`);
-const REAL_FILES = ["kwire", "scripts/check-bundle.mjs", "scripts/refresh.mjs", "src/core/text/macos-files.ts", ...LIBRARIES];
+const REAL_FILES = [
+  "kwire",
+  "scripts/check-bundle.mjs",
+  "scripts/refresh.mjs",
+  "src/core/text/macos-files.ts",
+  ...LIBRARIES,
+];
 const FAKE_FILES = {
   ".gitignore": "src/data.ts\n",
   "package.json": '{ "type": "module" }',

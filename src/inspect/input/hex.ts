@@ -118,7 +118,7 @@ function inLines(text: string, rows: readonly Row[], pattern: RegExp = RUN): Spe
   const found = rows.map((row): Row => {
     const isRow = row.words.length === 0 && (digitsIn([row]) >= 16 || /^\s*(?:0x|\\x)[0-9a-f]{8}/i.test(row.line));
     if (isRow || row.isBlank) return row;
-    const run = pattern.exec(row.line);
+    const run = pattern === RUN ? RUN.exec(row.line) : findLongestRun(row.line, pattern);
     // 32 digits are an ID.
     const isId = pattern === RUN && run?.[0].length === 32;
     const inner = run && !isId && !NATIVE_FRAME.test(row.line) ? rowOf(run[0], row.at + run.index) : undefined;
@@ -128,6 +128,12 @@ function inLines(text: string, rows: readonly Row[], pattern: RegExp = RUN): Spe
   if (!read || read.error) return undefined;
   const first = found.findIndex(({ hex }) => hex.length > 0) + 1;
   return { ...read, notes: [...read.notes!, `found hex in line ${first} and skipped the words around it`] };
+}
+
+/** A line can have IDs and addresses next to its body. */
+function findLongestRun(line: string, pattern: RegExp): RegExpExecArray | undefined {
+  const runs = [...line.matchAll(new RegExp(pattern, "gi"))];
+  return runs.sort((a, b) => b[0].length - a[0].length)[0];
 }
 
 function digitsIn(rows: readonly Row[]): number {

@@ -121,7 +121,7 @@ export function findMistakes(
     ...decodingFaults({ ...fixed, error: undefined }),
   ];
   const faults = [...lead, ...mistakes.map(({ text }) => text), ...ties, ...remaining];
-  const fix = markHarmfulFix(createFix(bytes, changes, isSized), changes, lead);
+  const fix = markHarmfulFix(createFix(bytes, changes, isSized), answer, { ...decoded, bytes });
   return { faults, remaining, mistakes, fix, bits, mistakeBits };
 }
 

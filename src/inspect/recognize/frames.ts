@@ -17,7 +17,7 @@ const MAX_NAMED = 3;
 const MAX_FRAMES = 1000;
 
 /** The bytes of one message in a paste. */
-export interface Piece {
+export interface PastedPiece {
   bytes: Uint8Array;
   rest?: BufferRest | undefined;
 }
@@ -48,7 +48,7 @@ function beginsFrame(bytes: Uint8Array, at: number, framesLeft: number = LOOK_AH
 /** Explains frames while the budget lasts. A response is read as that of its request. */
 export function explainFrames(
   catalog: Catalog,
-  pieces: readonly Piece[],
+  pieces: readonly PastedPiece[],
   budget: Budget,
   hint: Hint,
 ): Explanation["frames"] {

@@ -3,6 +3,7 @@ import { counted } from "../../core/text/index.ts";
 import { decodeUtf8, joinBytes, toHex } from "../../core/wire/index.ts";
 import type { DecodedBytes, Fix, Verdict } from "../explanation/index.ts";
 import { type ByteChange, listMistakes } from "./encoder/change.ts";
+import type { FieldsAnswer } from "./encoder/explain-fields.ts";
 
 /** Three letters or digits, two letters beyond ASCII, four visible characters, or a short name after its length. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: they are lengths
@@ -37,21 +38,24 @@ export function markDroppedText(changes: ByteChange[], { bytes, error }: Decoded
   return changes.map((change) => (drops.has(change) ? { ...change, dropsText: true } : change));
 }
 
-/**
- * Marks a fix for {@link withholdHarmfulFix}, if its changes drop text.
- * @param lead what the answer says before its mistakes
- */
-export function markHarmfulFix(fix: Fix, changes: readonly ByteChange[], lead: readonly string[]): Fix | HarmfulFix {
+/** Marks a fix for {@link withholdHarmfulFix}, if its changes drop text. */
+export function markHarmfulFix(
+  fix: Fix,
+  { changes, lead, ties }: FieldsAnswer,
+  { bytes, error }: DecodedBytes,
+): Fix | HarmfulFix {
   const drops = changes.filter(({ dropsText }) => dropsText);
   if (drops.length === 0) return fix;
-  const count = drops.reduce((sum, { remove }) => sum + remove, 0);
-  const amount = `${counted(count, "byte")} with text`;
+  const droppedCount = drops.reduce((sum, { remove }) => sum + remove, 0);
   const texts = listMistakes(changes).map(({ text }) => text);
   // Another version explains the text, so no length is in doubt.
-  if (lead.length > 0)
-    return { ...fix, faults: [...lead, ...texts, `kwire gives no fix, because that would remove ${amount}.`] };
-  const doubt = `${amount} are left over. A length or a count before them may be missing or too small.`;
-  return { ...fix, faults: [doubt, `Or, if you didn't mean to write that text: ${texts.join(" ")}`] };
+  const refusal = `kwire gives no fix, because that would remove ${counted(droppedCount, "byte")} with text.`;
+  if (lead.length > 0) return { ...fix, faults: [...lead, ...texts, refusal] };
+  // The search may remove an earlier text, but the reader looks at the end.
+  const leftover = error?.code === "leftover" ? bytes.subarray(error.byteOffset) : undefined;
+  const amount = counted(leftover && hasText(leftover) ? leftover.length : droppedCount, "byte");
+  const doubt = `${amount} with text are left over. A length or a count before them may be missing or too small.`;
+  return { ...fix, faults: [doubt, `Or, if you didn't mean to write that text: ${texts.join(" ")}`, ...ties] };
 }
 
 /** Takes a fix that removes text out of an answer, with its mistakes. */

@@ -13,7 +13,7 @@ export interface MistakeAnswer {
   /** It has the corrected bytes, and what is still wrong in them. All of it may be secret. */
   fix: { text: string; bytes: Uint8Array; faults: string[] } | undefined;
   /** Whether the only fix would remove text. */
-  isFixWithheld: boolean;
+  isFixWithheld?: true;
 }
 
 /** Splits the result of a search into what any command can print, and what may be secret. */
@@ -23,7 +23,7 @@ export function toMistakeAnswer(reading: Reading, bytes: Uint8Array, found: Mist
   const { faults, remaining, fix } = report;
   const lines = numberFaults(report).slice(0, fix ? faults.length - remaining.length : undefined);
   const correction = fix && { text: fix.text, bytes: applyFix(bytes, fix), faults: remaining };
-  return { headline, lines, fix: correction, isFixWithheld: fix !== found.fix };
+  return { headline, lines, fix: correction, ...(fix !== found.fix && { isFixWithheld: true }) };
 }
 
 function nameReading(reading: Reading): string {

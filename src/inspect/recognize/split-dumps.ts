@@ -7,13 +7,13 @@ import { findFraming, isTruncatedFrame, rateSize, readInt32 } from "./compare-fr
 import type { Budget } from "./examiner.ts";
 import { explainBytes, explainUnpaired } from "./explain-bytes.ts";
 import { applyFix } from "./fix.ts";
-import { explainFrames, type Piece, splitFrames } from "./frames.ts";
+import { explainFrames, type PastedPiece, splitFrames } from "./frames.ts";
 import { hasRequestHeader } from "./framing.ts";
 
 const NO_HINT: Hint = { trust: 0 };
 
 /** Splits dumps into their messages. The last one of each dump may be followed by the rest of a buffer. */
-export function splitDumps(catalog: Catalog, dumps: readonly Uint8Array[], budget: Budget, hint: Hint): Piece[] {
+export function splitDumps(catalog: Catalog, dumps: readonly Uint8Array[], budget: Budget, hint: Hint): PastedPiece[] {
   // Looking for a rest reads frames in advance. That must not shorten the explanation of a long stream.
   const restBudget = { ...budget };
   // A conversation has other messages than the expected one.
@@ -38,10 +38,10 @@ export function splitDumps(catalog: Catalog, dumps: readonly Uint8Array[], budge
 function splitBuffer(
   catalog: Catalog,
   dump: Uint8Array,
-  pieces: readonly Piece[],
+  pieces: readonly PastedPiece[],
   budget: Budget,
   hint: Hint,
-): Piece[] | undefined {
+): PastedPiece[] | undefined {
   const withoutSearch = { ...budget, search: { steps: 0 } };
   // With the hint, almost any bytes would read as the expected message, and other messages wouldn't.
   const frames = explainFrames(catalog, pieces, withoutSearch, NO_HINT);
@@ -71,7 +71,9 @@ function readsAsFrame(verdict: Verdict, bytes: Uint8Array): boolean {
   const hasSizeThatCountsItself = readInt32(bytes, 0) === bytes.length;
   if (hasSizeThatCountsItself) return true;
   if (!framing || !bytes.some(Boolean)) return false;
-  if (framing === "frame") return !assumedFraming || rateSize(verdict) === 2 || isTruncatedFrame(verdict);
+  // Almost any bytes could be the start of some long response.
+  const startsFrame = isTruncatedFrame(verdict) && certainty !== "possible";
+  if (framing === "frame") return !assumedFraming || rateSize(verdict) === 2 || startsFrame;
   const isGuess = faults.length === 0 && (certainty !== "certain" || (framing === "body" && kind === "request"));
   return !assumedFraming && !isGuess;
 }

@@ -34,7 +34,7 @@ export class StopOrder {
   readonly #reversedPipes: Pipe[] = [];
   readonly #patienceMs: number;
 
-  /** @param patienceMs how long a parent has to stop its children, and a writer to exit */
+  /** @param patienceMs how long a parent has to stop its children */
   constructor(processes: readonly RunningProcess[], patienceMs: number, pipes: readonly Pipe[] = []) {
     this.#processes = new Map(processes.map((entry) => [entry.pid, entry]));
     this.#patienceMs = patienceMs;
@@ -44,9 +44,12 @@ export class StopOrder {
     }
   }
 
-  /** Whether a process still waits for its turn. */
+  /** Whether a process still waits for its turn. A reader such as `tee` doesn't count, or its writer would get more time. */
   hasWaiting(): boolean {
-    return this.#turnTimes.size < this.#processes.size;
+    const isDraining = (entry: RunningProcess): boolean =>
+      entry.sigterm !== "caught" &&
+      this.#pipes.some(({ writer, reader }) => reader === entry && this.#turnTimes.has(writer.pid));
+    return [...this.#processes.values()].some((entry) => !this.#turnTimes.has(entry.pid) && !isDraining(entry));
   }
 
   /**
@@ -89,11 +92,10 @@ export class StopOrder {
 
   /** A reader with a handler may be the service, and stops with its writer. Any other stays for the writer's last lines. */
   #needsReader({ writer, reader }: Pipe, now: number): boolean {
-    const turnTime = this.#turnTimes.get(writer.pid);
-    if (turnTime === undefined) return true;
-    if (reader.sigterm === "caught") return false;
-    const drainedTime = this.#lastSeenTimes.get(writer.pid)! + DRAIN_MS;
-    return now < Math.min(drainedTime, turnTime + this.#patienceMs);
+    if (!this.#turnTimes.has(writer.pid)) return true;
+    // A writer that ignores the signal may only stop once its reader is gone.
+    if (reader.sigterm === "caught" || writer.sigterm === "ignored") return false;
+    return now < this.#lastSeenTimes.get(writer.pid)! + DRAIN_MS;
   }
 
   /** Returns a process, and all that must come before it. */

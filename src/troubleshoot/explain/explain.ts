@@ -31,6 +31,8 @@ import {
 import { isOnlyNoise, withoutSecretBytes, withoutSourceLines } from "./bytes-in-text.ts";
 
 const FEW_BYTES = 16;
+/** The bytes of an int64. */
+const LONGEST_NUMBER = 8;
 /** Another protocol shows in its first line. A secret in that can be long. */
 const SIGNATURE_LENGTH = 2_000;
 
@@ -94,7 +96,11 @@ function explainInput(catalog: Catalog, input: string | Uint8Array, expected: Ex
   if (isDamagedText && (hasStamps(written) || readLog().verdicts[0]?.certainty === "certain"))
     return logExplanation(readLog());
   const { text = "" } = found;
-  const reading = expected ? findExpectedBytes(found) : withoutSecretBytes(found);
+  const withBody = expected ? findExpectedBytes(found) : found;
+  // An error message can have an offset or an ID that looks like a short body.
+  const mayBeNumber = withBody !== found && withBody.kind === "bytes" && withBody.bytes.length <= LONGEST_NUMBER;
+  if (mayBeNumber && readLog().verdicts.length > 0) return logExplanation(readLog());
+  const reading = expected ? withBody : withoutSecretBytes(found);
   const only = (verdicts: Verdict[]): Explanation => ({
     format: undefined,
     notes: [],

@@ -43,7 +43,7 @@ test("a correct broker passes every cell", async () => {
   expect(code).toBe(0);
   expect(stdout).toMatchInlineSnapshot(`
     "127.0.0.1:1 has no failure (suite 7).
-    Common clients or tools use APIs that it lacks: DeleteGroups,
+    It lacks APIs that common clients or tools use: DeleteGroups,
     ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
     AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
     AlterClientQuotas, DescribeUserScramCredentials, DescribeProducers and 4 more.
@@ -74,7 +74,7 @@ test("only what you must fix is listed, and the differences are one line", async
   expect(stdout).toMatchInlineSnapshot(`
     "127.0.0.1:1 has 1 thing that you must fix, and 2 other differences from Kafka
     (suite 7).
-    Common clients or tools use APIs that it lacks: DeleteGroups,
+    It lacks APIs that common clients or tools use: DeleteGroups,
     ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
     AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
     AlterClientQuotas, DescribeUserScramCredentials, DescribeProducers and 4 more.
@@ -133,7 +133,7 @@ test("differences alone fail the run, until the suggested command has written a 
   expect(stdout).toMatchInlineSnapshot(`
     "127.0.0.1:1 has nothing that you must fix in the checks that ran, and 2
     differences from Kafka (suite 7).
-    Common clients or tools use APIs that it lacks: DeleteGroups,
+    It lacks APIs that common clients or tools use: DeleteGroups,
     ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
     AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
     AlterClientQuotas, DescribeUserScramCredentials, DescribeProducers and 4 more.
@@ -241,7 +241,7 @@ const ADMIN = `${COMMAND} --skip uses,manners,durability,${"a c d f g h i j l m 
 // biome-ignore format: a table
 test.each<[string, RoughFault]>([
   ["stop advertising DeleteRecords v2, or add --skip '*/DeleteRecords/v2'", closeAt("DeleteRecords", 2)],
-  ["stop advertising DeleteRecords v0, or add --skip '*/DeleteRecords/v0'", closeAt("DeleteRecords", 0)],
+  ["add --skip '*/DeleteRecords/v0'", closeAt("DeleteRecords", 0)],
   ["add --skip '*/DeleteRecords/v1'", closeAt("DeleteRecords", 1)],
   ["stop advertising DeleteRecords, or add --skip '*/DeleteRecords'", closeAll("DeleteRecords")],
   ["add --skip 'behaviour/broker-settings/num.partitions,behaviour/broker-settings/default.replication.factor,behaviour/broker-settings/message.max.bytes'", refuseKeys],
@@ -257,7 +257,7 @@ test.each<[string, RoughFault]>([
 
 test("one line names the common APIs that the broker lacks, unless they have an entry", async () => {
   const readLine = async (command: string, ...faults: RoughFault[]) =>
-    /Common clients [^:]*: ([^.]*)\./.exec((await run(command, ...faults)).stdout)?.[1]?.split(/,\s| and /);
+    /It lacks [^:]*: ([^.]*)\./.exec((await run(command, ...faults)).stdout)?.[1]?.split(/,\s| and /);
   const names = await readLine(FEW, hide("CreatePartitions", "DescribeLogDirs", "EndTxn"));
   expect(names!.slice(0, 4)).toEqual(["CreatePartitions", "DeleteGroups", "ConsumerGroupHeartbeat", "DescribeLogDirs"]);
   expect([names!.includes("EndTxn"), names!.at(-1)]).toEqual([false, "6 more"]);

@@ -46,6 +46,7 @@ test.each<[string, string, string, RoughFault]>([
   ["an error", "must-fix", "valid-requests/InitProducerId", refuse("InitProducerId", () => true, { errorCode: -1 })],
   ["a spare byte", "must-fix", "bytes/Heartbeat", insertBytes("Heartbeat", 1)],
   ["a change without its result", "must-fix", "topics/create", edit("CreateTopics", (body) => body.topics.pop())],
+  ["a commit without its partition", "must-fix", "offsets/commit", edit("OffsetCommit", ({ topics }) => topics[0].partitions.pop())],
   ["a change with two results", "difference", "topics/create", edit("CreateTopics", ({ topics }) => topics.push(topics[0]))],
   ["a closed connection in a removed version", "removed-version", "bytes/OffsetCommit", {
     ...close("OffsetCommit", (version) => version < 2), ...offerOldCommits }],

@@ -116,3 +116,8 @@ describe.each([undefined, AS_RESPONSE])("it isn't the rest of a buffer, with the
     expect(explainAndFix(`0000000a${BODY}`, as).faults).toEqual([]);
   });
 });
+
+test("stale bytes after a request aren't its response, unless their size or correlation ID says so", () => {
+  const endOfFetch = "000001f40000000103200000000000000100066f72646572730000000100000000000000000000000500100000";
+  expect(explainAs(REQUEST + endOfFetch).verdicts[0]!.faults[0]).toBe(describeRest("45 bytes"));
+});

@@ -235,11 +235,18 @@ describe("a body in a log line", () => {
   test.each([
     line,
     `INFO trace=4bf92f3577b34da6a3ce929d0e0e4736 body=${body} timeout=30000000`,
+    `DEBUG conn=0000002a at=0xc000120000 body=${body}`,
     `{"level":"debug","msg":"received ${body} from the client"}`,
   ])("is read if a message is expected: %s", (text) => {
     const { bytes, verdicts } = explainAs(text, as);
     expect(bytes).toEqual(new Uint8Array(Buffer.from(body, "hex")));
     expect(verdicts[0]).toMatchObject({ title: "Heartbeat request v4", faults: [] });
+  });
+
+  test("isn't a number in a known error message", () => {
+    const error =
+      "org.apache.kafka.common.protocol.types.SchemaException: Error reading field 'topics' at offset 00001234";
+    expect(explainAs(error, as).verdicts).toEqual(explainAs(error).verdicts);
   });
 
   test("may be short", () => {

@@ -70,3 +70,10 @@ test("a fix moves text that comes too late", () => {
   const [generation, member] = ["00000003", "00086d656d6265722d31"];
   expect(explainAndFix(withSize(header + member + generation)).fixed).toBe(withSize(header + generation + member));
 });
+
+test("a count that is too small is still named, and the bytes after its last element are counted", () => {
+  const topics = "00000001" + "00066f7264657273" + "0007726566756e6473";
+  const { faults, fixed } = explainAndFix(withSize(`0003000100000007000474657374${topics}`));
+  expect([faults[0], fixed]).toEqual([`9 bytes ${ADVICE}`, undefined]);
+  expect(faults.join()).toContain("The count of Topics is one too small");
+});

@@ -71,9 +71,18 @@ test("a reader without a handler has time to pass on its writer's last lines", (
   expect([9499, 9500].map((now) => order.takeDue([reader], now))).toEqual([[], [4]]);
 });
 
-test("a reader doesn't wait forever for a writer that keeps running", () => {
+test("a reader doesn't give its writer more time", () => {
   const { order, writer, reader } = makePipeline("caught", "default");
-  expect([3000, 32_999, 33_000].map((now) => order.takeDue([writer, reader], now))).toEqual([[3], [], [4]]);
+  expect(order.hasWaiting()).toBe(true);
+  expect([3000, 33_000].map((now) => order.takeDue([writer, reader], now))).toEqual([[3], []]);
+  expect(order.hasWaiting()).toBe(false);
+});
+
+test("a reader doesn't wait for a writer that ignores the signal", () => {
+  const [writer, reader] = makeChain("ignored", "default") as [RunningProcess, RunningProcess];
+  reader.parent = writer.parent;
+  const order = new StopOrder([writer, reader], PATIENCE_MS, [{ writer, reader }]);
+  expect(order.takeDue([writer, reader], 0)).toEqual([1, 2]);
 });
 
 test("a parent that reads from its child still comes first", () => {

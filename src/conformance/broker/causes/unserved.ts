@@ -10,7 +10,7 @@ import { isTooLow } from "../results/symptom.ts";
 import type { CheckFinding } from "./findings.ts";
 
 /** The lists in which a response has one result for each entry of its request. */
-const RESULT_COUNT = /^(?:responses|results|topics)\.length$/;
+const RESULT_COUNT = /^(?:responses|results|topics)(?:\[\d+\]\.(?:partitions|partitionResponses))?\.length$/;
 
 /** Whether a valid request is refused, or gets no response that a client can use. */
 export function isUnserved(finding: CheckFinding): boolean {

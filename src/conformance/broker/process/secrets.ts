@@ -18,13 +18,14 @@ const NAME_OF_NO_SECRET = /^-*(?:no|disable)-|(?:file|path|dir|location)$/i;
 /** The values that switch a feature or choose its mode. */
 const MODE =
   /^(?:|true|false|on|off|yes|no|none|enabled|disabled|required|requested|optional|plain|sasl|scram(?:-sha-\d+)?|gssapi|oauth(?:bearer)?|ssl|m?tls)$/i;
-/** Endings that don't change what a name means: `TOKEN_VALUE`, `TOKEN_V2`. */
-const NEUTRAL_ENDING = /[._-](?:value|[a-z]\d+)$/i;
+/** The last words of names whose value is a setting, even if an earlier word is `token` or `password`. */
+const SETTING_WORDS = new Set(
+  `ms seconds minutes hours days ttl timeout interval lifetime expiry rotation size length bytes count limit max min
+  iterations retries factor jitter enable enabled mechanism mechanisms mode type method algorithm protocol provider class
+  name issuer audience scope claim url uri endpoint host port`.split(/\s+/),
+);
 const WORD = /[A-Z]?[a-z]+|[A-Z]+/g;
-const AMOUNT = /^\d{1,3}(?:0*|ms|[smhd])$/;
-/** Programs generate these secrets, so they don't look like a `PLAIN_VALUE`. A password can look like anything. */
-const GENERATED_SECRET = /token|bearer|jwt|signature|cookie|authorization/gi;
-const PLAIN_VALUE = /^(?:\d{1,10}|[a-z]{1,15}(?:\.[a-z]+|[_-][a-z]{1,15})*|https?:\/\/[\w.:/-]+)$/i;
+const DURATION = /^\d+(?:ms|[smhd])$/;
 /** A shorter secret would match ordinary output. */
 const SHORTEST_SEARCHED = 4;
 /** Texts such as `api_key=18` explain a crash. A separator at these places keeps them from being hidden or unescaped. */
@@ -95,20 +96,17 @@ function listValues(word: string, previousWord: string): NamedRange[] {
   return ranges.filter(({ start }) => !isScript || !"$`".includes(word[start]!)).sort((a, b) => a.start - b.start);
 }
 
-/**
- * The last word of a name says what its value is: `--admin-token`, but `--token-ttl`. If only an earlier word announces a
- * secret, the value must look like a setting too, because of names such as `PASSWORD_ADMIN` and `sasl.jaas.config`.
- */
+/** The last word of a name says what its value is: `--token-ttl` is a setting, but `TOKEN_ADMIN` may be a secret. */
 function isSecret(name: string, value: string): boolean {
   const isPath = /[./]/.test(value) && existsSync(value);
   if (isPath || NAME_OF_NO_SECRET.test(name) || MODE.test(value)) return false;
   if (NAME_OF_SUPER_USERS.test(name) && PRINCIPALS.test(value)) return false;
   if (NAME_OF_LOGINS.test(name) && value.includes(":")) return true;
   if (!announcesSecret(name)) return false;
-  const lastWord = name.replace(NEUTRAL_ENDING, "").match(WORD)?.at(-1) ?? name;
-  if (announcesSecret(lastWord.toLowerCase())) return true;
-  const mayBePassword = announcesSecret(name.replace(GENERATED_SECRET, "x"));
-  const isSetting = AMOUNT.test(value) || (PLAIN_VALUE.test(value) && !mayBePassword);
+  const lastWord = (name.match(WORD)?.at(-1) ?? name).toLowerCase();
+  if (announcesSecret(lastWord)) return true;
+  // An address can have a secret in its query.
+  const isSetting = (SETTING_WORDS.has(lastWord) && !value.includes("?")) || DURATION.test(value);
   return !isSetting;
 }
 

@@ -43,6 +43,8 @@ test.each([
   "./broker --override ssl.client.auth=required --auth disabled --token-ttl 60 --tokenTtl 1h",
   "./broker --super-users User:admin 'KAFKA_SUPER_USERS=User:a;User:CN=b,O=c'",
   "./broker --password-min-length 8 --secret-rotation 24h delegation.token.max.lifetime.ms=604800000",
+  "./broker --secret-cache-size 4096 --token-ttl 3600s --token-grace 5m password.encoder.iterations=4096",
+  "./broker --auth-mode basic --token-issuer kafka sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256",
   "./broker --jwt-audience my-broker sasl.oauthbearer.token.endpoint.url=https://localhost:8443/token",
   "./broker listener.name.a.oauthbearer.sasl.server.callback.handler.class=org.example.OAuthBearerValidatorHandler",
 ])("%s stays as it is", (line) => {
@@ -55,11 +57,18 @@ const SECRET_NAMES = [
   ...["AWS_SECRET_ACCESS_KEY", "ssl.keystore.key", "password.encoder.old.secret", "delegation.token.master.key"],
   ...["TOKEN_VALUE", "API_TOKEN_V2"],
 ];
-const NAMES_WITH_SUFFIX = ["PASSWORD_ADMIN", "SECRET_KEY_BASE", "user_admin", "basic.auth.user.info"];
+const NAMES_WITH_SUFFIX = [
+  "PASSWORD_ADMIN",
+  "SECRET_KEY_BASE",
+  "user_admin",
+  "basic.auth.user.info",
+  "TOKEN_ADMIN",
+  "--auth-token-alice",
+];
 
 test.each([
   ...SECRET_NAMES.flatMap((name) => ["changeit", "100"].map((value) => [name, value])),
-  ...NAMES_WITH_SUFFIX.flatMap((name) => ["changeit", "1234"].map((value) => [name, value])),
+  ...NAMES_WITH_SUFFIX.flatMap((name) => ["changeit", "123", "123000"].map((value) => [name, value])),
   ["TOKEN_ADMIN", "hunter2"],
   ["TOKEN_ADMIN", "qwhZkdPwmxnvbRtyualsk"],
   ["--token-url", "https://localhost/token?key=hunter"],

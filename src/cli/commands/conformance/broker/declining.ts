@@ -83,11 +83,9 @@ function nameFailingOffer(cause: BrokerCause, checks: readonly CheckResult[]): s
   );
   if (cause.checks.some(({ api }) => api !== example.api)) return undefined;
   if (!versions) return working.length > 0 || BASIC_APIS.includes(example.api!) ? undefined : example.api;
-  const { failed, passed } = versions;
-  // A broker advertises a range, so it can only drop the versions at one end.
-  const isAtEnd = failed[0] === passed.at(-1)! + 1 || failed.at(-1) === passed[0]! - 1;
-  const worksAtThatEnd = working.some(({ version }) =>
-    failed[0]! > passed[0]! ? version! >= failed[0]! : version! <= failed.at(-1)!,
-  );
-  return isAtEnd && !worksAtThatEnd ? `${example.api} ${formatVersions(failed)}` : undefined;
+  // A broker advertises a range. It can't drop the lowest versions, because librdkafka detects features by v0.
+  const firstFailed = versions.failed[0]!;
+  const areHighest = firstFailed === versions.passed.at(-1)! + 1;
+  const hasWorkingVersion = working.some(({ version }) => version! >= firstFailed);
+  return areHighest && !hasWorkingVersion ? `${example.api} ${formatVersions(versions.failed)}` : undefined;
 }

@@ -55,7 +55,7 @@ export function describeCommonApis(
   );
   if (apis.length === 0) return undefined;
   const names = verbose ? apis.join(", ") : nameFirstApis(apis);
-  return `Common clients or tools use ${apis.length > 1 ? "APIs" : "an API"} that it lacks: ${names}.`;
+  return `It lacks ${apis.length > 1 ? "APIs" : "an API"} that common clients or tools use: ${names}.`;
 }
 
 /** Only a whole run with a clear table can say that nothing must be fixed. */
