@@ -55,7 +55,7 @@ export function markHarmfulFix(
   const leftover = error?.code === "leftover" ? bytes.subarray(error.byteOffset) : undefined;
   const amount = counted(leftover && hasText(leftover) ? leftover.length : droppedCount, "byte");
   const doubt = `${amount} with text are left over. A length or a count before them may be missing or too small.`;
-  return { ...fix, faults: [doubt, `Or, if you didn't mean to write that text: ${texts.join(" ")}`, ...ties] };
+  return { ...fix, faults: [doubt, ...ties, `Or, if you didn't mean to write that text: ${texts.join(" ")}`] };
 }
 
 /** Takes a fix that removes text out of an answer, with its mistakes. */

@@ -57,10 +57,11 @@ function splitBuffer(
   const whole = isLoneResponse ? explainUnpaired(catalog, dump, budget, hint)[0] : undefined;
   if (whole?.decoded && !whole.decoded.error) return undefined;
   const rest = dump.subarray(end);
-  const isRemovable = whole?.fix !== undefined && isSameBytes(applyFix(dump, whole.fix), frame);
+  const isZeros = !rest.some(Boolean);
+  const isRemovable = isZeros || (whole?.fix !== undefined && isSameBytes(applyFix(dump, whole.fix), frame));
   // A few bytes fit some response by chance, so they don't overrule the mistakes of a longer message.
   const hasRival = whole?.fix !== undefined && !isRemovable && (whole.kind === "response" || hasRequestHeader(whole));
-  if (verdict.certainty === "possible" && hasRival && rest.some(Boolean)) return undefined;
+  if (verdict.certainty === "possible" && hasRival) return undefined;
   return [...pieces.slice(0, count - 1), { bytes: frame, rest: { bytes: rest, isRemovable } }];
 }
 

@@ -18,8 +18,11 @@ const LOG_FILTERS = /^(?:tee|cat|grep|sed|awk)$/;
 const WRITE_PERMISSION = 0o200;
 
 /** Lists the pipes between these processes. A wrapper shares the pipes of its children. */
-export function listPipes(processes: readonly RunningProcess[]): Pipe[] {
-  if (!existsSync("/proc/self/fd")) {
+export function listPipes(
+  processes: readonly RunningProcess[],
+  hasProc: boolean = existsSync("/proc/self/fd"),
+): Pipe[] {
+  if (!hasProc) {
     const filters = processes.filter(({ name }) => LOG_FILTERS.test(name));
     return filters.flatMap((reader) => processes.map((writer) => ({ writer, reader })));
   }

@@ -264,3 +264,10 @@ test("one line names the common APIs that the broker lacks, unless they have an 
   expect(await readLine(`${FEW} --verbose`)).toHaveLength(16);
   expect(await readLine(`${COMMAND} --only bytes/Heartbeat`)).toBeUndefined();
 });
+
+test("the --skip of a feature leaves in an invalid request that gets the same error", async () => {
+  const refuseAll = edit("InitProducerId", set({ errorCode: -1 }));
+  const ids = ["behaviour/valid-requests/InitProducerId/v3", "behaviour/transaction-errors/invalid-timeout"];
+  const { stdout } = await run(`${COMMAND} --only ${ids}`, refuseAll);
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain(`add --skip '${ids[0]}' Fails ${ids[0]} and 1 more`);
+});

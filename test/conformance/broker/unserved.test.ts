@@ -1,5 +1,6 @@
 // Bugs that users of other brokers have reported. Each must get a number, although it fails no cell.
 import { expect, test } from "vitest";
+import { chooseExample } from "../../../src/conformance/broker/causes/example.ts";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
 import { readBatches } from "../../../src/core/records/index.ts";
@@ -162,4 +163,16 @@ test.each<[string, boolean, string, RoughFault[]]>([
 ])("a latest offset that %s loses data: %s", async (_what, losesData, ids, faults) => {
   const causes = await findCauses(ids, ...faults);
   expect(causes.filter(({ example }) => example.api === "ListOffsets").map((cause) => cause.losesData)).toEqual([losesData]);
+});
+
+test("an entry shows a refused valid request, even if a use's version only has a wrong error", () => {
+  const makeFinding = (harm: string, version: number, more: object = {}) => ({
+    api: "Fetch",
+    check: { id: `${harm}/v${version}`, api: "Fetch", version, reason: "", ...more },
+    failure: { step: { rule: "made-up" } },
+    symptom: { harm },
+  });
+  const direct = [makeFinding("refused", 12), makeFinding("wrong-error", 11)];
+  const stop = makeFinding("refused", 11, { result: "fail" });
+  expect(chooseExample(direct as never, [stop] as never).check.id).toBe("refused/v12");
 });

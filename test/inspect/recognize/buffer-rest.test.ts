@@ -51,7 +51,7 @@ test("a printed read buffer isn't called valid, and none of its fields is blamed
   const args = ["--as", "Metadata 1 response", locatePaste("padded.txt")];
   const { stdout, code } = await kwire(["explain", "--no-tree", ...args]);
   expect(stdout.split("\n").slice(0, 2)).toEqual(["Metadata response v1", `  ${describeRest("215 zero bytes")}`]);
-  expect(stdout).not.toMatch(/mistake|Fix|Valid bytes/);
+  expect(stdout).not.toMatch(/mistake|Valid bytes/);
   expect(code).toBe(0);
 });
 
@@ -67,11 +67,13 @@ test("in a conversation, the rest belongs to the frame before it", () => {
   ]);
 });
 
-test("a rest only gets a fix if the search finds that one, and never if it has text", async () => {
+test("a fix removes a rest of zeros, but never one with text", async () => {
   const correct = (hex: string) => kwire(["explain", "--corrected", hex]);
   expect(await correct(RESPONSE + zeros(40))).toMatchObject({ code: 0, stdout: `${RESPONSE}\n` });
   expect(await correct(RESPONSE + STALE)).toMatchObject({ code: 1, stdout: "" });
-  expect(await correct(REQUEST + zeros(40))).toMatchObject({ code: 1, stdout: "" });
+  expect(await correct(RESPONSE + zeros(983))).toMatchObject({ code: 0, stdout: `${RESPONSE}\n` });
+  expect(await correct(REQUEST + zeros(40))).toMatchObject({ code: 0, stdout: `${REQUEST}\n` });
+  expect((await correct(REQUEST + RESPONSE + zeros(40))).stdout.replaceAll("\n", "")).toBe(REQUEST + RESPONSE);
 });
 
 test("a broken response before a rest gets no fix that would drop the rest", () => {

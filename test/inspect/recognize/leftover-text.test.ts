@@ -75,5 +75,5 @@ test("a count that is too small is still named, and the bytes after its last ele
   const topics = "00000001" + "00066f7264657273" + "0007726566756e6473";
   const { faults, fixed } = explainAndFix(withSize(`0003000100000007000474657374${topics}`));
   expect([faults[0], fixed]).toEqual([`9 bytes ${ADVICE}`, undefined]);
-  expect(faults.join()).toContain("The count of Topics is one too small");
+  expect(faults[1]).toContain("The count of Topics is one too small");
 });

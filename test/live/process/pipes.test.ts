@@ -23,3 +23,18 @@ test.runIf(process.platform === "linux").each([
   };
   await expect.poll(describePipes, { timeout: 60_000 }).toEqual(expected);
 });
+
+test("without /proc, a log filter counts as the reader of every process", () => {
+  const processes = ["broker", "tee"].map((name, pid) => ({
+    name,
+    pid,
+    parent: 9,
+    group: 9,
+    start: 0,
+    sigterm: "caught" as const,
+  }));
+  expect(listPipes(processes, false).map(({ writer, reader }) => `${writer.name} > ${reader.name}`)).toEqual([
+    "broker > tee",
+    "tee > tee",
+  ]);
+});

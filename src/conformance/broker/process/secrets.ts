@@ -14,7 +14,7 @@ const NAME_OF_LOGINS = /users?$/i;
 /** Kafka's super users are principals, and have no passwords. */
 const NAME_OF_SUPER_USERS = /super[._-]?users?$/i;
 const PRINCIPALS = /^User:[^:]+(?:[;,]User:[^:]+)*$/;
-const NAME_OF_NO_SECRET = /^-*(?:no|disable)-|(?:file|path|dir|location)$/i;
+const NAME_OF_NO_SECRET = /^-*(?:no|disable|max|min|num)[._-]|(?:file|path|dir|location|bypass)$/i;
 /** The values that switch a feature or choose its mode. */
 const MODE =
   /^(?:|true|false|on|off|yes|no|none|enabled|disabled|required|requested|optional|plain|sasl|scram(?:-sha-\d+)?|gssapi|oauth(?:bearer)?|ssl|m?tls)$/i;

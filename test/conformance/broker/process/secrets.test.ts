@@ -45,6 +45,7 @@ test.each([
   "./broker --password-min-length 8 --secret-rotation 24h delegation.token.max.lifetime.ms=604800000",
   "./broker --secret-cache-size 4096 --token-ttl 3600s --token-grace 5m password.encoder.iterations=4096",
   "./broker --auth-mode basic --token-issuer kafka sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256",
+  "./broker --max-tokens 5 --auth-bypass localhost",
   "./broker --jwt-audience my-broker sasl.oauthbearer.token.endpoint.url=https://localhost:8443/token",
   "./broker listener.name.a.oauthbearer.sasl.server.callback.handler.class=org.example.OAuthBearerValidatorHandler",
 ])("%s stays as it is", (line) => {

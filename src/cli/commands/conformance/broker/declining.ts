@@ -3,6 +3,7 @@
 import {
   type BrokerCause,
   type CheckResult,
+  findSymptom,
   hasShownHarm,
   listFailedUses,
   USE_CHECKS,
@@ -27,12 +28,13 @@ export function describeDeclining(
     const cells = listCellsToSkip(cause).join();
     return cells ? `To do without it, add --skip '${cells}'` : undefined;
   }
+  const failedIds = listChecksOfFeature(cause).map(({ id }) => id);
   // A few checks don't show what else works.
-  const skip = (only ? cause.checks.map(({ id }) => id) : listChecksToSkip(cause, checks)).join();
+  const skip = (only ? failedIds : listPatternsToSkip(failedIds, checks)).join();
   const offer = only ? undefined : nameFailingOffer(cause, checks);
   const fits = verbose || skip.length <= LONGEST_SKIP;
   const skipping = fits ? `add --skip '${skip}'` : "skip its checks: --verbose prints the --skip for them.";
-  return `To do without it, ${offer ? `stop advertising ${offer}, or ` : ""}${skipping}`;
+  return `Kafka serves this request. To do without it, ${offer ? `stop advertising ${offer}, or ` : ""}${skipping}`;
 }
 
 /** Returns the patterns for the cells that a missing feature fails. */
@@ -46,9 +48,18 @@ function listCellsToSkip(cause: BrokerCause): string[] {
   });
 }
 
-/** Returns a few patterns that match a cause's checks, and no other check that has run. */
-function listChecksToSkip(cause: BrokerCause, checks: readonly CheckResult[]): string[] {
-  const failedIds = cause.checks.map(({ id }) => id);
+/** If Kafka refuses a request too, the same error there is another fault, unless it follows from a step of the feature. */
+function listChecksOfFeature({ checks }: BrokerCause): CheckResult[] {
+  const isRefusedByKafka = (check: CheckResult): boolean =>
+    check.failure !== undefined && ["wrong-error", "invalid-request"].includes(findSymptom(check).harm);
+  const seriesIds = new Set(
+    checks.filter((check) => !isRefusedByKafka(check)).map(({ failure }) => failure?.series.id),
+  );
+  return checks.filter(({ failure }) => seriesIds.has(failure?.series.id));
+}
+
+/** Returns a few patterns that match these checks, and no other check that has run. */
+function listPatternsToSkip(failedIds: readonly string[], checks: readonly CheckResult[]): string[] {
   const judged = checks.filter(({ result }) => result !== "skipped" && result !== "absent");
   const otherIds = judged.map(({ id }) => id).filter((id) => !failedIds.includes(id));
   const patterns: string[] = [];
