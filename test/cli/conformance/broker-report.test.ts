@@ -271,3 +271,11 @@ test("the --skip of a feature leaves in an invalid request that gets the same er
   const { stdout } = await run(`${COMMAND} --only ${ids}`, refuseAll);
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(`add --skip '${ids[0]}' Fails ${ids[0]} and 1 more`);
 });
+
+test("a response that only fails to decode at the level `bytes` doesn't give up its API", async () => {
+  const spareByte: RoughFault = {
+    rewrite: (bytes, { api }) => (api.name === "Heartbeat" ? Buffer.concat([bytes, Buffer.of(0)]) : bytes),
+  };
+  const { stdout } = await run(`${FEW} --skip uses,durability`, spareByte);
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain("To do without it, add --skip 'bytes/Heartbeat'");
+});

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
 import { MAX_CRASH_RESTARTS } from "../../../../src/conformance/broker/process/supervisor.ts";
+import { readBatches } from "../../../../src/core/records/index.ts";
 import { runVirtually, VirtualProcess } from "../durability/virtual-run.ts";
 import type { RoughFault } from "../rough-fault.ts";
 
@@ -183,4 +184,17 @@ test("the run ends when the broker has used up its restarts", async () => {
   const { error, restartCount } = await runVirtually("bytes", broker);
   expect(error?.message).toContain(`crashed again after ${MAX_CRASH_RESTARTS} restarts`);
   expect(restartCount).toBe(MAX_CRASH_RESTARTS);
+});
+
+test.each(["each", "the first"])("a crash at %s batch with snappy names that compression", async (which) => {
+  const hasSnappy: Trigger = ({ api, body }) =>
+    api.name === "Produce" &&
+    readBatches(body.topicData[0].partitionData[0].records).batches[0]!.compression === "snappy";
+  const { causes } = await runVirtually(
+    "behaviour/compression-*/produce",
+    crashAt(which === "each" ? hasSnappy : onlyAt(1, hasSnappy)),
+  );
+  // If the batch passes at its second try, its compression doesn't explain the crash.
+  const compression = which === "each" ? { failed: ["snappy"], passed: ["none", "gzip", "lz4", "zstd"] } : null;
+  expect(causes.map((cause) => [cause.harm, cause.compression])).toEqual([["crash", compression]]);
 });

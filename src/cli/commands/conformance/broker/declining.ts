@@ -93,7 +93,10 @@ function nameFailingOffer(cause: BrokerCause, checks: readonly CheckResult[]): s
     ({ api, kind, result }) => api === example.api && kind !== "bytes" && result === "pass",
   );
   if (cause.checks.some(({ api }) => api !== example.api)) return undefined;
-  if (!versions) return working.length > 0 || BASIC_APIS.includes(example.api!) ? undefined : example.api;
+  // The level `bytes` often gets an error response, so a successful one may still decode.
+  const showsWholeApi = cause.harm === "refused" || cause.checks.some(({ kind }) => kind === "behaviour");
+  const canDropApi = showsWholeApi && working.length === 0 && !BASIC_APIS.includes(example.api!);
+  if (!versions) return canDropApi ? example.api : undefined;
   // A broker advertises a range. It can't drop the lowest versions, because librdkafka detects features by v0.
   const firstFailed = versions.failed[0]!;
   const areHighest = firstFailed === versions.passed.at(-1)! + 1;
