@@ -40,7 +40,7 @@ export const CORRECTIONS: Correction[] = [
     now: "It counts those bytes as one fault",
     example:
       'explain 000000120003000100000007000474657374ffffffff000000000000000000000000 --json: .output[0].verdicts[0].kind: "frames" → "request"',
-    covers: [/^explain \w+ffffffff0{24} --json: \.output\[0\]\.(?:frames|verdicts\[0\]\.(?:kind|faults)): /],
+    covers: [/^explain \w+ffffffff0{24} --json: \.output\[0\]\.(?:frames|verdicts\[0\]\.(?:kind|faults|repairs)): /],
   },
   {
     since: "0.10.0",

@@ -12,6 +12,7 @@ import { edit, editPartitions, hide, offerUpTo, respond, set } from "../../confo
 import { withVirtualBroker } from "../../conformance/broker/durability/virtual-run.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { readText } from "../../source-file.ts";
 import { kwire } from "../run.ts";
 
 const { folder } = temporaryFiles();
@@ -278,4 +279,10 @@ test("a response that only fails to decode at the level `bytes` doesn't give up 
   };
   const { stdout } = await run(`${FEW} --skip uses,durability`, spareByte);
   expect(stdout.replaceAll(/\s+/g, " ")).toContain("To do without it, add --skip 'bytes/Heartbeat'");
+});
+
+test("the manual shows a real entry for an advertised version", async () => {
+  const [, shown] = /```text\n 1\. (DeleteRecords[^`]*)```/.exec(readText("docs/broker-checks.md"))!;
+  const { stdout } = await run(`${ADMIN} --verbose`, closeAt("DeleteRecords", 2));
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain(shown!.replaceAll(/\s+/g, " "));
 });
