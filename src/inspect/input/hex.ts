@@ -22,7 +22,7 @@ const RUN =
   /(?<![\w.-])(?!(?<=\/)0x)(?:0x)?(?:00[0-9a-f]{14,}|[0-9a-f]{96,})(?![\w-]|\.[a-z])|(?<![\w.:-])(?:[0-9a-f]{2} ){7,}[0-9a-f]{2}(?![\w-])/i;
 /** A shorter run, which only counts if a message is expected. Unlike an ID or a number, a body has zeros at an end, or two in a row. */
 const BODY_RUN =
-  /(?<![\w./-])(?:0x)?(?=0|\d{0,93}[a-f])(?=(?:[\da-f]{2}){0,46}(?:0000|00\b)|00)(?:[\da-f]{2}){4,47}(?![\w-]|\.\w)/i;
+  /(?<![\w./-])(?:0x)?(?=0|\d{0,93}[a-f])(?=(?:[\da-f]{2}){0,46}(?:0000|00\b)|00)(?:[\da-f]{2}){4,47}(?![\w-]|\.\w)/gi;
 const REPEATED =
   "expected an offset after *: the number of repeated rows is unknown (hexdump and od print all rows with -v)";
 
@@ -99,7 +99,7 @@ export function readHexAmongWords(text: string): Spelled | undefined {
 
 /** Reads hex among words that is too short or too unlike a frame for {@link readHexAmongWords}. */
 export function readBodyAmongWords(text: string): Spelled | undefined {
-  return BODY_RUN.test(text) ? inLines(text, [...rowsOf(text)], BODY_RUN) : undefined;
+  return text.search(BODY_RUN) >= 0 ? inLines(text, [...rowsOf(text)], findBodyRun) : undefined;
 }
 
 /** Hex with one word in it that isn't: the bytes before it are kept. */
@@ -114,14 +114,12 @@ function withSlip(text: string, rows: readonly Row[], bad: Piece, more: readonly
 }
 
 /** Lines of hex among lines of words, or long runs of it within them. */
-function inLines(text: string, rows: readonly Row[], pattern: RegExp = RUN): Spelled | undefined {
+function inLines(text: string, rows: readonly Row[], findRun = findLongRun): Spelled | undefined {
   const found = rows.map((row): Row => {
     const isRow = row.words.length === 0 && (digitsIn([row]) >= 16 || /^\s*(?:0x|\\x)[0-9a-f]{8}/i.test(row.line));
     if (isRow || row.isBlank) return row;
-    const run = pattern === RUN ? RUN.exec(row.line) : findLongestRun(row.line, pattern);
-    // 32 digits are an ID.
-    const isId = pattern === RUN && run?.[0].length === 32;
-    const inner = run && !isId && !NATIVE_FRAME.test(row.line) ? rowOf(run[0], row.at + run.index) : undefined;
+    const run = findRun(row.line);
+    const inner = run && !NATIVE_FRAME.test(row.line) ? rowOf(run[0], row.at + run.index) : undefined;
     return inner ? { ...inner, isStart: true } : { ...row, hex: [], isBlank: !HEADING.test(row.line) };
   });
   const read = joined(text, found);
@@ -130,9 +128,15 @@ function inLines(text: string, rows: readonly Row[], pattern: RegExp = RUN): Spe
   return { ...read, notes: [...read.notes!, `found hex in line ${first} and skipped the words around it`] };
 }
 
-/** A line can have IDs and addresses next to its body. */
-function findLongestRun(line: string, pattern: RegExp): RegExpExecArray | undefined {
-  const runs = [...line.matchAll(new RegExp(pattern, "gi"))];
+function findLongRun(line: string): RegExpExecArray | undefined {
+  const run = RUN.exec(line);
+  // 32 digits are an ID.
+  return run && run[0].length !== 32 ? run : undefined;
+}
+
+/** Returns the longest run, because a line can have IDs and addresses next to its body. */
+function findBodyRun(line: string): RegExpExecArray | undefined {
+  const runs = [...line.matchAll(BODY_RUN)];
   return runs.sort((a, b) => b[0].length - a[0].length)[0];
 }
 

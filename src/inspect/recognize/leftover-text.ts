@@ -48,8 +48,8 @@ export function markHarmfulFix(
   if (drops.length === 0) return fix;
   const droppedCount = drops.reduce((sum, { remove }) => sum + remove, 0);
   const texts = listMistakes(changes).map(({ text }) => text);
-  // Another version explains the text, so no length is in doubt.
   const refusal = `kwire gives no fix, because that would remove ${counted(droppedCount, "byte")} with text.`;
+  // Another version explains the text, so no length is in doubt.
   if (lead.length > 0) return { ...fix, faults: [...lead, ...texts, refusal] };
   // The search may remove an earlier text, but the reader looks at the end.
   const leftover = error?.code === "leftover" ? bytes.subarray(error.byteOffset) : undefined;

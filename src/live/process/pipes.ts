@@ -13,7 +13,7 @@ interface PipeEnd {
   role: "reads" | "logs" | "logs-to-socket";
 }
 
-/** Only Linux shows pipes. Elsewhere, these programs count as readers of all other processes. */
+/** kwire can only see pipes on Linux. Elsewhere, these programs count as readers of all other processes. */
 const LOG_FILTERS = /^(?:tee|cat|grep|sed|awk)$/;
 const WRITE_PERMISSION = 0o200;
 

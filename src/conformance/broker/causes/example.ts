@@ -24,7 +24,7 @@ export function chooseExample<Check extends CheckResult>(
   const worst = direct.filter(({ symptom }) => symptom.harm === direct[0]!.symptom.harm);
   const likeStop = worst.find(({ api, check }) => api === stop?.api && check.version === stop.check.version);
   if (likeStop) return likeStop;
-  // So may the same error in another version.
+  // The same error in another version may come from another bug.
   if (stop?.symptom.errors) return stop;
   const weigh = (finding: CheckFinding): number =>
     Number(isUnserved(finding)) + Number(failedVersions.includes(finding.check.version!));

@@ -15,11 +15,11 @@ const CLASSES: readonly CauseClass[] = ["removed-version", "difference", "must-f
 const BASIC_ROWS = ["write", "read-in-group"];
 
 /** A higher number comes first. The later ranks break ties. */
-const RANKS: readonly ((cause: BrokerCause, blockedRows: readonly string[]) => number | boolean)[] = [
+const RANKS: readonly ((cause: BrokerCause, stoppedRows: readonly string[]) => number | boolean)[] = [
   (cause) => CLASSES.indexOf(cause.class),
   hasShownHarm,
   ({ example }) => example.failedRestart !== undefined,
-  (cause, blockedRows) => listFailedUses(cause).some(({ use }) => blockedRows.includes(use.name)),
+  (cause, stoppedRows) => listFailedUses(cause).some(({ use }) => stoppedRows.includes(use.name)),
   ({ harm }) => harm === "crash",
   (cause) => cause.harm === "open-access" || (losesCurrentData(cause) && !cause.example.story?.signals.length),
   ({ example }) => example.obstacle?.symptom.kind === "one-connection",
@@ -33,9 +33,9 @@ const RANKS: readonly ((cause: BrokerCause, blockedRows: readonly string[]) => n
 
 /** Gives each cause its class, and returns them with the worst first. */
 export function rankCauses<Check extends CheckResult>(causes: readonly CauseFacts<Check>[]): BrokerCause<Check>[] {
-  const blockedRows = BASIC_ROWS.filter((row) => stopsEveryLibrary(row, causes));
+  const stoppedRows = BASIC_ROWS.filter((row) => stopsEveryLibrary(row, causes));
   const compare = (a: BrokerCause, b: BrokerCause): number =>
-    RANKS.reduce((order, rank) => order || Number(rank(b, blockedRows)) - Number(rank(a, blockedRows)), 0);
+    RANKS.reduce((order, rank) => order || Number(rank(b, stoppedRows)) - Number(rank(a, stoppedRows)), 0);
   return causes.map((cause) => ({ ...cause, class: classify(cause) })).sort(compare);
 }
 

@@ -88,6 +88,19 @@ export const syncSecond: BrokerCheck<"SyncGroup"> =
   { name: "follower-syncs", rule: "pass-assignment", api: "SyncGroup",
     body: (series) => to.syncGroup(to.asSecondMember(series)),
     text: "A follower's sync waits for the leader's." };
+/** Commits offset 7 as the first member. */
+export const commitAsMember: BrokerCheck<"OffsetCommit"> =
+  { name: "commit", rule: "check-generation", api: "OffsetCommit", body: (series) => to.commit(series, 7),
+    text: "Kafka accepts a commit from a member in the current generation." };
+/** The first member leaves. */
+export const leaveAsLeader: BrokerCheck<"LeaveGroup"> =
+  { name: "leader-leaves", rule: "leave-group", api: "LeaveGroup", body: to.leaveGroup, stopsSeries: true,
+    text: "The leader can leave its group." };
+/** The second member leaves after it. */
+export const leaveAsSecond: BrokerCheck<"LeaveGroup"> =
+  { name: "second-leaves", rule: "leave-group", api: "LeaveGroup", stopsSeries: true,
+    body: (series) => to.leaveGroup(to.asSecondMember(series)),
+    text: "The last member can leave its group." };
 /** Describes a group with one member. */
 export const describeGroup: BrokerCheck<"DescribeGroups"> =
   { name: "describe", rule: "describe-groups", api: "DescribeGroups", body: (series) => ({ groups: [series.name] }),

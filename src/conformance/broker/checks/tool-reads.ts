@@ -1,6 +1,5 @@
 import type { BrokerCheck, CheckSeries, ResponseTo, Rows } from "../model/check.ts";
 import { HAS_SETTING } from "../results/judge.ts";
-import * as to from "./bodies.ts";
 import { askBrokerSettings } from "./client-admin.ts";
 import * as shared from "./shared-steps.ts";
 
@@ -48,19 +47,15 @@ export const TOOL_READS: readonly CheckSeries<BrokerCheck>[] = [
       ...inspectGroup("completing-rebalance", "whose leader has yet to sync"),
       shared.sync,
       // Kafka may drop an empty group without offsets at any time.
-      { name: "commit", rule: "check-generation", api: "OffsetCommit", body: (series) => to.commit(series, 7),
-        text: "Kafka accepts a commit from a member in the current generation." },
+      shared.commitAsMember,
       ...inspectGroup("stable", "whose member has its assignment"),
       shared.askSecondId,
       shared.joinSecond,
       shared.hearOfRebalance,
       ...inspectGroup("preparing-rebalance", "that waits for a member to join again"),
       shared.rejoin,
-      { name: "leader-leaves", rule: "leave-group", api: "LeaveGroup", body: to.leaveGroup, stopsSeries: true,
-        text: "The leader can leave its group." },
-      { name: "second-leaves", rule: "leave-group", api: "LeaveGroup", stopsSeries: true,
-        body: (series) => to.leaveGroup(to.asSecondMember(series)),
-        text: "The last member can leave its group." },
+      shared.leaveAsLeader,
+      shared.leaveAsSecond,
       ...inspectGroup("empty", "whose members have left"),
     ],
   },

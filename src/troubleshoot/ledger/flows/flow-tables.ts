@@ -138,7 +138,7 @@ export function countText<Key extends string>(counts: Counts<Key>, key: Key): st
   const exact: number | null = counts[key];
   const seen = counts.seen?.[key];
   if (exact !== null) return grouped(exact);
-  // A part of 0 says nothing about the whole.
+  // A partial count of 0 says nothing about the total.
   return seen ? `${grouped(seen)}?` : "-";
 }
 

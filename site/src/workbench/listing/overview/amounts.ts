@@ -14,7 +14,7 @@ export function sizeText(bytes: number): string {
   return `${amount.toFixed(power > 0 && amount < 10 ? 1 : 0)} ${UNITS[power]}`;
 }
 
-/** Returns a number of the ledger, also if the capture shows only a part of it. A part of 0 counts as unknown. */
+/** Returns a number of the ledger, also if the capture shows only a part of it. A partial count of 0 is unknown. */
 export function seenCount<Key extends string>(
   counts: Record<Key, number | null> & { seen?: Partial<Record<Key, number>> },
   key: Key,
