@@ -9,7 +9,7 @@ const EXAMPLES = `
 Examples:
   kwire show Vote 2                         the reference page of Vote v2
   kwire serve                               the site and the workbench
-  kwire diff Fetch 12 13                    what changed between two versions
+  kwire diff 4.3 4.4                        what a Kafka release changed
   kwire explain 0000000b0012000000000001ffff
                                             the wrong byte in a message
   kwire encode Vote 2 --frame --set voterId=3 | kwire decode

@@ -72,7 +72,8 @@ export async function kwireBytes(
   return { stdout: stdout.bytes, stderr: stderr.bytes.toString(), code };
 }
 
-const MAIN = fileURLToPath(new URL("../../src/cli/main.ts", import.meta.url));
+/** The file that starts the command. */
+export const MAIN = fileURLToPath(new URL("../../src/cli/main.ts", import.meta.url));
 
 /** Runs `kwire` in a process of its own, for tests that need one. */
 export function kwireProcess(args: readonly string[], input: string | Uint8Array = ""): Run {

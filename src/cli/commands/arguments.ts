@@ -131,6 +131,11 @@ export function usage(command: string, reason: string): KwireError {
   return new KwireError(reason, { code: "usage", hint: `see kwire ${command} --help` });
 }
 
+/** Collects the names in an option that has commas, and that you can repeat. */
+export function addNames(text: string, earlier: readonly string[] = []): string[] {
+  return [...earlier, ...text.split(",").map((name) => name.trim())];
+}
+
 /** Collects the values of an option that you can repeat. */
 export function collect(value: string, earlier: string[] = []): string[] {
   return [...earlier, value];

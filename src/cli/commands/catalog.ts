@@ -4,6 +4,7 @@ import { renderSpecification, type SpecificationSide, specificationObject } from
 import type { Terminal } from "../io/terminal.ts";
 import {
   ADD_SCHEMAS_OPTION,
+  addNames,
   type CatalogFlags,
   openCatalog,
   RELEASE_OPTION,
@@ -59,10 +60,6 @@ export function addCatalog(program: Command, terminal: Terminal): void {
       const apis = options.api && [...new Set(options.api.map((name) => catalog.api(name)))];
       await terminal.write(renderSpecification(catalog, { side: options.for, apis }));
     });
-}
-
-function addNames(text: string, earlier: readonly string[] = []): string[] {
-  return [...earlier, ...text.split(",").map((name) => name.trim())];
 }
 
 function summary(catalog: Catalog): string {

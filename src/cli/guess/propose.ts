@@ -46,6 +46,7 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
     ...build("show", message, version, "--release", release),
     ...ofKind("name").flatMap((name) => name.meanings!.map((meaning) => proposeMeaning(meaning, [name]))),
     ...(versions.length > 1 ? build("diff", message, versions) : ifAsked(build("diff", message, version))),
+    ...build("diff", release, otherRelease),
     ...build("diff", message, "--release", release, "--to-release", otherRelease),
     ...build("diff", "--bytes", bytes, otherBytes),
     ...ifAsked(build("errors", "--api", api)),

@@ -92,11 +92,14 @@ function releaseFacts(catalog: Catalog, name: string, version: number): Fact[] {
 }
 
 /** `2.7 and later`, `0.8.0 to 3.9, removed in 4.0`, `3.9 and later, stable since 4.0`. */
-export function formatReleases({ first, last, removedIn, stableFrom }: VersionReleases): string {
-  const span = removedIn === undefined ? `${first} and later` : first === last ? first : `${first} to ${last}`;
+export function formatReleases(
+  { first, last, removedIn, stableFrom }: VersionReleases,
+  format: (release: string) => string = String,
+): string {
+  const end = removedIn === undefined ? " and later" : first === last ? "" : ` to ${format(last)}`;
   const stable =
-    stableFrom === undefined ? ", never stable" : stableFrom === first ? "" : `, stable since ${stableFrom}`;
-  return `${span}${stable}${removedIn === undefined ? "" : `, removed in ${removedIn}`}`;
+    stableFrom === undefined ? ", never stable" : stableFrom === first ? "" : `, stable since ${format(stableFrom)}`;
+  return `${format(first)}${end}${stable}${removedIn === undefined ? "" : `, removed in ${format(removedIn)}`}`;
 }
 
 function keyLabel(schema: MessageSchema): string {

@@ -1,4 +1,4 @@
-import type { Catalog } from "../../core/catalog/index.ts";
+import type { Catalog, VersionReleases } from "../../core/catalog/index.ts";
 import type { Specimen } from "../../core/protocol/index.ts";
 import { toHex } from "../../core/wire/index.ts";
 import { type ByteRow, type DiffLeaf, diffBytes } from "./byte-diff.ts";
@@ -42,6 +42,8 @@ export interface SideJson {
   headerVersion: number | undefined;
   /** Size in bytes. */
   size: number;
+  /** The releases that have this version; undefined if they aren't known. */
+  releases: VersionReleases | undefined;
 }
 
 /** A range of bytes in one of the samples. `end` is after the last one. */
@@ -60,8 +62,8 @@ export function messageDiffJson(catalog: Catalog, { older, newer, changes, bytes
   const leaf = (side: DiffLeaf | undefined): LeafJson | undefined => side && leafJson(catalog, side);
   return {
     message: newer.layout.name,
-    older: sideJson(older),
-    newer: sideJson(newer),
+    older: sideJson(catalog, older),
+    newer: sideJson(catalog, newer),
     flexible: changes.flexible,
     header: changes.header,
     fields: changes.fields,
@@ -69,8 +71,9 @@ export function messageDiffJson(catalog: Catalog, { older, newer, changes, bytes
   };
 }
 
-function sideJson({ layout, headerVersion, bytes }: Specimen): SideJson {
-  return { version: layout.version, flexible: layout.flexible, headerVersion, size: bytes.length };
+function sideJson(catalog: Catalog, { layout, headerVersion, bytes }: Specimen): SideJson {
+  const { name, version, flexible } = layout;
+  return { version, flexible, headerVersion, size: bytes.length, releases: catalog.releasesOf(name, version) };
 }
 
 function leafJson(catalog: Catalog, { node, parent, name, bytes }: DiffLeaf): LeafJson {

@@ -2,6 +2,14 @@
 
 export { listKipChanges } from "./kip-changes.ts";
 export { type FieldName, indexNames, type ReferenceName } from "./name-index.ts";
+export type { ApiChange } from "./releases/api-changes.ts";
+export { diffReleases } from "./releases/release-diff.ts";
+export {
+  describeLimits,
+  listReleaseSections,
+  type ReleaseLine,
+  summarizeReleaseDiff,
+} from "./releases/release-words.ts";
 export type { SpecificationSide } from "./scope.ts";
 export { specificationObject } from "./specification-json.ts";
 export type { Statement } from "./statement.ts";

@@ -70,7 +70,7 @@ function isForSide({ who, alsoForBrokers }: ProtocolRule, side: SpecificationSid
   return side === "client" ? who !== "receiver" : who !== "sender" || alsoForBrokers === true;
 }
 
-/** The other APIs are only used between the nodes of a cluster. */
-function isForClients(catalog: Catalog, { name, listeners }: Api): boolean {
+/** Whether clients use an API. The others are for the traffic between the nodes of a cluster. */
+export function isForClients(catalog: Catalog, { name, listeners }: Api): boolean {
   return listeners.includes("broker") && !catalog.guideOf(name)?.acl?.startsWith("ClusterAction");
 }

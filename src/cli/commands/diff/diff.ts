@@ -17,6 +17,7 @@ import type { Terminal } from "../../io/terminal.ts";
 import { prose } from "../../io/wrap.ts";
 import {
   ADD_SCHEMAS_OPTION,
+  addNames,
   type CatalogFlags,
   openCatalog,
   RELEASE_OPTION,
@@ -33,17 +34,22 @@ interface DiffOptions extends CatalogFlags, DirectionOptions {
   json?: boolean;
   bytes?: boolean;
   as?: string;
+  api?: string[];
 }
 
 const EXAMPLES = `
 Two versions   the fields that changed, then the bytes of a sample of each: - only in the first, + only in the second
 One version    compares it with the version before it
 No version     lists what each version changed
---to-release   compares two releases, by default their newest versions
+Two releases   new and removed APIs, versions, fields and error codes. Reverse them to see what a downgrade loses
+One release    compares it with the release before it
+--to-release   compares a message in two releases, by default their newest versions
 --bytes        compares two messages field by field; the exit code is 1 if they differ
 
 Examples:
   kwire diff Fetch 12 13
+  kwire diff 4.3 4.4
+  kwire diff 3.9 4.4 --api Produce,Fetch
   kwire diff Vote 1 2 --request
   kwire diff Fetch 4 18 --fields
   kwire diff Fetch
@@ -55,18 +61,20 @@ Examples:
 export function addDiff(program: Command, terminal: Terminal): void {
   program
     .command("diff")
-    .description("Compare two versions of an API or message, or the bytes of two messages.")
-    .argument("<name>", "an API by name or key (Fetch, 1), or a message (FetchRequest, RegisterBrokerRecord)")
-    .argument("[versions...]", "one or two versions: 12 or v12")
+    .description("Compare two versions of an API, two Kafka releases, or two messages' bytes.")
+    .argument("<name>", "an API by name or key (Fetch, 1), a message (FetchRequest), or a Kafka release (4.3)")
+    .argument("[versions...]", "one or two versions (12, v12), or the second release")
     .addOption(new Option("--request", "only the request").conflicts("response"))
     .addOption(new Option("--response", "only the response").conflicts("request"))
     .option("--fields", "only the fields, not the bytes")
+    .option("--api <names>", "with releases: only these APIs: Produce,Fetch", addNames)
     .option("--json", "as JSON")
     .addOption(
       new Option("--bytes", "compare two messages: files, or bytes as text").conflicts([
         "request",
         "response",
         "fields",
+        "api",
         "toRelease",
       ]),
     )
@@ -82,6 +90,8 @@ export function addDiff(program: Command, terminal: Terminal): void {
 async function diff(terminal: Terminal, name: string, texts: readonly string[], options: DiffOptions): Promise<void> {
   if (options.bytes) return diffOfBytes(terminal, name, texts, options);
   if (options.as !== undefined) throw usage("diff", "--as needs --bytes");
+  if ([name, ...texts].some(isReleaseNumber)) return diffOfReleases(terminal, [name, ...texts], options);
+  if (options.api !== undefined) throw usage("diff", "--api needs releases, as in kwire diff 4.3 4.4 --api Fetch");
   const versions = texts.map((text) => versionOf("diff", text));
   const [version, other, ...more] = versions;
   if (more.length > 0) throw usage("diff", `expected at most 2 versions, got ${versions.length}`);
@@ -97,8 +107,21 @@ async function diff(terminal: Terminal, name: string, texts: readonly string[], 
   if (options.json) return terminal.writeJson(diffs.map((each) => messageDiffJson(catalog, each)));
   const labels: Labels = isRelease ? [inRelease(from, older), inRelease(to, newer)] : [`v${older}`, `v${newer}`];
   await terminal.print(`${style("bold", `${to.name} ${labels.join(" → ")}`)}\n`);
-  if (!isRelease) await terminal.print(reasons(from, older, newer));
+  if (!isRelease) await terminal.print(formatReleasesOf(from, [older, newer]) + reasons(from, older, newer));
   for (const each of diffs) await terminal.print(`\n${printed(catalog, each, labels, options)}`);
+}
+
+function isReleaseNumber(text: string): boolean {
+  return /^v?\d+(?:\.\d+)+$/.test(text);
+}
+
+async function diffOfReleases(terminal: Terminal, words: readonly string[], options: DiffOptions): Promise<void> {
+  const { request, response, schemas, addSchemas, release, toRelease } = options;
+  const flags = { request, response, schemas, "add-schemas": addSchemas, release, "to-release": toRelease };
+  const [flag] = Object.entries(flags).find(([, value]) => value !== undefined) ?? [];
+  if (flag) throw usage("diff", `--${flag} doesn't apply to a list of changes between releases: leave it out`);
+  const { printReleaseDiff } = await import("./diff-releases.ts");
+  return printReleaseDiff(terminal, words, options);
 }
 
 type Labels = readonly [older: string, newer: string];
@@ -145,6 +168,15 @@ function twoReleases(
 
 function inRelease({ catalog }: NamedSubject, version: number): string {
   return `v${version} in ${catalog.release ?? "your schemas"}`;
+}
+
+/** Returns a line with the releases that have each version; empty if the catalogue has no history. */
+function formatReleasesOf(subject: NamedSubject, versions: readonly number[]): string {
+  const sentences = [...new Set(versions)].flatMap((version) => {
+    const releases = subject.catalog.releasesOf(messageNames(subject)[0]!, version);
+    return releases ? `v${version} is in Kafka ${formatReleases(releases)}.` : [];
+  });
+  return sentences.length > 0 ? `${prose(sentences.join(" "))}\n` : "";
 }
 
 /** Returns the notes and KIPs of each version after the older one, up to the newer one. */

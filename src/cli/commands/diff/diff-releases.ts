@@ -1,0 +1,62 @@
+// `kwire diff 4.3 4.4`
+import { apiHistory, defaultCatalog, findRelease } from "../../../core/catalog/index.ts";
+import {
+  describeLimits,
+  diffReleases,
+  listReleaseSections,
+  type ReleaseLine,
+  summarizeReleaseDiff,
+} from "../../../inspect/specification/index.ts";
+import { paintMark, style } from "../../io/style.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import { prose } from "../../io/wrap.ts";
+import { usage } from "../arguments.ts";
+
+/** Leaves room for the details in 80 columns. A longer subject only moves its own line. */
+const SUBJECT_COLUMNS = 25;
+
+/**
+ * Prints the changes between two releases, or those of one release.
+ * @param words releases, and the names of the APIs to limit the list to
+ */
+export async function printReleaseDiff(
+  terminal: Terminal,
+  words: readonly string[],
+  { api = [], json }: { api?: string[]; json?: boolean },
+): Promise<void> {
+  const catalog = defaultCatalog();
+  const isNumber = (word: string): boolean => /^v?\d/.test(word);
+  const releaseTexts = words.filter(isNumber);
+  const [from, to] = readReleases(releaseTexts);
+  const apiNames = [...words.filter((word) => !isNumber(word)), ...api];
+  const apis = apiNames.map((name) => catalog.api(name));
+  const diff = diffReleases(from, to, apis.length > 0 ? apis.map(({ apiKey }) => apiKey) : undefined);
+  if (json) return terminal.writeJson(diff);
+
+  const scope = apis.length > 0 ? ` That only counts ${apis.map(({ name }) => name).join(", ")}.` : "";
+  const sections = listReleaseSections(diff).map(({ title, lines }) =>
+    [style("bold", title), ...lines.map(formatLine)].join("\n"),
+  );
+  const hasPatch = releaseTexts.some((text) => ![from, to].includes(text.replace(/^v/, "")));
+  const limits = [...(hasPatch ? ["kwire compares the newest patch of each release."] : []), ...describeLimits(diff)];
+  const paragraphs = [prose(summarizeReleaseDiff(diff) + scope), ...sections, prose(limits.join(" "))];
+  await terminal.print(`${paragraphs.join("\n\n")}\n`);
+}
+
+function readReleases(texts: readonly string[]): [from: string | undefined, to: string] {
+  const history = apiHistory(defaultCatalog().history!);
+  const [first, second, ...more] = texts.map((text) => findRelease(history, text));
+  if (more.length > 0) throw usage("diff", `expected at most 2 releases, got ${texts.length}`);
+  if (first === second)
+    throw usage("diff", `expected two releases, got ${first} twice: kwire only knows the newest patch of each`);
+  if (second !== undefined) return [first, second];
+  return [history.releases[history.releases.indexOf(first!) - 1], first!];
+}
+
+/** A row isn't prose, so that it stays one line in a pipe. */
+function formatLine({ change, mark, subject, status, details }: ReleaseLine): string {
+  const kips = "kips" in change ? change.kips.map(({ number }) => `KIP-${number}`) : [];
+  const head = kips.length > 0 ? `${status} (${kips.join(", ")}).` : `${status}.`;
+  const text = [head, ...details].join(" ").replaceAll("`", "");
+  return `${paintMark(`${mark} ${subject.padEnd(SUBJECT_COLUMNS)}`, mark)}  ${text}`;
+}

@@ -1,0 +1,66 @@
+// What changed in the APIs and the error codes between two Kafka releases.
+import { type ApiPast, apiHistory, defaultCatalog, type ErrorCodeFact } from "../../../core/catalog/index.ts";
+import { isForClients } from "../scope.ts";
+import { type ApiChange, listApiChanges, type ReleaseSpan } from "./api-changes.ts";
+
+/** The changes on the way from one release to another. What came and went between the two is left out. */
+export interface ReleaseDiff {
+  /** Undefined if `to` is Kafka's first release. */
+  from: string | undefined;
+  to: string;
+  isDowngrade: boolean;
+  /** False if one of the two releases has no schemas. */
+  areFieldsKnown: boolean;
+  /** In the order of their API keys. */
+  apis: ApiChange[];
+  errors: ErrorChange[];
+}
+
+/** An error code that only one of two releases has. */
+export interface ErrorChange {
+  kind: "error-added" | "error-removed";
+  name: string;
+  code: number;
+  /** The release that added it. */
+  release: string;
+  /** False if only APIs between brokers and controllers return it. */
+  isForClients: boolean;
+}
+
+/**
+ * Compares two of Kafka's releases.
+ * @param apiKeys limits the result to these APIs, and to the errors that they return
+ */
+export function diffReleases(from: string | undefined, to: string, apiKeys?: readonly number[]): ReleaseDiff {
+  const catalog = defaultCatalog();
+  const history = apiHistory(catalog.history!);
+  const fromIndex = history.releases.indexOf(from ?? "");
+  const toIndex = history.releases.indexOf(to);
+  const isDowngrade = fromIndex > toIndex;
+  const older = isDowngrade ? to : from;
+  const laterReleases = history.releases.slice(Math.min(fromIndex, toIndex) + 1, Math.max(fromIndex, toIndex) + 1);
+  const isChosen = ({ apiKey }: Pick<ApiPast, "apiKey">): boolean => apiKeys?.includes(apiKey) ?? true;
+  const span: ReleaseSpan = { history, releases: [older, ...laterReleases], isDowngrade };
+
+  const describeError = (error: ErrorCodeFact): ErrorChange[] => {
+    const apis = catalog.returnedBy(error).map(({ api }) => catalog.api(api));
+    if (apiKeys && !apis.some(isChosen)) return [];
+    return [
+      {
+        kind: isDowngrade ? "error-removed" : "error-added",
+        name: error.name,
+        code: error.code,
+        release: error.since!,
+        isForClients: apis.length === 0 || apis.some((api) => isForClients(catalog, api)),
+      },
+    ];
+  };
+  return {
+    from,
+    to,
+    isDowngrade,
+    areFieldsKnown: catalog.history!.schemaReleases.includes(older ?? ""),
+    apis: history.apis.filter(isChosen).flatMap((api) => listApiChanges(span, api)),
+    errors: catalog.errors.filter(({ since = "" }) => laterReleases.includes(since)).flatMap(describeError),
+  };
+}

@@ -1,0 +1,134 @@
+// The changes between two releases in words, for the command and the site.
+import { defaultCatalog, formatVersions } from "../../../core/catalog/index.ts";
+import { counted } from "../../../core/text/index.ts";
+import { changeNotes, type DiffMark } from "../../render/index.ts";
+import type { ApiChange } from "./api-changes.ts";
+import type { MessageChange } from "./message-changes.ts";
+import type { ErrorChange, ReleaseDiff } from "./release-diff.ts";
+
+/** A list of changes with its title. */
+export interface ReleaseSection {
+  title: string;
+  lines: ReleaseLine[];
+}
+
+/** A change in words. */
+export interface ReleaseLine {
+  change: ApiChange | ErrorChange;
+  mark: DiffMark;
+  /** `Fetch v18`, or the name of an error. */
+  subject: string;
+  /** What happened to it: `New in 4.1`. */
+  status: string;
+  /** Sentences about the fields or the error. Code is in backticks. */
+  details: string[];
+}
+
+type Kind = ReleaseLine["change"]["kind"];
+
+/** For each kind of change: its mark, and its status after an upgrade and after a downgrade. A release may follow. */
+const KINDS: Readonly<Record<Kind, readonly [mark: DiffMark, upgrade: string, downgrade: string]>> = {
+  "api-added": ["+", "New API", "API is back: removed"],
+  "api-removed": ["-", "API removed", "API lost: added"],
+  "version-added": ["+", "New", "Back: removed"],
+  "version-removed": ["-", "Removed", "Lost: added"],
+  stable: ["~", "Became stable", "Stable again: became unstable"],
+  unstable: ["~", "Became unstable", "Unstable again: became stable"],
+  "fields-changed": ["~", "Same version, changed", "Same version, without the change"],
+  renamed: ["~", "Renamed", "Old name is back: renamed"],
+  "error-added": ["+", "New error", "Error is back: removed"],
+  "error-removed": ["-", "Error removed", "Error lost: added"],
+};
+
+/** Counts the changes in one sentence. */
+export function summarizeReleaseDiff({ from, to, isDowngrade, apis, errors }: ReleaseDiff): string {
+  const countChanges = (kind: Kind): number => [...apis, ...errors].filter((change) => change.kind === kind).length;
+  const countVersions = (kind: Kind): number => {
+    const changes = apis.filter((change) => change.kind === kind);
+    return new Set(changes.flatMap(({ apiKey, versions }) => versions.map((version) => `${apiKey} ${version}`))).size;
+  };
+  const listCounts = (suffix: "added" | "removed"): Counts => [
+    [countChanges(`api-${suffix}`), "API"],
+    [countVersions(`version-${suffix}`), "version"],
+    [countChanges(`error-${suffix}`), "error code"],
+  ];
+  const gains = formatClause(isDowngrade ? "brings back" : "adds", listCounts("added"));
+  const losses = formatClause(isDowngrade ? "loses" : "removes", listCounts("removed"));
+  const clauses = [
+    ...(isDowngrade ? [losses, gains] : [gains, losses]),
+    formatClause("makes", [[countVersions("stable"), "version"]], " stable"),
+    formatClause("makes", [[countVersions("unstable"), "version"]], " unstable"),
+    formatClause("changes the fields of", [[countVersions("fields-changed"), "existing version"]]),
+    formatClause("renames", [[countChanges("renamed"), "API"]]),
+  ].filter(Boolean);
+  const verb = isDowngrade ? "Downgrading" : "Upgrading";
+  const subject = from === undefined ? `Kafka ${to}` : `${verb} from Kafka ${from} to ${to}`;
+  return `${subject} ${joinWords(clauses, ", and ") || "adds or removes no API, version or error code"}.`;
+}
+
+/** Says what the list can't show. */
+export function describeLimits({ areFieldsKnown }: ReleaseDiff): string[] {
+  const [firstRelease] = defaultCatalog().history!.schemaReleases;
+  return [
+    ...(areFieldsKnown ? [] : [`Releases before ${firstRelease} have no schemas, so their fields aren't known.`]),
+    "The list leaves out renamed fields, defaults, and the messages inside records and `bytes` fields.",
+  ];
+}
+
+/** Puts each change into words. What clients see comes first, and a section without changes is left out. */
+export function listReleaseSections(diff: ReleaseDiff): ReleaseSection[] {
+  const lines = [...diff.apis, ...diff.errors].map((change) => describeChange(diff, change));
+  return [
+    { title: "For clients", lines: lines.filter(({ change }) => change.isForClients) },
+    { title: "Between brokers and controllers", lines: lines.filter(({ change }) => !change.isForClients) },
+  ].filter((section) => section.lines.length > 0);
+}
+
+function describeChange({ from, to, isDowngrade }: ReleaseDiff, change: ApiChange | ErrorChange): ReleaseLine {
+  const { releases } = defaultCatalog().history!;
+  const isOneStepUp = releases[releases.indexOf(to) - 1] === from;
+  const [mark, upgrade, downgrade] = KINDS[change.kind];
+  const status = (isDowngrade ? downgrade : upgrade) + (isOneStepUp ? "" : ` in ${change.release}`);
+  if ("code" in change) return { change, mark, subject: change.name, status, details: [`Code ${change.code}.`] };
+  const subject = change.kind === "renamed" ? change.api : `${change.api} v${formatVersions(change.versions)}`;
+  return { change, mark, subject, status, details: listDetails(change) };
+}
+
+function listDetails({ kind, api, apiKey, versions, isUnstable, messages, formerName, note }: ApiChange): string[] {
+  const unstable = versions.length > 1 ? `v${versions.at(-1)} is unstable.` : "It's unstable.";
+  const catalog = defaultCatalog();
+  // The purpose may name features of any version.
+  const hasEveryVersion = versions.includes(catalog.api(apiKey).versions.highest);
+  return [
+    kind.startsWith("api-") && `Key ${apiKey}.`,
+    isUnstable && kind.endsWith("-added") && unstable,
+    kind === "api-added" && hasEveryVersion && catalog.guideOf(api)?.purpose,
+    formerName && `Its old name is ${formerName}.`,
+    messages.some(({ flexible }) => flexible === "becomes") && "Becomes flexible.",
+    ...describeFields(messages),
+    note,
+  ].filter((sentence) => typeof sentence === "string");
+}
+
+function describeFields(messages: readonly MessageChange[]): string[] {
+  // The headers of a flexible version follow from that, so they need no words.
+  const texts = messages.map(({ flexible, header, fields }) =>
+    changeNotes({ flexible: undefined, header: flexible ? undefined : header, fields }).join("; "),
+  );
+  return messages.flatMap(({ direction }, i) => {
+    if (texts[i] === "") return [];
+    return texts[i] === texts[i - 1] ? "So does the response." : `The ${direction} ${texts[i]}.`;
+  });
+}
+
+type Counts = readonly (readonly [count: number, noun: string])[];
+
+/** `adds 2 APIs and 1 version`; empty if all counts are 0. */
+function formatClause(verb: string, counts: Counts, ending = ""): string {
+  const amounts = counts.filter(([count]) => count > 0).map(([count, noun]) => counted(count, noun));
+  return amounts.length > 0 ? `${verb} ${joinWords(amounts, " and ")}${ending}` : "";
+}
+
+function joinWords(words: readonly string[], lastSeparator: string): string {
+  return [words.slice(0, -1).join(", "), words.at(-1)].filter(Boolean).join(lastSeparator);
+}

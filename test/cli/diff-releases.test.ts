@@ -1,0 +1,187 @@
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { stripVTControlCharacters } from "node:util";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { kwire, MAIN } from "./run.ts";
+
+const print = async (line: string) => (await kwire(["diff", ...line.split(" ")])).stdout;
+const readJson = async (line: string) => JSON.parse(await print(`${line} --json`));
+/** The rows of the list, without their padding. */
+const listRows = async (line: string) =>
+  (await print(line))
+    .split("\n")
+    .filter((row) => /^[-+~] /.test(row))
+    .map((row) => row.replace(/ {2,}/, " | "));
+const readSummary = async (line: string) => (await print(line)).split("\n\n")[0]!.replaceAll("\n", " ");
+
+describe("kwire diff with releases", () => {
+  test("4.3 to 4.4 fits 40 lines of 80 columns, and begins with the counts", async () => {
+    const { stdout, code } = await kwire(["diff", "4.3", "4.4"], "", { columns: 80, isTTY: true });
+    const lines = stripVTControlCharacters(stdout).trimEnd().split("\n");
+    expect(code).toBe(0);
+    expect(lines[0]).toBe("Upgrading from Kafka 4.3 to 4.4 adds 2 APIs, 5 versions and 3 error codes.");
+    expect(lines.length).toBeLessThanOrEqual(40);
+    expect(lines.filter((line) => line.length > 80)).toEqual([]);
+  });
+
+  test.each([
+    ["4.4", "+ ApiVersions v5 | New (KIP-1242). The request adds ClusterId, NodeId."],
+    ["4.4", "+ GROUP_DELETION_FAILED | New error. Code 134."],
+    [
+      "4.4",
+      "+ UnregisterController v0 | New API (KIP-1312). Key 94. Removes the registration of a controller that you have shut down for good.",
+    ],
+    ["4.0", "- Fetch v0-3 | Removed (KIP-896)."],
+    ["4.0", "- AlterPartition v0-1 | Removed."],
+    ["4.0", "- LeaderAndIsr v0-7 | API removed. Key 4."],
+    ["4.1", "- ShareFetch v0 | Removed."],
+    ["4.1", "~ ListConfigResources | Renamed. Its old name is ListClientMetricsResources."],
+    ["4.2", "~ StreamsGroupDescribe v0 | Became stable (KIP-1071)."],
+    ["3.7", "+ DescribeCluster v1 | New (KIP-919). The request adds EndpointType. So does the response."],
+    ["3.7", "+ ListClientMetricsResources v0 | New API (KIP-1000). Key 74."],
+    [
+      "3.6",
+      "+ OffsetCommit v9 | New (KIP-848). It's unstable. Lowest version for members that use the consumer protocol.",
+    ],
+    ["3.4", "~ ApiVersions v3 | Same version, changed. The response adds ZkMigrationReady."],
+    [
+      "2.4",
+      "+ ApiVersions v3 | New (KIP-482, KIP-511). Becomes flexible. The request adds ClientSoftwareName, ClientSoftwareVersion.",
+    ],
+    ["0.10.0", "+ Metadata v1 | New (KIP-4)."],
+    ["3.3 4.4", "~ ApiVersions v3 | Same version, changed in 3.4. The response adds ZkMigrationReady."],
+    ["3.5 4.4", "+ OffsetCommit v9 | New in 3.6 (KIP-848). Lowest version for members that use the consumer protocol."],
+    [
+      "3.6 4.4",
+      "~ OffsetCommit v9 | Became stable in 3.7 (KIP-848). Lowest version for members that use the consumer protocol.",
+    ],
+    ["3.0 4.4", "- StopReplica v0-3 | API removed in 4.0. Key 5."],
+    ["4.4 4.3", "- ApiVersions v5 | Lost: added in 4.4 (KIP-1242). The request adds ClusterId, NodeId."],
+    ["4.4 4.3", "- UnregisterController v0 | API lost: added in 4.4 (KIP-1312). Key 94."],
+    ["4.4 4.3", "- GROUP_DELETION_FAILED | Error lost: added in 4.4. Code 134."],
+    ["4.4 3.9", "+ Fetch v0-3 | Back: removed in 4.0 (KIP-896)."],
+    ["4.2 4.1", "~ StreamsGroupDescribe v0 | Unstable again: became stable in 4.2 (KIP-1071)."],
+    ["3.4 3.3", "~ ApiVersions v3 | Same version, without the change in 3.4. The response removes ZkMigrationReady."],
+  ])("diff %s has the row %s", async (line, row) => {
+    expect(await listRows(line)).toContain(row);
+  });
+
+  test.each([
+    [
+      "4.1",
+      "Upgrading from Kafka 4.0 to 4.1 adds 5 APIs, 12 versions and 4 error codes, removes 4 versions, makes 5 versions stable, changes the fields of 1 existing version, and renames 1 API.",
+    ],
+    [
+      "4.0 3.9",
+      "Downgrading from Kafka 4.0 to 3.9 loses 11 versions and 2 error codes, and brings back 4 APIs and 29 versions.",
+    ],
+    ["4.2 4.1", "Downgrading from Kafka 4.2 to 4.1 loses 8 versions, and makes 4 versions unstable."],
+    ["0.8.0", "Kafka 0.8.0 adds 8 APIs and 13 error codes."],
+    [
+      "4.3 4.4 Fetch",
+      "Upgrading from Kafka 4.3 to 4.4 adds or removes no API, version or error code. That only counts Fetch.",
+    ],
+  ])("diff %s begins with: %s", async (line, summary) => {
+    expect(await readSummary(line)).toBe(summary);
+  });
+
+  test("what clients see comes first, even with a higher key", async () => {
+    expect(await print("4.0")).toMatch(
+      /\nFor clients\n.*\+ ConsumerGroupDescribe v1 .*\+ REBOOTSTRAP_REQUIRED .*\n\nBetween brokers and controllers\n- LeaderAndIsr /s,
+    );
+  });
+
+  test("an error that only controllers return isn't listed for clients", async () => {
+    const { errors } = await readJson("3.9");
+    expect(errors).toContainEqual({
+      kind: "error-added",
+      name: "INVALID_VOTER_KEY",
+      code: 125,
+      release: "3.9",
+      isForClients: false,
+    });
+  });
+
+  test("a version that came and went between the releases is left out", async () => {
+    const { apis } = await readJson("3.8 4.4 ShareFetch");
+    expect(apis).toMatchObject([{ kind: "api-added", versions: [1, 2], release: "3.9" }]);
+  });
+
+  test.each([
+    "4.3 4.4 --api DeleteGroups,18",
+    "DeleteGroups ApiVersions 4.3 4.4",
+    "4.4 apiversions --api DeleteGroups",
+  ])("diff %s only has those APIs and their errors", async (line) => {
+    const subjects = (await listRows(line)).map((row) => row.split(" | ")[0]);
+    expect(subjects).toEqual(["+ ApiVersions v5", "+ DeleteGroups v3", "+ GROUP_DELETION_FAILED"]);
+  });
+
+  test("JSON has the changes from the first release's point of view", async () => {
+    expect(await readJson("4.4 4.3 --api ApiVersions")).toMatchObject({
+      from: "4.4",
+      to: "4.3",
+      isDowngrade: true,
+      areFieldsKnown: true,
+      apis: [
+        {
+          kind: "version-removed",
+          api: "ApiVersions",
+          apiKey: 18,
+          versions: [5],
+          release: "4.4",
+          messages: [{ direction: "request", fields: [{ kind: "added", path: "ClusterId" }, { path: "NodeId" }] }],
+          kips: [{ number: 1242 }],
+        },
+      ],
+    });
+  });
+
+  test.each([
+    ["2.2 2.3", true],
+    ["2.3 2.2", true],
+    ["2.3 2.4", false],
+  ])("diff %s says that fields aren't known: %s", async (line, isSaid) => {
+    expect((await print(line)).includes("Releases before 2.3 have no schemas")).toBe(isSaid);
+  });
+
+  test.each([
+    ["3.9.0 v4.0", true],
+    ["3.9 v4.0", false],
+    ["0.10.0", false],
+  ])("diff %s says that it takes the newest patch: %s", async (line, isSaid) => {
+    expect((await print(line)).includes("newest patch")).toBe(isSaid);
+  });
+
+  test.each([
+    ["4.3 4.9", 1, /unknown Kafka release "4\.9".*known releases: 0\.8\.0, .* 4\.4/s],
+    ["4.3 4", 1, /unknown Kafka release "4"/],
+    ["4.0.0 4.0.1", 2, /expected two releases, got 4\.0 twice/],
+    ["4.2 4.3 4.4", 2, /expected at most 2 releases, got 3/],
+    ["4.3 4.4 --api Fetc", 1, /unknown API "Fetc".*Fetch/s],
+    ["4.3 4.4 --request", 2, /--request doesn't apply/],
+    ["4.3 --to-release 4.4", 2, /--to-release doesn't apply/],
+    ["Fetch 12 --api Fetch", 2, /--api needs releases/],
+  ])("diff %s is refused with exit code %i", async (line, code, error) => {
+    const run = await kwire(["diff", ...line.split(" ")]);
+    expect(run).toMatchObject({ stdout: "", stderr: expect.stringMatching(error), code });
+  });
+
+  test("--bytes reads files with the names of releases", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "kwire-diff-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, "4.3"), "0000000e 0012 0000 00000001 0004 64656d6f");
+    writeFileSync(join(folder, "4.4"), "0000000e 0012 0000 00000002 0004 64656d6f");
+    const { stdout, status } = spawnSync(process.execPath, [MAIN, "diff", "--bytes", "4.3", "4.4"], { cwd: folder });
+    expect([status, String(stdout)]).toEqual([1, expect.stringContaining("correlation_id int32 = 2")]);
+  });
+});
+
+test("the diff of two versions names the releases of each", async () => {
+  expect(await print("Fetch 3 18 --fields")).toContain(
+    "Fetch v3 → v18\nv3 is in Kafka 0.10.1 to 3.9, removed in 4.0. v18 is in Kafka 4.1 and later.\n",
+  );
+  const [{ older, newer }] = await readJson("Fetch 17 18");
+  expect([older.releases.first, newer.releases.first]).toEqual(["3.9", "4.1"]);
+});
