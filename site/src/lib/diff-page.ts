@@ -4,6 +4,7 @@ import { fillSpecimen } from "kafka-wire/internal/samples";
 import { catalog, type Subject, subjects } from "./catalog.ts";
 import { diffListHtml } from "./diff-list.ts";
 import { historyOf } from "./history.ts";
+import { linkReleases } from "./link-releases.ts";
 import { headingOf } from "./message-view.ts";
 import { flexibleOf, removedIn, specimensOf } from "./page-model.ts";
 
@@ -32,7 +33,8 @@ export interface DiffPage {
   around: { previous: Pair | undefined; next: Pair | undefined };
   /** The versions after the older one, up to the newer one, that have a note or KIPs. */
   steps: VersionStep[];
-  notes: string[];
+  /** The releases of both versions, as HTML. */
+  releases: string;
   messages: DiffView[];
 }
 
@@ -78,7 +80,7 @@ function diffPageOf(subject: Subject, older: number, newer: number): DiffPage {
     steps: historyOf(subject).filter(
       ({ version, note, kips }) => version > older && version <= newer && (note !== undefined || kips.length > 0),
     ),
-    notes: notesOf(subject, older, newer),
+    releases: describeReleases(subject, [older, newer]),
   };
 }
 
@@ -101,11 +103,12 @@ function aroundOf(versions: readonly number[], older: number, newer: number): Di
   return { previous: pair(at - 1), next: pair(at + 1) };
 }
 
-function notesOf(subject: Subject, older: number, newer: number): string[] {
-  return [older, newer].flatMap((version) => {
-    const release = removedIn(subject, version);
-    return release === undefined ? [] : [`Kafka ${release} removed v${version}.`];
+function describeReleases(subject: Subject, versions: readonly number[]): string {
+  const sentences = versions.flatMap((version) => {
+    const releases = linkReleases(subject, version, "../../../");
+    return releases ? `v${version} is in Kafka ${releases}.` : [];
   });
+  return sentences.join(" ");
 }
 
 /** A line about a field. `next` is the field that took its place. */

@@ -3,6 +3,7 @@ import { allGotchas } from "kafka-wire/internal/gotchas";
 import { listRuleAreas } from "kafka-wire/internal/rules";
 import { BACKGROUND, PARTS, type PageLink } from "../manual/contents.ts";
 import { apis, otherMessages } from "./catalog.ts";
+import { releases } from "./compat.ts";
 import { formats } from "./formats.ts";
 import { guideList } from "./guides.ts";
 import { entries } from "./library/entries.ts";
@@ -18,6 +19,7 @@ function renderManualPart(title: string, pages: readonly PageLink[]): string {
 export function renderLlmsText(): string {
   const link = (name: string, version: number): string =>
     `- [${name}](${name}/index.md), [v${version}](${name}/v${version}/index.md)`;
+  const newestRelease = releases.at(-1);
   const areas = listRuleAreas();
   return `# kwire
 
@@ -31,7 +33,7 @@ export function renderLlmsText(): string {
 
 Each reference page has an index.md in its folder. Fetch/index.md covers all versions of Fetch, and Fetch/v12/index.md one version.
 A version's folder also has its sample: request.bin, request.txt (the tree) and request.json (the value), and the same for the response. The files recorded-request.bin, recorded-response.json and so on are from an exchange with a real Kafka, and refused-… from a refusal, where one was recorded. Other messages have message.bin and so on.
-Fetch/diff/12-13/ compares two versions. A list of ${allGotchas().length} common mistakes is at gotchas/.
+Fetch/diff/12-13/ compares two versions, and releases/${newestRelease}/index.md lists what a Kafka release changed. A list of ${allGotchas().length} common mistakes is at gotchas/.
 
 ## Reference
 

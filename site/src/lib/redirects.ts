@@ -1,5 +1,6 @@
 import { REMOVED_PAGES } from "../manual/moved.ts";
 import { subjects } from "./catalog.ts";
+import { releases } from "./compat.ts";
 import { recordFormats } from "./record-formats.ts";
 
 /** Pages of the library's reference that are gone, by the page that replaces them. */
@@ -14,6 +15,7 @@ const MOVED: Readonly<Record<string, readonly string[]>> = {
 export const redirects: readonly { folder: string; html: string }[] = [
   ...REMOVED_PAGES.map(({ slug, address }) => redirect(`docs/${slug}/`, `../../${address}`)),
   ...Object.entries(MOVED).flatMap(([to, slugs]) => slugs.map((slug) => redirect(`library/${slug}/`, `../${to}`))),
+  redirect("releases/", `${releases.at(-1)}/`),
   // People guess these addresses from those of the messages. A fork's message keeps its name.
   ...recordFormats
     .filter(({ title }) => !subjects.some(({ name }) => name === title))

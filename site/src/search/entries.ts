@@ -5,11 +5,11 @@ import type { Guide } from "../guides/guide.ts";
 import { guides } from "../guides/index.ts";
 import { plainText } from "../guides/inline.ts";
 import { catalog, type Subject, subjects } from "../lib/catalog.ts";
-import { releases } from "../lib/compat.ts";
 import { formats } from "../lib/formats.ts";
 import { guideGroups, guideList } from "../lib/guides.ts";
 import { entries as entryPoints } from "../lib/library/entries.ts";
 import { summaryOf } from "../lib/library/export-html.ts";
+import { releasePages } from "../lib/release-pages.ts";
 import { commandPages } from "../manual/command-pages.ts";
 import { type ManualPage, manual } from "../manual/pages.ts";
 import { findIncident } from "../troubleshoot/incidents.ts";
@@ -61,13 +61,14 @@ export const searchEntries: readonly Entry[] = [
   ...pageEntries(),
   ...manual.flatMap(manualEntries),
   ...commandPages.map(commandEntry),
-  ...releases.map(
-    (release): Entry => ({
+  ...releasePages.map(
+    ({ release, summary }): Entry => ({
       kind: "Releases",
       title: `Kafka ${release}`,
-      about: "The versions that this release supports.",
+      about: summary,
       fact: "",
-      url: `compat/#${release}-${release}`,
+      url: `releases/${release}/`,
+      aliases: [release, `what changed in Kafka ${release}`, `new in Kafka ${release}`],
     }),
   ),
   ...names.fields.map((name) => ({ ...toEntry(name), since: [...name.history.byVersion.keys()][0]! })),

@@ -75,7 +75,9 @@ describe("without JavaScript", () => {
 
   test("a removed version says so", async () => {
     const page = await open("Fetch/diff/3-4/", { javaScriptEnabled: false });
-    expect(await page.locator(".note").allTextContents()).toContain("Kafka 4.0 removed v3.");
+    expect(await page.locator(".note").allTextContents()).toEqual([
+      "v3 is in Kafka 0.10.1 to 3.9, removed in 4.0. v4 is in Kafka 0.11.0 and later.",
+    ]);
   });
 });
 
