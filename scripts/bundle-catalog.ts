@@ -19,7 +19,6 @@ import { loadSchema, type MessageSchema } from "../src/core/schema/index.ts";
 import { listFolder } from "../src/live/folders/index.ts";
 import type { Area, Situation } from "../src/troubleshoot/situations/situation.ts";
 import { checked, expandFollows, withSharedTexts } from "./catalog/check-situation.ts";
-import { describeLibraryStops } from "./catalog/library-stops.ts";
 import { packEvidence } from "./catalog/pack-evidence.ts";
 import { packFindings } from "./catalog/pack-findings.ts";
 import { packSchema, wordsOf } from "./catalog/pack-schema.ts";
@@ -346,9 +345,7 @@ function wordsOfMessage(forms: Form[]): string[] {
     ...(described.has(name) ? read(`descriptions/${name}.json`) : {}),
     ...(own ? wordsOf(own) : {}),
   };
-  return ["", ...packedPaths(forms.map(({ schema }) => schema))].map(
-    (path) => (words[path] ?? "") + describeLibraryStops(name, path),
-  );
+  return ["", ...packedPaths(forms.map(({ schema }) => schema))].map((path) => words[path] ?? "");
 }
 
 /** Moves sentences that occur several times out of the messages, the most common first. */

@@ -47,6 +47,14 @@ test.each([
   expect(listVersionFields(catalog, message, version).flatMap(listNew)).toEqual(names);
 });
 
+test("only an opened row says which libraries stop at an odd value", () => {
+  const page = pageOf(findSubject("CreateTopics"), 7);
+  const rows = renderVersionFields(page.specimens[1]!, page).split("<li>");
+  const [closed, opened] = rows.find((row) => row.includes("<b>Configs</b>"))!.split("</summary>");
+  expect(closed).not.toContain("Java");
+  expect(opened).toContain("In a successful response, Java 4.4 stops if this is null.");
+});
+
 test("a field's row has its type, its tag, its default, its bytes and its rules", () => {
   const page = pageOf(findSubject("Fetch"), 18);
   const rows = renderVersionFields(page.specimens[0]!, page).split("<li>");

@@ -1,3 +1,4 @@
+import { describeLibraryStops } from "kafka-wire/internal/library-outcomes";
 import type { Specimen } from "kafka-wire/internal/protocol";
 import { listVersionFields, type VersionField, valuePaths } from "kafka-wire/internal/render";
 import type { ProtocolRule } from "kafka-wire/internal/rules";
@@ -27,12 +28,13 @@ export function renderVersionFields({ layout, root, direction }: Specimen, { nam
     const path = pathsWithBytes.get(schemaPath);
     const sentences = [
       linkNames(schema.about, { page }),
+      escapeHtml(describeLibraryStops(layout.name, schemaPath)),
       ...notes.map((note) => `${escapeHtml(capital(note))}.`),
       path === undefined
         ? "<i>This sample leaves it out.</i>"
         : `<a href="#${direction ?? "message"}.${escapeHtml(path)}">Show its bytes</a>`,
     ];
-    return `<li><details>${summary}<p>${sentences.join(" ")}</p>${linkRules(name, rules)}</details>${renderList(fields)}</li>`;
+    return `<li><details>${summary}<p>${sentences.filter(Boolean).join(" ")}</p>${linkRules(name, rules)}</details>${renderList(fields)}</li>`;
   };
   const renderList = (fields: readonly VersionField[]): string =>
     fields.length > 0 ? `<ol>${fields.map(renderItem).join("\n")}</ol>` : "";

@@ -4,6 +4,6 @@ export {
   findLibraryOutcome,
   isSentByKafka,
   type LibraryOutcome,
-  listStoppedLibraries,
   type Oddity,
 } from "./library-outcomes.ts";
+export { describeLibraryStops } from "./library-stops.ts";

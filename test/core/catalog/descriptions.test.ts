@@ -1,7 +1,6 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { describeLibraryStops } from "../../../scripts/catalog/library-stops.ts";
 import { sameSentences } from "../../../scripts/catalog/same-sentences.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { type FieldSchema, loadSchema, type MessageSchema } from "../../../src/core/schema/index.ts";
@@ -90,24 +89,9 @@ test("every description that is written has its field", () => {
   const stale = listFolder(new URL("descriptions/", DIRECTORY)).flatMap((file) => {
     const name = file.replace(/\.json$/, "");
     const entries: [string, string][] = Object.entries(JSON.parse(read(`descriptions/${file}`)));
-    return entries
-      .filter(([path, text]) => shown.get(name)?.get(path) !== text + describeLibraryStops(name, path))
-      .map(([path]) => `${name} ${path}`);
+    return entries.filter(([path, text]) => shown.get(name)?.get(path) !== text).map(([path]) => `${name} ${path}`);
   });
   expect(stale).toEqual([]);
-});
-
-test.each([
-  ["CreateTopicsResponse", "Topics.Configs", "Java 4.4 stops if this is null."],
-  [
-    "MetadataResponse",
-    "Topics.Name",
-    "Java 4.4, librdkafka 2.16 and franz-go 1.22 stop if this is null or empty. kafkajs 2.2 stops if this is empty.",
-  ],
-  ["MetadataResponse", "ClusterId", undefined],
-  ["CreateTopicsRequest", "Topics.Configs", undefined],
-])("%s says of %s which libraries stop", (name, path, sentences) => {
-  expect(shown.get(name)!.get(path)!.split(" In a successful response, ")[1]).toBe(sentences);
 });
 
 test("descriptions are part of the text that a schema is shown as", () => {

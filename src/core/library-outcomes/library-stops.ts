@@ -1,8 +1,8 @@
-// Turns the recorded outcomes of the real libraries into sentences for the descriptions of fields.
+// Turns the recorded outcomes of the real libraries into sentences for the site's "Fields".
 
-import { groupsByKey } from "../../src/core/collections/index.ts";
-import { listStoppedLibraries, type Oddity } from "../../src/core/library-outcomes/index.ts";
-import { listed } from "../../src/core/text/index.ts";
+import { groupsByKey } from "../collections/index.ts";
+import { listed } from "../text/index.ts";
+import { listStoppedLibraries, type Oddity } from "./library-outcomes.ts";
 
 const ODDITIES: readonly Oddity[] = ["null", "empty", "negative"];
 
@@ -24,5 +24,5 @@ export function describeLibraryStops(message: string, schemaPath: string): strin
   const sentences = [...groupsByKey([...new Set(stops.map(({ library }) => library))], nameValues)].map(
     ([values, libraries]) => `${listed(libraries)} ${libraries.length > 1 ? "stop" : "stops"} if this is ${values}.`,
   );
-  return sentences.length > 0 ? ` In a successful response, ${sentences.join(" ")}` : "";
+  return sentences.length > 0 ? `In a successful response, ${sentences.join(" ")}` : "";
 }
