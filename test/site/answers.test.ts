@@ -21,6 +21,14 @@ test("nine of ten questions have their answer in the first three results", () =>
   expect(missed.length, missed.join("\n")).toBeLessThanOrEqual(questions.length / 10);
 });
 
+test.each([
+  ["PreferredReadReplica -1 follower", /A follower always sends -1/],
+  ["maxTimestamp unset -1 produce", /the leader recomputes it/],
+  ["INVALID_RECORD invalid sequence number", /negative (?:base )?sequence/],
+])("the first answer to %j covers the unusual case", (question, answer) => {
+  expect(find(question)[0]!.about).toMatch(answer);
+});
+
 test("an answer leads to its sentence", () => {
   expect(find("What permissions does DeleteRecords need?")[0]).toMatchObject({
     about: "ACL: Delete on the topic.",

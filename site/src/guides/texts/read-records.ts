@@ -154,7 +154,7 @@ export const readRecords: Guide = {
       [1, "High watermark", "1", "You can read everything before this offset."],
       [2, "Last stable offset, log start", "1, 0", "All transactions before offset 1 have ended. The log begins at 0."],
       [1, "Aborted transactions", "none", "Only with isolation level 1: the transactions to skip."],
-      [1, "Preferred replica", "-1", "Keep reading from this broker."],
+      [1, "Preferred replica", "-1", "The broker names no other replica to read from. A follower always sends -1, so don't go back to the leader because of it."],
       [1, "Size of the batches", "87", "88, minus one. There can be many batches, one after the other."],
       [4, "Start of the batch", "", "Base offset, batch length, leader epoch, magic. The broker has set the epoch to 0. You had sent -1."],
       [1, "CRC", "", "The same as when you wrote it. It doesn't cover the fields before it."],
