@@ -9,8 +9,10 @@ import {
   WRONG_LEADER,
 } from "./phrases.ts";
 
-/** A broker that converts two records to an older format fills the space that this saves with a message at offset -1. */
-function hasPadding(response: Fields): boolean {
+const FILLER = "Kafka converted them to this older format, and filled the space that it saved with a truncated batch";
+
+/** A broker that converts two records to an older format fills the space that this saves with a truncated batch at offset -1. */
+function hasFiller(response: Fields): boolean {
   const records = Buffer.from(response.only<Uint8Array>("records"));
   const skipEntry = (start: number): number => start + 12 + records.readInt32BE(start + 8);
   return records[16] !== 2 && records[skipEntry(skipEntry(0))] === 0xff;
@@ -41,9 +43,8 @@ export const RECORDS: Wordings = {
         listOffsets(response)[0] === request.only<bigint>("fetchOffset"),
         describeRecords(response),
       );
-      const padding = hasPadding(response) ? ", followed by padding" : "";
-      const watermark = response.known("highWatermark");
-      return `It gets ${records}${padding}, and learns that the high watermark is ${watermark}`;
+      const result = `It gets ${records}, and learns that the high watermark is ${response.known("highWatermark")}`;
+      return hasFiller(response) ? `${result}. ${FILLER}` : result;
     },
     refusals: { OFFSET_OUT_OF_RANGE: "That offset is outside the log" },
   },
