@@ -29,6 +29,11 @@ test.each([
   expect(find(question)[0]!.about).toMatch(answer);
 });
 
+test("a question about where to send a request finds its usage", () => {
+  const answers = find("Which broker do I send OffsetCommit to?").slice(0, 3);
+  expect(answers.map(({ about }) => about).join("\n")).toContain("Where to send it: The group coordinator");
+});
+
 test("an answer leads to its sentence", () => {
   expect(find("What permissions does DeleteRecords need?")[0]).toMatchObject({
     about: "ACL: Delete on the topic.",

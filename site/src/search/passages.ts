@@ -9,13 +9,17 @@ import type { Passage } from "./entry.ts";
 
 /** Shorter texts are labels, which say nothing without their page. */
 const SHORTEST_PASSAGE = 40;
+/** Labels of the usage notes that need more words away from their page. */
+const LABELS: Readonly<Record<string, string>> = { Where: "Where to send it" };
 
 /** Lists the usage notes of an API, its errors, and what its versions changed. */
 export function listApiPassages(subject: Subject): Passage[] {
   const { name, newest } = subject;
   const guide = catalog.guideOf(name);
   const passages = [
-    ...(guide ? guideFacts(guide) : []).map(({ label, value }): Passage => [`${label}: ${value}`, "#using"]),
+    ...(guide ? guideFacts(guide) : []).map(
+      ({ label, value }): Passage => [`${LABELS[label] ?? label}: ${value}`, "#using"],
+    ),
     ...catalog
       .errorsOf(name, newest)
       .map(({ error, cause, action }): Passage => [`${error.name}: ${cause} ${action}`.trim(), "#errors"]),

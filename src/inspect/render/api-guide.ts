@@ -5,7 +5,7 @@ import type { Fact } from "./facts.ts";
 export function guideFacts(guide: ApiGuide): (Fact & { states?: ApiGuide["states"] })[] {
   const { sendTo, when, whatToSend, states, next, acl } = guide;
   return [
-    { label: "Send it to", value: sendTo },
+    { label: "Where", value: sendTo },
     { label: "When", value: when },
     { label: "What to send", value: whatToSend, states },
     { label: "Next", value: next },
