@@ -13,7 +13,13 @@ import {
   listUnconfirmed,
   type TestedCheck,
 } from "../../site/src/clients/results.ts";
-import { describeLosses, listOverviewRows, type SummaryRow, summarize } from "../../site/src/clients/summary.ts";
+import {
+  describeLosses,
+  groupOverviewRows,
+  listOverviewRows,
+  type SummaryRow,
+  summarize,
+} from "../../site/src/clients/summary.ts";
 import { judgeCell, listOutcomes, listTestedRules } from "../../site/src/clients/table.ts";
 import { describeTrials } from "../../site/src/clients/trial-text.ts";
 import { CLIENT_CHECKS } from "../../src/conformance/client/index.ts";
@@ -132,6 +138,18 @@ test("a cause's first check is its example, even if a rare race comes earlier in
 function summarizeChecks(checks: TestedCheck[], causes: Confirmation[] = []): SummaryRow[] {
   return summarize(checks, "lib", listProblemSections(checks, "lib", causes));
 }
+
+test("each harm begins with the libraries that have it, without ranking them", () => {
+  const lacks = { a: [], b: ["transactions"], c: [], d: ["idempotence", "transactions"] };
+  const rows = Object.entries(lacks).flatMap(([library, features]) => {
+    const checks = features.map((feature) =>
+      makeCheck(feature, "rule", { result: "absent", reason: `The adapter lacks \`${feature}\`.` }),
+    );
+    return listOverviewRows(summarizeChecks(checks)).map((findings) => ({ library, findings }));
+  });
+  const orders = groupOverviewRows(rows).map((group) => group.map(({ library }) => library).join(""));
+  expect(orders).toEqual(["abcd", "bdac", "abcd", "abcd"]);
+});
 
 function describeOverview(rows: SummaryRow[]): string[][] {
   return listOverviewRows(rows).map(({ problems, lacked }) => [

@@ -1,4 +1,5 @@
 // Says in a few lines what the checks found in a library, and which protections it lacks.
+import { groupsByKey } from "kafka-wire/internal/collections";
 import { findLackedFeature } from "./absence-text.ts";
 import type { ProblemSection } from "./problems.ts";
 import type { TestedCheck } from "./results.ts";
@@ -79,6 +80,13 @@ export function listOverviewRows(rows: readonly SummaryRow[]): Findings[] {
       lacked: otherRows.flatMap(({ lacked }) => lacked),
     },
   ];
+}
+
+/** Groups the overview's rows by harm. Those without findings come last, and the order is otherwise kept. */
+export function groupOverviewRows<Row extends { findings: Findings }>(rows: readonly Row[]): Row[][] {
+  const isEmpty = ({ findings }: Row): boolean => findings.problems.length + findings.lacked.length === 0;
+  const groups = [...groupsByKey(rows, ({ findings }) => findings.id).values()];
+  return groups.map((group) => [...group.filter((row) => !isEmpty(row)), ...group.filter(isEmpty)]);
 }
 
 /** Says how many libraries lost records, and how many of those losses real Kafka confirmed. */

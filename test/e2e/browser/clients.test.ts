@@ -24,6 +24,7 @@ test("the first screen has each loss with its conditions, and a headline leads t
     "On Kafka 3, or with transaction.version below 2, a transaction can lose a record after a rejected retry";
   const loss = page.locator('#lost + dl > div:has(a[href="java/"]) li');
   expect((await loss.textContent())!.trim().replace(/\s+/g, " ")).toBe(`${headline} Confirmed on real Kafka`);
+  expect(await page.textContent("#lost + dl > div:first-child")).not.toContain("None found");
   expect(await isInView(page, "#lost + dl > div:last-child")).toBe(true);
   await loss.locator("a").click();
   expect(await page.textContent(":target h3")).toBe(headline);
