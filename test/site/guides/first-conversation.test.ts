@@ -7,13 +7,9 @@ import { runPipeline } from "../../cli/pipeline.ts";
 
 const text = firstConversation.parts.flatMap(textsOf).join("\n");
 
-test("the first guide's counts of APIs are those of the reference's list", () => {
-  const countOf = (group: string): number => apiGroups.find(({ title }) => title === group)!.apis.length;
+test("the first guide's count of APIs is that of the reference's list", () => {
   const listed = apiGroups.flatMap(({ apis }) => apis);
   expect(text).toContain(`Kafka has ${listed.filter(({ isLive }) => isLive).length} kinds of requests`);
-  expect(text).toContain(
-    `lists ${listed.length}, because it also has ${countOf("Removed")} removed APIs and ${countOf("Old names")} old names.`,
-  );
 });
 
 test("a recorded broker lists as many APIs as the first guide says, and lacks only those of controllers", async () => {

@@ -63,9 +63,6 @@ const SOFTWARE = {
 };
 
 const currentCount = catalog.liveApis.length;
-const removedCount = catalog.apis.length - currentCount;
-const oldNameCount = catalog.pastApis.length;
-const referenceCount = currentCount + removedCount + oldNameCount;
 const brokerCount = catalog.liveApis.filter(({ listeners }) => listeners.includes("broker")).length;
 
 /** The reader connects, asks, and writes a first record. */
@@ -93,7 +90,7 @@ export const firstConversation: Guide = {
   // biome-ignore format: a step is a line
   parts: [
     chapter("connect", "Connect", "A Kafka server is called a broker. Open a TCP connection to one, usually on port 9092. The broker doesn't say hello. It waits for your first request."),
-    chapter("versions", "Ask what the broker supports", `Kafka has ${currentCount} kinds of requests, called APIs. [The reference](reference/) lists ${referenceCount}, because it also has ${removedCount} removed APIs and ${oldNameCount} old names. Most APIs exist in several versions. Before anything else, find out which ones this broker knows.`),
+    chapter("versions", "Ask what the broker supports", `Kafka has ${currentCount} kinds of requests, called APIs. Most APIs exist in several versions. Before anything else, find out which ones this broker knows.`),
     talk("ask", "“Which APIs do you support?”", talks.ask, [
       [1, "Size", "32", "32 bytes follow. The bytes are in hex: `20` is 2 × 16 + 0 = 32. [The size doesn't count its own four bytes](gotchas/#size-prefix)."],
       [1, "API key", "18", "The kind of request. 18 is ApiVersions."],
