@@ -37,6 +37,13 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "0.10.0",
+    now: "is no longer named JOIN_GROUP_MEMBER_EPOCH",
+    example:
+      'diff ConsumerGroupHeartbeat 0 --release 3.6 --to-release 3.7 --json: .output[0][1].bytes[7].older.value: "0 (JOIN_GROUP_MEMBER_EPOCH)" → "0"',
+    covers: [/^diff ConsumerGroupHeartbeat .*: \.output\[0\]\[1\]\..*: "0 \(JOIN_GROUP_MEMBER_EPOCH\)" → "0"$/],
+  },
+  {
+    since: "0.10.0",
     now: "It counts those bytes as one fault",
     example:
       'explain 000000120003000100000007000474657374ffffffff000000000000000000000000 --json: .output[0].verdicts[0].kind: "frames" → "request"',
