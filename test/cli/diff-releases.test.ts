@@ -93,6 +93,10 @@ describe("kwire diff with releases", () => {
     );
   });
 
+  test("a section without changes is left out", async () => {
+    expect(await print("4.4")).not.toContain("Between brokers and controllers");
+  });
+
   test("an error that only controllers return isn't listed for clients", async () => {
     const { errors } = await readJson("3.9");
     expect(errors).toContainEqual({
