@@ -46,6 +46,8 @@ test.each<[api: string, path: string, value: Value, words: string]>([
   ["InitProducerId", "ProducerEpoch", -1, "-1 after an error"],
   ["Produce", "Responses.PartitionResponses.LogAppendTimeMs", -1n, "or if the broker rejected the batch"],
   ["ConsumerGroupHeartbeat", "MemberEpoch", 0, "After an error it's 0"],
+  ["ShareGroupHeartbeat", "MemberEpoch", 0, "After an error it's 0"],
+  ["StreamsGroupHeartbeat", "MemberEpoch", 0, "After an error it's 0"],
   ["ConsumerGroupHeartbeat", "HeartbeatIntervalMs", 0, "0 after an error"],
   ["OffsetFetch", "Topics.Partitions.CommittedOffset", -1n, "only if there is no error"],
   ["OffsetFetch", "Topics.Partitions.Metadata", "", "or after an error"],
@@ -60,5 +62,6 @@ test("member epoch 0 only means a join in a request", () => {
   const listNamed = (message: string): string[] =>
     catalog.namedValues(message, "MemberEpoch")!.values.map(({ value }) => value);
   expect(listNamed("ConsumerGroupHeartbeatRequest")).toEqual(["-2", "-1", "0"]);
-  expect(listNamed("ConsumerGroupHeartbeatResponse")).toEqual(["-2", "-1"]);
+  for (const type of ["Consumer", "Share", "Streams"])
+    expect(listNamed(`${type}GroupHeartbeatResponse`)).toEqual(["-2", "-1"]);
 });
