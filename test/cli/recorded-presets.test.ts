@@ -17,6 +17,25 @@ const exchanges = listFolder(FOLDER).flatMap((file) =>
 const vote = exchanges.find(({ api, version, preset }) => api === "Vote" && version === 2 && preset === "recorded")!;
 const run = (line: string) => kwire(line.split(" "));
 
+test("the JSON of every recorded frame encodes to the recorded bytes", async () => {
+  for (const exchange of exchanges)
+    for (const direction of ["request", "response"] as const) {
+      const message = `${exchange.api} ${exchange.version} --${direction}`;
+      const json = (await run(`show ${message} --preset ${exchange.preset} --json`)).stdout;
+      const { stdout } = await kwire(`encode ${message.replace(" --request", "")} --json -`.split(" "), json);
+      expect(stdout, `${message} ${exchange.preset}`).toBe(`${exchange[direction]}\n`);
+    }
+});
+
+test.each([
+  ["smallest", ""],
+  ["realistic", ""],
+  ["recorded", [{ magic: 2, records: [{ key: "order-1001", value: "2 coffees" }, { key: "order-1002" }] }]],
+])("the records in the JSON of the preset %s are %j", async (preset, records) => {
+  const { request } = JSON.parse((await run(`show Produce 13 --preset ${preset} --json`)).stdout);
+  expect(request.topicData[0].partitionData[0]).toMatchObject({ records });
+});
+
 test("encode writes every recorded frame byte for byte", async () => {
   expect(exchanges.length).toBeGreaterThan(300);
   for (const { api, version, preset, request, response } of exchanges) {

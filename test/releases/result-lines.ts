@@ -21,6 +21,7 @@ const REFERENCE = [
   "show Vote 2 --request --tree | tree",
   "show Fetch 12 --response --tree | tree",
   "show Metadata 12 --bytes",
+  "show Produce 13 --preset recorded --request --json",
   "show Metdata 12",
   "show Vote 99",
   "errors 35 --json",

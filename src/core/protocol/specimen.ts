@@ -1,5 +1,5 @@
 import { type Api, type Catalog, type Direction, headerVersionOf } from "../catalog/index.ts";
-import { type JsonValue, toJson, valuesEqual } from "../codec/index.ts";
+import { type JsonValue, type RecordsAsJson, toJson, valuesEqual } from "../codec/index.ts";
 import type { MessageLayout } from "../layout/index.ts";
 import type { Node } from "../trace/index.ts";
 import { type DecodedFrame, decodeFrame, encodeFrame, type FrameValue, headerLayout } from "./frame.ts";
@@ -18,19 +18,24 @@ export interface Specimen {
   json: JsonValue;
 }
 
-/** Returns the sample of a request or response for its reference page: frame, header and body. The default is the smallest. */
+/**
+ * Returns the sample of a request or response for its reference page: frame, header and body. The default is the smallest.
+ * @param records writes its records as JSON. Without it, the JSON leaves them out, as Kafka's does
+ */
 export function frameSpecimen(
   catalog: Catalog,
   api: Api,
   direction: Direction,
   version: number,
   bytes: Uint8Array = sampleFrame(catalog, { api, direction, version }),
+  records?: RecordsAsJson,
 ): Specimen {
   const layout = catalog.bodyLayout(api, direction, version);
   const decoded = decodeFrame(catalog, api, direction, version, bytes);
   if (decoded.error) throw decoded.error;
   const headerVersion = headerVersionOf(catalog, api, direction, version);
-  return { layout, api, direction, headerVersion, bytes, root: decoded.root, json: frameJson(catalog, decoded) };
+  const json = frameJson(catalog, decoded, records);
+  return { layout, api, direction, headerVersion, bytes, root: decoded.root, json };
 }
 
 function sampleFrame(catalog: Catalog, frame: Pick<FrameValue, "api" | "direction" | "version">): Uint8Array {
@@ -65,10 +70,11 @@ export function messageSpecimen(catalog: Catalog, name: string, version: number,
 export function frameJson(
   catalog: Catalog,
   frame: Pick<DecodedFrame, "api" | "direction" | "version" | "header" | "body" | "headerVersion">,
+  records?: RecordsAsJson,
 ): JsonValue {
   const { api, direction, version, headerVersion } = frame;
   return {
     [`${direction}Header`]: toJson(headerLayout(catalog, frame, headerVersion), frame.header).json,
-    [direction]: toJson(catalog.layout(api[direction].name, version), frame.body).json,
+    [direction]: toJson(catalog.layout(api[direction].name, version), frame.body, records).json,
   };
 }

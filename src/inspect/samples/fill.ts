@@ -1,5 +1,5 @@
 import type { Catalog } from "../../core/catalog/index.ts";
-import { frameSpecimen, messageSpecimen, type Specimen } from "../../core/protocol/index.ts";
+import { frameSpecimen, messageSpecimen, recordsAsJson, type Specimen } from "../../core/protocol/index.ts";
 import {
   type Doc,
   isRecordedPreset,
@@ -11,7 +11,7 @@ import {
 import { describeExchange, requireExchange } from "./recorded-exchanges.ts";
 
 /**
- * Returns another sample of the same message as a smallest sample.
+ * Returns another sample of the same message as a smallest sample. Only the JSON of a recording has the records.
  * @throws KwireError `usage` if it wasn't recorded
  */
 export function fillSpecimen(catalog: Catalog, smallest: Specimen, preset: PagePreset): Specimen {
@@ -20,8 +20,9 @@ export function fillSpecimen(catalog: Catalog, smallest: Specimen, preset: PageP
   const bytes = isRecordedPreset(preset)
     ? requireExchange(catalog, layout, preset)[direction!]
     : presetDoc(catalog, subjectOf(smallest), preset).bytes;
+  const records = isRecordedPreset(preset) ? recordsAsJson() : undefined;
   return api && direction
-    ? frameSpecimen(catalog, api, direction, layout.version, bytes)
+    ? frameSpecimen(catalog, api, direction, layout.version, bytes, records)
     : messageSpecimen(catalog, layout.name, layout.version, bytes);
 }
 
