@@ -18,6 +18,7 @@ import {
   regionLeaves,
   renameText,
   renderFieldLists,
+  renderFieldValues,
   renderHexGrid,
   renderSchemaJson,
   renderTree,
@@ -65,6 +66,7 @@ const PARTS = ["fields", "tree", "hex", "json", "schema", "bytes", "gotchas", "r
 const EXAMPLES = `
 The default is the newest version, request and response, with the smallest valid values.
 --preset recorded shows a successful exchange with a real Kafka, and refused shows one that Kafka refused.
+With --fields, both print their values.
 --preset realistic has made-up values in every field.
 
 The name can also be RecordBatch, Record, RecordHeader, ControlBatch, MessageSet, or a primitive type.
@@ -76,6 +78,7 @@ Examples:
   kwire show Vote 2
   kwire show Fetch 12 --fields
   kwire show Produce --preset recorded
+  kwire show Fetch 18 --preset refused --fields
   kwire show JoinGroup --preset refused --json
   kwire show Vote 2 --request --tree
   kwire show Fetch --response --hex
@@ -163,7 +166,8 @@ async function showMessage(
   const subject = findSubject(catalog, name, options);
   const { api } = subject;
   const at = version ?? (await findNewestVersion(catalog, messageNames(subject)[0]!, options.preset));
-  const { specimens } = await loadSample(subject, at, options.preset);
+  const { specimens, story } = await loadSample(subject, at, options.preset);
+  if (options.fields && story) return terminal.print(`${prose(story)}\n\n${renderFieldValues(catalog, specimens)}`);
   if (options.fields) return terminal.print(renderFieldLists(catalog, messageNames(subject), version));
   if (options.bytes) {
     for (const { bytes } of specimens) await terminal.write(bytes);

@@ -14,13 +14,16 @@ export interface ErrorCodes {
 export function errorCodesOf(root: Node): ErrorCodes | undefined {
   let found: ErrorCodes | undefined;
   walk(root, (node, above) => {
-    const { of, value } = node;
-    const isErrorCode = of.kind === "field" && of.name.endsWith("ErrorCode");
-    if (!isErrorCode || typeof value !== "number" || value === 0) return;
-    found ??= { code: value, node, path: pathOf(above, node), count: 0 };
+    if (!isError(node)) return;
+    found ??= { code: Number(node.value), node, path: pathOf(above, node), count: 0 };
     found.count++;
   });
   return found;
+}
+
+/** Whether a node is an error code that isn't 0. */
+export function isError({ of, value }: Node): boolean {
+  return of.kind === "field" && of.name.endsWith("ErrorCode") && typeof value === "number" && value !== 0;
 }
 
 /** `INVALID_TOPIC_EXCEPTION (17) in topics[0].errorCode, and 2 more errors`. */

@@ -1,5 +1,11 @@
 import { type Catalog, formatVersions, headerVersionOf, prefixOfMessage } from "../../core/catalog/index.ts";
-import { type FieldLayout, type StructLayout, structOf, type TypeLayout } from "../../core/layout/index.ts";
+import {
+  type FieldLayout,
+  type MessageLayout,
+  type StructLayout,
+  structOf,
+  type TypeLayout,
+} from "../../core/layout/index.ts";
 import { listed } from "../../core/text/index.ts";
 import { fieldFacts, isNullable } from "./field-facts.ts";
 import { type FieldHistory, groupVersions, listFieldHistories } from "./field-history.ts";
@@ -16,6 +22,19 @@ export interface VersionField {
   isNew: boolean;
   /** The fields of its struct. */
   fields: VersionField[];
+  /** Its value in a sample; see {@link listFieldValues}. */
+  value?: FieldValue;
+}
+
+/** What a message has in one of its fields. */
+export interface FieldValue {
+  /** `500`, `3 elements, showing [2]` or `not sent`. Empty for a struct, because its fields say it all. */
+  text: string;
+  /** What the value means: `OFFSET_OUT_OF_RANGE`. */
+  label?: string | undefined;
+  /** The path of its bytes: `Topics[2].Name`. Undefined if the field wasn't sent. */
+  path?: string | undefined;
+  isError?: boolean;
 }
 
 /** Says what a list of fields leaves out. */
@@ -35,6 +54,12 @@ export function renderFieldLists(catalog: Catalog, messages: readonly string[], 
     return [describeMessage(catalog, message, versions), ...lines.map(indent)].join("\n");
   });
   return `${[...lists, version === undefined ? `${FLEXIBLE_NOTE}\n${FIELD_LIST_NOTE}` : FIELD_LIST_NOTE].join("\n\n")}\n`;
+}
+
+/** Writes some fields of one version, below a line about their message. */
+export function renderFieldList(catalog: Catalog, layout: MessageLayout, fields: readonly VersionField[]): string {
+  const lines = listOneVersion(fields, layout.flexible);
+  return [describeMessage(catalog, layout.name, [layout.version]), ...lines.map(indent)].join("\n");
 }
 
 /** `FetchRequest v0-18: API key 1, flexible in v12-18, header v1 in v0-11, header v2 in v12-18`. */
@@ -103,16 +128,24 @@ export function listVersionFields(catalog: Catalog, message: string, version: nu
 }
 
 function listOneVersion(entries: readonly VersionField[], isFlexible: boolean): string[] {
-  const listLines = ({ field: { name, type, tag }, wireType, notes, fields }: VersionField): string[] => {
-    const inner = structOf(type) ? listOneVersion(fields, isFlexible) : [];
+  const listLines = ({ field: { name, type, tag }, wireType, notes, fields, value }: VersionField): string[] => {
+    const hasStruct = value ? fields.length > 0 : structOf(type) !== undefined;
+    const inner = hasStruct ? listOneVersion(fields, isFlexible) : [];
     const label = tag === undefined ? name : `tag ${tag}, ${name}`;
-    return [`${label}: ${[wireType, ...notes].join(", ")}`, ...inner.map(indent)];
+    const facts = value ? wireType.replace(" of struct", "") + formatValue(value) : [wireType, ...notes].join(", ");
+    return [`${label}: ${facts}`, ...inner.map(indent)];
   };
   const tagged = entries.filter(({ field }) => field.tag !== undefined);
   return [
     ...entries.filter((entry) => !tagged.includes(entry)).flatMap(listLines),
     ...(isFlexible ? ["tagged fields", ...tagged.flatMap(listLines).map(indent)] : []),
   ];
+}
+
+function formatValue({ text, label, path }: FieldValue): string {
+  if (path === undefined) return `, ${text}`;
+  if (label !== undefined) return ` = ${text} (${label})`;
+  return text && ` = ${text}`;
 }
 
 function nameType(type: TypeLayout, namesCompact: boolean): string {

@@ -33,11 +33,13 @@ export {
   describeField,
   describeMessage,
   FIELD_LIST_NOTE,
+  type FieldValue,
   FLEXIBLE_NOTE,
   listVersionFields,
   renderFieldLists,
   type VersionField,
 } from "./field-list.ts";
+export { listFieldValues, renderFieldValues } from "./field-values.ts";
 export { type GridRow, type GridRun, gridRows, gridTitle, hexGridLines, renderHexGrid } from "./hex-grid.ts";
 export { diffLayouts, type FieldChange, type LayoutDiff } from "./layout-diff.ts";
 export { fieldsOf } from "./layout-fields.ts";

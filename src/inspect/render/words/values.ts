@@ -44,7 +44,8 @@ export function labelText(node: Node, parent?: Node, catalog?: Catalog): string 
   return RECORD_LABELS.get(node.of)?.(node, parent) ?? (catalog ? labelOf(catalog, node) : node.notes?.symbol);
 }
 
-function bareText(node: Node): string | undefined {
+/** Returns the value of a node without its meaning or its encoding: `52`. */
+export function bareText(node: Node): string | undefined {
   const { value } = node;
   switch (kindOf(node)) {
     case "struct":
