@@ -15,6 +15,7 @@ import {
   listAbsentFields,
   regionLeaves,
   renderFieldLists,
+  renderFieldValues,
   renderHexGrid,
   renderSchemaJson,
   renderTree,
@@ -84,7 +85,7 @@ function markdown(page: PageModel): string {
   const parts = [
     `# ${escapeMarkdown(name)} v${version}${page.preset === "smallest" ? "" : `, ${PRESET_TITLES[page.preset].toLowerCase()}`}`,
     escapeMarkdown(page.story ?? ""),
-    fence("text", renderFieldLists(catalog, messages, version)),
+    fence("text", page.story ? renderFieldValues(catalog, specimens) : renderFieldLists(catalog, messages, version)),
     escapeMarkdown(about),
     guide ? guideText(guide) : "",
     guide?.firstKip ? `**Added by:** ${kipLink(catalog.kip(guide.firstKip))}` : "",

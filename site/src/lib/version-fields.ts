@@ -1,6 +1,12 @@
 import { describeLibraryStops } from "kafka-wire/internal/library-outcomes";
 import type { Specimen } from "kafka-wire/internal/protocol";
-import { listVersionFields, type VersionField, valuePaths } from "kafka-wire/internal/render";
+import {
+  type FieldValue,
+  listFieldValues,
+  listVersionFields,
+  type VersionField,
+  valuePaths,
+} from "kafka-wire/internal/render";
 import type { ProtocolRule } from "kafka-wire/internal/rules";
 import { capital } from "kafka-wire/internal/text";
 import { catalog } from "./catalog.ts";
@@ -11,21 +17,26 @@ import type { PageModel } from "./page-model.ts";
 /** More letters than a closed row has room for. */
 const PREVIEW_LENGTH = 130;
 
-/** Writes a line for each field of a message. It opens the field's description, with links to its bytes and its rules. */
-export function renderVersionFields({ layout, root, direction }: Specimen, { name: page, rules }: PageModel): string {
+/**
+ * Writes a line for each field of a message, with its value if it was recorded. The line opens the field's description,
+ * with links to its bytes and its rules.
+ */
+export function renderVersionFields(specimen: Specimen, { name: page, rules, story }: PageModel): string {
+  const { layout, root, direction } = specimen;
   // A field's first bytes may be in a later element of an array.
   const pathsWithBytes = new Map(
     [...valuePaths(root).values()]
       .toReversed()
       .map((path) => [path.replace(/\[\d+\]/g, ""), path.replace(/\[\d+\]$/, "")]),
   );
-  const renderItem = ({ field, wireType, notes, isNew, fields }: VersionField): string => {
+  const renderItem = ({ field, wireType, notes, isNew, fields, value }: VersionField): string => {
     const { name, tag, schema, schemaPath } = field;
     const marks = `${tag === undefined ? "" : ` <small class="tagged">tag ${tag}</small>`}${isNew ? " <mark>new</mark>" : ""}`;
     const preview = escapeHtml(schema.about.replaceAll("`", "").slice(0, PREVIEW_LENGTH));
     const type = wireType.replace(" of struct", "");
-    const summary = `<summary><span><b>${escapeHtml(name)}</b>${marks}</span> <i>${type}</i> <span aria-hidden="true">${preview}</span></summary>`;
-    const path = pathsWithBytes.get(schemaPath);
+    const lastColumn = value ? renderValue(value) : `<span aria-hidden="true">${preview}</span>`;
+    const summary = `<summary><span><b>${escapeHtml(name)}</b>${marks}</span> <i>${type}</i> ${lastColumn}</summary>`;
+    const path = value ? value.path : pathsWithBytes.get(schemaPath);
     const sentences = [
       linkNames(schema.about, { page }),
       escapeHtml(describeLibraryStops(layout.name, schemaPath)),
@@ -38,7 +49,14 @@ export function renderVersionFields({ layout, root, direction }: Specimen, { nam
   };
   const renderList = (fields: readonly VersionField[]): string =>
     fields.length > 0 ? `<ol>${fields.map(renderItem).join("\n")}</ol>` : "";
-  return renderList(listVersionFields(catalog, layout.name, layout.version)) || "<p>The body has no fields.</p>";
+  const fields = story ? listFieldValues(catalog, specimen) : listVersionFields(catalog, layout.name, layout.version);
+  return renderList(fields) || "<p>The body has no fields.</p>";
+}
+
+function renderValue({ text, label, path, isError }: FieldValue): string {
+  if (path === undefined) return `<samp class="unsent">${text}</samp>`;
+  const meaning = label === undefined ? "" : ` <span>${escapeHtml(label)}</span>`;
+  return `<samp${isError ? ' class="refusal"' : ""}>${escapeHtml(text)}${meaning}</samp>`;
 }
 
 /** Links the rules that name a field. A name of one word, such as Name, could mean anything there. */
