@@ -1,4 +1,5 @@
 import {
+  bytesCount,
   type FieldReading,
   formatOffset,
   offsetDigits,
@@ -6,7 +7,7 @@ import {
   type RegionLeaf,
   readingOf,
 } from "kafka-wire/internal/render";
-import type { Node } from "kafka-wire/internal/trace";
+import { kindOf, type Node } from "kafka-wire/internal/trace";
 import { escapeHtml } from "../lib/html.ts";
 import { digitsHtml } from "./digits.ts";
 import { type Hanging, INSET, NARROW, placeReadings, type ReadingPlace, WIDE } from "./place-readings.ts";
@@ -149,7 +150,7 @@ export function runsOf(message: Traced, from: number, to: number): Run[][] {
     const { node } = leaf;
     const own = halfRuns(leaf, from, to);
     for (const run of own) halves[(run.start - from) >> 3]!.push(run);
-    const reading = readingOf(node, message.parents.get(node));
+    const reading = readWithUnit(node, message.parents.get(node));
     const isByte = node.end - node.start === 1;
     const [first] = own;
     if (previous && isByte && previous.key === reading.join() && previous.run.start >> 3 === first!.start >> 3) {
@@ -162,6 +163,13 @@ export function runsOf(message: Traced, from: number, to: number): Run[][] {
     previous = isByte ? { key: reading.join(), run, value: reading[1], count: 1 } : undefined;
   }
   return halves;
+}
+
+/** Without its unit, a length reads as a count: `Records 110`. */
+function readWithUnit(node: Node, parent: Node | undefined): FieldReading {
+  const [name, value] = readingOf(node, parent);
+  const content = kindOf(node) === "length" ? parent?.value : undefined;
+  return [name, content instanceof Uint8Array ? bytesCount(content.length) : value];
 }
 
 function halfRuns(leaf: RegionLeaf, from: number, to: number): Run[] {
