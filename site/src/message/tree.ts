@@ -1,6 +1,6 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
 import { eachLine, type TreeLine, valuePaths } from "kafka-wire/internal/render";
-import { kindOf, type Node } from "kafka-wire/internal/trace";
+import { kindOf, type Node, walk } from "kafka-wire/internal/trace";
 import { escapeHtml, prose } from "../lib/html.ts";
 import { describeNullable } from "./nullable.ts";
 import type { Traced } from "./traced.ts";
@@ -21,6 +21,10 @@ export interface TreeOptions {
   typeLinkOf?: (node: Node) => string | undefined;
 }
 
+/** A longer array only shows its first elements, until you open the rest. */
+const MAX_UNFOLDED_ELEMENTS = 10;
+const ELEMENTS_BEFORE_FOLD = 3;
+
 /**
  * A trace as nested lists, a row for each node: name, type, value, range, description. Without its tags, a row is the line of
  * the terminal's tree.
@@ -31,26 +35,47 @@ export function treeHtml(message: Traced, options: TreeOptions): string {
     lines.set(line.node, line),
   );
   const paths = valuePaths(message.root);
+  const repeated = findRepeatedDescriptions(lines);
   const item = (node: Node): string => {
     const children = [...node.children, ...(node.notes?.inner ? [node.notes.inner.root] : [])];
-    const below = children.length > 0 ? `<ol>${children.map(item).join("\n")}</ol>` : "";
+    const isLongArray = kindOf(node) === "array" && Number(node.value) > MAX_UNFOLDED_ELEMENTS;
+    const folded = isLongArray ? children.filter(({ index }) => index >= ELEMENTS_BEFORE_FOLD) : [];
+    const below = list(children.filter((child) => !folded.includes(child))) + fold(folded);
     const line = lines.get(node)!;
-    const attributes = rowAttributes(message, line, paths.get(node), options);
+    const attributes = rowAttributes(message, line, paths.get(node), repeated.has(node), options);
     return `<li><div ${attributes}>${rowHtml(line, (options.renderText ?? prose)(line.remarks), options)}</div>${below}</li>`;
   };
+  const list = (nodes: readonly Node[]): string => (nodes.length > 0 ? `<ol>${nodes.map(item).join("\n")}</ol>` : "");
+  const fold = (nodes: readonly Node[]): string =>
+    nodes.length > 0 ? `<details><summary>${nodes.length} more elements</summary>${list(nodes)}</details>` : "";
   return `<ol class="tree">${item(message.root)}</ol>`;
+}
+
+/** Finds the rows in an array's later elements whose description an earlier row already has. */
+function findRepeatedDescriptions(lines: ReadonlyMap<Node, TreeLine>): Set<Node> {
+  const inLaterElements = new Set<Node>();
+  const descriptions = new Set<string>();
+  const repeated = new Set<Node>();
+  for (const { node, remarks } of lines.values()) {
+    if (node.index > 0) walk(node, (inner) => inLaterElements.add(inner));
+    if (inLaterElements.has(node) && descriptions.has(remarks)) repeated.add(node);
+    if (remarks !== "") descriptions.add(remarks);
+  }
+  return repeated;
 }
 
 function rowAttributes(
   message: Traced,
   { node, range }: TreeLine,
   path: string | undefined,
+  repeatsDescription: boolean,
   options: TreeOptions,
 ): string {
   const isInner = range.startsWith("[+");
   const isLeaf = node.children.length === 0;
   const classes = ["n", message.regions.get(node) ?? ""];
   if (node === options.selected) classes.push("lit");
+  else if (repeatsDescription) classes.push("repeats");
   const id =
     path === undefined
       ? isInner || !isLeaf

@@ -47,6 +47,7 @@ export class MessageFields {
     this.#kept = range;
     this.#show(range);
     const row = this.#rowOf(range);
+    unfold(row);
     if (row && !this.#rows.includes(document.activeElement as HTMLElement)) moveTabStop(this.#rows, row);
   }
 
@@ -54,7 +55,9 @@ export class MessageFields {
   step(by: 1 | -1): void {
     const leaves = this.#rows.filter((row) => !row.closest("li")!.querySelector("ol"));
     const at = leaves.findIndex((row) => row.matches(".lit"));
-    leaves[at < 0 ? 0 : at + by]?.focus();
+    const next = leaves[at < 0 ? 0 : at + by];
+    unfold(next);
+    next?.focus();
   }
 
   /** The smallest part of the message that has all bytes of a range. */
@@ -103,6 +106,11 @@ export class MessageFields {
   }
 }
 
+/** Opens the folded elements of a long array, if a row is among them. */
+export function unfold(row: HTMLElement | undefined): void {
+  for (let fold = row?.closest("details"); fold; fold = fold.parentElement!.closest("details")) fold.open = true;
+}
+
 /** Creates the note that says whether a row's field can be null. */
 export function createNullNote({ dataset }: HTMLElement): HTMLElement {
   return Object.assign(document.createElement("small"), { className: "nullable", textContent: dataset.null ?? "" });
@@ -137,7 +145,9 @@ function hexOf(part: HTMLElement): string[] {
 /** Makes nested lists a tree for screen readers. */
 function makeTree(tree: HTMLElement): void {
   tree.role = "tree";
-  for (const list of tree.querySelectorAll<HTMLElement>("ol, li, details")) list.role = "none";
+  for (const list of tree.querySelectorAll<HTMLElement>("ol, li")) list.role = "none";
+  // A tree may only have rows, and the arrow keys open a fold by themselves.
+  for (const summary of tree.querySelectorAll("summary")) Object.assign(summary, { ariaHidden: "true", tabIndex: -1 });
   for (const row of tree.querySelectorAll<HTMLElement>(".n")) {
     row.role = "treeitem";
     let level = 1;
@@ -157,6 +167,7 @@ export function roving(rows: readonly HTMLElement[], first: HTMLElement = rows[0
       const next = rowFor(event.key, row, rows);
       if (!next) return;
       event.preventDefault();
+      unfold(next);
       next.focus();
     });
   }
@@ -167,7 +178,7 @@ function moveTabStop(rows: readonly HTMLElement[], stop: HTMLElement): void {
 }
 
 function rowFor(key: string, row: HTMLElement, rows: readonly HTMLElement[]): HTMLElement | undefined {
-  const seen = rows.filter((own) => own.offsetParent !== null);
+  const seen = rows.filter((own) => own.offsetParent !== null || own.closest(".tree details"));
   const at = seen.indexOf(row);
   switch (key) {
     case "ArrowDown":

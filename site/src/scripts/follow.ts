@@ -13,7 +13,7 @@ export function findVisibleArea(): Area {
 }
 
 export function isOnScreen(element: HTMLElement): boolean {
-  return measureOverflow(element.getBoundingClientRect(), findVisibleArea()) === 0;
+  return element.checkVisibility() && measureOverflow(element.getBoundingClientRect(), findVisibleArea()) === 0;
 }
 
 /** Whether a split view has its grid next to its tree. The stylesheet decides that. */

@@ -1,6 +1,6 @@
 // Joins the halves of a split view: a byte leads to its field, and a field to its bytes. Nothing moves under the pointer.
 import { closeCallout, closePreview, openCallout } from "./callout.ts";
-import { type MessageFields, rangeOf } from "./fields.ts";
+import { type MessageFields, rangeOf, unfold } from "./fields.ts";
 import { findVisibleArea, isOnScreen, isSideBySide, scrollToBytes, scrollToRow } from "./follow.ts";
 
 const STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, Enter: 0 };
@@ -67,6 +67,7 @@ function listenToGrid(split: HTMLElement, message: MessageFields): void {
     const bytes = findField(event);
     const row = bytes && message.rowAt(rangeOf(bytes));
     if (!row) return;
+    if (isKept) unfold(row);
     const isAside = isSideBySide(split);
     const isByKeyboard = event.detail === 0;
     if (isAside && isKept && !isOnScreen(row)) scrollToRow(split, row, bytes, isByKeyboard);
