@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
 import { catalog, subjects } from "../../site/src/lib/catalog.ts";
 import { linkNames } from "../../site/src/lib/link-names.ts";
+import { messageView } from "../../site/src/lib/message-view.ts";
 import { pageOf } from "../../site/src/lib/page-model.ts";
 import { renderVersionFields } from "../../site/src/lib/version-fields.ts";
+import { frameSpecimen } from "../../src/core/protocol/index.ts";
 import { listVersionFields, type VersionField } from "../../src/inspect/render/index.ts";
+import { METADATA_WITH_LATE_ERROR } from "../inspect/render/late-error.ts";
 
 const findSubject = (name: string) => subjects.find((subject) => subject.name === name)!;
 
@@ -69,4 +72,26 @@ test("a field's row has its type, its tag, its default, its bytes and its rules"
   expect(findRow("MinBytes")).toContain('Rules that name it:</i> <a href="../../rules/fetch/#');
   expect(findRow("Topics")).toContain('<a href="#request.Topics">');
   expect(findRow("Topics")).not.toMatch(/Rules|<mark>|class="tagged"/);
+});
+
+test("a recorded field's row has its value as text, and leads to the bytes of the element that it shows", () => {
+  const specimen = frameSpecimen(catalog, catalog.api("Metadata"), "response", 0, METADATA_WITH_LATE_ERROR);
+  const html = renderVersionFields(specimen, pageOf(findSubject("Metadata"), 0, "recorded"));
+  expect(html).toMatch(/<samp>[^<]*&lt;b&gt;/);
+  expect(html).toContain('<samp class="refusal">-1 <span>UNKNOWN_SERVER_ERROR</span></samp>');
+  expect(html).toContain('<a href="#response.Topics[1].Partitions[1].ErrorCode">');
+});
+
+test("a tree describes a field of an array once, and always describes the error", () => {
+  const specimen = frameSpecimen(catalog, catalog.api("Metadata"), "response", 0, METADATA_WITH_LATE_ERROR);
+  const { tree } = messageView(specimen, false).html;
+  expect([...tree.matchAll(/repeats" id="response\.([^"]+)"/g)].map(([, path]) => path)).toEqual([
+    ...["ErrorCode", "Name", "Partitions"].map((name) => `Topics[1].${name}`),
+    ...["PartitionIndex", "LeaderId", "ReplicaNodes", "IsrNodes"].map((name) => `Topics[1].Partitions[1].${name}`),
+  ]);
+});
+
+test("the grid says that the length of records is in bytes", () => {
+  const [request] = pageOf(findSubject("Produce"), 13, "recorded").specimens;
+  expect(messageView(request!, false).html.layout.replace(/<[^>]*>/g, "")).toMatch(/Records ?110 bytes/);
 });

@@ -57,6 +57,11 @@ test.each(PAGES)("axe finds nothing on /%s", async (path) => {
   }
 });
 
+test("axe finds nothing in a tree with folded elements", async () => {
+  const page = await open("ApiVersions/v4-recorded/", { bypassCSP: true });
+  expect(await axeViolations(page)).toEqual([]);
+});
+
 test("axe finds nothing in the search and in a recorded sample", async () => {
   const page = await open("Fetch/v18-recorded/#response.Responses", { bypassCSP: true });
   expect(await axeViolations(page)).toEqual([]);
@@ -69,6 +74,7 @@ test("axe finds nothing in the search and in a recorded sample", async () => {
 test.each([
   ...PAGES,
   "StreamsGroupDescribe/v1/",
+  "StreamsGroupDescribe/v1-recorded/",
   "StreamsGroupDescribe/",
   "StreamsGroupDescribe/diff/0-1/",
   "library/schema/",

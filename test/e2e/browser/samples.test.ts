@@ -2,7 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { firstApis } from "../../../site/src/lib/api-groups.ts";
+import { listOfferedPresets, listSamplePages } from "../../../site/src/lib/samples.ts";
 import type { RecordedExchange } from "../../../src/inspect/samples/index.ts";
+import { kwire } from "../../cli/run.ts";
 import { isInView, open, useSite } from "./open-site.ts";
 
 const LAPTOP = { viewport: { width: 1440, height: 900 } };
@@ -22,7 +25,7 @@ test.each([
   expect(await page.locator("#request .switch a").allTextContents()).toEqual(["Smallest", "Recorded", "Refused"]);
   await page.locator("#request .switch").getByText(title).click();
   await page.waitForURL(`**/Vote/v2-${preset}/`);
-  expect(await page.textContent("#request .exchange-story")).toContain(exchange.text.replaceAll("`", ""));
+  expect(await page.textContent("#fields .exchange-story")).toContain(exchange.text.replaceAll("`", ""));
   const header = await page.textContent("header.title");
   expect(header).toContain(`Request size${exchange.request.length / 2} bytes`);
   expect(header).not.toMatch(/smallest|\b83 bytes/);
@@ -33,6 +36,69 @@ test.each([
     expect(await page.getAttribute(`#${direction} .actions`, "data-hex")).toBe(exchange[direction]);
   }
   expect(await (await fetch(`${page.url()}index.md`)).text()).toContain(exchange.text);
+});
+
+test("the first screen of at least 8 of the 10 refusals of Start here has the story and the error", async () => {
+  const misses: string[] = [];
+  for (const api of firstApis) {
+    const version = api.versions.findLast((other) => listOfferedPresets(api, other).includes("refused"));
+    const page = await open(`${api.name}/v${version}-refused/`, LAPTOP);
+    const hasStory = await isInView(page, "#fields .exchange-story");
+    const hasError = await isInView(page, "#fields .refusal >> nth=0");
+    if (!hasStory || !hasError) misses.push(api.name);
+  }
+  expect(firstApis).toHaveLength(10);
+  expect(misses.length, misses.join()).toBeLessThanOrEqual(2);
+});
+
+test("on a phone without JavaScript, a row has its value, and leads to its bytes", async () => {
+  const page = await open("Fetch/v18-refused/", { viewport: { width: 390, height: 664 }, javaScriptEnabled: false });
+  await page.locator("#fields").getByText("1 OFFSET_OUT_OF_RANGE").click();
+  await page.locator("#fields [open]").getByText("Show its bytes").click();
+  expect(await page.textContent(".n:target")).toContain("ErrorCode int16 = 1 (OFFSET_OUT_OF_RANGE");
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  expect(await (await fetch(new URL("index.md", page.url()))).text()).toContain("FetchOffset: int64 = 1000\n");
+});
+
+test("every JSON file of a recording encodes to its .bin", async () => {
+  const pages = listSamplePages().filter(({ preset }) => preset === "recorded" || preset === "refused");
+  expect(pages.length).toBeGreaterThan(300);
+  for (const { subject, version, preset } of pages)
+    for (const direction of ["request", "response"] as const) {
+      const file = new URL(`../../../site/dist/${subject.name}/v${version}/${preset}-${direction}`, import.meta.url);
+      const read = (ending: string): Buffer => readFileSync(new URL(`${file}.${ending}`));
+      const args = ["encode", subject.api![direction].name, String(version), "--json", "-"];
+      expect((await kwire(args, read("json").toString())).stdout, file.href).toBe(`${read("bin").toString("hex")}\n`);
+    }
+});
+
+test("a long array is folded, and a click on a byte opens it", async () => {
+  const page = await open("ApiVersions/v4-recorded/#response", LAPTOP);
+  await page.waitForSelector("html:not(.loads)");
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(27_462 / 2);
+  const findRow = (index: number) => page.locator(`[id="response.ApiKeys[${index}].ApiKey"]`);
+  expect(await findRow(0).locator(".d").isVisible()).toBe(true);
+  expect(await findRow(1).locator(".d").isVisible()).toBe(false);
+  expect(await findRow(3).isVisible()).toBe(false);
+  await page.locator('#response .f[data-a="32"]').click();
+  expect(await findRow(3).isVisible()).toBe(true);
+});
+
+test.each([
+  ["ApiKeys[2].ApiKey", "n"],
+  ["ApiKeys[2].ApiKey", "ArrowDown"],
+  ["ApiKeys[40].ApiKey", "ArrowDown"],
+])("from a link to %s, the key %s moves through folded elements", async (path, key) => {
+  const page = await open(`ApiVersions/v4-recorded/#response.${path}`, LAPTOP);
+  await page.locator("#response .n.lit").focus();
+  for (let i = 0; i < 6; i++) await page.keyboard.press(key);
+  expect(await isInView(page, "#response details .n.lit")).toBe(true);
+});
+
+test("an error's name in a tree is underlined", async () => {
+  const page = await open("Fetch/v18/");
+  const link = page.locator(".tree .d a", { hasText: "FENCED_LEADER_EPOCH" }).first();
+  expect(await link.evaluate((a) => getComputedStyle(a).textDecorationColor)).not.toBe("rgba(0, 0, 0, 0)");
 });
 
 test("an error leads to its refusal, and another version keeps the sample", async () => {
