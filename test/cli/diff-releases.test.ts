@@ -27,7 +27,7 @@ describe("kwire diff with releases", () => {
   });
 
   test.each([
-    ["4.4", "+ ApiVersions v5 | New (KIP-1242). The request adds ClusterId, NodeId."],
+    ["4.4", "+ ApiVersions v5 | New (KIP-1242). The request adds ClusterId, NodeId. Can return REBOOTSTRAP_REQUIRED."],
     ["4.4", "+ GROUP_DELETION_FAILED | New error. Code 134."],
     [
       "4.4",
@@ -36,7 +36,7 @@ describe("kwire diff with releases", () => {
     ["4.0", "- Fetch v0-3 | Removed (KIP-896)."],
     ["4.0", "- AlterPartition v0-1 | Removed."],
     ["4.0", "- LeaderAndIsr v0-7 | API removed. Key 4."],
-    ["4.1", "- ShareFetch v0 | Removed."],
+    ["4.1", "- ShareFetch v0 | Removed. It's unstable."],
     ["4.1", "~ ListConfigResources | Renamed. Its old name is ListClientMetricsResources."],
     ["4.2", "~ StreamsGroupDescribe v0 | Became stable (KIP-1071)."],
     ["3.7", "+ DescribeCluster v1 | New (KIP-919). The request adds EndpointType. So does the response."],
@@ -45,25 +45,35 @@ describe("kwire diff with releases", () => {
       "3.6",
       "+ OffsetCommit v9 | New (KIP-848). It's unstable. Lowest version for members that use the consumer protocol.",
     ],
-    ["3.4", "~ ApiVersions v3 | Same version, changed. The response adds ZkMigrationReady."],
+    ["3.4", "~ ApiVersions v3 | Same version, changed (KIP-866). The response adds ZkMigrationReady."],
     [
       "2.4",
       "+ ApiVersions v3 | New (KIP-482, KIP-511). Becomes flexible. The request adds ClientSoftwareName, ClientSoftwareVersion.",
     ],
     ["0.10.0", "+ Metadata v1 | New (KIP-4)."],
-    ["3.3 4.4", "~ ApiVersions v3 | Same version, changed in 3.4. The response adds ZkMigrationReady."],
+    ["3.3 4.4", "~ ApiVersions v3 | Same version, changed in 3.4 (KIP-866). The response adds ZkMigrationReady."],
     ["3.5 4.4", "+ OffsetCommit v9 | New in 3.6 (KIP-848). Lowest version for members that use the consumer protocol."],
     [
       "3.6 4.4",
       "~ OffsetCommit v9 | Became stable in 3.7 (KIP-848). Lowest version for members that use the consumer protocol.",
     ],
+    [
+      "3.8 4.4",
+      "+ ShareAcknowledge v1-2 | New API in 3.9 (KIP-932, KIP-1222). Key 79. v1 came in 4.1. v2 came in 4.2. Tells the broker what happened to the records you got from ShareFetch.",
+    ],
     ["3.0 4.4", "- StopReplica v0-3 | API removed in 4.0. Key 5."],
-    ["4.4 4.3", "- ApiVersions v5 | Lost: added in 4.4 (KIP-1242). The request adds ClusterId, NodeId."],
+    [
+      "4.4 4.3",
+      "- ApiVersions v5 | Lost: added in 4.4 (KIP-1242). The request adds ClusterId, NodeId. Can return REBOOTSTRAP_REQUIRED.",
+    ],
     ["4.4 4.3", "- UnregisterController v0 | API lost: added in 4.4 (KIP-1312). Key 94."],
     ["4.4 4.3", "- GROUP_DELETION_FAILED | Error lost: added in 4.4. Code 134."],
     ["4.4 3.9", "+ Fetch v0-3 | Back: removed in 4.0 (KIP-896)."],
     ["4.2 4.1", "~ StreamsGroupDescribe v0 | Unstable again: became stable in 4.2 (KIP-1071)."],
-    ["3.4 3.3", "~ ApiVersions v3 | Same version, without the change in 3.4. The response removes ZkMigrationReady."],
+    [
+      "3.4 3.3",
+      "~ ApiVersions v3 | Same version, undone: changed in 3.4 (KIP-866). The response adds ZkMigrationReady.",
+    ],
   ])("diff %s has the row %s", async (line, row) => {
     expect(await listRows(line)).toContain(row);
   });
@@ -78,10 +88,10 @@ describe("kwire diff with releases", () => {
       "Downgrading from Kafka 4.0 to 3.9 loses 11 versions and 2 error codes, and brings back 4 APIs and 29 versions.",
     ],
     ["4.2 4.1", "Downgrading from Kafka 4.2 to 4.1 loses 8 versions, and makes 4 versions unstable."],
-    ["0.8.0", "Kafka 0.8.0 adds 8 APIs and 13 error codes."],
+    ["0.8.0", "Kafka 0.8.0 adds 8 APIs and 12 error codes."],
     [
       "4.3 4.4 Fetch",
-      "Upgrading from Kafka 4.3 to 4.4 adds or removes no API, version or error code. That only counts Fetch.",
+      "Upgrading from Kafka 4.3 to 4.4 adds or removes no API, version or error code. This list is limited to Fetch.",
     ],
   ])("diff %s begins with: %s", async (line, summary) => {
     expect(await readSummary(line)).toBe(summary);
@@ -91,6 +101,11 @@ describe("kwire diff with releases", () => {
     expect(await print("4.0")).toMatch(
       /\nFor clients\n.*\+ ConsumerGroupDescribe v1 .*\+ REBOOTSTRAP_REQUIRED .*\n\nBetween brokers and controllers\n- LeaderAndIsr /s,
     );
+  });
+
+  test("a downgrade lists its losses first", async () => {
+    const marks = (await listRows("4.1 3.9 Fetch")).map((row) => row.split(" | ")[0]);
+    expect(marks).toEqual(["- Fetch v18", "+ Fetch v0-3"]);
   });
 
   test("a section without changes is left out", async () => {
@@ -116,10 +131,27 @@ describe("kwire diff with releases", () => {
   test.each([
     "4.3 4.4 --api DeleteGroups,18",
     "DeleteGroups ApiVersions 4.3 4.4",
-    "4.4 apiversions --api DeleteGroups",
+    "4.3 latest --api apiversions, DeleteGroups",
   ])("diff %s only has those APIs and their errors", async (line) => {
     const subjects = (await listRows(line)).map((row) => row.split(" | ")[0]);
     expect(subjects).toEqual(["+ ApiVersions v5", "+ DeleteGroups v3", "+ GROUP_DELETION_FAILED"]);
+  });
+
+  test("an error only counts for an API if one of its versions in that release returns it", async () => {
+    expect((await readJson("4.0 --api ApiVersions")).errors).toEqual([]);
+    expect((await readJson("3.9 4.4 --api ApiVersions")).errors).toMatchObject([{ name: "REBOOTSTRAP_REQUIRED" }]);
+    expect(await print("4.0 --api ApiVersions")).toContain("An error code only counts if Kafka returns it");
+  });
+
+  test("a downgrade undoes exactly the changes of its upgrade", async () => {
+    expect(await print("4.4 4.3")).not.toContain("Same version");
+    const [upgrade, downgrade] = [await readJson("2.4 4.4"), await readJson("4.4 2.4")];
+    const dropKind = ({ kind, ...change }: { kind: string }) => change;
+    expect(downgrade.apis.map(dropKind)).toEqual(upgrade.apis.map(dropKind));
+    expect(upgrade.apis.filter(({ kind }: { kind: string }) => kind === "fields-changed")).toMatchObject([
+      { api: "ApiVersions", release: "2.7", kips: [{ number: 584 }] },
+      { api: "ApiVersions", release: "3.4", kips: [{ number: 866 }] },
+    ]);
   });
 
   test("JSON has the changes from the first release's point of view", async () => {
@@ -161,6 +193,7 @@ describe("kwire diff with releases", () => {
   test.each([
     ["4.3 4.9", 1, /unknown Kafka release "4\.9".*known releases: 0\.8\.0, .* 4\.4/s],
     ["4.3 4", 1, /unknown Kafka release "4"/],
+    ["Fetch 12 13.0", 2, /13\.0: expected a version/],
     ["4.0.0 4.0.1", 2, /expected two releases, got 4\.0 twice/],
     ["4.2 4.3 4.4", 2, /expected at most 2 releases, got 3/],
     ["4.3 4.4 --api Fetc", 1, /unknown API "Fetc".*Fetch/s],

@@ -99,7 +99,10 @@ function partsFromJson(catalog: Catalog, json: JsonObject): MessageParts {
   const { message, version, sizePrefix = true, prefix = true } = json;
   if (typeof message !== "string" || typeof version !== "number") {
     checkSpelling(json, ["message", "version"]);
-    throw new KwireError('expected "message" (its name) and "version" (a number)', { code: "syntax" });
+    throw new KwireError('expected "message" (its name) and "version" (a number)', {
+      code: "syntax",
+      hint: "add those keys, or name the message before the file: kwire encode Fetch 18 FILE",
+    });
   }
   const layout = catalog.layout(catalog.message(message).name, version);
   const records = recordsAsJson();

@@ -14,7 +14,7 @@ const UNSET_LABEL = /^(?:INVALID|NO|UNINITIALIZED|UNKNOWN)_|_OMITTED$/;
 
 /** Writes the fields of samples with their values, in the order of their bytes. */
 export function renderFieldValues(catalog: Catalog, specimens: readonly Specimen[]): string {
-  const lists = specimens.map((own) => renderFieldList(catalog, own.layout, listFieldValues(catalog, own)));
+  const lists = specimens.map((sample) => renderFieldList(catalog, sample.layout, listFieldValues(catalog, sample)));
   return `${lists.join("\n\n")}\n`;
 }
 

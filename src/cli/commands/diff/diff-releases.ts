@@ -25,20 +25,24 @@ export async function printReleaseDiff(
   { api = [], json }: { api?: string[]; json?: boolean },
 ): Promise<void> {
   const catalog = defaultCatalog();
-  const isNumber = (word: string): boolean => /^v?\d/.test(word);
-  const releaseTexts = words.filter(isNumber);
+  const isRelease = (word: string): boolean => /^v?\d|^latest$/.test(word);
+  const releaseTexts = words.filter(isRelease).map((word) => (word === "latest" ? catalog.release! : word));
   const [from, to] = readReleases(releaseTexts);
-  const apiNames = [...words.filter((word) => !isNumber(word)), ...api];
+  const apiNames = [...words.filter((word) => !isRelease(word)), ...api].filter(Boolean);
   const apis = apiNames.map((name) => catalog.api(name));
   const diff = diffReleases(from, to, apis.length > 0 ? apis.map(({ apiKey }) => apiKey) : undefined);
   if (json) return terminal.writeJson(diff);
 
-  const scope = apis.length > 0 ? ` That only counts ${apis.map(({ name }) => name).join(", ")}.` : "";
+  const scope = apis.length > 0 ? ` This list is limited to ${apis.map(({ name }) => name).join(", ")}.` : "";
   const sections = listReleaseSections(diff).map(({ title, lines }) =>
     [style("bold", title), ...lines.map(formatLine)].join("\n"),
   );
   const hasPatch = releaseTexts.some((text) => ![from, to].includes(text.replace(/^v/, "")));
-  const limits = [...(hasPatch ? ["kwire compares the newest patch of each release."] : []), ...describeLimits(diff)];
+  const limits = [
+    ...(hasPatch ? ["kwire compares the newest patch of each release."] : []),
+    ...(apis.length > 0 ? ["An error code only counts if Kafka returns it for one of these APIs."] : []),
+    ...describeLimits(diff),
+  ];
   const paragraphs = [prose(summarizeReleaseDiff(diff) + scope), ...sections, prose(limits.join(" "))];
   await terminal.print(`${paragraphs.join("\n\n")}\n`);
 }

@@ -19,6 +19,7 @@ import {
   ADD_SCHEMAS_OPTION,
   addNames,
   type CatalogFlags,
+  isVersion,
   openCatalog,
   RELEASE_OPTION,
   SCHEMAS_OPTION,
@@ -90,7 +91,8 @@ export function addDiff(program: Command, terminal: Terminal): void {
 async function diff(terminal: Terminal, name: string, texts: readonly string[], options: DiffOptions): Promise<void> {
   if (options.bytes) return diffOfBytes(terminal, name, texts, options);
   if (options.as !== undefined) throw usage("diff", "--as needs --bytes");
-  if ([name, ...texts].some(isReleaseNumber)) return diffOfReleases(terminal, [name, ...texts], options);
+  const hasReleases = isReleaseNumber(name) || (texts.some(isReleaseNumber) && !texts.some(isVersion));
+  if (hasReleases) return diffOfReleases(terminal, [name, ...texts], options);
   if (options.api !== undefined) throw usage("diff", "--api needs releases, as in kwire diff 4.3 4.4 --api Fetch");
   const versions = texts.map((text) => versionOf("diff", text));
   const [version, other, ...more] = versions;

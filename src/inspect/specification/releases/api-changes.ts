@@ -24,7 +24,7 @@ export interface ApiChange {
   isForClients: boolean;
   /** Whether the last of the versions is unstable, in the release that has it. */
   isUnstable: boolean;
-  /** How a version differs from the one before it. For `fields-changed`: how it differs between the releases. */
+  /** How a version differs from the one before it. For `fields-changed`: what the release changed in it. */
   messages: MessageChange[];
   /** Only for `renamed`: its name in the older release. */
   formerName?: string;
@@ -55,6 +55,18 @@ const OPPOSITES = {
 
 /** The KIP that removed old versions of the clients' APIs, by release. */
 const REMOVAL_KIPS: Readonly<Record<string, number>> = { "4.0": 896 };
+
+/** The KIPs for which a release changed an existing version, by API and release. */
+const FIELD_KIPS: Readonly<Record<string, number>> = {
+  "ApiVersions 2.7": 584,
+  "ApiVersions 3.4": 866,
+  "ConsumerGroupDescribe 3.8": 848,
+  "ConsumerGroupHeartbeat 3.7": 848,
+  "EndQuorumEpoch 2.8": 595,
+  "Fetch 2.8": 630,
+  "ReadShareGroupStateSummary 4.1": 932,
+  "UpdateMetadata 3.6": 866,
+};
 
 type Change = Pick<ApiChange, "kind" | "versions" | "release"> & Partial<ApiChange>;
 type Support = ReadonlyMap<number, "stable" | "unstable">;
@@ -142,12 +154,14 @@ function listKips(api: ApiPast, steps: readonly VersionStep[]): Kip[] {
   return [...new Set(numbers)].map((number) => catalog.kip(number));
 }
 
-function listFieldChanges({ releases, isDowngrade }: ReleaseSpan, api: ApiPast, version: number): Change[] {
+function listFieldChanges({ releases }: ReleaseSpan, api: ApiPast, version: number): Change[] {
   const [, ...laterReleases] = releases;
   return laterReleases.flatMap((release, i): Change[] => {
-    const [from, to] = isDowngrade ? [release, releases[i]] : [releases[i], release];
-    const messages = compareReleases(api, version, from, to);
-    return messages.length > 0 ? [{ kind: "fields-changed", versions: [version], release, messages }] : [];
+    const messages = compareReleases(api, version, releases[i], release);
+    if (messages.length === 0) return [];
+    const kip = FIELD_KIPS[`${api.name} ${release}`];
+    const kips = kip ? [defaultCatalog().kip(kip)] : [];
+    return [{ kind: "fields-changed", versions: [version], release, messages, kips }];
   });
 }
 

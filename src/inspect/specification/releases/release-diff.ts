@@ -1,5 +1,12 @@
 // What changed in the APIs and the error codes between two Kafka releases.
-import { type ApiPast, apiHistory, defaultCatalog, type ErrorCodeFact } from "../../../core/catalog/index.ts";
+import {
+  type ApiError,
+  type ApiPast,
+  apiHistory,
+  clientVersions,
+  defaultCatalog,
+  type ErrorCodeFact,
+} from "../../../core/catalog/index.ts";
 import { isForClients } from "../scope.ts";
 import { type ApiChange, listApiChanges, type ReleaseSpan } from "./api-changes.ts";
 
@@ -42,9 +49,16 @@ export function diffReleases(from: string | undefined, to: string, apiKeys?: rea
   const isChosen = ({ apiKey }: Pick<ApiPast, "apiKey">): boolean => apiKeys?.includes(apiKey) ?? true;
   const span: ReleaseSpan = { history, releases: [older, ...laterReleases], isDowngrade };
 
+  const newerVersions = clientVersions(history, laterReleases.at(-1)!);
+  const isReturnedByChosen = ({ api, versions }: ApiError): boolean => {
+    const { apiKey } = catalog.api(api);
+    const supported = [...(newerVersions.get(apiKey) ?? [])];
+    return isChosen({ apiKey }) && supported.some((version) => versions?.contains(version) ?? true);
+  };
   const describeError = (error: ErrorCodeFact): ErrorChange[] => {
-    const apis = catalog.returnedBy(error).map(({ api }) => catalog.api(api));
-    if (apiKeys && !apis.some(isChosen)) return [];
+    const uses = catalog.returnedBy(error);
+    if (apiKeys && !uses.some(isReturnedByChosen)) return [];
+    const apis = uses.map(({ api }) => catalog.api(api));
     return [
       {
         kind: isDowngrade ? "error-removed" : "error-added",
@@ -61,6 +75,8 @@ export function diffReleases(from: string | undefined, to: string, apiKeys?: rea
     isDowngrade,
     areFieldsKnown: catalog.history!.schemaReleases.includes(older ?? ""),
     apis: history.apis.filter(isChosen).flatMap((api) => listApiChanges(span, api)),
-    errors: catalog.errors.filter(({ since = "" }) => laterReleases.includes(since)).flatMap(describeError),
+    errors: catalog.errors
+      .filter(({ code, since = "" }) => code !== 0 && laterReleases.includes(since))
+      .flatMap(describeError),
   };
 }

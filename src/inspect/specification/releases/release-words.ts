@@ -34,7 +34,7 @@ const KINDS: Readonly<Record<Kind, readonly [mark: DiffMark, upgrade: string, do
   "version-removed": ["-", "Removed", "Lost: added"],
   stable: ["~", "Became stable", "Stable again: became unstable"],
   unstable: ["~", "Became unstable", "Unstable again: became stable"],
-  "fields-changed": ["~", "Same version, changed", "Same version, without the change"],
+  "fields-changed": ["~", "Same version, changed", "Same version, undone: changed"],
   renamed: ["~", "Renamed", "Old name is back: renamed"],
   "error-added": ["+", "New error", "Error is back: removed"],
   "error-removed": ["-", "Error removed", "Error lost: added"],
@@ -75,9 +75,11 @@ export function describeLimits({ areFieldsKnown }: ReleaseDiff): string[] {
   ];
 }
 
-/** Puts each change into words. What clients see comes first, and a section without changes is left out. */
+/** Puts each change into words. What clients see comes first, and so do the losses of a downgrade. */
 export function listReleaseSections(diff: ReleaseDiff): ReleaseSection[] {
-  const lines = [...diff.apis, ...diff.errors].map((change) => describeChange(diff, change));
+  const allLines = [...diff.apis, ...diff.errors].map((change) => describeChange(diff, change));
+  const isRegained = ({ mark }: ReleaseLine): boolean => diff.isDowngrade && mark === "+";
+  const lines = [...allLines.filter((line) => !isRegained(line)), ...allLines.filter(isRegained)];
   return [
     { title: "For clients", lines: lines.filter(({ change }) => change.isForClients) },
     { title: "Between brokers and controllers", lines: lines.filter(({ change }) => !change.isForClients) },
@@ -94,20 +96,32 @@ function describeChange({ from, to, isDowngrade }: ReleaseDiff, change: ApiChang
   return { change, mark, subject, status, details: listDetails(change) };
 }
 
-function listDetails({ kind, api, apiKey, versions, isUnstable, messages, formerName, note }: ApiChange): string[] {
+function listDetails(change: ApiChange): string[] {
+  const { kind, api, apiKey, versions, isUnstable, messages, formerName, note } = change;
   const unstable = versions.length > 1 ? `v${versions.at(-1)} is unstable.` : "It's unstable.";
   const catalog = defaultCatalog();
   // The purpose may name features of any version.
   const hasEveryVersion = versions.includes(catalog.api(apiKey).versions.highest);
   return [
     kind.startsWith("api-") && `Key ${apiKey}.`,
-    isUnstable && kind.endsWith("-added") && unstable,
+    ...(kind.startsWith("api-") ? describeLaterVersions(change) : []),
+    isUnstable && /-(?:added|removed)$/.test(kind) && unstable,
     kind === "api-added" && hasEveryVersion && catalog.guideOf(api)?.purpose,
     formerName && `Its old name is ${formerName}.`,
     messages.some(({ flexible }) => flexible === "becomes") && "Becomes flexible.",
     ...describeFields(messages),
     note,
   ].filter((sentence) => typeof sentence === "string");
+}
+
+/** Names the versions of a new API that only came with later releases. */
+function describeLaterVersions({ apiKey, versions, release }: ApiChange): string[] {
+  const catalog = defaultCatalog();
+  const { releases } = catalog.history!;
+  return versions.flatMap((version) => {
+    const { first } = catalog.releasesOf(catalog.api(apiKey).request.name, version)!;
+    return releases.indexOf(first) > releases.indexOf(release) ? `v${version} came in ${first}.` : [];
+  });
 }
 
 function describeFields(messages: readonly MessageChange[]): string[] {
