@@ -53,7 +53,14 @@ function addLinks(line: ReleaseLine): LinkedLine {
   if ("code" in change) return { ...line, href: `../../errors/#${change.name}`, links: [] };
   const { href, links } = findApiLinks(change);
   const kips = change.kips.map(({ number, title, url }) => ({ text: `KIP-${number}`, href: url, title }));
-  return { ...line, href, links: [...links, ...kips] };
+  const details = change.kind === "fields-changed" ? [...line.details, suggestDiff(change)] : line.details;
+  return { ...line, details, href, links: [...links, ...kips] };
+}
+
+/** No page compares one version in two releases. */
+function suggestDiff({ api, versions, release }: ApiChange): string {
+  const previous = history.releases[history.releases.indexOf(release) - 1];
+  return `To compare the bytes, run \`kwire diff ${api} ${versions[0]} --release ${previous} --to-release ${release}\`.`;
 }
 
 function findApiLinks({ kind, apiKey, versions }: ApiChange): Pick<LinkedLine, "href" | "links"> {

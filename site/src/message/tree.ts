@@ -35,6 +35,7 @@ export function treeHtml(message: Traced, options: TreeOptions): string {
     lines.set(line.node, line),
   );
   const paths = valuePaths(message.root);
+  const { renderText = prose } = options;
   const repeated = findRepeatedDescriptions(lines);
   const item = (node: Node): string => {
     const children = [...node.children, ...(node.notes?.inner ? [node.notes.inner.root] : [])];
@@ -42,8 +43,10 @@ export function treeHtml(message: Traced, options: TreeOptions): string {
     const folded = isLongArray ? children.filter(({ index }) => index >= ELEMENTS_BEFORE_FOLD) : [];
     const below = list(children.filter((child) => !folded.includes(child))) + fold(folded);
     const line = lines.get(node)!;
-    const attributes = rowAttributes(message, line, paths.get(node), repeated.has(node), options);
-    return `<li><div ${attributes}>${rowHtml(line, (options.renderText ?? prose)(line.remarks), options)}</div>${below}</li>`;
+    const firstRow = node === options.selected ? undefined : repeated.get(node);
+    const attributes = rowAttributes(message, line, paths.get(node), firstRow !== undefined, options);
+    const words = firstRow === undefined ? renderText(line.remarks) : `<i data-row="${firstRow}"></i>`;
+    return `<li><div ${attributes}>${rowHtml(line, words, options)}</div>${below}</li>`;
   };
   const list = (nodes: readonly Node[]): string => (nodes.length > 0 ? `<ol>${nodes.map(item).join("\n")}</ol>` : "");
   const fold = (nodes: readonly Node[]): string =>
@@ -51,15 +54,16 @@ export function treeHtml(message: Traced, options: TreeOptions): string {
   return `<ol class="tree">${item(message.root)}</ol>`;
 }
 
-/** Finds the rows in an array's later elements whose description an earlier row already has. */
-function findRepeatedDescriptions(lines: ReadonlyMap<Node, TreeLine>): Set<Node> {
+/** Finds the rows in an array's later elements whose description an earlier row has, each with that row's number. */
+function findRepeatedDescriptions(lines: ReadonlyMap<Node, TreeLine>): Map<Node, number> {
   const inLaterElements = new Set<Node>();
-  const descriptions = new Set<string>();
-  const repeated = new Set<Node>();
-  for (const { node, remarks } of lines.values()) {
+  const firstRows = new Map<string, number>();
+  const repeated = new Map<Node, number>();
+  for (const [row, { node, remarks }] of [...lines.values()].entries()) {
     if (node.index > 0) walk(node, (inner) => inLaterElements.add(inner));
-    if (inLaterElements.has(node) && descriptions.has(remarks)) repeated.add(node);
-    if (remarks !== "") descriptions.add(remarks);
+    const firstRow = firstRows.get(remarks);
+    if (firstRow === undefined && remarks !== "") firstRows.set(remarks, row);
+    if (firstRow !== undefined && inLaterElements.has(node)) repeated.set(node, firstRow);
   }
   return repeated;
 }
@@ -75,7 +79,7 @@ function rowAttributes(
   const isLeaf = node.children.length === 0;
   const classes = ["n", message.regions.get(node) ?? ""];
   if (node === options.selected) classes.push("lit");
-  else if (repeatsDescription) classes.push("repeats");
+  if (repeatsDescription) classes.push("repeats");
   const id =
     path === undefined
       ? isInner || !isLeaf

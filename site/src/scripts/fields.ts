@@ -25,6 +25,7 @@ export class MessageFields {
     this.#onSelect = onSelect;
     this.#parts = boxes.flatMap((box) => [...box.querySelectorAll<HTMLElement>("[data-a]")]);
     this.#rows = this.#parts.filter((part) => part.matches(".n"));
+    fillRepeatedDescriptions(this.#rows);
     this.#gauge =
       boxes.map((box) => box.querySelector<HTMLElement>(".gauge")).find((gauge) => gauge !== null) ?? undefined;
     const first = this.#parts.find((part) => part.matches(".lit"));
@@ -75,7 +76,7 @@ export class MessageFields {
     };
     box.addEventListener("pointerover", (event) => {
       const part = at(event);
-      if (part) this.#show(rangeOf(part));
+      if (part && !isAtLastPress(event)) this.#show(rangeOf(part));
     });
     box.addEventListener("pointerleave", () => this.#kept && this.#show(this.#kept));
     box.addEventListener("focusin", keep);
@@ -103,6 +104,25 @@ export class MessageFields {
     line!.replaceChildren(...copies, " ", createNullNote(row));
     (line!.firstChild as HTMLElement).className = "name";
     about!.replaceChildren(...(row.querySelector(".d")?.cloneNode(true).childNodes ?? []));
+  }
+}
+
+let lastPress: PointerEvent | undefined;
+addEventListener("pointerdown", (event) => {
+  lastPress = event;
+});
+
+/** A link scrolls to its field, which brings another one under the resting pointer. The reader isn't pointing at that. */
+function isAtLastPress({ clientX, clientY }: PointerEvent): boolean {
+  return lastPress?.clientX === clientX && lastPress.clientY === clientY;
+}
+
+/** A repeated description only has the number of the row with its text. A selected field needs the text itself. */
+function fillRepeatedDescriptions(rows: readonly HTMLElement[]): void {
+  for (const row of rows) {
+    const placeholder = row.querySelector<HTMLElement>("[data-row]");
+    const original = placeholder && rows[Number(placeholder.dataset.row)]!.querySelector(".d")!;
+    if (original) placeholder.replaceWith(...original.cloneNode(true).childNodes);
   }
 }
 

@@ -104,7 +104,7 @@ test("an error's name in a tree is underlined", async () => {
 test("an error leads to its refusal, and another version keeps the sample", async () => {
   const page = await open("JoinGroup/v9/#errors");
   await page.locator("#errors tr", { hasText: "MEMBER_ID_REQUIRED" }).getByText("See a recorded refusal").click();
-  await page.waitForURL("**/JoinGroup/v9-refused/#response");
+  await page.waitForURL("**/JoinGroup/v9-refused/");
   expect(await page.textContent("#response .n.lit .v")).toContain("79");
   await page.keyboard.press("[");
   await page.waitForURL("**/JoinGroup/v8-refused/");
@@ -129,6 +129,33 @@ test("Fetch's fields fit on one and a half screens, and a row leads to its bytes
   await expect.poll(() => page.textContent("#request .n.lit .k")).toBe("CurrentLeaderEpoch int32");
   await expect.poll(() => isInView(page, "#request .n.lit")).toBe(true);
 });
+
+test("after a link to a field, a resting pointer doesn't light up another one", async () => {
+  const page = await open("Produce/v13-refused/", LAPTOP);
+  await page.locator("#fields").getByText("6 NOT_LEADER_OR_FOLLOWER").click();
+  const link = (await page.locator("#fields [open]").getByText("Show its bytes").boundingBox())!;
+  const pointer = { clientX: Math.round(link.x + 10), clientY: Math.round(link.y + 10) };
+  await page.mouse.click(pointer.clientX, pointer.clientY);
+  await expect.poll(() => isInView(page, "#response .n.lit")).toBe(true);
+  const otherRow = page.locator("#response .n", { hasText: "BaseOffset" });
+  await otherRow.dispatchEvent("pointerover", pointer);
+  expect(await page.textContent("#response .n.lit .k")).toBe("ErrorCode int16");
+  await otherRow.dispatchEvent("pointerover", { ...pointer, clientY: pointer.clientY + 1 });
+  expect(await page.textContent("#response .n.lit .k")).toBe("BaseOffset int64");
+});
+
+test.each(["ApiVersions/v4", "FetchSnapshot/v1", "Fetch/v18"])(
+  "in the recorded %s, each row has its own description for when you select it",
+  async (path) => {
+    const page = await open(`${path}-recorded/`);
+    const descriptions = await page.locator("#response .n.repeats .d").allTextContents();
+    const places = await page.locator("#response .n.repeats .p").allTextContents();
+    const tree = await (await fetch(new URL(`../${path.split("/")[1]}/recorded-response.txt`, page.url()))).text();
+    const plainTree = tree.replaceAll("`", "");
+    expect(descriptions.length).toBeGreaterThan(0);
+    expect(descriptions.filter((text, i) => !plainTree.includes(`${places[i]} ${text}\n`))).toEqual([]);
+  },
+);
 
 test("on a phone, the first screen has Vote's paragraph and its first bytes", async () => {
   const page = await open("Vote/v2/", { viewport: { width: 390, height: 664 } });
