@@ -137,7 +137,7 @@ const LAYERS: Record<string, readonly string[]> = {
   values: ["trace", "records", "payload", "catalog", "edit", "render"],
   formats: ["wire", "trace", "layout", "rules", "render"],
   encodings: ["formats", "wire", "trace", "schema", "layout", "codec", "records", "catalog", "protocol"],
-  specification: ["schema", "trace", "catalog", "protocol", "rules", "render", "formats", "encodings", "gotchas"],
+  specification: ["schema", "layout", "trace", "catalog", "protocol", "rules", "render", "formats", "encodings", "gotchas"],
   samples: ["wire", "layout", "catalog", "protocol", "edit"],
   gotchas: ["wire", "layout", "codec", "records", "catalog", "protocol", "render"],
 };

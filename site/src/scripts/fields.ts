@@ -121,8 +121,9 @@ function isAtLastPress({ clientX, clientY }: PointerEvent): boolean {
 function fillRepeatedDescriptions(rows: readonly HTMLElement[]): void {
   for (const row of rows) {
     const placeholder = row.querySelector<HTMLElement>("[data-row]");
-    const original = placeholder && rows[Number(placeholder.dataset.row)]!.querySelector(".d")!;
-    if (original) placeholder.replaceWith(...original.cloneNode(true).childNodes);
+    if (!placeholder) continue;
+    const original = rows[Number(placeholder.dataset.row)]!.querySelector(".d")!;
+    placeholder.parentElement!.replaceWith(original.cloneNode(true));
   }
 }
 
