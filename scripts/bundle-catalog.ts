@@ -19,6 +19,7 @@ import { loadSchema, type MessageSchema } from "../src/core/schema/index.ts";
 import { listFolder } from "../src/live/folders/index.ts";
 import type { Area, Situation } from "../src/troubleshoot/situations/situation.ts";
 import { checked, expandFollows, withSharedTexts } from "./catalog/check-situation.ts";
+import { packAdvice, packLibraries } from "./catalog/pack-clients.ts";
 import { packEvidence } from "./catalog/pack-evidence.ts";
 import { packFindings } from "./catalog/pack-findings.ts";
 import { packSchema, wordsOf } from "./catalog/pack-schema.ts";
@@ -240,12 +241,32 @@ writeModule(
   `\n/** The ID of a situation that is also a finding. */\nexport type FindingId = "${findings.ids.join('" | "')}";\n`,
 );
 
+const readFolder = (folder: string) =>
+  Object.fromEntries(names(folder).map((name) => [name, read(`${folder}${name}.json`)]));
+const libraries = packLibraries({
+  libraries: read("clients/libraries.json"),
+  results: read("clients/results.json"),
+  confirmations: read("clients/confirmations.json"),
+  reports: readFolder("clients/reports/"),
+  trials: readFolder("clients/trials/"),
+});
+writeModule("../../troubleshoot/known-problems/library-data", "The tested client libraries.", [
+  ["libraryData", "Each library with its problems, as JSON.", JSON.stringify(libraries)],
+]);
+const advice = packAdvice(libraries);
+writeModule(
+  "../../troubleshoot/known-problems/advice-data",
+  "What a finding needs from the known problems.",
+  [["adviceData", "The title and the remedy of each confirmed problem, as JSON.", JSON.stringify(advice)]],
+  `\n/** The ID of a problem that real Kafka has confirmed. */\nexport type ConfirmedProblemId = "${Object.keys(advice).join('" | "')}";\n`,
+);
+
 writeModule("../../troubleshoot/error-texts/statement-data", "The warnings and errors in the programs' sources.", [
   ["errorData", "What clients print for each error.", JSON.stringify(read("client-errors.json"))],
   [
     "statementData",
     "The files of `catalog/statements/` by program, as JSON.",
-    JSON.stringify(Object.fromEntries(names("statements/").map((name) => [name, read(`statements/${name}.json`)]))),
+    JSON.stringify(readFolder("statements/")),
   ],
 ]);
 

@@ -15,6 +15,8 @@ const GENERATED = [
   "src/core/messages/error-codes.ts",
   "src/core/messages/message-types.ts",
   "src/core/messages/retriable-codes.ts",
+  "src/troubleshoot/known-problems/advice-data.ts",
+  "src/troubleshoot/known-problems/library-data.ts",
   "src/troubleshoot/situations/finding-data.ts",
   "src/troubleshoot/situations/situation-data.ts",
   "src/core/rules/evidence-data.ts",

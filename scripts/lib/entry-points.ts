@@ -18,7 +18,7 @@ const LAYERS = {
   core: "error text collections wire schema layout trace codec compression records payload catalog protocol rules library-outcomes",
   traffic: "tls dissect analysis log",
   inspect: "input explanation recognize edit samples render values formats encodings gotchas specification",
-  troubleshoot: "advice situations ledger diagnosis story explain",
+  troubleshoot: "advice known-problems situations ledger diagnosis story explain",
 };
 
 function makeInternal(name: string, source: string): EntryPoint {

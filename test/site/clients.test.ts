@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { ROWS } from "../../bench/client-losses/rows.ts";
 import { describeAbsence } from "../../site/src/clients/absence-text.ts";
 import { listDiagramSteps, listOmittedNodes } from "../../site/src/clients/diagram.ts";
 import { listProblemSections } from "../../site/src/clients/problems.ts";
@@ -13,6 +12,7 @@ import {
   listUnconfirmed,
   type TestedCheck,
 } from "../../site/src/clients/results.ts";
+import phrases from "../../site/src/clients/rule-phrases.json" with { type: "json" };
 import {
   describeLosses,
   groupOverviewRows,
@@ -21,12 +21,10 @@ import {
   summarize,
 } from "../../site/src/clients/summary.ts";
 import { judgeCell, listOutcomes, listTestedRules } from "../../site/src/clients/table.ts";
-import { describeTrials } from "../../site/src/clients/trial-text.ts";
 import { CLIENT_CHECKS } from "../../src/conformance/client/index.ts";
-import { listFolder } from "../../src/live/folders/index.ts";
 
 const readData = (name: string): string =>
-  readFileSync(new URL(`../../site/src/clients/${name}.json`, import.meta.url), "utf8");
+  readFileSync(new URL(`../../catalog/clients/${name}.json`, import.meta.url), "utf8");
 const published: ClientResults = JSON.parse(readData("results"));
 const confirmations: Confirmations = JSON.parse(readData("confirmations"));
 
@@ -42,33 +40,6 @@ test("each published check exists, and has a result for each library", () => {
   const names = published.libraries.map(({ name }) => name).sort();
   expect(CLIENT_CHECKS.map(({ id }) => id)).toEqual(expect.arrayContaining(published.checks.map(({ id }) => id)));
   for (const { id, results } of published.checks) expect(Object.keys(results).sort(), id).toEqual(names);
-});
-
-test("each claim about real Kafka names rows of the benchmark that run its library", () => {
-  const claimed = Object.entries(confirmations).flatMap(([release, causes]) =>
-    causes.flatMap(({ realKafka }) => realKafka?.rows ?? []).map((name) => `${release.split(" ")[0]}: ${name}`),
-  );
-  expect(claimed.sort()).toEqual(ROWS.map(({ library, name }) => `${library}: ${name}`).sort());
-});
-
-test("each program belongs to one cause, and installs the version that was read", () => {
-  const folder = new URL("../../examples/losses/", import.meta.url);
-  const claims = Object.entries(confirmations).flatMap(([release, causes]) =>
-    causes.flatMap(({ realKafka }) => realKafka?.program ?? []).map((program) => ({ release, program })),
-  );
-  expect(claims.map(({ program }) => program).sort()).toEqual(listFolder(folder).sort());
-  for (const { release, program } of claims) {
-    const source = readFileSync(new URL(program, folder), "utf8");
-    const [library, version] = release.split(" ");
-    const [installed, run] = program.endsWith(".py") ? ["==", "#   python3"] : ["@", "//   node"];
-    expect(source.split("\n")[0]).toMatch(new RegExp(`${library}\\S* ${version}: `));
-    expect(source).toContain(`${installed}${version}\n${run} ${program} `);
-  }
-});
-
-test("each claim about real Kafka has a row or a program", () => {
-  const claims = Object.values(confirmations).flatMap((causes) => causes.flatMap(({ realKafka }) => realKafka ?? []));
-  expect(claims.filter(({ rows, program }) => !rows?.length && !program)).toEqual([]);
 });
 
 test("the published data has no local path", () => {
@@ -104,7 +75,7 @@ test("a case that no Kafka produces has its own mark, and hides no other failure
 });
 
 test("each row of the table has a phrase", () => {
-  const ruleIds = Object.keys(JSON.parse(readData("rule-phrases")));
+  const ruleIds = Object.keys(phrases);
   expect(ruleIds.sort()).toEqual([...listTestedRules(published.checks)].sort());
 });
 
@@ -185,7 +156,7 @@ test("a summary counts a cause for each of its harms, and only as repeated if re
     makeFailure("stop", "stopped"),
   ];
   const rows = summarizeChecks(checks, [
-    { title: "A", place: "", cause: "", checks: ["loss", "duplicate", "future-stall"], realKafka: { how: "" } },
+    { title: "A", place: "", cause: "", checks: ["loss", "duplicate", "future-stall"], id: "a" },
     { title: "B", place: "", cause: "", checks: ["other-loss"] },
     { title: "C", place: "", cause: "", checks: ["stop"], releases: "Only Kafka 3." },
   ]);
@@ -207,45 +178,25 @@ test("the Java client's page has its full name, at its adapter's address", () =>
   expect(listClientPages()[0]).toMatchObject({ title: "Apache Kafka Java client 4.4.0", path: "clients/java/" });
 });
 
+test.each(listClientPages())("the page of $title has each failure and headline once", ({ library, sections }) => {
+  const problems = sections.flatMap((section) => section.problems);
+  expect(new Set(problems.map(({ title }) => title)).size).toBe(problems.length);
+  const failedIds = listOutcomes(published.checks, library.name, "fail", "timeout").map(({ id }) => id);
+  expect(problems.flatMap(({ failures }) => failures.map(({ id }) => id)).sort()).toEqual(failedIds.sort());
+});
+
 test.each(listClientPages())(
-  "the page of $title has each failure and headline once, and each trial",
-  ({ library, sections, trials }) => {
-    const problems = sections.flatMap((section) => section.problems);
-    expect(new Set(problems.map(({ title }) => title)).size).toBe(problems.length);
-    const failedIds = listOutcomes(published.checks, library.name, "fail", "timeout").map(({ id }) => id);
-    expect(problems.flatMap(({ failures }) => failures.map(({ id }) => id)).sort()).toEqual(failedIds.sort());
-    expect(problems.map(({ id }) => id)).toEqual(expect.arrayContaining(trials.map(({ checkId }) => checkId)));
+  "the command has the problems of the page of $title, with their harms",
+  ({ known, sections }) => {
+    const onPage = sections
+      .filter(({ id }) => id !== "latent")
+      .flatMap(({ id: harm, problems }) =>
+        problems.flatMap(({ id, causes }) => causes.map(({ title }) => `${harm} #${id} ${title}`)),
+      );
+    const printed = known.problems.map(({ harm, page, title }) => `${harm} ${page.slice(page.indexOf("#"))} ${title}`);
+    expect(printed.sort()).toEqual(onPage.sort());
   },
 );
-
-test("each harm that real Kafka showed is listed as a loss or a duplicate", () => {
-  const listed = listClientPages()
-    .flatMap(({ sections }) => sections.filter(({ id }) => id !== "latent"))
-    .flatMap(({ id, problems }) =>
-      problems
-        .flatMap(({ causes }) => causes.flatMap(({ realKafka }) => realKafka?.rows ?? []))
-        .map((name) => `${name}: ${id}`),
-    );
-  expect(listed.sort()).toEqual(
-    ROWS.map(({ name, harm }) => `${name}: ${harm === "lost" ? harm : "duplicated"}`).sort(),
-  );
-});
-
-test("each setting is named, but only avoided a failure if it decided each run", () => {
-  const trial = { library: "", checkId: "", setting: "x=1", runCount: 3, passesWith: 3, failuresWithout: 3 };
-  expect(describeTrials([trial])).toContain("`x=1` avoided it on the simulated cluster");
-  expect(
-    describeTrials([
-      { ...trial, passesWith: 2 },
-      { ...trial, failuresWithout: 2 },
-      { ...trial, setting: "y=2", passesWith: 0 },
-    ]),
-  ).toBe(
-    "`x=1` had no clear effect. The check passed 2 of 3 runs with it, and failed 3 without it. " +
-      "`x=1` had no clear effect. The check passed 3 of 3 runs with it, and failed 2 without it. " +
-      "With `y=2`, the check passed none of 3 runs.",
-  );
-});
 
 test("each check that didn't test a library says why in plain words", () => {
   const absences = published.libraries.flatMap(({ name }) => listOutcomes(published.checks, name, "absent", "skipped"));

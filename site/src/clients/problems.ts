@@ -63,7 +63,7 @@ export function listProblemSections(
         failures: group.map(({ failure }) => failure),
         causes: [...new Set(group.flatMap(({ causes }) => causes))],
         sectionIds: [...new Set(group.map(({ sectionId }) => sectionId))],
-        isRepeated: id !== "latent" && group.some(({ causes }) => causes.some(({ realKafka }) => realKafka)),
+        isRepeated: id !== "latent" && group.some(({ causes }) => causes.some((cause) => cause.id !== undefined)),
       })),
   }));
 }

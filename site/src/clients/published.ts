@@ -1,24 +1,15 @@
 // The recorded data, and the pages that the site makes of it.
-import confirmations from "./confirmations.json" with { type: "json" };
+import { findKnownLibrary, type KnownLibrary } from "kafka-wire/internal/known-problems";
+import confirmations from "../../../catalog/clients/confirmations.json" with { type: "json" };
+import results from "../../../catalog/clients/results.json" with { type: "json" };
 import { listProblemSections, type ProblemSection } from "./problems.ts";
-import results from "./results.json" with { type: "json" };
-import {
-  type ClientResults,
-  type Confirmations,
-  listConfirmations,
-  type SettingTrial,
-  type TestedLibrary,
-} from "./results.ts";
-import trials from "./settings.json" with { type: "json" };
+import { type ClientResults, type Confirmations, listConfirmations, type TestedLibrary } from "./results.ts";
 import { type SummaryRow, summarize } from "./summary.ts";
 
 /** The last run of each library. */
 export const RESULTS = results as ClientResults;
 /** The causes of the failures in those runs. */
 export const CONFIRMATIONS = confirmations as Confirmations;
-
-/** The libraries that their adapter's name doesn't identify. */
-const FULL_NAMES: Readonly<Record<string, string>> = { java: "Apache Kafka Java client" };
 
 /** The page of one library. */
 export interface ClientPage {
@@ -29,14 +20,16 @@ export interface ClientPage {
   path: string;
   sections: ProblemSection[];
   summary: SummaryRow[];
-  trials: SettingTrial[];
+  /** What the command shows too. */
+  known: KnownLibrary;
 }
 
 /** Returns a page for each tested library. */
 export function listClientPages(): ClientPage[] {
   return RESULTS.libraries.map((library) => {
     const { name, version } = library;
-    const title = `${FULL_NAMES[name] ?? name} ${version}`;
+    const known = findKnownLibrary(name)!;
+    const title = `${known.title} ${version}`;
     const sections = listProblemSections(RESULTS.checks, name, listConfirmations(CONFIRMATIONS, library));
     return {
       library,
@@ -45,7 +38,7 @@ export function listClientPages(): ClientPage[] {
       path: `clients/${name}/`,
       sections,
       summary: summarize(RESULTS.checks, name, sections),
-      trials: (trials as SettingTrial[]).filter((trial) => trial.library === `${name} ${version}`),
+      known,
     };
   });
 }

@@ -49,35 +49,18 @@ export interface Confirmation {
   cause: string;
   /** The checks that fail or time out because of it. Of those with the worst harm, the first is its example. */
   checks: string[];
+  /** Only if real Kafka has confirmed it: the name of its files in `reports/` and `trials/`. */
+  id?: string;
   /** The Kafka releases that it affects, if it is known that some are safe. */
   releases?: string;
-  /** How the same cause did its harm on real Kafka, and what repeats that. */
-  realKafka?: {
-    how: string;
-    /** Rows of `bench/client-losses.ts`. */
-    rows?: string[];
-    /** A file in `examples/losses/`, which only needs the library. */
-    program?: string;
-  };
-  /** An issue or a pull request, and a sentence on what it says about this cause. */
-  upstream?: { url: string; name: string; says: string };
+  /** What a search of the library's tracker found. */
+  upstream?: { url: string; name: string; match: "cause" | "symptom" | "related"; says: string }[];
+  /** The address of our own report, once it has been sent. */
+  reportedAt?: string;
 }
 
 /** `confirmations.json`. Its keys are a library and the version that was read: `kafkajs 2.2.4`. */
 export type Confirmations = Record<string, Confirmation[]>;
-
-/** One setting in one check, as `bench/client-settings.ts` writes it to `settings.json`. */
-export interface SettingTrial {
-  /** With its version: `kafkajs 2.2.4`. */
-  library: string;
-  checkId: string;
-  /** In the language of the library's adapter. */
-  setting: string;
-  /** The check ran this often with the setting, and as often without it. */
-  runCount: number;
-  passesWith: number;
-  failuresWithout: number;
-}
 
 /** Returns the causes that were found in this version of a library. */
 export function listConfirmations(confirmations: Confirmations, { name, version }: TestedLibrary): Confirmation[] {

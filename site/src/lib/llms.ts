@@ -1,5 +1,6 @@
 // The site's index for language models, llms.txt.
 import { allGotchas } from "kafka-wire/internal/gotchas";
+import { type KnownLibrary, listKnownLibraries } from "kafka-wire/internal/known-problems";
 import { listRuleAreas } from "kafka-wire/internal/rules";
 import { BACKGROUND, PARTS, type PageLink } from "../manual/contents.ts";
 import { apis, otherMessages } from "./catalog.ts";
@@ -13,6 +14,15 @@ import { overviewPages } from "./reference-markdown.ts";
 function renderManualPart(title: string, pages: readonly PageLink[]): string {
   const links = pages.map(({ name, slug, about }) => `- [${name}](docs/${slug}/index.md): ${about}`);
   return `## The manual: ${title.toLowerCase()}\n\n${links.join("\n")}`;
+}
+
+function linkLosses({ name, problems }: KnownLibrary): string[] {
+  return problems
+    .filter(({ harm, realKafka }) => harm === "lost" && realKafka)
+    .map(({ title, page, remedies }) => {
+      const remedy = remedies.find(({ result }) => result === "proven");
+      return `- [${name}: ${title}](${page})${remedy ? `: ${remedy.text}` : ""}`;
+    });
 }
 
 /** Writes llms.txt. */
@@ -46,6 +56,12 @@ ${guideList.map(({ title, slug, about }) => `- [${title}](guides/${slug}/index.m
 ## Rules that clients and brokers must follow
 
 ${areas.map(({ id, title, about }) => `- [${title}](rules/${id}/index.md): ${about}`).join("\n")}
+
+## How client libraries lose records, and how to avoid it
+
+Each of these happened on real Kafka. The page has its conditions, its remedy and the tested releases, and so has \`kwire show LIBRARY --json\`.
+
+${listKnownLibraries().flatMap(linkLosses).join("\n")}
 
 ## Formats that no schema describes
 

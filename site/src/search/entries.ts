@@ -1,6 +1,7 @@
+import { listLibraryNames } from "kafka-wire/internal/known-problems";
 import { type Situation, stepsOf, withSettings } from "kafka-wire/internal/situations";
 import { indexNames, type ReferenceName } from "kafka-wire/internal/specification";
-import { listClientPages } from "../clients/published.ts";
+import { type ClientPage, listClientPages } from "../clients/published.ts";
 import type { Guide } from "../guides/guide.ts";
 import { guides } from "../guides/index.ts";
 import { plainText } from "../guides/inline.ts";
@@ -167,9 +168,7 @@ function pageEntries(): Entry[] {
     ]),
     page("Rules", "What clients and brokers must do.", "rules/", ["protocol rules", "specification"]),
     page("Client libraries", "Which rules each library follows.", "clients/", ["client conformance", "client bugs"]),
-    ...listClientPages().map(({ title, description, path, library: { name } }) =>
-      page(title, description, path, [name, `${name} bugs`]),
-    ),
+    ...listClientPages().flatMap(clientEntries),
     page("Gotchas", "Common mistakes with the protocol.", "gotchas/", ["pitfalls", "mistakes"]),
     page("Named values", "Enumerations and bit fields.", "values/", ["enums", "constants"]),
     page("All messages", "Every API and message, with its versions.", "reference/", ["apis", "messages", "compare"]),
@@ -178,6 +177,25 @@ function pageEntries(): Entry[] {
     page("Manual", "How to use the command and the library.", "docs/", ["docs", "documentation", "help"]),
     page("KIPs", "What each Kafka Improvement Proposal changed.", "kips/", ["kip"]),
   ];
+}
+
+/** The page of a client library, and each of its problems that real Kafka has confirmed. */
+function clientEntries({ title, description, path, known }: ClientPage): Entry[] {
+  const names = listLibraryNames(known);
+  const aliases = [...names, `${known.name} bugs`, `${known.name} loses records`];
+  const problems = known.problems
+    .filter(({ realKafka }) => realKafka)
+    .map(
+      (problem): Entry => ({
+        kind: "Troubleshoot",
+        title: `${known.name}: ${plainText(problem.title)}`,
+        about: plainText(problem.remedies.find(({ result }) => result === "proven")?.text ?? problem.conditions[0]!),
+        fact: "",
+        url: problem.page,
+        words: [...names, ...known.languages].join(" "),
+      }),
+    );
+  return [{ kind: "Pages", title, about: description, fact: "", url: path, aliases }, ...problems];
 }
 
 /** A page of the manual, and each of its sections. Code and acronyms in its description are other names of the page. */

@@ -1,0 +1,123 @@
+// Joins the files of `catalog/clients/` into what the command and the site show of each library.
+import type { ClientResults, Confirmation, Confirmations, TestedLibrary } from "../../site/src/clients/results.ts";
+import { listOutcomes } from "../../site/src/clients/table.ts";
+import {
+  type KnownLibrary,
+  type KnownProblem,
+  PROBLEM_HARMS,
+  type ProblemAdvice,
+  type Remedy,
+} from "../../src/troubleshoot/known-problems/known-problem.ts";
+import { judgeRemedy, type RealTrial } from "../../src/troubleshoot/known-problems/trials.ts";
+
+/** A file in `reports/`: what is known about a problem that real Kafka has confirmed. */
+export interface ProblemReport {
+  conditions: string[];
+  remedies: Pick<Remedy, "id" | "text" | "cost">[];
+  /** How the problem did its harm on real Kafka. */
+  how: string;
+  /** Rows of `bench/client-losses.ts`. */
+  rows?: string[];
+  program?: string;
+}
+
+/** The files of `catalog/clients/`. Reports and trials are by the ID of their problem. */
+export interface ClientFiles {
+  libraries: Record<string, Partial<KnownLibrary> & Pick<KnownLibrary, "tracker">>;
+  results: ClientResults;
+  confirmations: Confirmations;
+  reports: Record<string, ProblemReport>;
+  trials: Record<string, RealTrial[]>;
+}
+
+/** Returns each library with its problems. Cases that no Kafka produces are left out. */
+export function packLibraries(files: ClientFiles): KnownLibrary[] {
+  const { checks } = files.results;
+  return files.results.libraries.map((library) => {
+    const { name, version, suite, date } = library;
+    const untestedCount = listOutcomes(checks, name, "absent", "skipped").length;
+    const causes = files.confirmations[`${name} ${version}`] ?? [];
+    return {
+      name,
+      title: name,
+      release: version,
+      aliases: [],
+      wrappers: [],
+      languages: [],
+      ...files.libraries[name]!,
+      checks: { suite, date, total: checks.length, tested: checks.length - untestedCount },
+      problems: causes.flatMap((cause) => packProblem(files, library, cause)).sort(compareProblems),
+    };
+  });
+}
+
+/** Returns the little that a finding needs of each confirmed problem, by its ID. */
+export function packAdvice(libraries: readonly KnownLibrary[]): Record<string, ProblemAdvice> {
+  const entries = libraries.flatMap(({ name, problems }) =>
+    problems
+      .filter(({ realKafka }) => realKafka)
+      .map(({ id, title, remedies }) => {
+        const remedy = remedies.find(({ result }) => result === "proven")?.text;
+        return [id, { library: name, title, remedy }];
+      }),
+  );
+  return Object.fromEntries(entries);
+}
+
+/** Among problems with the same harm, those that need no fault come first, and the unconfirmed ones last. */
+function compareProblems(a: KnownProblem, b: KnownProblem): number {
+  const rankEvidence = ({ program, realKafka }: KnownProblem): number => (program ? 0 : realKafka ? 1 : 2);
+  return PROBLEM_HARMS.indexOf(a.harm) - PROBLEM_HARMS.indexOf(b.harm) || rankEvidence(a) - rankEvidence(b);
+}
+
+function packProblem(files: ClientFiles, library: TestedLibrary, confirmation: Confirmation): KnownProblem[] {
+  const { id, title, place, cause, checks, upstream, reportedAt } = confirmation;
+  const failures = listOutcomes(files.results.checks, library.name, "fail", "timeout")
+    .filter((failure) => checks.includes(failure.id) && !failure.latent)
+    .map((failure) => ({ ...failure, harm: failure.harm === "other" ? (confirmation.harm ?? "other") : failure.harm! }))
+    .sort((a, b) => checks.indexOf(a.id) - checks.indexOf(b.id))
+    .sort((a, b) => PROBLEM_HARMS.indexOf(a.harm) - PROBLEM_HARMS.indexOf(b.harm));
+  const [worst] = failures;
+  if (!worst) return [];
+  const report = id === undefined ? undefined : files.reports[id];
+  if (id !== undefined && !report) throw new Error(`catalog/clients/reports/ has no file for ${id}`);
+  const trials = files.trials[id ?? ""] ?? [];
+  return [
+    {
+      id: id ?? worst.id,
+      title,
+      harm: worst.harm,
+      conditions: report?.conditions ?? [worst.story],
+      remedies: (report?.remedies ?? []).map((remedy) => packRemedy(id!, remedy, trials)),
+      releases: trials.filter(({ remedy }) => remedy === undefined),
+      ...(report && { realKafka: report.how }),
+      place,
+      cause,
+      commands: [
+        ...library.setup,
+        `kwire test client --suite ${library.suite} --only ${worst.id} -- ${library.adapter}`,
+      ],
+      ...(report?.program && { program: report.program }),
+      ...(upstream && { upstream }),
+      ...(reportedAt && { reportedAt }),
+      page: `clients/${library.name}/#${worst.id}`,
+    },
+  ];
+}
+
+function packRemedy(
+  problemId: string,
+  remedy: ProblemReport["remedies"][number],
+  trials: readonly RealTrial[],
+): Remedy {
+  const withRemedy = trials.find((trial) => trial.remedy === remedy.id);
+  const without = trials.find((trial) => trial.remedy === undefined && trial.release === withRemedy?.release);
+  if (!withRemedy || !without) throw new Error(`catalog/clients/trials/${problemId}.json has no tries of ${remedy.id}`);
+  return {
+    ...remedy,
+    result: judgeRemedy(without, withRemedy),
+    release: without.release,
+    without: { tries: without.tries, failures: without.failures },
+    with: { tries: withRemedy.tries, failures: withRemedy.failures },
+  };
+}

@@ -1,0 +1,86 @@
+// What `catalog/clients/` says about a client library. `kwire show LIBRARY --json` prints these objects.
+import type { RealTrial } from "./trials.ts";
+
+/** What a problem does to an application, the worst first. */
+export const PROBLEM_HARMS = ["lost", "duplicated", "reordered", "stalled", "stopped", "other"] as const;
+
+/** A client library that kwire has tested. */
+export interface KnownLibrary {
+  name: string;
+  title: string;
+  /** The release that the checks ran with, and whose source was read. */
+  release: string;
+  /** Its other names. */
+  aliases: string[];
+  /** Libraries and tools that are built on it. */
+  wrappers: string[];
+  /** The wrapper that the tests used. */
+  testedWrapper?: string;
+  /** The languages whose users may look for it. */
+  languages: string[];
+  /** A protection that it lacks, so that no check looked for that harm. */
+  lack?: string;
+  tracker: string;
+  /** Its last run of `kwire test client`, on the simulated cluster. */
+  checks: { suite: number; date: string; total: number; tested: number };
+  /** The worst first. */
+  problems: KnownProblem[];
+}
+
+/** A cause in a library's source, with what it does to an application. */
+export interface KnownProblem {
+  id: string;
+  title: string;
+  harm: (typeof PROBLEM_HARMS)[number];
+  /** What must all come together. Without `realKafka`, this is the story of its check. */
+  conditions: string[];
+  /** Those that were tried on real Kafka, the best first. */
+  remedies: Remedy[];
+  /** The tries without a remedy, in each release that was tried. */
+  releases: RealTrial[];
+  /** How real Kafka confirmed it. Missing if it only happened on the simulated cluster. */
+  realKafka?: string;
+  /** Its file and line. */
+  place: string;
+  cause: string;
+  /** Repeats it on the simulated cluster. */
+  commands: string[];
+  /** A file in `examples/losses/` that repeats it on real Kafka, with only the library. */
+  program?: string;
+  /** Missing if nobody has searched. */
+  upstream?: UpstreamThread[];
+  /** The address of our own report. Missing until it has been sent. */
+  reportedAt?: string;
+  /** Its address, from the site's root. */
+  page: string;
+}
+
+/** A change that should avoid a problem, and its tries on real Kafka. */
+export interface Remedy {
+  id: string;
+  text: string;
+  cost: string;
+  /** `unproven` means that it never failed, but that the program failed too rarely without it. */
+  result: "proven" | "unproven" | "failed";
+  release: string;
+  without: Pick<RealTrial, "tries" | "failures">;
+  with: Pick<RealTrial, "tries" | "failures">;
+}
+
+/** An issue or a pull request in a library's tracker. */
+export interface UpstreamThread {
+  url: string;
+  name: string;
+  /** What it shares with the problem. */
+  match: "cause" | "symptom" | "related";
+  /** Continues `name` as a sentence. */
+  says: string;
+}
+
+/** What a finding needs of a confirmed problem. */
+export interface ProblemAdvice {
+  library: string;
+  title: string;
+  /** Only a proven one. */
+  remedy?: string;
+}

@@ -1,0 +1,76 @@
+// The sentences about a known problem, for the command, the site and the reports to maintainers.
+import { counted } from "../../core/text/index.ts";
+import type { KnownLibrary, KnownProblem, Remedy, UpstreamThread } from "./known-problem.ts";
+
+const MATCH_LABELS: Readonly<Record<UpstreamThread["match"], string>> = {
+  cause: "Same cause",
+  symptom: "Only the same symptom",
+  related: "Related, but neither the same cause nor the same symptom",
+};
+
+/** A paragraph with its label: `Cost`. */
+export type LabelledText = readonly [label: string, text: string];
+
+/** Says what each remedy is, what it costs, and how its tries ended. Those that didn't help come last. */
+export function describeRemedies({ remedies }: KnownProblem): LabelledText[] {
+  if (remedies.length === 0) return [["Remedy", "None was tried."]];
+  const helpful = remedies.filter(({ result }) => result !== "failed");
+  const failed = remedies.filter(({ result }) => result === "failed");
+  const helpfulRows = helpful.flatMap((remedy, i): LabelledText[] => {
+    const doubt = remedy.result === "unproven" ? " That is too rare, so this remedy is unproven." : "";
+    return [
+      [i === 0 ? "Remedy" : "Or", remedy.text],
+      ["Cost", remedy.cost],
+      ["Tries", describeTries(remedy) + doubt],
+    ];
+  });
+  return [
+    ...(helpful.length > 0 ? helpfulRows : [["Remedy", "None of those that we tried avoided it."] as const]),
+    ...failed.map((remedy): LabelledText => ["No help", `${remedy.text} ${describeTries(remedy)}`]),
+  ];
+}
+
+function describeTries({ release, without, with: withRemedy }: Remedy): string {
+  return `In ${release}, the problem showed in ${withRemedy.failures} of ${withRemedy.tries} tries with this, and in ${without.failures} of ${without.tries} without it.`;
+}
+
+/** Says in which releases of its library a problem showed, and claims nothing about the others. */
+export function describeReleases({ releases }: KnownProblem, library: KnownLibrary): string {
+  if (releases.length === 0) return `Seen in ${library.release}. No other release was tried.`;
+  const seen = releases.filter(({ failures }) => failures > 0).map(({ release }) => release);
+  const unseen = releases
+    .filter(({ failures }) => failures === 0)
+    .map(({ release, tries }) => `${release} (${tries === 1 ? "1 try" : `${tries} tries`})`);
+  return [
+    seen.length > 0 && `Seen in ${seen.join(", ")}.`,
+    unseen.length > 0 && `Not seen in ${unseen.join(", ")}, which doesn't rule out a race.`,
+    "No other release was tried.",
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+/** Says what a thread has in common with a problem: `Same cause`. */
+export function labelThread({ match }: UpstreamThread): string {
+  return MATCH_LABELS[match];
+}
+
+/** Says what the checks covered, and that they prove no absence. */
+export function describeChecks({ title, release, checks }: KnownLibrary): string {
+  return (
+    `On ${checks.date}, kwire ran ${counted(checks.tested, "check")} with ${title} ${release} on a simulated cluster. ` +
+    "They look for lost records, duplicates and stalls under faults. They can miss a problem, so they don't prove that there is no other."
+  );
+}
+
+/** Says how the library was tested if it has wrappers, or nothing. */
+export function describeWrappers({ title, wrappers, testedWrapper }: KnownLibrary, askedName = ""): string {
+  if (wrappers.length === 0) return "";
+  const wrapper = wrappers.find((name) => name.toLowerCase() === askedName.toLowerCase());
+  const library = testedWrapper ? title : `the ${title}`;
+  const origin = wrapper ? `${wrapper} is built on ${library}. ` : "";
+  const tested = testedWrapper
+    ? `${library} through ${testedWrapper}, and name its releases. Other wrappers`
+    : `${library} itself. Wrappers`;
+  return `${origin}We tested ${tested} can have other defaults.`;
+}
