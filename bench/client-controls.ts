@@ -16,7 +16,7 @@ const { values, positionals } = parseArgs({
 });
 const names = positionals.length > 0 ? positionals : ["java", "franz-go"];
 const confirmations: Confirmations = JSON.parse(
-  readFileSync(new URL("../site/src/clients/confirmations.json", import.meta.url), "utf8"),
+  readFileSync(new URL("../catalog/clients/confirmations.json", import.meta.url), "utf8"),
 );
 
 async function runOnce({ name, version }: ClientLibrary, adapter: readonly string[]): Promise<void> {

@@ -1,69 +1,58 @@
 // Repeats on real Kafka the lost and duplicated records that the client checks find. A shipped adapter gets a job
 // through the tap, and its results are compared with the log. Needs Java 17, Maven, Python 3 and Go.
-// Run: node bench/client-losses.ts [NAME...]
-import { requests } from "../src/core/messages/index.ts";
-import { startTap } from "../src/public/live.ts";
-import { LIBRARIES } from "../test/e2e/clients/libraries.ts";
-import { Cluster, until } from "../test/e2e/kafka/cluster.ts";
-import { ask } from "../test/troubleshoot/tap/sockets.ts";
+// Run: node bench/client-losses.ts [--measure [--release RELEASE]...] [NAME...]
+//
+// `--measure` counts the failures of each release and remedy, and writes them to `catalog/clients/trials/`.
+// It runs the rows side by side, so name only a few on a small machine.
+import { parseArgs } from "node:util";
+import { Clusters } from "./client-losses/clusters.ts";
+import { measureRelease } from "./client-losses/measure.ts";
+import { listReleases } from "./client-losses/releases.ts";
+import { REMEDIES } from "./client-losses/remedies.ts";
+import { repeatHarm } from "./client-losses/repeat.ts";
 import { ROWS } from "./client-losses/rows.ts";
-import { type Row, Trial } from "./client-losses/trial.ts";
+import type { Row } from "./client-losses/trial.ts";
 
-const DEFAULT_TRANSACTION_VERSION = 2;
-const UPGRADE = 1;
-const SAFE_DOWNGRADE = 2;
-
-const names = process.argv.slice(2);
-const unknown = names.find((name) => !ROWS.some((row) => row.name === name));
-if (unknown) {
-  console.error(`expected one of these names, got "${unknown}":\n${ROWS.map(({ name }) => `  ${name}`).join("\n")}`);
+const { values, positionals: names } = parseArgs({
+  allowPositionals: true,
+  options: { measure: { type: "boolean" }, release: { type: "string", multiple: true } },
+});
+// A problem's second row has no counts of its own.
+const knownRows = values.measure ? ROWS.filter(({ name }) => name in REMEDIES) : ROWS;
+const knownNames = knownRows.map(({ name }) => name);
+checkChoices("names", names, knownNames);
+const rows = knownRows.filter(({ name }) => names.length === 0 || names.includes(name));
+const knownReleases = rows.flatMap(({ library }) => listReleases(library));
+checkChoices("releases", values.release ?? [], knownReleases);
+if (values.release && !values.measure) {
+  console.error("--release needs --measure");
   process.exit(2);
 }
 
-await using cluster = new Cluster();
-// `moveLeader` moves two partitions.
-await cluster.startThree(["offsets.topic.num.partitions=2"]);
-await cluster.kill(3);
-await until(
-  "node 3 to leave",
-  async () => (await ask(cluster.address(), requests.Metadata(12), {})).brokers.length === 2,
-);
-for (const row of ROWS.filter(({ name }) => names.length === 0 || names.includes(name))) {
-  await repeatHarm(row).catch((error: Error) => {
-    console.log(`${row.name}: not repeated: ${error.message}`);
+await using clusters = new Clusters();
+if (values.measure) {
+  await Promise.all(rows.filter(({ runsAlone }) => !runsAlone).map(measureRow));
+  for (const row of rows.filter(({ runsAlone }) => runsAlone)) await measureRow(row);
+} else {
+  for (const row of rows) await repeatHarm(clusters, row).catch(reportAs(`${row.name}: not repeated`));
+}
+
+async function measureRow(row: Row): Promise<void> {
+  const releases = listReleases(row.library).filter((release) => values.release?.includes(release) ?? true);
+  for (const release of releases)
+    await measureRelease(clusters, row, release).catch(reportAs(`${row.name} ${release}: not measured`));
+}
+
+function reportAs(label: string): (error: Error) => void {
+  return (error) => {
+    console.log(`${label}: ${error.message}`);
     process.exitCode = 1;
-  });
+  };
 }
 
-/** Prints the first try that shows the row's harm, or throws. */
-async function repeatHarm(row: Row): Promise<void> {
-  const { name, library, harm, transactionVersion = DEFAULT_TRANSACTION_VERSION, tries = 1 } = row;
-  const command = await LIBRARIES.find((shipped) => shipped.name === library)!.prepare();
-  await setTransactionVersion(transactionVersion);
-  for (let tryNumber = 1; tryNumber <= tries; tryNumber++) {
-    await using tap = await startTap({ to: cluster.address() });
-    await using trial = new Trial(cluster, tap, row, command);
-    const harmed = await trial.findHarmedRecords();
-    const unused = tap.faults.list().find(({ hits }) => hits === 0);
-    if (unused) throw new Error(`this rule never hit: ${unused.rule}`);
-    if (harmed.length === 0) continue;
-    console.log(`${name}: repeated in try ${tryNumber}\n  Records ${harm}: ${harmed.join(", ")}`);
-    for (const { rule } of tap.faults.list()) console.log(`  Tap: ${rule}`);
-    for (const line of trial.listErrors()) console.log(`  ${line}`);
-    return;
-  }
-  throw new Error(`no record was ${harm}`);
-}
-
-async function setTransactionVersion(level: number): Promise<void> {
-  const feature = "transaction.version";
-  const upgradeType = level < DEFAULT_TRANSACTION_VERSION ? SAFE_DOWNGRADE : UPGRADE;
-  const featureUpdates = [{ feature, maxVersionLevel: level, upgradeType }];
-  await ask(cluster.address(), requests.UpdateFeatures(1), { featureUpdates });
-  const software = { clientSoftwareName: "kwire", clientSoftwareVersion: "1" };
-  for (const node of [1, 2])
-    await until(`${feature} ${level}`, async () => {
-      const { finalizedFeatures } = await ask(cluster.address("plain", node), requests.ApiVersions(4), software);
-      return finalizedFeatures.some(({ name, maxVersionLevel }) => name === feature && maxVersionLevel === level);
-    });
+function checkChoices(kind: string, chosen: readonly string[], known: readonly string[]): void {
+  const unknown = chosen.find((choice) => !known.includes(choice));
+  if (unknown === undefined) return;
+  console.error(`expected one of these ${kind}, got "${unknown}":\n  ${[...new Set(known)].join("\n  ")}`);
+  process.exit(2);
 }

@@ -1,53 +1,39 @@
-// Runs the programs of `examples/losses/` on real Kafka, and counts the runs that show their bug.
-// Needs Java 17, Maven and Python 3.
-// Run: node bench/client-programs.ts [--runs COUNT] [--broker HOST:PORT] [FILE...]
-import { spawnSync } from "node:child_process";
-import { copyFileSync } from "node:fs";
-import { join } from "node:path";
+// Runs the programs of `examples/losses/` on real Kafka, with several releases of their libraries and with remedies.
+// Writes the counts to `catalog/clients/trials/`. Needs Java 17, Maven and Python 3.
+// Run: node bench/client-programs.ts [--release VERSION] [--broker HOST:PORT] [FILE...]
+import { parse } from "node:path";
 import { parseArgs } from "node:util";
-import { listFolder } from "../src/live/folders/index.ts";
-import { ADVICE } from "../test/e2e/clients/install.ts";
 import { Cluster } from "../test/e2e/kafka/cluster.ts";
-
-const FOLDER = join(import.meta.dirname, "../examples/losses");
-const PROGRAMS = listFolder(FOLDER);
+import { countFailures } from "./client-losses/count-failures.ts";
+import { prepareAttempt } from "./client-programs/attempt.ts";
+import { PROGRAMS, type Program } from "./client-programs/programs.ts";
 
 const { values, positionals: files } = parseArgs({
   allowPositionals: true,
-  options: { runs: { type: "string", default: "5" }, broker: { type: "string" } },
+  options: { release: { type: "string" }, broker: { type: "string" } },
 });
-const unknown = files.find((file) => !PROGRAMS.includes(file));
-if (unknown) {
-  console.error(`expected one of ${PROGRAMS.join(", ")}, got "${unknown}"`);
-  process.exit(2);
-}
-if (!/^[1-9]\d*$/.test(values.runs)) {
-  console.error(`--runs: expected a positive integer, got "${values.runs}"`);
-  process.exit(2);
-}
+const knownFiles = PROGRAMS.map(({ file }) => file);
+for (const file of files) requireOneOf(knownFiles, file);
+const programs = PROGRAMS.filter(({ file }) => files.length === 0 || files.includes(file));
+const knownReleases = programs.flatMap(({ releases }) => releases);
+if (values.release) requireOneOf(knownReleases, values.release);
 
-await ADVICE.install();
 await using cluster = new Cluster();
 if (!values.broker) await cluster.start(1);
-for (const file of files.length > 0 ? files : PROGRAMS) {
-  const verdicts = Array.from({ length: Number(values.runs) }, () => runProgram(file));
-  const reproduced = verdicts.filter((verdict) => verdict.startsWith("Reproduced"));
-  console.log(`${file}: ${reproduced.length} of ${verdicts.length} runs\n  ${reproduced[0] ?? verdicts[0]}`);
-  if (reproduced.length === 0) process.exitCode = 1;
+for (const program of programs) {
+  const releases = program.releases.filter((release) => !values.release || release === values.release);
+  for (const release of releases) await measure(program, release);
 }
 
-/** Returns the line with the program's verdict, or throws if it has none. */
-function runProgram(file: string): string {
-  // Node only finds a library above the program's folder.
-  const copy = join(ADVICE.folder, file);
-  copyFileSync(join(FOLDER, file), copy);
-  const interpreter = file.endsWith(".py") ? "python3" : process.execPath;
-  const { stdout, stderr } = spawnSync(interpreter, [copy, values.broker ?? cluster.address()], {
-    encoding: "utf8",
-    env: { ...process.env, PYTHONPATH: join(ADVICE.folder, "python") },
-    timeout: 300_000,
-  });
-  const verdict = /^(Not r|R)eproduced: .*/m.exec(`${stdout}\n${stderr}`);
-  if (!verdict) throw new Error(`${file} ended without a verdict:\n${stderr}`);
-  return verdict[0];
+async function measure(program: Program, release: string): Promise<void> {
+  const attempt = await prepareAttempt(program, release, values.broker ?? cluster.address());
+  const isNewest = release === program.releases[0];
+  const remedyIds = isNewest ? Object.keys(program.remedies) : [];
+  await countFailures({ problemId: parse(program.file).name, release, remedyIds, attempt });
+}
+
+function requireOneOf(choices: readonly string[], given: string): void {
+  if (choices.includes(given)) return;
+  console.error(`expected one of ${[...new Set(choices)].join(", ")}, got "${given}"`);
+  process.exit(2);
 }

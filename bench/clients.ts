@@ -2,7 +2,7 @@
 // Needs Java 17, Maven, Python 3 and Go. With names or --only, the other libraries and checks keep their results.
 // Run: node bench/clients.ts [--only ID]... [LIBRARY...]
 //
-// Each failure and timeout needs its cause in `site/src/clients/confirmations.json`, or the site doesn't build. Write a
+// Each failure and timeout needs its cause in `catalog/clients/confirmations.json`, or the site doesn't build. Write a
 // title that says what a user sees, a place in the source of that version, and one neutral sentence. `results.ts` in
 // that folder describes the format. If you can't find a cause, suspect the adapter or the check.
 // Some failures are races. If a known one is gone, repeat its check with --only before you publish the pass.
@@ -36,8 +36,8 @@ const { values, positionals: names } = parseArgs({
   options: { only: { type: "string", multiple: true, default: ["*"] } },
 });
 const ROOT = join(import.meta.dirname, "..");
-const RESULTS = "site/src/clients/results.json";
-const CONFIRMATIONS = "site/src/clients/confirmations.json";
+const RESULTS = "catalog/clients/results.json";
+const CONFIRMATIONS = "catalog/clients/confirmations.json";
 const readText = (path: string): string => readFileSync(join(ROOT, path), "utf8");
 
 async function runChecks(library: ClientLibrary): Promise<Report> {

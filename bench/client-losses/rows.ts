@@ -9,16 +9,18 @@ const RETRY_REJECTED: Omit<Row, "name" | "library"> = {
   transactionVersion: 1,
   rounds: ["a-0", "a-0", "a-0"],
   largeRecord: 1,
+  kafkaError: "MESSAGE_TOO_LARGE",
   async run(trial) {
-    trial.addFault("Produce mid-sequence times=1 disconnect after");
-    trial.addFault("Produce mid-sequence times=1 delay=3s");
+    // `mid-sequence` wouldn't match with `transaction.version` 2, where each transaction starts at sequence 0.
+    trial.addFault("Produce skip=1 times=1 disconnect after");
+    trial.addFault("Produce skip=1 times=1 delay=3s");
     await trial.start();
     await trial.waitForRecord("a", 1);
     await trial.configure("a", "max.message.bytes", "500");
   },
 };
 
-/** `site/src/clients/confirmations.json` refers to these rows by their names. */
+/** `catalog/clients/reports/` refers to these rows by their names. */
 export const ROWS: readonly Row[] = [
   { ...RETRY_REJECTED, name: "java-retry-rejected", library: "java", tries: 30 },
   { ...RETRY_REJECTED, name: "franz-go-retry-rejected", library: "franz-go" },
@@ -48,6 +50,7 @@ export const ROWS: readonly Row[] = [
     // The last two requests wait for the delayed one, so both are under way when the error arrives.
     rounds: ["a-0", "a-0 continue", "pause=300ms a-0 continue", "pause=300ms a-0"],
     largeRecord: 3,
+    kafkaError: "MESSAGE_TOO_LARGE",
     tries: 3,
     async run(trial) {
       await trial.configure("a", "max.message.bytes", "500");
@@ -62,6 +65,7 @@ export const ROWS: readonly Row[] = [
     harm: "lost",
     workload: "idempotent",
     rounds: ["a-0", "b-0 continue", "pause=5s b-0"],
+    kafkaError: "NOT_ENOUGH_REPLICAS",
     async run(trial) {
       await trial.append("b", 1);
       await trial.configure("b", "min.insync.replicas", "2");
@@ -79,8 +83,10 @@ export const ROWS: readonly Row[] = [
     workload: "idempotent",
     rounds: ["a-0 b-0", "a-0 b-0"],
     largeRecord: 3,
+    kafkaError: "MESSAGE_TOO_LARGE",
     async run(trial) {
-      await trial.configure("b", "max.message.bytes", "500");
+      // The lowest limit that librdkafka can have too.
+      await trial.configure("b", "max.message.bytes", "1000");
       trial.addFault("Produce topic=a mid-sequence times=5 disconnect after");
       await trial.start();
     },
@@ -92,9 +98,12 @@ export const ROWS: readonly Row[] = [
     workload: "transactions",
     rounds: ["a-0 b-0", "a-0 b-0", "a-0"],
     largeRecord: 3,
+    kafkaError: "MESSAGE_TOO_LARGE",
     tries: 5,
     async run(trial) {
       await trial.configure("b", "max.message.bytes", "500");
+      // The rejection must arrive while the other batch waits for its retry. If that is in flight, `flush` hangs.
+      trial.addFault("Produce topic=b mid-sequence times=1 delay=1s");
       trial.addFault("Produce topic=a mid-sequence times=5 disconnect after");
       await trial.start();
     },
@@ -105,6 +114,7 @@ export const ROWS: readonly Row[] = [
     harm: "lost",
     workload: "plain",
     rounds: ["a-0 b-0", "pause=5s a-0 b-0"],
+    kafkaError: "NOT_LEADER_OR_FOLLOWER",
     async run(trial) {
       await trial.start();
       await trial.waitForRecord("a", 0);
@@ -144,6 +154,8 @@ export const ROWS: readonly Row[] = [
     library: "aiokafka",
     harm: "delivered before the commit",
     workload: "classic",
+    kafkaError: "NOT_COORDINATOR",
+    runsAlone: true,
     async run(trial) {
       await trial.cluster.moveLeader("__consumer_offsets", [1, 2]);
       const slowRequest = trial.addFault("OffsetFetch times=1 delay=4s");

@@ -23,11 +23,18 @@ export interface Row {
   largeRecord?: number;
   /** The cluster's `transaction.version`, which is 2 by default. */
   transactionVersion?: number;
-  /** How often to try, if the harm depends on a race. */
+  /** The error that Kafka itself must return. A try without it says nothing. */
+  kafkaError?: string | undefined;
+  /** Whether the faults would disturb other tries on the cluster. */
+  runsAlone?: boolean;
+  /** How often the quick mode tries, if the harm depends on a race. */
   tries?: number;
   /** Causes the faults, and calls `start` on the way. */
   run(trial: Trial): Promise<void>;
 }
+
+/** The records with each harm. A record is `left undone` if the program should have written or read it, and didn't. */
+export type Harms = Partial<Record<Harm | "left undone", string[]>>;
 
 type Harm = "lost" | "stored twice" | "delivered twice" | "delivered before the commit";
 type Topic = (typeof TOPICS)[number];
@@ -37,6 +44,9 @@ const PARTITIONS = [0, 1];
 const TOPIC_RESOURCE = 2;
 /** How long a late duplicate has to show. */
 const SETTLE_MS = 3000;
+
+/** The producer still runs, but has no result for some records. */
+export class HangError extends Error {}
 
 /**
  * One run of a row, on new topics. Topic `a` has the replicas 1 and 2. Topic `b` has 2 and 3, and node 3 is down.
@@ -61,8 +71,8 @@ export class Trial implements AsyncDisposable {
     this.#command = command;
   }
 
-  /** Runs the row, and lists the records with its harm. */
-  async findHarmedRecords(): Promise<string[]> {
+  /** Runs the row. Throws if the try says nothing, because a fault didn't hit or the program crashed. */
+  async findHarms(): Promise<Harms> {
     const consumes = isConsumer(this.#row.workload);
     for (const topic of TOPICS) {
       const replicas = this.#replicas[topic];
@@ -73,7 +83,9 @@ export class Trial implements AsyncDisposable {
       await commitFirstRecords(this.cluster, this.#id, { name, replicas: [replicas, replicas] });
     }
     await this.#row.run(this);
-    return (await (consumes ? this.#judgeConsumer() : this.#judgeProducer()))[this.#row.harm] ?? [];
+    const harms = await (consumes ? this.#judgeConsumer() : this.#judgeProducer());
+    this.#checkFaults();
+    return harms;
   }
 
   /** Starts the adapter. */
@@ -159,12 +171,29 @@ export class Trial implements AsyncDisposable {
     await this.#adapter?.kill();
   }
 
-  async #judgeProducer(): Promise<Partial<Record<Harm, string[]>>> {
+  #checkFaults(): void {
+    const unused = this.#tap.faults.list().find(({ hits }) => hits === 0);
+    if (unused) throw new Error(`this rule never hit: ${unused.rule}`);
+    const { kafkaError } = this.#row;
+    if (kafkaError && !this.listErrors().some((line) => line.endsWith(` ${kafkaError}: Kafka's own`)))
+      throw new Error(`Kafka never returned ${kafkaError}`);
+  }
+
+  #describeCrash(): string {
+    const errors = this.events.filter((line) => line.event === "error").map(({ message }) => message);
+    return `the program stopped early: ${errors.at(-1) ?? this.#adapter!.readStderr().join("\n")}`;
+  }
+
+  async #judgeProducer(): Promise<Harms> {
     const rounds = this.#listRounds();
     const isTransactional = this.#row.workload === "transactions";
     const resultCount = rounds.flatMap(({ records }) => records).length + (isTransactional ? rounds.length : 0);
     const countResults = (): number => this.events.filter((line) => "id" in line || "round" in line).length;
-    await until("the producer's results", async () => this.#hasExited() || countResults() === resultCount);
+    const hasEnded = async (): Promise<boolean> => this.#hasExited() || countResults() === resultCount;
+    await until("the producer's results", hasEnded).catch((error: Error) => {
+      throw new HangError(error.message);
+    });
+    if (countResults() !== resultCount) throw new Error(this.#describeCrash());
     await sleep(SETTLE_MS);
     const stored = [await this.#read("a"), await this.#read("b")].flat(2);
     const isCommitted = (round: number): boolean =>
@@ -173,23 +202,42 @@ export class Trial implements AsyncDisposable {
       .filter((_, round) => !isTransactional || isCommitted(round))
       .flatMap(({ records }) => records.map(({ id }) => id))
       .filter((id) => this.events.some((line) => line.event === "confirmed" && line.id === id));
+    const { largeRecord } = this.#row;
+    const writable = rounds
+      .map(({ records }) => records.map(({ id }) => id))
+      .filter((ids) => !isTransactional || !ids.some((id) => id === largeRecord))
+      .flat()
+      .filter((id) => id !== largeRecord);
     return {
+      "left undone": writable.filter((id) => !confirmed.includes(id)).map(String),
       lost: confirmed.filter((id) => !stored.includes(id)).map(String),
       "stored twice": confirmed.filter((id) => stored.indexOf(id) !== stored.lastIndexOf(id)).map(String),
     };
   }
 
-  async #judgeConsumer(): Promise<Partial<Record<Harm, string[]>>> {
+  async #judgeConsumer(): Promise<Harms> {
     await this.waitForDeliveries();
     await sleep(SETTLE_MS);
+    if (this.#hasExited()) throw new Error(this.#describeCrash());
     const deliveries = this.#listDeliveries();
     const repeated = deliveries.filter((place, index) => deliveries.indexOf(place) < index);
     // A rebalance allows a second delivery. Only the classic protocol shows so plainly that there was none.
     const hasOneAssignment = this.#tap.exchanges({ api: ["SyncGroup"] }).length === 1;
+    if (this.#row.harm === "delivered twice" && !hasOneAssignment) throw new Error("the group rebalanced");
+    const uncommitted = await this.#listRecordsAfterCommit();
     return {
+      "left undone": uncommitted.filter((place) => !deliveries.includes(place)),
       "delivered before the commit": [...new Set(deliveries.filter((place) => place.endsWith("@0")))],
       "delivered twice": hasOneAssignment ? [...new Set(repeated)] : [],
     };
+  }
+
+  async #listRecordsAfterCommit(): Promise<string[]> {
+    const places: string[] = [];
+    for (const topic of TOPICS)
+      for (const [partition, log] of (await this.#read(topic)).entries())
+        for (let offset = 1; offset < log.length; offset++) places.push(`${topic}-${partition}@${offset}`);
+    return places;
   }
 
   #listRounds(): { records: { id: number }[] }[] {

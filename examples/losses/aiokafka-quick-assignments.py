@@ -27,6 +27,7 @@ async def read_after_assignments(bootstrap):
             consumer.assign([partition])
             await asyncio.sleep(0)  # Other tasks run, as they do at each await.
         await asyncio.wait_for(consumer.getone(), 30)
+        await consumer.commit()
 
 
 try:

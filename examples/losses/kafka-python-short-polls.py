@@ -25,6 +25,8 @@ def gets_record(timeout_ms):
     while not records and time.monotonic() < deadline:
         records = consumer.poll(timeout_ms=timeout_ms)
         time.sleep(0.1)  # The application does other work.
+    if records:
+        consumer.commit()
     consumer.close()
     return bool(records)
 

@@ -44,4 +44,6 @@ for _ in range(5):
     second = take_one_record_and_close(topic, group=topic)
     if second > first + 1:
         sys.exit(f"Reproduced: one consumer got offset {first}, and the next one started at {second}.")
+    if second <= first:
+        raise RuntimeError(f"expected a commit after offset {first}, but the next consumer started at {second}")
 print("Not reproduced: each second consumer started at the next record.")

@@ -49,6 +49,9 @@ while time.monotonic() < deadline:
     if record is not None and not record.error():
         offsets.append(record.offset())
     time.sleep(0.01)  # The application works on the record.
+if not offsets:
+    raise RuntimeError("expected records, got none")
+consumer.commit(offsets=[TopicPartition(topic, 0, offsets[-1] + 1)], asynchronous=False)
 consumer.close()
 
 for previous, offset in zip(offsets, offsets[1:]):

@@ -48,6 +48,8 @@ await write(10);
 const last = (await takeRecordsAndClose()).at(-1);
 await write(1); // The next consumer gets a record, even if it starts too late.
 const [next] = await takeRecordsAndClose();
+if (next === undefined || next <= last)
+  throw new Error(`expected a record after offset ${last}, got ${next}`);
 if (next > last + 1n) {
   console.error(
     `Reproduced: one consumer ended at offset ${last}, and the next one started at ${next}.`,

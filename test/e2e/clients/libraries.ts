@@ -70,9 +70,17 @@ async function prepareWithCodecs(file: string): Promise<string[]> {
 }
 
 async function prepareJava(): Promise<string[]> {
-  const cwd = copyAdapter("adapters/client/java.java");
+  return buildJava(copyAdapter("adapters/client/java.java"), await listClientJars());
+}
+
+/** Lists the jars that the Java adapter needs. */
+export async function listClientJars(): Promise<string[]> {
   const { stdout } = await run(BROKER_SCRIPT, ["classpath"], { env: { ...process.env, KAFKA_VERSION: VERSIONS.Java } });
-  const jars = stdout.split(delimiter).filter((jar) => CLIENT_JARS.test(basename(jar)));
+  return stdout.split(delimiter).filter((jar) => CLIENT_JARS.test(basename(jar)));
+}
+
+/** Builds a folder's `adapter.java` with a class archive for a quick start, and returns its command. */
+export async function buildJava(cwd: string, jars: string[]): Promise<string[]> {
   const classPath = ["-cp", [join(cwd, "adapter.jar"), ...jars].join(delimiter)];
   const options = [...QUICK_JVM, `-XX:SharedArchiveFile=${join(cwd, "adapter.jsa")}`, ...classPath];
   await buildOnce(cwd, [readFileSync(join(cwd, "adapter.java"), "utf8"), ...options], async () => {
