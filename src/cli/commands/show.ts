@@ -69,6 +69,8 @@ The default is the newest version, request and response, with the smallest valid
 With --fields, both print their values.
 --preset realistic has made-up values in every field.
 
+With the name of a client library, it prints the known ways to lose records, and their remedies. kwire show clients lists those libraries.
+
 The name can also be RecordBatch, Record, RecordHeader, ControlBatch, MessageSet, or a primitive type.
 It can be a field, an error, a rule, a setting or a KIP too. For part of a name, you get a search of all names.
 kwire show types prints all primitive types.
@@ -83,6 +85,7 @@ Examples:
   kwire show Vote 2 --request --tree
   kwire show Fetch --response --hex
   kwire show RegisterBrokerRecord 3 --json
+  kwire show librdkafka
   kwire show Fetch --rules
   kwire show Fetch.maxWaitMs
   kwire show KIP-482
@@ -98,7 +101,7 @@ export function addShow(program: Command, terminal: Terminal, programFor: (name:
   const others = (chosen: string): string[] => PARTS.filter((name) => name !== chosen);
   program
     .command("show")
-    .description("Print the reference page of an API or message: its versions, its bytes, and what each byte is.")
+    .description("Print the reference page of an API or message, or the known problems of a client library.")
     .argument("<name>", "an API by name or key (Vote, 52), or a message (VoteRequest, RegisterBrokerRecord)")
     .argument("[version]", "its version: 2, v2 or latest")
     .allowExcessArguments()
@@ -141,7 +144,10 @@ async function showPage(
   [name = "", ...rest]: readonly string[],
   options: ShowOptions,
 ): Promise<boolean> {
-  if (rest.length > 1 || !rest.every(isVersion)) return false;
+  const part = PARTS.find((flag) => options[flag]);
+  const tryLibrary = async (): Promise<boolean> =>
+    !options.preset && (await import("./show-library.ts")).showLibrary(terminal, name, rest, part);
+  if (rest.length > 1 || !rest.every(isVersion)) return tryLibrary();
   const [version] = rest.map(parseVersion);
   if (catalog.findApi(name) ?? catalog.findMessage(name)) {
     await showMessage(terminal, catalog, name, version, options);
@@ -149,9 +155,8 @@ async function showPage(
   }
   if (options.preset) return false;
   const { renderEncoding } = await import("./show-encoding.ts");
-  const part = PARTS.find((flag) => options[flag]);
   const page = renderEncoding(name, version, part);
-  if (page === undefined) return false;
+  if (page === undefined) return tryLibrary();
   await (typeof page === "string" ? terminal.print(page) : terminal.write(page));
   return true;
 }

@@ -33,7 +33,8 @@ export function searchMeanings(catalog: Catalog, words: readonly string[]): Mean
 
 /** Lists all of a kind, for its plural: `rules`. */
 export function listKind(catalog: Catalog, plural: string): Meaning[] {
-  return openDictionary(catalog).all.filter(({ kind }) => `${kind}s`.toLowerCase() === plural.toLowerCase());
+  const wanted = plural.toLowerCase().replace(/^(?:client )?libraries$/, "clients");
+  return openDictionary(catalog).all.filter(({ kind }) => `${kind}s`.toLowerCase() === wanted);
 }
 
 /** Finds the kind of an unknown name, from its first word (`error 999`, `KIP-500`) or a setting's dots. */

@@ -1,5 +1,6 @@
-import { type Catalog, defaultCatalog } from "../../core/catalog/index.ts";
+import { type Catalog, closestNames, defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
+import { listKnownLibraries, listLibraryNames } from "../../troubleshoot/known-problems/index.ts";
 import { isVersion, parseVersion, usage } from "../commands/arguments.ts";
 import type { DirectionOptions } from "../commands/subject.ts";
 import { findMeanings, inferKind, listKind } from "./find-meanings.ts";
@@ -14,7 +15,7 @@ interface LookUpOptions extends DirectionOptions {
 }
 
 /** For these kinds, kwire doesn't know what a release has. */
-const KINDS_WITHOUT_RELEASE = ["rule", "setting", "gotcha", "problem", "release"];
+const KINDS_WITHOUT_RELEASE = ["rule", "setting", "gotcha", "problem", "client", "release"];
 
 /**
  * Looks up arguments of `kwire show` that aren't a page's name and version.
@@ -46,6 +47,8 @@ export function lookUp(catalog: Catalog, args: readonly string[], options: LookU
         `List the ${kind}s that it knows: kwire show ${kind.toLowerCase()}s`,
       );
     }
+    const library = findSimilarLibrary(text);
+    if (library) throw refuse(`unknown name "${text}"`, `For the client library, run: kwire show ${library}`);
     if (isNameAndVersion) catalog.api(args[0]!);
     throw usage("show", `"${text}": after the name, expected a version: 2 or v2, or a field`);
   }
@@ -67,6 +70,13 @@ export function lookUp(catalog: Catalog, args: readonly string[], options: LookU
   }
   if (options.part) throw refuse(`--${options.part} needs an API or a message, got the ${first.kind} "${text}"`);
   return first.render ? wanted.map(({ render }) => render!()).join("\n") : first.command;
+}
+
+/** Finds the name of a client library that a text may misspell. */
+function findSimilarLibrary(text: string): string | undefined {
+  const names = listKnownLibraries().flatMap(listLibraryNames);
+  const namesOfSimilarLength = names.filter(({ length }) => length > 4 && Math.abs(length - text.length) <= 2);
+  return text.length > 4 ? closestNames(text, namesOfSimilarLength)[0] : undefined;
 }
 
 function isInRelease({ since }: Meaning, release: string | undefined): boolean {

@@ -4,6 +4,7 @@ import { RECORD_PAGES } from "../../inspect/encodings/index.ts";
 import { listFormats } from "../../inspect/formats/index.ts";
 import { describeField } from "../../inspect/render/index.ts";
 import { type FieldName, indexNames, listSubjects, type PageSubject } from "../../inspect/specification/index.ts";
+import { listKnownLibraries, listLibraryNames } from "../../troubleshoot/known-problems/index.ts";
 import { allSituations } from "../../troubleshoot/situations/index.ts";
 import { formatRuleList, formatRules, formatSourceLinks } from "../commands/guide.ts";
 import { style, UNBROKEN } from "../io/style.ts";
@@ -63,6 +64,9 @@ export function listMeanings(catalog: Catalog): Meaning[] {
     ),
     ...fields.map((field) => ({ ...toText("field", listFieldNames(field), () => renderField(catalog, field)), field })),
     ...allSituations().map(({ id, aliases = [] }) => toPage("problem", "explain", [id, ...aliases])),
+    ...listKnownLibraries().map((library) =>
+      toPage("client", "show", [...listLibraryNames(library), ...library.languages]),
+    ),
     ...defaultCatalog().history!.releases.map((release) => ({
       kind: "release",
       names: [release, `Kafka ${release}`],
