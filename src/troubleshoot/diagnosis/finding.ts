@@ -17,6 +17,8 @@ export interface Finding {
   commands?: string[];
   /** Lines for the client's file of settings that belong to the fix. Only a failed connection has them. */
   settings?: string[];
+  /** The ID of a known problem of the client's library, if the requests match it. `kwire show LIBRARY` has it. */
+  knownProblem?: string;
   /** Numbers of exchanges. Empty if the evidence isn't a Kafka message, as with a TLS handshake. */
   evidence: number[];
 }

@@ -105,6 +105,7 @@ function toFinding({ root, related }: FindingGroup, { injected, start, end }: Le
     fix,
     ...(settings && { settings }),
     commands: present(commands),
+    ...(root.knownProblem && { knownProblem: root.knownProblem }),
     evidence: present(evidence).slice(0, MAX_EVIDENCE),
     record: root.record,
     picture,

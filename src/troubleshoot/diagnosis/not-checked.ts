@@ -3,6 +3,7 @@ import { amountOf, counted, listed, named } from "../../core/text/index.ts";
 import type { Blindspot } from "../../traffic/analysis/index.ts";
 import { type Ledger, unseenBrokersOf } from "../ledger/index.ts";
 import { undecidedWrites } from "./checks/writes/dropped-writes.ts";
+import { listUnseenLosses } from "./unseen-losses.ts";
 import { theClients } from "./words.ts";
 
 /** Lag needs a few commits to show. */
@@ -15,7 +16,7 @@ const NOT_LISTED = ["edges", "mistake"];
 /** What a report calls its traffic. A run is a test behind the tap. */
 export type TrafficSource = "capture" | "run";
 
-/** Says what the traffic doesn't show. */
+/** Says what the traffic doesn't show. A run's verdict adds the known losses itself, for its own test and topics. */
 export function notCheckedIn(
   ledger: Ledger,
   notRead: readonly Blindspot[],
@@ -28,7 +29,9 @@ export function notCheckedIn(
   const unread = relevant.map(({ text, details }) =>
     (details.length > 0 ? `${text} (${details[0]})` : text).replace("Use --tree", "Use kwire capture --tree"),
   );
-  return ledger.exchanges === 0 ? unread : [...unread, ...missingIn(ledger, source)];
+  return ledger.exchanges === 0
+    ? unread
+    : [...unread, ...(source === "capture" ? listUnseenLosses(ledger) : []), ...missingIn(ledger, source)];
 }
 
 /** Returns the topic IDs that have no name in the traffic, but fit only one topic. */

@@ -62,17 +62,20 @@ export function toDiagnosis(report: WithFlows & { findings: WrittenFinding[]; cl
   const shown: ShownProfile[] | undefined = report.clients;
   const profiles = { ...(shown && { clients: shown.map(toProfile) }), ...(omittedClients && { omittedClients }) };
   const findings: WrittenFinding[] = report.findings;
-  const plain = findings.map(({ id, severity, subjects, summary, details, fix, settings, commands, evidence }) => ({
-    id,
-    severity,
-    subjects,
-    summary,
-    details,
-    fix,
-    ...(settings && { settings }),
-    commands,
-    evidence,
-  }));
+  const plain = findings.map(
+    ({ id, severity, subjects, summary, details, fix, settings, commands, knownProblem, evidence }) => ({
+      id,
+      severity,
+      subjects,
+      summary,
+      details,
+      fix,
+      ...(settings && { settings }),
+      commands,
+      ...(knownProblem && { knownProblem }),
+      evidence,
+    }),
+  );
   return {
     findings: plain,
     notChecked,

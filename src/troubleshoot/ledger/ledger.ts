@@ -9,6 +9,7 @@ import { Failures } from "./connections/failures.ts";
 import { Gaps } from "./connections/gaps.ts";
 import { Assignments } from "./groups/assignments.ts";
 import { Commits } from "./groups/commits.ts";
+import { noteClosedConnection } from "./groups/full-commits.ts";
 import { type PartitionReading, readingsOf } from "./groups/group-readings.ts";
 import { Groups } from "./groups/groups.ts";
 import { twinsOf } from "./groups/topic-twins.ts";
@@ -135,6 +136,7 @@ export class Ledger {
       if (event.connection.missingBytes > (open?.missingBytes ?? 0) || event.how === "dropped")
         this.#addLastGap(event, open);
       this.brokers.closed(event, open);
+      if (open && event.by === "client") noteClosedConnection(open, time);
       if (open) this.failures.closed(event, open);
       if (open) this.#followed?.closed(event, open);
       this.connections.closed(event);

@@ -2,7 +2,9 @@ import { groupsOf } from "../../core/collections/index.ts";
 import { amount, amountOf, capital, listed, named } from "../../core/text/index.ts";
 import { behaviourOf } from "../advice/index.ts";
 import { HARMS, type Harm, harmSummary, idempotenceFix, theClient, type WrittenFinding } from "../diagnosis/index.ts";
+import { pointToProblem } from "../known-problems/index.ts";
 import { isConfirmed, isIdempotent, keepsTimestamps, type WriteTry } from "../ledger/index.ts";
+import { matchKnownHarm } from "./known-harms.ts";
 import { AWAIT_SENDS, describeLoss, describeTear, type HarmDescription, type Phrases } from "./loss-descriptions.ts";
 import { firstOffsetOf, overtakerOf } from "./records/overtaking.ts";
 import { copiesOf } from "./records/record-cases.ts";
@@ -83,7 +85,10 @@ export function harmFindingsOf(evidence: Evidence, remade: readonly CaseGroup[])
 
 /** Whether a finding advises asynchronous sends, although the fix of a harm tells the same client to wait. */
 export function contradictsFix({ id, subjects }: WrittenFinding, harms: readonly WrittenFinding[]): boolean {
-  const waiting = harms.filter(({ fix }) => fix.includes(AWAIT_SENDS) || fix === KEY_ORDER_FIX);
+  const waiting = harms.filter(
+    ({ fix, knownProblem }) =>
+      fix.includes(AWAIT_SENDS) || fix === KEY_ORDER_FIX || knownProblem === "kafkajs-retry-rejected",
+  );
   return id === "tiny-batches" && waiting.some((harm) => harm.subjects.includes(subjects[0]!));
 }
 
@@ -112,7 +117,7 @@ function findingOf(
   const evidence = [...new Set(example.tries.map(({ batch }) => batch.exchange))].filter(Boolean).slice(0, 5);
   // A fault of a write isn't why a group read again.
   const rule = fix === REPLAY_FIX ? undefined : evidence.map((number) => injected.get(number)).find(Boolean);
-  return {
+  const finding: WrittenFinding = {
     id,
     severity: isNote ? "note" : "problem",
     subjects: [partition.topic, client.name],
@@ -123,6 +128,7 @@ function findingOf(
     evidence,
     page: `troubleshoot/${id}/`,
   };
+  return pointToProblem(finding, matchKnownHarm(kind, example, ledger));
 }
 
 function isDescribed(kind: string): kind is Described {

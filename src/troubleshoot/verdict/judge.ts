@@ -1,5 +1,5 @@
 import { amountOf, delay, listed, quoted } from "../../core/text/index.ts";
-import type { DiagnosisReport, WrittenFinding } from "../diagnosis/index.ts";
+import { type DiagnosisReport, listUnseenLosses, type WrittenFinding } from "../diagnosis/index.ts";
 import { checkExpectations } from "./expectations/check-expectations.ts";
 import { namesIn } from "./expectations/expected-ranges.ts";
 import { findSubstitutes } from "./expectations/given-up.ts";
@@ -57,6 +57,7 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
       evidence,
       mayBeMet.flatMap(({ expectation }) => (expectation.kind === "each" ? expectation.inputs : [])),
     ),
+    ...unseenLossRemarks(evidence),
     ...logRemarks(evidence),
     ...ruleRemarks(trial, evidence),
   ];
@@ -116,6 +117,14 @@ function* idleRemarks(evidence: Evidence, { rules }: Trial): Generator<Remark> {
     yield* adminRemarks(evidence, rules);
   else if (tally.sent === tally.countOf("unopened") && consumers.fetched === 0)
     yield ["doubt", "No record was stored or fetched through the tap, so there was nothing to check."];
+}
+
+function unseenLossRemarks({ ledger, exchangesBefore, isJudged }: Evidence): Remark[] {
+  const texts = listUnseenLosses(
+    ledger,
+    ({ exchange, partition }) => exchange > exchangesBefore && isJudged(partition.topic),
+  );
+  return texts.map((text) => ["limit", text]);
 }
 
 function* adminRemarks({ roles }: Evidence, rules: Trial["rules"]): Generator<Remark> {

@@ -111,6 +111,8 @@ export class Broker {
       }
       case 12:
         return responses.Heartbeat(4).encodeFrame(header, {});
+      case 13:
+        return responses.LeaveGroup(2).encodeFrame(header, {});
       case 22:
         this.endTransaction(false);
         return responses.InitProducerId(3).encodeFrame(header, {});

@@ -41,6 +41,7 @@ interface Connection {
   /** Becomes a member of group `billing`, and fetches `orders-0` from its commit. */
   join(): Connection;
   heartbeat(): Connection;
+  leave(): Connection;
   fetch(offset: number): Connection;
   commit(offset: number): Connection;
 }
@@ -179,6 +180,7 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
       restart: () => step(requests.InitProducerId(3), PRODUCER),
       metadata: () => step(requests.Metadata(12), { topics: [{ name: "orders" }] }),
       heartbeat: () => step(requests.Heartbeat(4), MEMBER),
+      leave: () => step(requests.LeaveGroup(2), MEMBER),
       join() {
         connection.heartbeat();
         step(requests.OffsetFetch(7), { groupId: MEMBER.groupId, topics: null });

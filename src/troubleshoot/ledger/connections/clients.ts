@@ -1,6 +1,7 @@
 import { BoundedMap } from "../../../core/collections/index.ts";
 import type { Exchange } from "../../../traffic/dissect/index.ts";
 import { type FrameworkUse, frameworkIn, type Library, libraryNamed } from "../../advice/index.ts";
+import type { FullCommit } from "../groups/full-commits.ts";
 import { Occurrences, startOf, timeOf } from "../measures/occurrences.ts";
 import { Series } from "../measures/series.ts";
 
@@ -11,6 +12,8 @@ export interface SeenClient extends FrameworkUse {
   name: string;
   host: string;
   library: Library | undefined;
+  /** Whether only its versions suggest that library. */
+  isLibraryGuessed: boolean;
   /** The address of the broker that last responded to it. */
   broker: string | undefined;
   /** Whether it logs in with SASL. */
@@ -26,6 +29,10 @@ export interface SeenClient extends FrameworkUse {
   lastWork: number;
   /** When it last closed a connection. Infinite if one was still open when the capture ended. */
   lastClose: number;
+  /** Its latest commit that took in all the records that it had fetched from a partition. */
+  fullCommit: FullCommit | undefined;
+  /** Such a commit right before it closed. */
+  closingCommit: FullCommit | undefined;
   apiVersionsVersion: number;
   metadataVersion: number;
   throttles:
@@ -73,6 +80,7 @@ export class Clients {
       name,
       host,
       library: libraryNamed(exchange.clientSoftware, exchange.clientId),
+      isLibraryGuessed: false,
       ...frameworkIn(name),
       broker: undefined,
       isSecured: false,
@@ -82,6 +90,8 @@ export class Clients {
       hasWorked: false,
       lastWork: 0,
       lastClose: 0,
+      fullCommit: undefined,
+      closingCommit: undefined,
       apiVersionsVersion: -1,
       metadataVersion: -1,
       throttles: undefined,
@@ -125,11 +135,20 @@ function identify(client: SeenClient, { apiName, apiVersion, clientSoftware }: E
   if (apiName === "ApiVersions") client.apiVersionsVersion = Math.max(client.apiVersionsVersion, apiVersion);
   if (apiName === "Metadata") client.metadataVersion = apiVersion;
   if (clientSoftware !== null) {
-    if (apiName === "ApiVersions") client.library = libraryNamed(clientSoftware, null);
+    if (apiName !== "ApiVersions") return;
+    client.library = libraryNamed(clientSoftware, null);
+    client.isLibraryGuessed = false;
     return;
   }
   // kafkajs doesn't tell its name, but this mix of versions is its own. kafka-go differs only in ApiVersions.
   const startsLikeKafkajs = client.apiVersionsVersion === 2 && client.metadataVersion === 6;
   const worksLikeKafkajs = (apiName === "Produce" && apiVersion === 7) || (apiName === "Fetch" && apiVersion === 11);
-  if (startsLikeKafkajs && worksLikeKafkajs) client.library ??= "kafkajs";
+  if (!startsLikeKafkajs || !worksLikeKafkajs || client.library) return;
+  client.library = "kafkajs";
+  client.isLibraryGuessed = true;
+}
+
+/** Returns the library that a client names itself, as its software or with that library's default client ID. */
+export function statedLibraryOf({ library, isLibraryGuessed }: SeenClient): Library | undefined {
+  return isLibraryGuessed ? undefined : library;
 }

@@ -197,7 +197,7 @@ function compare(entry: GroupOffset, reader: PartitionReader, offset: number, si
   if (!reader.isSteady) return;
   if (!comparisons.has(reader.partition) && comparisons.size < MAX_COMPARISONS)
     comparisons.set(reader.partition, new Comparison());
-  comparisons.get(reader.partition)?.add(reader, offset, latest?.offset ?? 0, sighting);
+  comparisons.get(reader.partition)?.add(reader, offset, latest?.offset ?? 0, sighting, entry.partition);
 }
 
 /** The end of the capture leaves a commit undecided, and not in doubt. */

@@ -5,6 +5,7 @@ import { type GroupProtocol, protocolsIn } from "../../advice/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import { Occurrences, type Sighting, startOf, timeOf } from "../measures/occurrences.ts";
 import { Series } from "../measures/series.ts";
+import { noteClosing } from "./full-commits.ts";
 
 /** A consumer group, with either protocol. */
 export interface ConsumerGroup {
@@ -90,6 +91,7 @@ export class Groups {
     const { request, response } = memberHeartbeatOf(exchange);
     if (request || heartbeat) member.protocol = protocolsIn(exchange.apiName!)![0]!;
     if (request && request.rebalanceTimeoutMs > 0) member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
+    if (leave || (request && request.memberEpoch < 0)) noteClosing(client, startOf(exchange));
     if (leave)
       for (const own of leave.members ?? [{ memberId, reason: null }])
         this.#leave(group, member, own.memberId, exchange, own.reason ?? "");

@@ -2,9 +2,11 @@ import { sumOf } from "../../../../core/collections/index.ts";
 import { hasTrait } from "../../../../core/error-traits/index.ts";
 import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
 import { behaviourOf, change } from "../../../advice/index.ts";
+import { pointToProblem } from "../../../known-problems/index.ts";
 import { type Delivery, isIdempotent, type Ledger, type PartitionWriter } from "../../../ledger/index.ts";
-import type { Check } from "../../check.ts";
+import type { Check, Description } from "../../check.ts";
 import { harmSummary } from "../../harms.ts";
+import { matchKnownDrop } from "../../known-drops.ts";
 import { failuresOfClient, lookup } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
@@ -35,7 +37,7 @@ export const droppedWrites: Check<Delivery> = {
     const ending = errorCode ? `with ${catalog.findError(errorCode)?.name ?? errorCode}` : "without a response";
     const isFinal = catalog.findError(errorCode)?.retriable === false && errorCode !== 0;
     const undecided = undecidedOf(client, ledger).filter((own) => own.tries[0].partition.topic === partition.topic);
-    return {
+    const description: Description = {
       isNote: mayBeRebuilt,
       subjects: [partition.topic, client.name],
       affects: [partition.topic],
@@ -57,6 +59,7 @@ export const droppedWrites: Check<Delivery> = {
       fields: ["errorCode", "baseOffset"],
       picture: partitionPicture(partition, [endLine(partition)]),
     };
+    return pointToProblem(description, matchKnownDrop(last, ledger));
   },
 };
 

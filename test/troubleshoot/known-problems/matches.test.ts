@@ -1,0 +1,222 @@
+// A finding only points to a known problem if the client names its library, and its requests have the conditions.
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { errorCodes } from "../../../src/core/messages/index.ts";
+import { diagnose } from "../../../src/public/traffic.ts";
+import { getProblemAdvice } from "../../../src/troubleshoot/known-problems/index.ts";
+import { Script } from "../diagnosis/script.ts";
+import { inTransaction, scene } from "../verdict/scene.ts";
+
+type Scene = ReturnType<typeof scene>;
+
+const JAVA = "connector-producer-orders";
+const LOST_RESPONSE = "Produce disconnect after times=1";
+
+function listMatches({ report }: Scene): string[] {
+  return report().findings.flatMap(({ knownProblem }) => knownProblem ?? []);
+}
+
+/** Sends a batch that the broker refuses. */
+function sendRefused(run: Scene, send: () => void, error = "MESSAGE_TOO_LARGE"): void {
+  run.book.add(`Produce error=${error} times=1`);
+  send();
+}
+
+describe("a record with the sequence number of a stored batch", () => {
+  function play(clientId: string, { error = "MESSAGE_TOO_LARGE", partition = 0, aborts = true } = {}): Scene {
+    const run = scene([LOST_RESPONSE]);
+    run.connect(clientId).send(["a"], inTransaction(0));
+    const producer = run.connect(clientId);
+    if (error) sendRefused(run, () => producer.send(["a"], { ...inTransaction(0), partition }), error);
+    if (aborts) producer.end(false);
+    producer.send(["b"], inTransaction(0)).end(true);
+    return run;
+  }
+
+  test.each([
+    [JAVA, "java-retry-rejected"],
+    ["kgo", "franz-go-retry-rejected"],
+    ["kafkajs", "kafkajs-retry-rejected"],
+    ["rdkafka", "librdkafka-abort-during-retry"],
+  ] as const)("of %s matches %s, and changes no verdict", (clientId, id) => {
+    const report = play(clientId).report();
+    const { library, title, remedy } = getProblemAdvice(id);
+    expect(report.findings.find(({ knownProblem }) => knownProblem)).toMatchObject({
+      id: "lost-writes",
+      knownProblem: id,
+      details: expect.arrayContaining([
+        `This matches a known problem of its library: "${title}". See kwire show ${library}.`,
+      ]),
+      fix: remedy,
+    });
+    expect([report.verdict, report.records]).toEqual(["failed", play("shop").report().records]);
+  });
+
+  test.each([
+    ["shop", {}],
+    ["sarama", {}],
+    [JAVA, { error: "" }],
+    [JAVA, { error: "NOT_ENOUGH_REPLICAS" }],
+    [JAVA, { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }],
+    ["kgo", { partition: 1 }],
+    ["kafkajs", { error: "" }],
+    ["rdkafka", { aborts: false }],
+  ])("of %s matches nothing with %j", (clientId, options) => {
+    const run = play(clientId, options);
+    expect([run.report().records.lost, listMatches(run)]).toEqual([1, []]);
+  });
+});
+
+describe("a retry in a new epoch", () => {
+  function play(clientId: string, rejectedPartition: number | undefined): Scene {
+    const run = scene([LOST_RESPONSE]);
+    const timestamp = run.clock.ms;
+    run.connect(clientId).send(["a"], { sequence: 0, timestamp });
+    const producer = run.connect(clientId);
+    if (rejectedPartition !== undefined)
+      sendRefused(run, () => producer.send(["large"], { sequence: 1, partition: rejectedPartition }));
+    producer.send(["a"], { sequence: 0, epoch: 1, timestamp });
+    return run;
+  }
+
+  test.each([
+    [JAVA, 0, ["java-later-batch-rejected"]],
+    [JAVA, 1, []],
+    ["rdkafka", 1, ["librdkafka-other-partition-rejected"]],
+    ["rdkafka", undefined, []],
+    ["kgo", 0, []],
+  ])("of %s, after a rejection in partition %s, matches %j", (clientId, partition, ids) => {
+    const run = play(clientId, partition);
+    expect([run.report().records.writtenTwice, listMatches(run)]).toEqual([1, ids]);
+  });
+});
+
+test.each([
+  ["MESSAGE_TOO_LARGE", ["kafka-python-retry-split"]],
+  ["NOT_ENOUGH_REPLICAS", []],
+])("half of a stored batch that comes again after %s matches %j", (error, ids) => {
+  const run = scene([LOST_RESPONSE]);
+  const sending = { sequence: 0, timestamp: run.clock.ms };
+  run.connect("kafka-python-producer-1").send(["a", "b"], sending);
+  const producer = run.connect("kafka-python-producer-1");
+  sendRefused(run, () => producer.send(["a", "b"], sending), error);
+  producer.send(["b"], { ...sending, epoch: 1 });
+  expect([run.report().records.writtenTwice, listMatches(run)]).toEqual([1, ids]);
+});
+
+describe("a refused batch that isn't sent again", () => {
+  test.each([
+    ["rdkafka", "NOT_ENOUGH_REPLICAS", 0, 0, ["librdkafka-first-batch-overtaken"]],
+    ["shop", "NOT_ENOUGH_REPLICAS", 0, 0, []],
+    ["rdkafka", "MESSAGE_TOO_LARGE", 0, 0, []],
+    ["rdkafka", "NOT_ENOUGH_REPLICAS", 5, 0, []],
+    ["rdkafka", "NOT_ENOUGH_REPLICAS", 0, 1, []],
+  ])("of %s, with %s at sequence %i before epoch %i, matches %j", (clientId, error, sequence, epoch, ids) => {
+    const run = scene();
+    run.broker.errorCode = errorCodes[error as keyof typeof errorCodes];
+    const producer = run.connect(clientId).send(["a"], { sequence });
+    run.broker.errorCode = 0;
+    producer.send(["b"], { sequence: sequence + 1, epoch });
+    expect([run.report().records.givenUp, listMatches(run)]).toEqual([1, ids]);
+  });
+
+  test("in a capture matches too", async () => {
+    const script = new Script();
+    const producer = script.connect("rdkafka").produce(0, { errorCode: errorCodes.NOT_ENOUGH_REPLICAS });
+    producer.produce(1, { sequence: 1, timestamp: 2 }).produce(5, { sequence: 2, timestamp: 5 });
+    const { findings } = await diagnose(script.bytes());
+    expect(findings).toContainEqual(
+      expect.objectContaining({ id: "dropped-writes", knownProblem: "librdkafka-first-batch-overtaken" }),
+    );
+  });
+
+  /** Partition 0 moves from broker 1 while the client writes both partitions. */
+  async function moveLeader(clientId: string, newLeader: number, otherWriteAt: number): Promise<unknown[]> {
+    const script = new Script();
+    const speaks = { ApiVersions: 2, Metadata: 6, Produce: 7 };
+    const first = script.connect(clientId).speaks(speaks).ask(0, "ApiVersions", {}, {}).leaders(0, [1, 2], [1, 2, 3]);
+    first.produce(0.5, { content: 1 }).produce(5, { content: 2, errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER });
+    script.connect(clientId, { broker: 2 }).speaks(speaks).produce(otherWriteAt, { content: 3, partition: 1 });
+    first.leaders(5.1, [newLeader, 2], [1, 2, 3]);
+    script.connect(clientId, { broker: newLeader }).speaks(speaks).produce(9, { content: 4 });
+    const { findings } = await diagnose(script.bytes());
+    return findings.filter(({ id }) => id === "dropped-writes").map(({ knownProblem }) => knownProblem);
+  }
+
+  test.each([
+    ["kafkajs", 2, 5, "kafkajs-leaders-merge"],
+    ["kafkajs", 3, 5, undefined],
+    ["kafkajs", 2, 1, undefined],
+    ["kafkajs", 2, 8, undefined],
+    // Its versions are those of kafkajs, but that is a guess.
+    ["shop", 2, 5, undefined],
+  ])("of %s, after a move to broker %i and a write at second %i, matches %s", async (clientId, leader, at, id) => {
+    expect(await moveLeader(clientId, leader, at)).toEqual([id]);
+  });
+});
+
+describe("a loss that the traffic can't show", () => {
+  const listLines = (notChecked: readonly string[]): string[] =>
+    notChecked.filter((line) => line.includes("known problem"));
+  const readLines = async (name: string): Promise<string[]> =>
+    listLines((await diagnose(readFileSync(new URL(`data/${name}.pcapng.gz`, import.meta.url)))).notChecked);
+
+  test("gets one line for the recorded programs, and none with the remedy", async () => {
+    expect(await readLines("librdkafka-close-skips")).toEqual([
+      expect.stringMatching(
+        /^Whether client `rdkafka` skipped records .* topic `close-skips-.* the end of a transaction.*kwire show librdkafka\.$/,
+      ),
+    ]);
+    expect(await readLines("platformatic-close-skips")).toEqual([expect.stringContaining("kwire show platformatic")]);
+    expect(await readLines("librdkafka-close-skips-remedy")).toEqual([]);
+  });
+
+  /** Two records and a marker have the offsets 0 to 2. */
+  function close(clientId: string, { isTransactional = true, commit = 3, pauseMs = 0, leaves = true } = {}): Scene {
+    const run = scene();
+    const producer = run.connect("writer");
+    if (isTransactional) producer.send(["a", "b"], inTransaction(0)).end(true);
+    else producer.send(["a", "b", "c"]);
+    const consumer = run.connect(clientId).join().commit(commit);
+    run.pass(pauseMs);
+    if (leaves) consumer.leave();
+    return run;
+  }
+
+  test("leaves the tap's verdict as it is, and belongs to its own test", () => {
+    const run = close("rdkafka");
+    expect([run.report().verdict, listLines(run.report().notChecked).length]).toEqual(["passed", 1]);
+    run.startTest({});
+    expect(listLines(run.report().notChecked)).toEqual([]);
+  });
+
+  test.each([
+    ["shop", {}],
+    ["kgo", {}],
+    ["rdkafka", { isTransactional: false }],
+    ["rdkafka", { commit: 1 }],
+    ["rdkafka", { commit: 2 }],
+    ["rdkafka", { pauseMs: 3000 }],
+    ["rdkafka", { leaves: false }],
+  ])("gets no line for %s with %j", (clientId, options) => {
+    expect(listLines(close(clientId, options).report().notChecked)).toEqual([]);
+  });
+
+  test("gets a line if the client closes its connection without leaving a group", () => {
+    const run = close("writer", { commit: 0, leaves: false });
+    run.connect("rdkafka").fetch(0).commit(3).close("client");
+    expect(listLines(run.report().notChecked)).toHaveLength(1);
+  });
+
+  test("gets no line if the client only closes another connection", () => {
+    const run = close("rdkafka", { leaves: false });
+    run.connect("rdkafka").metadata().close("client");
+    expect(listLines(run.report().notChecked)).toEqual([]);
+  });
+
+  test("gets no line if an earlier commit had all the records", () => {
+    const run = close("rdkafka", { commit: 2, pauseMs: 3000, leaves: false });
+    run.connect("rdkafka").commit(3).leave();
+    expect(listLines(run.report().notChecked)).toEqual([]);
+  });
+});
