@@ -1,0 +1,19 @@
+// `npm run script -- client-reports [LIBRARY | PROBLEM]...`: prints a report for each problem of a client library that
+// real Kafka has confirmed, as Markdown for its bug tracker. It sends nothing.
+import { listKnownLibraries } from "../src/troubleshoot/known-problems/index.ts";
+import { renderReport } from "./lib/client-report.ts";
+
+const confirmed = listKnownLibraries().flatMap((library) =>
+  library.problems.filter(({ realKafka }) => realKafka).map((problem) => ({ library, problem })),
+);
+const names = process.argv.slice(2);
+const knownNames = new Set(confirmed.flatMap(({ library, problem }) => [library.name, problem.id]));
+const unknownName = names.find((name) => !knownNames.has(name));
+if (unknownName !== undefined) {
+  console.error(`expected one of these names, got "${unknownName}":\n  ${[...knownNames].join("\n  ")}`);
+  process.exit(2);
+}
+const chosen = confirmed.filter(
+  ({ library, problem }) => names.length === 0 || names.includes(library.name) || names.includes(problem.id),
+);
+console.log(chosen.map(({ library, problem }) => renderReport(library, problem)).join("\n\n---\n\n"));
