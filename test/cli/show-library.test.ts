@@ -53,6 +53,7 @@ describe("kwire show with a client library", () => {
     ["librdkafak", "kwire show librdkafka"],
     ["sarma", "kwire show sarama"],
     ["Fetsh", "similar names: Fetch"],
+    ["jvaa", "kwire show java"],
     ["python", "kwire show aiokafka"],
     ["librdkafka --tree", "--tree needs an API or a message"],
   ])("%s fails with: %s", async (line, text) => {

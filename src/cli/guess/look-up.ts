@@ -75,8 +75,10 @@ export function lookUp(catalog: Catalog, args: readonly string[], options: LookU
 /** Finds the name of a client library that a text may misspell. */
 function findSimilarLibrary(text: string): string | undefined {
   const names = listKnownLibraries().flatMap(listLibraryNames);
-  const namesOfSimilarLength = names.filter(({ length }) => length > 4 && Math.abs(length - text.length) <= 2);
-  return text.length > 4 ? closestNames(text, namesOfSimilarLength)[0] : undefined;
+  const isOfSimilarLength = ({ length }: string): boolean => Math.abs(length - text.length) <= 1;
+  // Two edits make any short word out of a short name.
+  const isClose = (name: string): boolean => name.length > 4 || name[0] === text[0];
+  return closestNames(text, names.filter(isOfSimilarLength).filter(isClose))[0];
 }
 
 function isInRelease({ since }: Meaning, release: string | undefined): boolean {

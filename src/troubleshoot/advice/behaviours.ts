@@ -10,6 +10,8 @@ export interface Behaviour {
   mixesUpSends?: boolean;
   /** With idempotence, the confirmation of a batch also counts for earlier ones that got an error. */
   confirmsEarlierBatches?: boolean;
+  /** Automatic commits cover the records that were fetched, even if the application hasn't got them. */
+  commitsWhenFetched?: boolean;
   /** No heartbeat is sent while the application handles a record, unless it calls this function. */
   heartbeatCall?: string;
   /** An offset is only committed after the application has called this function for it. */
@@ -31,8 +33,8 @@ const BEHAVIOURS: Record<Library, Behaviour> = {
   aiokafka: RESENDS,
   /** @source kafkajs 2.2.4, `sendMessages.js`: each try runs the partitioner again */
   kafkajs: { ...REBUILDS, mixesUpSends: true, heartbeatCall: "heartbeat()" },
-  /** @source @platformatic/kafka 1.35.0, `createRequest` of Produce: the first try writes its time into the messages */
-  platformatic: RESENDS,
+  /** @source @platformatic/kafka 1.35.0, `createRequest` of Produce: the first try writes its time into the messages; 2.15.0, `MessagesStream` */
+  platformatic: { ...RESENDS, commitsWhenFetched: true },
   "franz-go": RESENDS,
   /** @source Sarama 1.62.0, `produceSet.add`: without idempotence, each record is queued again on its own */
   Sarama: { ...REBUILDS, markCall: "MarkMessage" },

@@ -13,7 +13,6 @@ export type { Finding, RecordPlace, ShownFinding, Status, WrittenFinding } from 
 export type { Diagnosis, DiagnosisReport } from "./findings-of.ts";
 export { HARMS, type Harm, harmSummary, idempotenceFix } from "./harms.ts";
 export { matchKnownDrop } from "./known-drops.ts";
-export { failuresOfClient } from "./lookups.ts";
 export { matchedIdsIn } from "./not-checked.ts";
 export { NO_PICTURE, type Picture, type PictureLine } from "./picture.ts";
 export { type Dot, LAG_OPACITY, type Plot, plotOf, withTags } from "./plot.ts";

@@ -2,7 +2,14 @@
 // With these problems, the library tells its application that the batch was written.
 import { hasTrait } from "../../core/error-traits/index.ts";
 import type { ConfirmedProblemId } from "../known-problems/index.ts";
-import { isIdempotent, type Ledger, type Partition, statedLibraryOf, type WriteTry } from "../ledger/index.ts";
+import {
+  isIdempotent,
+  type Ledger,
+  type Partition,
+  type StoredRange,
+  statedLibraryOf,
+  type WriteTry,
+} from "../ledger/index.ts";
 
 /** The requests of one call leave within this time. */
 const SAME_CALL_SECONDS = 0.5;
@@ -25,20 +32,19 @@ function isOvertakenFirstBatch(write: WriteTry, { catalog, producers }: Ledger):
   return isFirst && isSameProducer && stored.baseSequence > 0 && catalog.findError(errorCode)?.retriable === true;
 }
 
-/** Whether a batch's partition has moved to a broker that the client was writing other partitions to. */
+/** Whether a batch's partition has moved to a broker that accepted other records of the client at the same time. */
 function hasMovedWithinCall(
   { client, partition, errorCode, sentAt }: WriteTry,
-  { cluster, producers }: Ledger,
+  { cluster, partitions }: Ledger,
 ): boolean {
   const findLeader = ({ topic, index }: Partition): number | undefined => cluster.topics.get(topic)?.leaders[index];
   const hasMoved = cluster.topics.get(partition.topic)?.formerLeaders?.has(partition.index) === true;
   if (!hasMoved || !hasTrait(errorCode, "retriedElsewhere")) return false;
-  return [...producers.writes.all.values()].some(
-    (writer) =>
-      writer.client === client &&
-      writer.partition !== partition &&
-      findLeader(writer.partition) === findLeader(partition) &&
-      writer.first <= sentAt + SAME_CALL_SECONDS &&
-      writer.last >= sentAt - SAME_CALL_SECONDS,
+  const isInSameCall = (range: StoredRange): boolean =>
+    range.client === client &&
+    range.sentAt <= sentAt + SAME_CALL_SECONDS &&
+    range.lastConfirmedAt >= sentAt - SAME_CALL_SECONDS;
+  return partitions.all.some(
+    (other) => other !== partition && findLeader(other) === findLeader(partition) && other.stored.some(isInSameCall),
   );
 }

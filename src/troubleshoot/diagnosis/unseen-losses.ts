@@ -30,7 +30,7 @@ export function listUnseenLosses(ledger: Ledger, counts: (commit: FullCommit) =>
     if (clients.length === 0) return [];
     const topics = named("topic", [...new Set(clients.map(({ closingCommit }) => closingCommit!.partition.topic))]);
     const records = needsMarker
-      ? `all fetched records of ${topics}, and the end of a transaction`
+      ? `the fetched records of ${topics} up to the end of a transaction`
       : `all fetched records of ${topics}`;
     const advice = getProblemAdvice(id);
     return (

@@ -26,8 +26,15 @@ export function describeRemedies({ remedies }: KnownProblem): LabelledText[] {
   });
   return [
     ...(helpful.length > 0 ? helpfulRows : [["Remedy", "None of those that we tried avoided it."] as const]),
-    ...failed.map((remedy): LabelledText => ["No help", `${remedy.text} ${describeTries(remedy)}`]),
+    ...failed.map(
+      (remedy): LabelledText => [isWorse(remedy) ? "Worse" : "No help", `${remedy.text} ${describeTries(remedy)}`],
+    ),
   ];
+}
+
+/** Small counts differ by chance, so it must have failed more than twice as often. */
+function isWorse({ without, with: withRemedy }: Remedy): boolean {
+  return withRemedy.failures > 2 * without.failures;
 }
 
 function describeTries({ release, without, with: withRemedy }: Remedy): string {

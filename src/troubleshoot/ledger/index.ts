@@ -40,6 +40,7 @@ export type { Series } from "./measures/series.ts";
 export { addressOf, mayBe, type ReplicaState } from "./partitions/cluster.ts";
 export type { Partition } from "./partitions/partition.ts";
 export type { TopicEntry } from "./partitions/partitions.ts";
+export type { StoredRange } from "./partitions/stored-ranges.ts";
 export { type AskedBroker, BROKER_RESOURCE, type UnansweredRequest } from "./probe/asked-brokers.ts";
 export { ClusterDirectory, clusterIdsIn } from "./probe/cluster-directory.ts";
 export { type Quorum, TOPIC_RESOURCE } from "./probe/cluster-health.ts";

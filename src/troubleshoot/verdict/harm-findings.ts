@@ -2,9 +2,8 @@ import { groupsOf } from "../../core/collections/index.ts";
 import { amount, amountOf, capital, listed, named } from "../../core/text/index.ts";
 import { behaviourOf } from "../advice/index.ts";
 import { HARMS, type Harm, harmSummary, idempotenceFix, theClient, type WrittenFinding } from "../diagnosis/index.ts";
-import { pointToProblem } from "../known-problems/index.ts";
 import { isConfirmed, isIdempotent, keepsTimestamps, type WriteTry } from "../ledger/index.ts";
-import { matchKnownHarm } from "./known-harms.ts";
+import { addKnownProblem } from "./known-harms.ts";
 import { AWAIT_SENDS, describeLoss, describeTear, type HarmDescription, type Phrases } from "./loss-descriptions.ts";
 import { firstOffsetOf, overtakerOf } from "./records/overtaking.ts";
 import { copiesOf } from "./records/record-cases.ts";
@@ -80,7 +79,9 @@ const DESCRIPTIONS: Record<
  */
 export function harmFindingsOf(evidence: Evidence, remade: readonly CaseGroup[]): WrittenFinding[] {
   const groups = evidence.tally.groups.filter((group) => !remade.includes(group));
-  return groups.flatMap((group) => findingOf(group, evidence) ?? []).slice(0, MAX_FINDINGS);
+  const described = groups.map((group) => ({ group, finding: findingOf(group, evidence) }));
+  const shown = described.filter(({ finding }) => finding).slice(0, MAX_FINDINGS);
+  return shown.map(({ group, finding }) => addKnownProblem(finding!, group, evidence));
 }
 
 /** Whether a finding advises asynchronous sends, although the fix of a harm tells the same client to wait. */
@@ -117,7 +118,7 @@ function findingOf(
   const evidence = [...new Set(example.tries.map(({ batch }) => batch.exchange))].filter(Boolean).slice(0, 5);
   // A fault of a write isn't why a group read again.
   const rule = fix === REPLAY_FIX ? undefined : evidence.map((number) => injected.get(number)).find(Boolean);
-  const finding: WrittenFinding = {
+  return {
     id,
     severity: isNote ? "note" : "problem",
     subjects: [partition.topic, client.name],
@@ -128,7 +129,6 @@ function findingOf(
     evidence,
     page: `troubleshoot/${id}/`,
   };
-  return pointToProblem(finding, matchKnownHarm(kind, example, ledger));
 }
 
 function isDescribed(kind: string): kind is Described {

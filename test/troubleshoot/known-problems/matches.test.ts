@@ -59,7 +59,6 @@ describe("a record with the sequence number of a stored batch", () => {
     [JAVA, { error: "NOT_ENOUGH_REPLICAS" }],
     [JAVA, { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" }],
     ["kgo", { partition: 1 }],
-    ["kafkajs", { error: "" }],
     ["rdkafka", { aborts: false }],
   ])("of %s matches nothing with %j", (clientId, options) => {
     const run = play(clientId, options);
@@ -67,14 +66,34 @@ describe("a record with the sequence number of a stored batch", () => {
   });
 });
 
+test.each([
+  ["kafkajs", "NOT_ENOUGH_REPLICAS"],
+  [JAVA, "MESSAGE_TOO_LARGE"],
+  ["rdkafka", "MESSAGE_TOO_LARGE"],
+])("a reused sequence number of %s doesn't match because of an earlier %s for another batch", (clientId, error) => {
+  const run = scene();
+  const producer = run.connect(clientId);
+  sendRefused(run, () => producer.send(["old"], inTransaction(0)), error);
+  producer.end(false).send(["old"], inTransaction(0, 1)).send(["a"], inTransaction(1, 1)).end(true);
+  producer.send(["b"], inTransaction(1, 1)).end(true);
+  expect([run.report().records.lost, listMatches(run)]).toEqual([1, []]);
+});
+
+test("a send of kafkajs can also fail without an error response", () => {
+  const run = scene([LOST_RESPONSE]);
+  run.connect("kafkajs").send(["a"], { sequence: 0 });
+  run.connect("kafkajs").send(["b"], { sequence: 0 });
+  expect(listMatches(run)).toEqual(["kafkajs-retry-rejected"]);
+});
+
 describe("a retry in a new epoch", () => {
-  function play(clientId: string, rejectedPartition: number | undefined): Scene {
+  function play(clientId: string, rejectedPartition: number | undefined, error?: string): Scene {
     const run = scene([LOST_RESPONSE]);
     const timestamp = run.clock.ms;
     run.connect(clientId).send(["a"], { sequence: 0, timestamp });
     const producer = run.connect(clientId);
     if (rejectedPartition !== undefined)
-      sendRefused(run, () => producer.send(["large"], { sequence: 1, partition: rejectedPartition }));
+      sendRefused(run, () => producer.send(["large"], { sequence: 1, partition: rejectedPartition }), error);
     producer.send(["a"], { sequence: 0, epoch: 1, timestamp });
     return run;
   }
@@ -88,6 +107,24 @@ describe("a retry in a new epoch", () => {
   ])("of %s, after a rejection in partition %s, matches %j", (clientId, partition, ids) => {
     const run = play(clientId, partition);
     expect([run.report().records.writtenTwice, listMatches(run)]).toEqual([1, ids]);
+  });
+
+  test.each([
+    ["MESSAGE_TOO_LARGE", /message\.max\.bytes/],
+    ["INVALID_RECORD", /^Use transactions/],
+  ])("after %s gets the fix %s", (error, fix) => {
+    const { findings } = play("rdkafka", 1, error).report();
+    expect(findings.find(({ knownProblem }) => knownProblem)?.fix).toMatch(fix);
+  });
+
+  test("doesn't match because of a rejection before its first try", () => {
+    const run = scene();
+    sendRefused(run, () => run.connect("rdkafka").send(["large"], { sequence: 0, partition: 1 }));
+    run.book.add(LOST_RESPONSE);
+    const timestamp = run.clock.ms;
+    run.connect("rdkafka").send(["a"], { sequence: 0, epoch: 1, timestamp });
+    run.connect("rdkafka").send(["a"], { sequence: 0, epoch: 2, timestamp });
+    expect([run.report().records.writtenTwice, listMatches(run)]).toEqual([1, []]);
   });
 });
 
@@ -136,7 +173,12 @@ describe("a refused batch that isn't sent again", () => {
     const speaks = { ApiVersions: 2, Metadata: 6, Produce: 7 };
     const first = script.connect(clientId).speaks(speaks).ask(0, "ApiVersions", {}, {}).leaders(0, [1, 2], [1, 2, 3]);
     first.produce(0.5, { content: 1 }).produce(5, { content: 2, errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER });
-    script.connect(clientId, { broker: 2 }).speaks(speaks).produce(otherWriteAt, { content: 3, partition: 1 });
+    script
+      .connect(clientId, { broker: 2 })
+      .speaks(speaks)
+      .produce(0.7, { content: 5, partition: 1 })
+      .produce(otherWriteAt, { content: 3, partition: 1 })
+      .produce(8.5, { content: 6, partition: 1 });
     first.leaders(5.1, [newLeader, 2], [1, 2, 3]);
     script.connect(clientId, { broker: newLeader }).speaks(speaks).produce(9, { content: 4 });
     const { findings } = await diagnose(script.bytes());
@@ -201,6 +243,31 @@ describe("a loss that the traffic can't show", () => {
   ])("gets no line for %s with %j", (clientId, options) => {
     expect(listLines(close(clientId, options).report().notChecked)).toEqual([]);
   });
+
+  test("gets a line if a record without a transaction follows the marker", () => {
+    const run = close("writer", { commit: 0, leaves: false });
+    run.connect("writer").send(["c"]);
+    run.connect("rdkafka").fetch(0).commit(3).leave();
+    expect(listLines(run.report().notChecked)).toHaveLength(1);
+  });
+
+  test.each([
+    [30, 1],
+    [90, 0],
+  ])(
+    "of a library that commits what it fetches, %i seconds before it closes, gets %i lines",
+    async (seconds, count) => {
+      const script = new Script();
+      const software = { clientSoftwareName: "platformatic-kafka", clientSoftwareVersion: "2.15.0" };
+      const consumer = script.connect("shop").speaks({ ApiVersions: 3 }).ask(0, "ApiVersions", software, {});
+      consumer
+        .join(0, "m", 1)
+        .read(1, 0, 10)
+        .commit(1, 10)
+        .leave(1 + seconds, "m");
+      expect(listLines((await diagnose(script.bytes())).notChecked)).toHaveLength(count);
+    },
+  );
 
   test("gets a line if the client closes its connection without leaving a group", () => {
     const run = close("writer", { commit: 0, leaves: false });

@@ -88,6 +88,7 @@ test("a remedy's text says how its tries ended", () => {
   const noHelp = "No help: Set A. In 1.0, the problem showed in 2 of 9 tries with this, and in 5 of 9 without it.";
   expect(describeAll()).toEqual(["Remedy: None was tried."]);
   expect(describeAll(failed)).toEqual(["Remedy: None of those that we tried avoided it.", noHelp]);
+  expect(describeAll({ ...failed, with: { tries: 17, failures: 11 } })[1]).toMatch(/^Worse: Set A\./);
   expect(describeAll(failed, unproven)).toEqual([
     "Remedy: Set B.",
     "Cost: It's slow.",

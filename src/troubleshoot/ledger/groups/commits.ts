@@ -9,6 +9,7 @@ import type { Readers } from "../reads/fetches.ts";
 import type { PartitionReader } from "../reads/partition-reader.ts";
 import type { TransactionState } from "../writes/transaction.ts";
 import { Comparison } from "./comparison.ts";
+import { noteCommit } from "./full-commits.ts";
 
 /** The offset of a group in a partition. */
 export interface GroupOffset {
@@ -197,7 +198,8 @@ function compare(entry: GroupOffset, reader: PartitionReader, offset: number, si
   if (!reader.isSteady) return;
   if (!comparisons.has(reader.partition) && comparisons.size < MAX_COMPARISONS)
     comparisons.set(reader.partition, new Comparison());
-  comparisons.get(reader.partition)?.add(reader, offset, latest?.offset ?? 0, sighting, entry.partition);
+  comparisons.get(reader.partition)?.add(reader, offset, latest?.offset ?? 0, sighting);
+  noteCommit(reader, entry, offset, sighting);
 }
 
 /** The end of the capture leaves a commit undecided, and not in doubt. */

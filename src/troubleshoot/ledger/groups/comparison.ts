@@ -1,8 +1,6 @@
 import type { SeenClient } from "../connections/clients.ts";
 import type { Sighting } from "../measures/occurrences.ts";
-import type { Partition } from "../partitions/partition.ts";
 import type { PartitionReader } from "../reads/partition-reader.ts";
-import { noteFullCommit } from "./full-commits.ts";
 
 /** How the commits of a group fit what their clients had fetched from a partition at that moment. */
 export class Comparison {
@@ -13,20 +11,13 @@ export class Comparison {
   /** The first commit beyond them. */
   ahead: (Sighting & { client: SeenClient; offset: number; position: number }) | undefined;
 
-  /**
-   * @param before the offset that the group had
-   * @param partition the committed one. The reader's may only have a topic ID
-   */
-  add(reader: PartitionReader, offset: number, before: number, sighting: Sighting, partition: Partition): void {
-    const { client, runs, dataEnd = Number.POSITIVE_INFINITY } = reader;
+  /** @param before the offset that the group had */
+  add({ client, runs, dataEnd }: PartitionReader, offset: number, before: number, sighting: Sighting): void {
     const fetched = runs.reduce((most, { end }) => Math.max(most, end), 0);
     const position = Math.max(fetched, before);
     this.count++;
     if (offset > position) this.ahead ??= { client, offset, position, ...sighting };
     else if (offset + 1 === dataEnd) this.shortByOne++;
-    else if (offset >= dataEnd && offset <= fetched) {
-      this.complete++;
-      if (before < dataEnd) noteFullCommit(client, { ...sighting, partition, isPastMarker: offset > dataEnd });
-    }
+    else if (offset >= (dataEnd ?? Number.POSITIVE_INFINITY) && offset <= fetched) this.complete++;
   }
 }

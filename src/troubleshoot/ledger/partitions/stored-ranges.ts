@@ -45,6 +45,11 @@ export class StoredRanges {
     return range && range.start < end ? range : undefined;
   }
 
+  /** Whether a range passes a test. */
+  some(test: (range: StoredRange) => boolean): boolean {
+    return this.#ranges.some(test);
+  }
+
   /** Whether each of these offsets belongs to a batch in the capture. */
   covers(start: number, end: number): boolean {
     let next = start;

@@ -17,6 +17,8 @@ export interface FetchedRecords {
   end: number | undefined;
   /** The offset after the last record that counts. */
   dataEnd: number | undefined;
+  /** The offset after its last transaction marker. */
+  markerEnd?: number;
   /** Whether it has the marker of an aborted transaction. */
   hasAbort?: boolean;
 }
@@ -43,6 +45,7 @@ export function countFetched(
   for (let batch = batchHeadAt(records); batch; at += batch.size, batch = batchHeadAt(records, at)) {
     const { baseOffset, endOffset, count } = batch;
     fetched.end = endOffset;
+    if (batch.isControl) fetched.markerEnd = endOffset;
     if (batch.isControl) fetched.hasAbort ||= isAbortMarker(records.subarray(at, at + batch.size));
     if (isAborted?.(batch) || batch.isControl) continue;
     onBatch?.(records.subarray(at), batch);

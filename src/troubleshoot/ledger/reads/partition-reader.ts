@@ -48,6 +48,8 @@ export class PartitionReader {
   readonly runs: ReadRun[] = [];
   /** The offset after the last record that it got. Markers can follow. */
   dataEnd: number | undefined;
+  /** The offset after the last transaction marker that it got. */
+  markerEnd: number | undefined;
   /** The responses that moved its position. */
   readonly pace: Pace = new Pace();
   /** How many records it got. One that it got twice counts twice. */
@@ -165,6 +167,7 @@ export class PartitionReader {
     if (!fetched) return;
     this.records += fetched.count;
     this.dataEnd = fetched.dataEnd ?? this.dataEnd;
+    this.markerEnd = fetched.markerEnd ?? this.markerEnd;
     if (!fetched.isExact) {
       this.isExact = false;
       this.interrupt();
