@@ -1,5 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import results from "../../catalog/clients/results.json" with { type: "json" };
+import type { ClientResults } from "../../site/src/clients/results.ts";
+import { listOutcomes } from "../../site/src/clients/table.ts";
 import { parseAddresses } from "../../src/core/text/index.ts";
 import { readManifest } from "../../src/live/package/index.ts";
 import {
@@ -16,10 +19,14 @@ const FENCE = "```";
 /** Writes a confirmed problem as a report for its library's maintainers. The comment at its top is for the sender. */
 export function renderReport(library: KnownLibrary, problem: KnownProblem): string {
   const { id, title, conditions, realKafka, cause, place, releases, upstream = [], reportedAt } = problem;
-  const sameCause = upstream.find(({ match }) => match === "cause");
-  const destination = sameCause ? `Consider adding it to ${sameCause.url}` : `Send it to ${library.tracker}`;
+  const { homepage } = parseAddresses(readManifest());
+  const warning =
+    homepage || problem.program ? "" : " kwire has no address yet, so attach its tarball (npm run package).";
+  const destination = `The tracker is <${library.tracker}>.${warning}`;
   const threads = upstream.map((thread) => `${labelThread(thread)}: [${thread.name}](${thread.url}) ${thread.says}`);
-  const counts = releases.map(({ release, failures, tries }) => `${release}: ${failures} of ${tries} tries failed`);
+  const counts = releases.map(
+    ({ release, failures, tries }) => `${release}: it happened in ${failures} of ${tries} tries`,
+  );
   return [
     `<!-- ${id}. ${reportedAt ? `Already reported: ${reportedAt}` : destination} -->`,
     `# ${title}`,
@@ -27,13 +34,14 @@ export function renderReport(library: KnownLibrary, problem: KnownProblem): stri
     "## When it happens",
     formatList(conditions),
     "## What we saw",
+    !problem.program && "“The tap” is a proxy that injected the faults in front of real Kafka.",
     realKafka,
     formatList(counts),
     ["No other release was tried.", library.testedWrapper && describeWrappers(library)].filter(Boolean).join(" "),
     "## Likely cause",
     `${cause} See \`${place}\`${place.includes(" in ") ? "" : ` in ${library.release}`}.`,
     "## Steps to repeat it",
-    problem.program ? formatProgram(problem.program) : formatCommands(problem),
+    problem.program ? formatProgram(problem.program) : formatCommands(library, problem, homepage),
     "## Workaround",
     formatList(describeRemedies(problem).map(([label, text]) => `**${label}:** ${text}`)),
     ...(threads.length > 0 ? ["## Earlier reports", formatList(threads)] : []),
@@ -52,12 +60,22 @@ function formatProgram(file: string): string {
   return `Save this as \`${file}\`. Its first lines say how to run it.\n\n${FENCE}${language}\n${source}${FENCE}`;
 }
 
-function formatCommands({ commands }: KnownProblem): string {
-  const { homepage } = parseAddresses(readManifest());
-  const kwire = homepage ? `[kwire](${homepage}docs/install/)` : "kwire, a test tool for Kafka clients,";
+function formatCommands(
+  { name }: KnownLibrary,
+  { commands, page }: KnownProblem,
+  homepage: string | undefined,
+): string {
+  const checks = (results as ClientResults).checks;
+  const { reason, exchanges = [] } = listOutcomes(checks, name, "fail", "timeout").find(({ id }) =>
+    page.endsWith(`#${id}`),
+  )!;
+  const install = homepage
+    ? `Install [kwire](${homepage}docs/install/)`
+    : "Install kwire from the attached tarball with `npm install --global`";
   return [
-    `Install ${kwire} and run these commands in an empty folder. They need no broker, because kwire simulates one with the faults. The last one prints the requests and responses of the failure. A race may need several runs.`,
+    `${install}, and run these commands in an empty folder. They need no broker, because kwire simulates one with the faults. The adapter is a small program with all the client's settings. A race may need several runs.`,
     `${FENCE}sh\n${commands.join("\n")}\n${FENCE}`,
-    "“The tap” is kwire's proxy, which injected the faults in front of real Kafka.",
+    `The check fails: ${reason} This excerpt has the faults, the errors and the last requests. \`a-0\` is partition 0 of topic \`a\`.`,
+    `${FENCE}text\n${exchanges.join("\n")}\n${FENCE}`,
   ].join("\n\n");
 }

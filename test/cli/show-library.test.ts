@@ -27,6 +27,8 @@ describe("kwire show with a client library", () => {
     ["confluent-kafka", "librdkafka"],
     ["Node-RDKafka", "librdkafka"],
     ["librdkafka 2.6.1", "librdkafka"],
+    ["kafkajs@2.2.4", "kafkajs"],
+    ["kafkajs-leaders-merge", "kafkajs"],
     ["kafka-clients", "java"],
     ["kgo", "franz-go"],
     ["@platformatic/kafka", "platformatic"],
@@ -40,6 +42,11 @@ describe("kwire show with a client library", () => {
       "node-rdkafka is built on librdkafka. We tested librdkafka through confluent-kafka for Python, and name its releases.",
     );
     expect(await readText("spring-kafka")).toContain("We tested the Apache Kafka Java client itself.");
+  });
+
+  test("it says if a release wasn't tested", async () => {
+    expect(await readText("kafkajs 1.15.0")).toContain("We didn't test release 1.15.0.");
+    expect(await readText("confluent-kafka==2.6.1")).not.toContain("We didn't test");
   });
 
   test("without a loss, it says what was checked, and that this proves no absence", async () => {

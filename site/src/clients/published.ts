@@ -2,7 +2,7 @@
 import { findKnownLibrary, type KnownLibrary } from "kafka-wire/internal/known-problems";
 import confirmations from "../../../catalog/clients/confirmations.json" with { type: "json" };
 import results from "../../../catalog/clients/results.json" with { type: "json" };
-import { listProblemSections, type ProblemSection } from "./problems.ts";
+import { type ClientProblem, listProblemSections, type ProblemSection } from "./problems.ts";
 import { type ClientResults, type Confirmations, listConfirmations, type TestedLibrary } from "./results.ts";
 import { type SummaryRow, summarize } from "./summary.ts";
 
@@ -31,6 +31,8 @@ export function listClientPages(): ClientPage[] {
     const known = findKnownLibrary(name)!;
     const title = `${known.title} ${version}`;
     const sections = listProblemSections(RESULTS.checks, name, listConfirmations(CONFIRMATIONS, library));
+    const rank = ({ id }: ClientProblem): number => known.problems.findIndex(({ page }) => page.endsWith(`#${id}`));
+    for (const { problems } of sections) problems.sort((a, b) => rank(a) - rank(b));
     return {
       library,
       title,

@@ -167,7 +167,11 @@ function pageEntries(): Entry[] {
       "incidents",
     ]),
     page("Rules", "What clients and brokers must do.", "rules/", ["protocol rules", "specification"]),
-    page("Client libraries", "Which rules each library follows.", "clients/", ["client conformance", "client bugs"]),
+    page("Client libraries", "Which rules each library follows.", "clients/", [
+      "client conformance",
+      "client bugs",
+      "which clients lose records",
+    ]),
     ...listClientPages().flatMap(clientEntries),
     page("Gotchas", "Common mistakes with the protocol.", "gotchas/", ["pitfalls", "mistakes"]),
     page("Named values", "Enumerations and bit fields.", "values/", ["enums", "constants"]),
@@ -182,7 +186,7 @@ function pageEntries(): Entry[] {
 /** The page of a client library, and each of its problems that real Kafka has confirmed. */
 function clientEntries({ title, description, path, known }: ClientPage): Entry[] {
   const names = listLibraryNames(known);
-  const aliases = [...names, `${known.name} bugs`, `${known.name} loses records`];
+  const aliases = [...names, `${known.name} bugs`, `${known.name} loses records`, `${known.name} lost messages`];
   const problems = known.problems
     .filter(({ realKafka }) => realKafka)
     .map(

@@ -28,25 +28,29 @@ const LABEL_COLUMNS = 10;
 
 /**
  * Prints the known problems of a client library. Returns false if the name isn't that of one.
+ * @param text its name, or `kafkajs@2.2.4`
  * @param rest may be its release. That selects nothing, because each problem names the releases that were tried
  * @param part the flag that selects a part of a page: `json`
  */
 export async function showLibrary(
   terminal: Terminal,
-  name: string,
+  text: string,
   rest: readonly string[],
   part: string | undefined,
 ): Promise<boolean> {
-  const library = findKnownLibrary(name);
+  const [, name, release = rest[0]] = /^(.+?)(?:(?:@|==)(v?\d[\d.]*))?$/s.exec(text) ?? [];
+  const library = findKnownLibrary(name ?? "");
   if (!library || !rest.every((word) => /^v?\d+(?:\.\d+)*$/.test(word))) return false;
   if (part !== undefined && part !== "json") throw usage("show", `--${part} needs an API or a message, got ${name}`);
-  await (part ? terminal.writeJson(library) : terminal.print(renderLibrary(library, name)));
+  await (part ? terminal.writeJson(library) : terminal.print(renderLibrary(library, name!, release)));
   return true;
 }
 
-function renderLibrary(library: KnownLibrary, askedName: string): string {
+function renderLibrary(library: KnownLibrary, askedName: string, askedRelease: string | undefined): string {
   const { problems, lack } = library;
-  const lead = [summarize(library), lack, describeWrappers(library, askedName)].filter(Boolean).join(" ");
+  const lead = [summarize(library), lack, describeWrappers(library, askedName), warnOfRelease(library, askedRelease)]
+    .filter(Boolean)
+    .join(" ");
   const sections = groupsOf(problems, ({ harm }) => harm).flatMap((group) => [
     style("bold", HEADINGS[group[0].harm]),
     ...group.map((problem) => renderProblem(problem, library)),
@@ -66,6 +70,11 @@ function summarize({ title, problems }: KnownLibrary): string {
   if (losses.length === 0)
     return `kwire found no lost records with ${title}, which doesn't prove that it loses none.${others}`;
   return `kwire found ${counted(losses.length, "way")} to lose records with ${title}, ${evidence}confirmed on real Kafka.${others}`;
+}
+
+function warnOfRelease({ release, problems }: KnownLibrary, asked: string | undefined): string {
+  const tested = [release, ...problems.flatMap(({ releases }) => releases.map((trial) => trial.release))];
+  return asked === undefined || tested.includes(asked.replace(/^v/, "")) ? "" : `We didn't test release ${asked}.`;
 }
 
 function renderProblem(problem: KnownProblem, library: KnownLibrary): string {

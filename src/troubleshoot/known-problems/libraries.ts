@@ -14,8 +14,10 @@ export function listLibraryNames({ name, title, aliases, wrappers }: KnownLibrar
   return [...new Set([name, title, ...aliases, ...wrappers])];
 }
 
-/** Finds a library by one of its names, in any case. */
+/** Finds a library by one of its names or the ID of a confirmed problem, in any case. */
 export function findKnownLibrary(text: string): KnownLibrary | undefined {
   const isText = (name: string): boolean => name.toLowerCase() === text.toLowerCase();
-  return listKnownLibraries().find((library) => listLibraryNames(library).some(isText));
+  const hasProblem = ({ problems }: KnownLibrary): boolean =>
+    problems.some(({ id, realKafka }) => realKafka && isText(id));
+  return listKnownLibraries().find((library) => listLibraryNames(library).some(isText) || hasProblem(library));
 }

@@ -27,7 +27,10 @@ export function describeRemedies({ remedies }: KnownProblem): LabelledText[] {
   return [
     ...(helpful.length > 0 ? helpfulRows : [["Remedy", "None of those that we tried avoided it."] as const]),
     ...failed.map(
-      (remedy): LabelledText => [isWorse(remedy) ? "Worse" : "No help", `${remedy.text} ${describeTries(remedy)}`],
+      (remedy): LabelledText => [
+        isWorse(remedy) ? "Worse" : "No help",
+        `This didn't avoid it: ${remedy.text} ${describeTries(remedy)}`,
+      ],
     ),
   ];
 }
@@ -71,10 +74,13 @@ export function describeChecks({ title, release, checks }: KnownLibrary): string
 }
 
 /** Says how the library was tested if it has wrappers, or nothing. */
-export function describeWrappers({ title, wrappers, testedWrapper }: KnownLibrary, askedName = ""): string {
+export function describeWrappers(
+  { name: libraryName, title, wrappers, testedWrapper }: KnownLibrary,
+  askedName = "",
+): string {
   if (wrappers.length === 0) return "";
   const wrapper = wrappers.find((name) => name.toLowerCase() === askedName.toLowerCase());
-  const library = testedWrapper ? title : `the ${title}`;
+  const library = title === libraryName ? title : `the ${title}`;
   const origin = wrapper ? `${wrapper} is built on ${library}. ` : "";
   const tested = testedWrapper
     ? `${library} through ${testedWrapper}, and name its releases. Other wrappers`

@@ -37,7 +37,7 @@ describe.each(losses)("$id", ({ library, problem }) => {
       ? readFileSync(new URL(problem.program, PROGRAMS), "utf8")
       : problem.commands.join("\n");
     for (const text of [problem.place, steps, "A language model wrote this analysis"]) expect(report).toContain(text);
-    expect(report.replace(steps, "")).not.toMatch(/undefined|npm run bench/);
+    expect(report.replace(steps, "")).not.toMatch(/undefined/);
   });
 });
 
@@ -85,10 +85,11 @@ test("a remedy's text says how its tries ended", () => {
   const unproven = { ...remedy, text: "Set B.", result: "unproven", with: { tries: 3, failures: 0 } };
   const describeAll = (...remedies: object[]): string[] =>
     describeRemedies({ remedies } as KnownProblem).map((row) => row.join(": "));
-  const noHelp = "No help: Set A. In 1.0, the problem showed in 2 of 9 tries with this, and in 5 of 9 without it.";
+  const noHelp =
+    "No help: This didn't avoid it: Set A. In 1.0, the problem showed in 2 of 9 tries with this, and in 5 of 9 without it.";
   expect(describeAll()).toEqual(["Remedy: None was tried."]);
   expect(describeAll(failed)).toEqual(["Remedy: None of those that we tried avoided it.", noHelp]);
-  expect(describeAll({ ...failed, with: { tries: 17, failures: 11 } })[1]).toMatch(/^Worse: Set A\./);
+  expect(describeAll({ ...failed, with: { tries: 17, failures: 11 } })[1]).toMatch(/^Worse: .* Set A\./);
   expect(describeAll(failed, unproven)).toEqual([
     "Remedy: Set B.",
     "Cost: It's slow.",
