@@ -53,6 +53,7 @@ describe("kwire show with a client library", () => {
     const text = await readText("kafka-go");
     expect(text).toMatch(/^kwire found no lost records with kafka-go, which doesn't prove that it loses none\./);
     expect(text).toContain("It has no idempotent producer");
+    expect(text).toContain("With any library, you can lose records with acks below all");
     expect(text).toMatch(/kwire ran \d+ checks with kafka-go 0\.4\.51 on a simulated cluster/);
   });
 

@@ -24,6 +24,9 @@ const HEADINGS: Readonly<Record<KnownProblem["harm"], string>> = {
   stopped: "Stops with an error",
   other: "Other failures",
 };
+const ORDINARY_HARMS =
+  "This only lists the library's own faults. With any library, you can lose records with `acks` below `all`, or if you commit before you process. " +
+  "Without idempotence, a retry can store a record twice. To test your own settings, see `kwire tap --help`.";
 const LABEL_COLUMNS = 10;
 
 /**
@@ -47,8 +50,8 @@ export async function showLibrary(
 }
 
 function renderLibrary(library: KnownLibrary, askedName: string, askedRelease: string | undefined): string {
-  const { problems, lack } = library;
-  const lead = [summarize(library), lack, describeWrappers(library, askedName), warnOfRelease(library, askedRelease)]
+  const { problems, caveat } = library;
+  const lead = [summarize(library), caveat, describeWrappers(library, askedName), warnOfRelease(library, askedRelease)]
     .filter(Boolean)
     .join(" ");
   const sections = groupsOf(problems, ({ harm }) => harm).flatMap((group) => [
@@ -58,7 +61,7 @@ function renderLibrary(library: KnownLibrary, askedName: string, askedRelease: s
   const origin =
     "A language model wrote these texts from the library's source, and its maintainers haven't reviewed them.";
   const link = formatSiteLink("Causes, steps to repeat them and upstream's reports", `clients/${library.name}/`);
-  return `${[prose(lead), ...sections, prose(`${describeChecks(library)} ${origin}`), link].join("\n\n")}\n`;
+  return `${[prose(lead), prose(ORDINARY_HARMS), ...sections, prose(`${describeChecks(library)} ${origin}`), link].join("\n\n")}\n`;
 }
 
 function summarize({ title, problems }: KnownLibrary): string {

@@ -18,8 +18,8 @@ export interface KnownLibrary {
   testedWrapper?: string;
   /** The languages whose users may look for it. */
   languages: string[];
-  /** A protection that it lacks, so that no check looked for that harm. */
-  lack?: string;
+  /** A way to lose or repeat records that its checks didn't look for. */
+  caveat?: string;
   tracker: string;
   /** Its last run of `kwire test client`, on the simulated cluster. */
   checks: { suite: number; date: string; total: number; tested: number };
