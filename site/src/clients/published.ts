@@ -1,15 +1,16 @@
 // The recorded data, and the pages that the site makes of it.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { findKnownLibrary, type KnownLibrary } from "kafka-wire/internal/known-problems";
-import confirmations from "../../../catalog/clients/confirmations.json" with { type: "json" };
-import results from "../../../catalog/clients/results.json" with { type: "json" };
+import { ROOT } from "../lib/library/module.ts";
 import { type ClientProblem, listProblemSections, type ProblemSection } from "./problems.ts";
 import { type ClientResults, type Confirmations, listConfirmations, type TestedLibrary } from "./results.ts";
 import { type SummaryRow, summarize } from "./summary.ts";
 
 /** The last run of each library. */
-export const RESULTS = results as ClientResults;
+export const RESULTS: ClientResults = readCatalogFile("results.json");
 /** The causes of the failures in those runs. */
-export const CONFIRMATIONS = confirmations as Confirmations;
+export const CONFIRMATIONS: Confirmations = readCatalogFile("confirmations.json");
 
 /** The page of one library. */
 export interface ClientPage {
@@ -43,4 +44,9 @@ export function listClientPages(): ClientPage[] {
       known,
     };
   });
+}
+
+/** The package only has a summary of these files. */
+function readCatalogFile<Content>(name: string): Content {
+  return JSON.parse(readFileSync(join(ROOT, "catalog/clients", name), "utf8"));
 }

@@ -4,7 +4,7 @@ export { type BatchHead, batchHeadAt, isOldFormatAt, visitRecords } from "./batc
 export { cached } from "./cached.ts";
 export type { Broker, Rejection, Strays } from "./connections/brokers.ts";
 export type { Call, Hang, SeenMistake, SlowResponses } from "./connections/calls.ts";
-export type { SeenClient } from "./connections/clients.ts";
+export type { FullCommit, SeenClient } from "./connections/clients.ts";
 export { statedLibraryOf } from "./connections/clients.ts";
 export type { Family } from "./connections/connections.ts";
 export { CLOSED, type ClientFailure } from "./connections/failures.ts";
@@ -28,7 +28,6 @@ export { unseenBrokersOf } from "./flows/unseen.ts";
 export type { Assignment } from "./groups/assignments.ts";
 export type { GroupOffset } from "./groups/commits.ts";
 export type { Comparison } from "./groups/comparison.ts";
-export type { FullCommit } from "./groups/full-commits.ts";
 export { type PartitionReading, positionOf } from "./groups/group-readings.ts";
 export type { ConsumerGroup, GroupMember, Joining } from "./groups/groups.ts";
 export type { Handout, Handover, MemberMisfit } from "./groups/handovers.ts";

@@ -1,8 +1,7 @@
 import { BoundedMap } from "../../../core/collections/index.ts";
 import type { Exchange } from "../../../traffic/dissect/index.ts";
 import { type FrameworkUse, frameworkIn, type Library, libraryNamed } from "../../advice/index.ts";
-import type { FullCommit } from "../groups/full-commits.ts";
-import { Occurrences, startOf, timeOf } from "../measures/occurrences.ts";
+import { Occurrences, type Sighting, startOf, timeOf } from "../measures/occurrences.ts";
 import { Series } from "../measures/series.ts";
 
 /** A client ID on a host. */
@@ -38,6 +37,14 @@ export interface SeenClient extends FrameworkUse {
   throttles:
     | { responses: Occurrences; series: Series; totalMs: number; maxMs: number; until: number; api: string }
     | undefined;
+}
+
+/** A commit that raised an offset over all the records that its client had fetched, or all up to the last marker. */
+export interface FullCommit extends Sighting {
+  /** The partition may only get its topic's name later. */
+  partition: { readonly topic: string };
+  /** Whether its offset is the one after that transaction marker. */
+  isPastMarker: boolean;
 }
 
 const MAX_CLIENTS = 20_000;

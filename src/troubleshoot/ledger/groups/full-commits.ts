@@ -5,14 +5,6 @@ import type { OpenConnection } from "../connections/connections.ts";
 import type { Sighting } from "../measures/occurrences.ts";
 import type { Partition } from "../partitions/partition.ts";
 import type { PartitionReader } from "../reads/partition-reader.ts";
-import type { GroupOffset } from "./commits.ts";
-
-/** A commit that raised an offset over all the records that its client had fetched, or all up to the last marker. */
-export interface FullCommit extends Sighting {
-  partition: Partition;
-  /** Whether its offset is the one after that transaction marker. */
-  isPastMarker: boolean;
-}
 
 /** A consumer that closes is gone within this time after its last commit. */
 const CLOSING_SECONDS = 2;
@@ -20,7 +12,12 @@ const CLOSING_SECONDS = 2;
 const BUFFER_SECONDS = 60;
 
 /** Takes a commit before it becomes the latest. Of the partitions in one request, one with a marker is kept. */
-export function noteCommit(reader: PartitionReader, entry: GroupOffset, offset: number, sighting: Sighting): void {
+export function noteCommit(
+  reader: PartitionReader,
+  entry: { partition: Partition; latest: { offset: number } | undefined },
+  offset: number,
+  sighting: Sighting,
+): void {
   const { client, dataEnd = Number.POSITIVE_INFINITY, markerEnd, position = 0 } = reader;
   const before = entry.latest?.offset ?? 0;
   const isPastMarker = offset === markerEnd && before < Math.min(dataEnd, offset - 1);
