@@ -16,7 +16,7 @@ export class SpareBlocks implements BlockSource {
 
   /** Returns a block with room for `needed` bytes. A new one has less than twice as many. */
   take(needed: number): Uint8Array {
-    if ((this.#free.at(-1)?.length ?? 0) >= needed) return this.#free.pop()!;
+    if ((this.#free.at(-1)?.length ?? 0) >= needed) return reclaim(this.#free.pop()!);
     return new Uint8Array(needed > LARGEST_BLOCK ? needed : roundUpToPowerOf2(needed));
   }
 
@@ -26,4 +26,15 @@ export class SpareBlocks implements BlockSource {
     this.#free.sort((a, b) => a.length - b.length);
     if (this.#free.length > KEPT_BLOCKS) this.#free.shift();
   }
+}
+
+/**
+ * Moves a block to a new buffer without a copy. Views of earlier frames become empty, so they can't show a later frame.
+ * Only detaching reaches every view, including those that a caller has derived. It slows down all typed arrays a little.
+ */
+function reclaim(block: Uint8Array): Uint8Array {
+  const buffer = block.buffer as ArrayBuffer;
+  // Node 20 lacks `transfer`, and some test environments lack both.
+  const moved = buffer.transfer?.() ?? globalThis.structuredClone?.(buffer, { transfer: [buffer] });
+  return moved ? new Uint8Array(moved) : new Uint8Array(block.length);
 }

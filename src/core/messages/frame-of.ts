@@ -3,7 +3,7 @@ import type { KnownApis, RequestPiece, ResponsePiece, TokenPiece } from "../conv
 import { leftoverError, WireError } from "../error/index.ts";
 import type { StructValue } from "../layout/index.ts";
 import type { FrameCodec } from "../wire/index.ts";
-import { plainJson } from "../wire/index.ts";
+import { checkAttached, plainJson } from "../wire/index.ts";
 
 /** The APIs and codecs that a reader knows. */
 export interface FrameSource extends KnownApis {
@@ -26,6 +26,7 @@ export function frameOf(source: FrameSource, piece: RequestPiece | ResponsePiece
   const api = source.findApi(apiKey)?.name;
   const decode = (): StructValue => {
     if (!api) throw new WireError(`unknown API key ${apiKey}`, { code: "unknown-message" });
+    checkAttached(bytes);
     const codec = source.codecOf(kind, apiKey, apiVersion);
     const { value, end } = codec.decodeAt(bytes, piece.bodyStart, bytes.length);
     if (end === bytes.length) return value;

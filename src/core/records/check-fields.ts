@@ -9,7 +9,8 @@ export function invalid(reason: string, path: string, hint?: string): WireError 
 /** @throws WireError `invalid-value` if a value can't be a record's key or value */
 export function checkPayload(value: unknown, path: string): void {
   if (typeof value === "string") {
-    if (!value.isWellFormed()) throw invalid("expected valid Unicode, got an unpaired surrogate", path);
+    if (!value.isWellFormed())
+      throw invalid("expected valid Unicode, got an unpaired surrogate", path, "Replace it with text.toWellFormed()");
   } else if (value !== null && !isUint8Array(value)) throw invalid("expected bytes, a string or null", path);
 }
 

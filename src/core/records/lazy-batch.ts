@@ -1,6 +1,6 @@
 import { COMPRESSION_TYPES, type CompressionType, codecOf, type KeepOutput } from "../compression/index.ts";
 import { type KwireError, WireError } from "../error/index.ts";
-import { checkBytes, crc32cFrom, wholeView } from "../wire/index.ts";
+import { checkAttached, checkBytes, crc32cFrom, wholeView } from "../wire/index.ts";
 import { readAttributes } from "./attributes.ts";
 import type { TimestampType } from "./batch.ts";
 import { batchEnd } from "./batch-end.ts";
@@ -33,9 +33,7 @@ export function createSource(records: Uint8Array | null, maxInflatedBytes: numbe
   const bytes = records === null ? new Uint8Array(0) : records;
   checkBytes(bytes);
   const { buffer, byteOffset } = bytes;
-  // Bytes that were transferred look empty. Only a new view notices that, and throws.
-  const view = bytes.length === 0 ? new DataView(buffer) : wholeView(buffer);
-  return { bytes, buffer, byteOffset, view, maxInflatedBytes };
+  return { bytes, buffer, byteOffset, view: wholeView(buffer), maxInflatedBytes };
 }
 
 /** A batch in its place among others. Its fields are its own properties, so that copies and comparisons see them. */
@@ -127,6 +125,7 @@ export class PlacedLazyBatch implements LazyBatch, BatchFacts {
   /** Returns the bytes with the records, decompressed, and where in them they are. */
   content(keep?: KeepOutput): BatchContent {
     const { bytes, maxInflatedBytes } = this.#source;
+    checkAttached(bytes);
     const start = this.#start + BATCH_HEADER_SIZE;
     const end = this.#end;
     // Without records, there is nothing to decompress, whatever the attributes say.

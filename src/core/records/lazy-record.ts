@@ -1,4 +1,13 @@
-import { cachedTexts, claimSlot, decodeUtf8, isCacheable, plainBytes, wholeView } from "../wire/index.ts";
+import {
+  cachedTexts,
+  checkAttached,
+  claimSlot,
+  decodeUtf8,
+  isCacheable,
+  plainBytes,
+  readNewText,
+  wholeView,
+} from "../wire/index.ts";
 import type { RecordHeader } from "./batch.ts";
 import type { LazyBatch, LazyRecord } from "./lazy-types.ts";
 import { makePrintable } from "./printable.ts";
@@ -98,6 +107,7 @@ function readName(content: RecordMemory, at: number, size: number): string {
 /** Reads headers that `readParts` has checked. */
 export function readHeaders(content: RecordMemory, start: number): RecordHeader[] {
   const { bytes } = content;
+  checkAttached(bytes);
   const headers = new Array<RecordHeader>(varintAt(bytes, start));
   let at = varintEnd(bytes, start);
   for (let i = 0; i < headers.length; i++) {
@@ -108,6 +118,31 @@ export function readHeaders(content: RecordMemory, start: number): RecordHeader[
     headers[i] = {
       key: readName(content, key, keySize),
       value: viewOf(content, value, valueSize),
+    };
+    at = value + Math.max(valueSize, 0);
+  }
+  return headers;
+}
+
+/** A header whose value is decoded as UTF-8. */
+export interface TextHeader {
+  key: string;
+  value: string | null;
+}
+
+/** Like {@link readHeaders}, with each value as text. */
+export function readTextHeaders(content: RecordMemory & { view: DataView }, start: number): TextHeader[] {
+  const { bytes, view, byteOffset } = content;
+  const headers = new Array<TextHeader>(varintAt(bytes, start));
+  let at = varintEnd(bytes, start);
+  for (let i = 0; i < headers.length; i++) {
+    const keySize = varintAt(bytes, at);
+    const key = varintEnd(bytes, at);
+    const valueSize = varintAt(bytes, key + keySize);
+    const value = varintEnd(bytes, key + keySize);
+    headers[i] = {
+      key: readName(content, key, keySize),
+      value: valueSize < 0 ? null : readNewText(bytes, value, view, byteOffset + value, valueSize),
     };
     at = value + Math.max(valueSize, 0);
   }

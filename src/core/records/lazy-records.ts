@@ -1,3 +1,4 @@
+import { checkAttached } from "../wire/index.ts";
 import { BATCH } from "./format.ts";
 import { type BatchSource, createSource, findWholeBatchEnd, PlacedLazyBatch, refuseMagic } from "./lazy-batch.ts";
 import type { BatchFacts, IteratedBatch, IteratedRecord } from "./lazy-types.ts";
@@ -99,4 +100,6 @@ function* generateBatches(
     } else yield readOld!(source, start, end, index);
     start = end;
   }
+  // If the memory was taken back between two batches, the loop has ended early.
+  checkAttached(bytes);
 }

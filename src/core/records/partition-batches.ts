@@ -1,5 +1,5 @@
 import { COMPRESSION_TYPES } from "../compression/index.ts";
-import { isUint8Array, plainBytes } from "../wire/index.ts";
+import { checkAttached, isUint8Array, plainBytes } from "../wire/index.ts";
 import { readAttributes } from "./attributes.ts";
 import { checkCrcs } from "./check-crcs.ts";
 import { convertOldMessage, type PartitionInput, trackAborts } from "./fetched-partition.ts";
@@ -66,8 +66,12 @@ export class PartitionBatches {
     return true;
   }
 
-  /** Whether a new frame has overwritten the current batch. Its CRC is enough to tell, because that comes before the records. */
+  /**
+   * Whether the caller has overwritten the current batch. Its CRC is enough to tell, because that comes before the records.
+   * @throws TypeError if a frame reader has taken the memory back
+   */
   isOverwritten(): boolean {
+    checkAttached(this.#fetched.bytes);
     return this.#crcAt >= 0 && this.#fetched.view.getInt32(this.#crcAt, true) !== this.#crc;
   }
 

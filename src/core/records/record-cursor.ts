@@ -1,11 +1,13 @@
 import { COMPRESSION_TYPES, codecOf, type InflateOptions } from "../compression/index.ts";
 import { WireError } from "../error/index.ts";
+import { checkAttached } from "../wire/index.ts";
 import type { RecordHeader } from "./batch.ts";
 import { exactInt64 } from "./check-fields.ts";
 import { checkPartition, type PartitionInput } from "./fetched-partition.ts";
 import { BATCH, BATCH_HEADER_SIZE } from "./format.ts";
+import { HeaderCopies } from "./header-copies.ts";
 import { type BatchSource, createSource } from "./lazy-batch.ts";
-import { readHeaders } from "./lazy-record.ts";
+import { readTextHeaders } from "./lazy-record.ts";
 import type { LazyRecordsOptions } from "./lazy-records.ts";
 import { MAX_INFLATED_BYTES } from "./options.ts";
 import { PartitionBatches } from "./partition-batches.ts";
@@ -27,13 +29,14 @@ const NO_HEADERS: readonly RecordHeader[] = /* @__PURE__ */ Object.freeze([]);
 
 /**
  * Moves over records by the rules of {@link readPartition}, without making an object for each. Make one cursor, and open
- * each fetched partition with it. Its `bytes` and header values are only valid until you call `next` or `open` again.
+ * each fetched partition with it. Its `bytes` are only valid until you call `next` or `open` again. You can keep all else.
  */
 export class RecordCursor {
   readonly #checksCrc: boolean;
   readonly #inflateOptions: InflateOptions;
   readonly #table = new PartsTable();
   readonly #texts = new TextWindow();
+  readonly #headerCopies = new HeaderCopies();
   #batches: PartitionBatches | undefined;
   /** Has the current batch's records, decompressed. */
   #memory: BatchSource | undefined;
@@ -58,7 +61,7 @@ export class RecordCursor {
   /**
    * Moves before the first record of a partition of a Fetch response. Don't change its bytes while you read them.
    * @param fetchOffset the offset that the request asked for
-   * @throws WireError `invalid-value` if the partition has an error code
+   * @throws WireError `invalid-value` if the partition has an error code; TypeError if a frame reader has taken its memory back
    */
   open(partition: PartitionInput, fetchOffset: bigint | number): void {
     this.#close();
@@ -114,7 +117,7 @@ export class RecordCursor {
 
   /** The memory that has the key and the value, among other bytes. */
   get bytes(): Uint8Array {
-    return (this.#memory ?? refuseRead()).bytes;
+    return this.#getMemory().bytes;
   }
 
   /** Where the key starts in {@link bytes}. */
@@ -140,20 +143,33 @@ export class RecordCursor {
   /** Decodes the key as UTF-8. Invalid bytes become U+FFFD, as in Java. */
   keyText(): string | null {
     const { key, keySize } = this.#record ?? refuseRead();
-    return keySize < 0 ? null : this.#texts.readKey(this.#memory!, key, keySize);
+    return keySize < 0 ? null : this.#texts.readKey(this.#getMemory(), key, keySize);
   }
 
   /** Decodes the value like {@link keyText}. While you keep a short value, it can keep 2 KiB in memory. */
   valueText(): string | null {
     const { value, valueSize } = this.#record ?? refuseRead();
-    return valueSize < 0 ? null : this.#texts.readValue(this.#memory!, value, valueSize);
+    return valueSize < 0 ? null : this.#texts.readValue(this.#getMemory(), value, valueSize);
   }
 
-  /** Reads the headers. Their values are views of {@link bytes}. */
+  /** Reads the headers. Their values are copies. While you keep one, it can keep 8 KiB in memory. */
   headers(): readonly RecordHeader[] {
     const { value, valueSize, end } = this.#record ?? refuseRead();
     const start = value + Math.max(valueSize, 0);
-    return start + 1 === end ? NO_HEADERS : readHeaders(this.#memory!, start);
+    return start + 1 === end ? NO_HEADERS : this.#headerCopies.read(this.bytes, start, end);
+  }
+
+  /** Reads the headers without that copy, and decodes their values like {@link keyText}. */
+  headerTexts(): { key: string; value: string | null }[] {
+    const { value, valueSize } = this.#record ?? refuseRead();
+    return readTextHeaders(this.#getMemory(), value + Math.max(valueSize, 0));
+  }
+
+  /** A frame reader can take the memory back while the caller awaits something. */
+  #getMemory(): BatchSource {
+    const memory = this.#memory ?? refuseRead();
+    checkAttached(memory.bytes);
+    return memory;
   }
 
   /** Fills the table with more records. Returns false at the end. */

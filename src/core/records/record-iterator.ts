@@ -1,4 +1,5 @@
 import type { KwireError } from "../error/index.ts";
+import { checkAttached } from "../wire/index.ts";
 import { type BatchContent, PlacedLazyRecord } from "./lazy-record.ts";
 import type { LazyBatch, LazyRecord } from "./lazy-types.ts";
 import { createParts, readParts } from "./record-parts.ts";
@@ -37,6 +38,7 @@ export class RecordIterator implements IterableIterator<LazyRecord> {
   #read(): LazyRecord {
     const content = this.#content!;
     const parts = this.#parts;
+    checkAttached(content.bytes);
     if (!readParts(content.bytes, this.#position, this.#end, parts)) this.#fail();
     this.#position = parts.end;
     this.#left -= 1;

@@ -10,12 +10,34 @@ export function checkRange(bytes: Uint8Array, start: number, end: number): void 
 
 /**
  * Checks bytes from a caller. It looks at the elements, because a Uint8Array of another realm isn't an instance of ours.
- * @throws TypeError for anything else, such as an ArrayBuffer, a string or an array of larger elements
+ * @throws TypeError for anything else, such as an ArrayBuffer, a string or an array of larger elements, and like {@link checkAttached}
  */
 export function checkBytes(bytes: Uint8Array): void {
-  if (bytes instanceof Uint8Array || (bytes as Uint8Array | undefined)?.BYTES_PER_ELEMENT === 1) return;
+  if (bytes instanceof Uint8Array || (bytes as Uint8Array | undefined)?.BYTES_PER_ELEMENT === 1)
+    return checkAttached(bytes);
   const kind = Object.prototype.toString.call(bytes).slice("[object ".length, -1);
   throw new TypeError(`expected a Uint8Array, got ${kind}`);
+}
+
+/**
+ * Checks that bytes still have their memory. Without it, they look empty.
+ * @throws TypeError if a frame reader has taken it back, or it was transferred
+ */
+export function checkAttached(bytes: Uint8Array): void {
+  if (bytes.length === 0 && isDetached(bytes.buffer))
+    throw new TypeError(
+      "these bytes are gone, because their memory is detached. With reuseMemory, finish a frame and its partitions before the frame reader's next push, or copy the bytes",
+    );
+}
+
+function isDetached(buffer: ArrayBufferLike): boolean {
+  if (buffer.byteLength > 0) return false;
+  try {
+    new DataView(buffer);
+    return false;
+  } catch {
+    return true;
+  }
 }
 
 /** Whether a value is a Uint8Array, also one of another realm, such as a Buffer in Jest. */

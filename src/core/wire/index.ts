@@ -7,7 +7,7 @@
 export { absentFieldError } from "./absent-field.ts";
 export { fromBase64, fromBase64Url, toBase64, toBase64Url } from "./base64.ts";
 export { includesBytes, indexOfBytes, isSameBytes } from "./byte-search.ts";
-export { checkBytes, checkRange, isUint8Array } from "./check-range.ts";
+export { checkAttached, checkBytes, checkRange, isUint8Array } from "./check-range.ts";
 export { crc32 } from "./crc32.ts";
 export { crc32c, crc32cFrom, getCrcMemory, slicedCrc32c } from "./crc32c.ts";
 export { CRC_CHUNK } from "./crc32c-fold.ts";

@@ -31,10 +31,11 @@ test.each([
 ])("with %j, six frames of different sizes take %i buffers", (options, count) => {
   const stream = Buffer.concat([5e6, 3e6, 3e5, 6e6, 1e6, 4e6].map(makeFrame));
   const reader = createFrameReader("server", options);
-  const buffers = new Set();
+  const buffers = new Set<ArrayBufferLike>();
   for (let at = 0; at < stream.length; at += 65_536)
     for (const { bytes } of reader.push(stream.subarray(at, at + 65_536))) buffers.add(bytes.buffer);
-  expect(buffers.size).toBe(count);
+  // A block that is used again moves to a new buffer, and leaves the old one without memory.
+  expect([...buffers].filter(({ byteLength }) => byteLength > 0)).toHaveLength(count);
 });
 
 test("only the two largest blocks of up to 64 MiB are kept", () => {
