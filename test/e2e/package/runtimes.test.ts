@@ -13,7 +13,7 @@ import { copyInstalledProject } from "./installed-project.ts";
 import { outputOf } from "./packed.ts";
 
 /** zstd came in 22.15. */
-const NODES = ["20.19.0", "22.24.0", process.versions.node];
+const NODES = ["20.19.0", "22.24.0", process.versions.node, "26.15.1"];
 const texts = ["", "order-1", "\ufeffZoë 🚀", "plain ".repeat(20), "order-2", "é".repeat(40), "long € ".repeat(90)];
 await loadCodecs();
 const readHex = (hex: string) => readObjects({ records: Buffer.from(hex, "hex") }, 0n).rows;
