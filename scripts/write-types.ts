@@ -1,11 +1,10 @@
 // Gives each entry point its declaration file, and copies those that they need from `.cache/types/` to
 // `dist/internal/types/`. An export path leads there, so a program with `declaration: true` can name every type.
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { readDeclarations } from "./lib/declarations.ts";
 import { ENTRY_POINTS } from "./lib/entry-points.ts";
 import { ROOT } from "./lib/repository.mjs";
-
-const RELATIVE_IMPORT = /\b(?:from |import[ (])"(\.[^"]+)\.[jt]s"/g;
 
 function writeDeclaration(name: string, text: string): void {
   const path = `${ROOT}dist/${name}.d.ts`;
@@ -24,9 +23,6 @@ function makeNameable(name: string, text: string): string {
 for (const { source, target } of ENTRY_POINTS)
   writeDeclaration(target, `export * from "../internal/types/${source}.js";\n`);
 
-const needed = new Set(ENTRY_POINTS.map(({ source }) => source));
-for (const name of needed) {
-  const text = readFileSync(`${ROOT}.cache/types/${name}.d.ts`, "utf8");
+const sources: string[] = ENTRY_POINTS.map(({ source }) => source);
+for (const [name, text] of readDeclarations(`${ROOT}.cache/types`, sources))
   writeDeclaration(`internal/types/${name}`, makeNameable(name, text));
-  for (const [, imported] of text.matchAll(RELATIVE_IMPORT)) needed.add(join(dirname(name), imported!));
-}
