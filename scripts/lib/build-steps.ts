@@ -31,6 +31,7 @@ const PACKAGE_STEPS: readonly Step[] = [
   ["codecs", NODE, "scripts/write-codecs.ts"],
   ["codecs, compiled", "tsc", "-p", ".cache/codecs"],
   ["package, trimmed", NODE, "scripts/trim-package.ts"],
+  ["runtime", NODE, "scripts/bundle-runtime.ts"],
   COMMAND,
 ];
 
@@ -40,7 +41,7 @@ async function runSteps(steps: readonly Step[]): Promise<boolean> {
   return true;
 }
 
-/** Builds a fresh `dist/`: the library, its types, the codecs of all messages, and the command. */
+/** Builds a fresh `dist/`: the library, its types, the codecs of all messages, the runtime, and the command. */
 export function buildPackage(): Promise<boolean> {
   for (const folder of ["dist", ".cache/types"]) rmSync(ROOT + folder, { recursive: true, force: true });
   return runSteps(PACKAGE_STEPS);

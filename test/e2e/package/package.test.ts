@@ -42,7 +42,7 @@ describe("the packed package", () => {
       .split("\n")
       .map((file) => file.replace(/^package\//, ""));
     const known =
-      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|NOTICE|dist\/site\.bin|dist\/licenses\.txt|examples\/[\w-]+\.(ts|pcap\.gz)|adapters\/(client|codec)\/[\w-]+\.(go|java|mjs|py|rs)|scenarios\/[\w@.-]+\.rules|examples\/tap\/([\w.]+\.(py|ts)|junit\/(pom\.xml|src\/.+\.java))|examples\/kafka-logs\/[\w./-]+|examples\/schemas\/[\w.-]+|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|\w+Data\.txt|licenses\.txt))$/;
+      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|NOTICE|dist\/site\.bin|dist\/runtime\.json|dist\/licenses\.txt|examples\/[\w-]+\.(ts|pcap\.gz)|adapters\/(client|codec)\/[\w-]+\.(go|java|mjs|py|rs)|scenarios\/[\w@.-]+\.rules|examples\/tap\/([\w.]+\.(py|ts)|junit\/(pom\.xml|src\/.+\.java))|examples\/kafka-logs\/[\w./-]+|examples\/schemas\/[\w.-]+|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|\w+Data\.txt|licenses\.txt))$/;
     expect(files.filter((file) => !known.test(file))).toEqual([]);
     for (const file of [
       "LICENSE",
