@@ -46,6 +46,7 @@ describe("whole output", () => {
       [...["explain", "--as", "ApiVersions 4 response", "--no-tree"], "0000001200000000000002001200000004000000000000"],
     ],
     ["help-generate-ts.txt", ["generate", "ts", "--help"]],
+    ["help-generate-runtime.txt", ["generate", "runtime", "--help"]],
     ["help-schema.txt", ["schema", "--help"]],
     ["help-schema-check.txt", ["schema", "check", "--help"]],
   ])("%s", async (name, args) => {

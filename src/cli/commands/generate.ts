@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, relative, sep } from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { loadCodecs } from "../../core/compression/index.ts";
@@ -13,6 +13,7 @@ import {
   type VersionChoice,
 } from "../../generate/index.ts";
 import { counted } from "../../inspect/render/index.ts";
+import { readPackagedRuntime } from "../io/packaged-runtime.ts";
 import type { Terminal } from "../io/terminal.ts";
 import { exportSite } from "../server/export-site.ts";
 import { readPackagedSite } from "../server/packaged-site.ts";
@@ -31,6 +32,7 @@ interface GenerateOptions extends CatalogFlags {
   versions: VersionChoice;
   int64: "bigint" | "number";
   extension: "js" | "ts";
+  runtime?: string;
   check?: boolean;
   suite?: string;
 }
@@ -43,7 +45,16 @@ Examples:
   kwire generate ts --out src/kafka --messages ApiVersions:3,Metadata:12,Fetch:12
   kwire generate ts --out src/kafka --messages ApiVersions:3,Metadata:12,Fetch:12 --check    exit code 1 if a file is out of date
   kwire generate ts --out src/kafka --messages FetchRequest --versions 12-17 --int64 number
-  kwire generate ts --out src/kafka --schemas my/schemas --versions latest`;
+  kwire generate ts --out src/kafka --schemas my/schemas --versions latest
+  kwire generate ts --out src/kafka --messages Fetch:12 --runtime src/kwire`;
+
+const RUNTIME_EXAMPLES = `
+The folder exports everything of kafka-wire/records and kafka-wire/wire. It has no dependency, and works with require and import.
+Commit it, and run the command again after you upgrade kwire. kwire never overwrites or deletes a file that you wrote or changed.
+
+Examples:
+  kwire generate runtime --out src/kwire
+  kwire generate runtime --out src/kwire --check    exit code 1 if a file is out of date`;
 
 const VECTORS_EXAMPLES = `
 Each message becomes a file of JSON Lines. A line has an "id", the bytes as "hex", their "value" and the "rule" that it tests.
@@ -76,7 +87,7 @@ Examples:
 export function addGenerate(program: Command, terminal: Terminal): void {
   const generate = program
     .command("generate")
-    .description("Write codecs, test vectors, a Wireshark plugin or the site.");
+    .description("Write codecs, their runtime, test vectors, a Wireshark plugin or the site.");
   addFileCommand(generate, "ts")
     .description("Write TypeScript: an interface for each message, a codec for each version.")
     .addOption(new Option("--int64 <type>", "the type of int64 values").choices(["bigint", "number"]).default("bigint"))
@@ -85,8 +96,16 @@ export function addGenerate(program: Command, terminal: Terminal): void {
         .choices(["js", "ts"])
         .default("js"),
     )
+    .option("--runtime <directory>", "import this folder from kwire generate runtime, instead of kafka-wire/wire")
     .addHelpText("after", EXAMPLES)
     .action((options) => generateCodecs(terminal, options));
+  generate
+    .command("runtime")
+    .description("Write the code for records and codecs as a small package, for your repository.")
+    .requiredOption("--out <directory>", "a new or empty folder, or one that this command wrote")
+    .option("--check", "write nothing; list the files that are out of date")
+    .addHelpText("after", RUNTIME_EXAMPLES)
+    .action((options) => writeRuntime(terminal, options));
   addFileCommand(generate, "vectors")
     .description("Write test vectors for a codec in any language.")
     .option("--suite <number>", "which suite of vectors: a number or latest; 1 by default")
@@ -129,6 +148,29 @@ function writeSite(terminal: Terminal, out: string): void {
   terminal.note(`${out} has the site, in ${counted(count, "file")}. Put it on a web server, under any path.`);
 }
 
+async function writeRuntime(terminal: Terminal, { out, check }: Pick<GenerateOptions, "out" | "check">): Promise<void> {
+  if (out === "") throw usage("generate runtime", "--out: expected a folder, got an empty name");
+  // It needs node:crypto, which is slow to load.
+  const { applyUpdate, planUpdate } = await import("../io/runtime-folder.ts");
+  const update = inFiles(out, () => planUpdate(out, readPackagedRuntime()));
+  const changed = [...update.writes.keys(), ...update.removals];
+  if (!check) inFiles(out, () => applyUpdate(out, update));
+  if (changed.length === 0) return terminal.note(`${out} is up to date`);
+  if (!check) return terminal.note(`${out} has the runtime; ${counted(changed.length, "file")} changed`);
+  terminal.note(`${out} is out of date; ${counted(changed.length, "file")} would change:`);
+  for (const path of changed) terminal.note(`  ${join(out, path)}`);
+  terminal.exitCode = 1;
+}
+
+/** Returns the path by which modules in `out` import the runtime. Its index.js works with `require` and `import`. */
+function findRuntimeModule(out: string, runtime: string): string {
+  if (runtime === "") throw usage("generate ts", "--runtime: expected a folder, got an empty name");
+  if (relative(out, runtime) === "")
+    throw usage("generate ts", "--runtime: expected another folder than --out, got the same");
+  const path = relative(out, join(runtime, "index.js")).replaceAll(sep, "/");
+  return path.startsWith("../") ? path : `./${path}`;
+}
+
 async function writePlugin(terminal: Terminal, out: string | undefined): Promise<void> {
   const text = generateWireshark(defaultCatalog());
   if (out === undefined) return terminal.write(text);
@@ -140,13 +182,14 @@ async function writePlugin(terminal: Terminal, out: string | undefined): Promise
 }
 
 async function generateCodecs(terminal: Terminal, options: GenerateOptions): Promise<void> {
-  const { int64, extension } = options;
+  const { int64, extension, out, runtime } = options;
+  const wireModule = runtime === undefined ? undefined : findRuntimeModule(out, runtime);
   const catalog = await openCatalog(terminal, options);
   const messages = chooseMessages(catalog, options.messages ?? [], options.versions);
   if (messages.length === 0) throw usage("generate ts", `no message has versions ${options.versions}`);
   const versions = messages.reduce((sum, { versions }) => sum + versions.length, 0);
   const content = `${counted(messages.length, "message")} in ${counted(versions, "version")}`;
-  writeFiles(terminal, generateTs(catalog, { messages, int64, extension }), content, options);
+  writeFiles(terminal, generateTs(catalog, { messages, int64, extension, wireModule }), content, options);
 }
 
 async function generateVectors(terminal: Terminal, options: GenerateOptions): Promise<void> {

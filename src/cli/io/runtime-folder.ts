@@ -1,0 +1,78 @@
+import { createHash } from "node:crypto";
+import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join, posix } from "node:path";
+import { KwireError } from "../../core/error/index.ts";
+import { listFilesBelow, listFolder } from "../../live/folders/index.ts";
+
+/** The file that has a hash of each file that kwire wrote. */
+const HASHES_FILE = "kwire-files.json";
+
+/** What it takes to bring a folder up to date. All paths are relative to the folder. */
+export interface RuntimeUpdate {
+  /** Texts of the files that are missing or different. */
+  writes: Map<string, string>;
+  /** Unchanged files of another release that this one doesn't have. */
+  removals: string[];
+  /** A path that prevents the update, because kwire didn't write its content. */
+  obstacle: string | undefined;
+}
+
+/** Compares a folder with the texts of the runtime, by their paths. It changes nothing. */
+export function planUpdate(folder: string, runtime: Readonly<Record<string, string>>): RuntimeUpdate {
+  const hashes = Object.fromEntries(Object.entries(runtime).map(([path, text]) => [path, hashText(text)]));
+  // The hashes come last, so that you can repeat an interrupted update.
+  const texts = { ...runtime, [HASHES_FILE]: `${JSON.stringify({ kwireFiles: hashes }, null, 2)}\n` };
+  const oldHashes = readHashes(folder);
+  // Links are left out, so nothing outside the folder counts as kwire's.
+  const present = new Set(oldHashes ? listFilesBelow(folder) : []);
+  const hasHash = (path: string, hash: string | undefined): boolean =>
+    present.has(path) && hashText(readFileSync(join(folder, path), "utf8")) === hash;
+  const isOwn = (path: string): boolean =>
+    path === HASHES_FILE ? present.has(path) : hasHash(path, oldHashes?.[path]);
+
+  const writes = new Map(Object.entries(texts).filter(([path, text]) => !hasHash(path, hashText(text))));
+  const removals = Object.keys(oldHashes ?? {}).filter((path) => !(path in texts) && isOwn(path));
+  // In a folder with other code, the runtime's package.json would change how Node loads that code.
+  if (!oldHashes) return { writes, removals, obstacle: existsSync(folder) ? listFolder(folder)[0] : undefined };
+  const obstacles = [...writes.keys()].filter((path) => !isOwn(path)).map((path) => findObstacle(folder, path));
+  return { writes, removals, obstacle: obstacles.find((path) => path !== undefined) };
+}
+
+/**
+ * Writes and removes the files of an update.
+ * @throws KwireError `file` if the update has an obstacle; nothing is changed then
+ */
+export function applyUpdate(folder: string, { writes, removals, obstacle }: RuntimeUpdate): void {
+  if (obstacle !== undefined) {
+    const reason = "expected a file that kwire wrote, got other content. Nothing was written.";
+    const hint = "Choose a new or empty folder, or move this file away.";
+    throw new KwireError(reason, { code: "file", location: join(folder, obstacle), hint });
+  }
+  for (const path of removals) rmSync(join(folder, path));
+  for (const [path, text] of writes) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+}
+
+/** Ignores the kind of line endings, because git changes them on Windows. */
+function hashText(text: string): string {
+  return createHash("sha256").update(text.replaceAll("\r\n", "\n")).digest("hex");
+}
+
+function readHashes(folder: string): Record<string, string> | undefined {
+  try {
+    return JSON.parse(readFileSync(join(folder, HASHES_FILE), "utf8")).kwireFiles;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the path if it exists, or else a parent that is a file or a link. */
+function findObstacle(folder: string, path: string, isParent: boolean = false): string | undefined {
+  if (path === ".") return undefined;
+  const parentObstacle = findObstacle(folder, posix.dirname(path), true);
+  if (parentObstacle !== undefined) return parentObstacle;
+  const entry = lstatSync(join(folder, path), { throwIfNoEntry: false });
+  return !entry || (isParent && entry.isDirectory()) ? undefined : path;
+}
