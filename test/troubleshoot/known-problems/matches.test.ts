@@ -79,6 +79,12 @@ test.each([
   expect([run.report().records.lost, listMatches(run)]).toEqual([1, []]);
 });
 
+test("without a match, kafkajs is told both to await its sends and to replace a failed producer", () => {
+  const run = scene();
+  run.connect("kafkajs").send(["a"], { sequence: 0 }).send(["b"], { sequence: 0 });
+  expect(run.report().findings[0]!.fix).toMatch(/^Await each send\(\) .* close the producer and create a new one\.$/);
+});
+
 test("a send of kafkajs can also fail without an error response", () => {
   const run = scene([LOST_RESPONSE]);
   run.connect("kafkajs").send(["a"], { sequence: 0 });

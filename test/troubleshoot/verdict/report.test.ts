@@ -207,12 +207,16 @@ describe("the finding", () => {
   });
 
   test.each([
-    ["shop", "After a send has failed, close the producer and create a new one."],
-    ["kafkajs", AWAIT_SENDS],
-  ])("for a sequence number that `%s` uses again has its fix", (clientId, fix) => {
+    ["shop", "After a send has failed, close the producer and create a new one.", []],
+    [
+      "kafkajs",
+      expect.stringMatching(/^Await each `send\(\)`\. .* Create a new producer/),
+      [expect.stringMatching(/^This matches a known problem/)],
+    ],
+  ])("for a sequence number that `%s` uses again has its fix", (clientId, fix, moreDetails) => {
     const finding = reportOf([LOST_RESPONSE], swallowed(clientId)).findings.find(({ id }) => id === "lost-writes");
     expect(finding).toMatchObject({
-      details: [expect.stringMatching(/^The producer reused the sequence numbers of an earlier batch/)],
+      details: [expect.stringMatching(/^The producer reused the sequence numbers of an earlier batch/), ...moreDetails],
       fix,
     });
   });
