@@ -12,6 +12,7 @@ public class Tools {
       Map.entry("kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand"),
       Map.entry("kafka-consumer-groups.sh", "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand"),
       Map.entry("kafka-delete-records.sh", "org.apache.kafka.tools.DeleteRecordsCommand"),
+      Map.entry("kafka-features.sh", "org.apache.kafka.tools.FeatureCommand"),
       Map.entry("kafka-get-offsets.sh", "org.apache.kafka.tools.GetOffsetShell"),
       Map.entry("kafka-leader-election.sh", "org.apache.kafka.tools.LeaderElectionCommand"),
       Map.entry("kafka-log-dirs.sh", "org.apache.kafka.tools.LogDirsCommand"),
