@@ -14,7 +14,8 @@ export interface ReaderOptions {
   allowUnknown?: boolean;
   /**
    * Whether frames share the same memory, which saves garbage collections. A frame and its decoded bytes are then only valid
-   * until the next `push`. Once the reader reuses their memory, they are empty, and reading their records throws. The reader keeps at most two unused blocks, each of up to 64 MiB. False by default.
+   * until the next `push`. Once the reader reuses their memory, they are empty, and reading their records throws.
+   * The reader keeps at most two unused blocks, each of up to 64 MiB. False by default.
    */
   reuseMemory?: boolean;
 }

@@ -24,19 +24,14 @@ export function checkBytes(bytes: Uint8Array): void {
  * @throws TypeError if a frame reader has taken it back, or it was transferred
  */
 export function checkAttached(bytes: Uint8Array): void {
-  if (bytes.length === 0 && isDetached(bytes.buffer))
-    throw new TypeError(
-      "these bytes are gone, because their memory is detached. With reuseMemory, finish a frame and its partitions before the frame reader's next push, or copy the bytes",
-    );
+  if (bytes.length === 0) checkBuffer(bytes.buffer);
 }
 
-function isDetached(buffer: ArrayBufferLike): boolean {
-  if (buffer.byteLength > 0) return false;
+function checkBuffer(buffer: ArrayBufferLike): void {
   try {
     new DataView(buffer);
-    return false;
   } catch {
-    return true;
+    throw new TypeError("these bytes are detached: with reuseMemory, finish or copy a frame before the next push");
   }
 }
 

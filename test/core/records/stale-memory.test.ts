@@ -11,7 +11,7 @@ import {
   readPartition,
 } from "../../../src/public/records.ts";
 
-const MISTAKE = /With reuseMemory, finish a frame and its partitions before the frame reader's next push/;
+const MISTAKE = /with reuseMemory, finish or copy a frame before the next push/;
 const CHUNK_SIZE = 65_536;
 
 beforeAll(() => loadCodecs());

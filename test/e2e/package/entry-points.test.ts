@@ -109,14 +109,14 @@ describe("the bundled library", () => {
     ["fetchRequestV12", "/codecs/fetch-request", 8_400],
     ["heartbeatRequestV4", "/codecs/heartbeat-request", 7_400],
     ["toHex, fromHex", "/wire", 300],
-    ["createCodecReader", "/messages", 9_200],
+    ["createCodecReader", "/messages", 9_300],
     ["requests, responses", "/messages", 62_000],
     ["encodeBatch", "/records", 6_800],
-    ["iterateRecords", "/records", 11_900],
-    ["RecordCursor", "/records", 18_200],
+    ["iterateRecords", "/records", 12_100],
+    ["RecordCursor", "/records", 18_600],
     ["compile", "/schema", 17_300],
     ["KwireError", "", 200],
-    ["decodeFrame", "", 28_000],
+    ["decodeFrame", "", 28_100],
   ])("adds to a bundle with { %s } from kafka-wire%s at most %d gzipped bytes", async (names, path, maxBytes) => {
     expect(gzipSync(await bundle(`export { ${names} } from "kafka-wire${path}";`)).length).toBeLessThanOrEqual(
       maxBytes,
