@@ -27,7 +27,7 @@ const USAGE = `usage: node bench/data-path.ts [options]
   --rows REGEX      rows, such as 'fetch.*lz4|headers'
   --groups REGEX    among bytes, strings and other; 'bytes|strings' by default
   --columns REGEX   among simple, fast, franz-go and platformatic; Java always runs
-  --package FOLDER  adds the simple calls of another built kafka-wire, or the fast ones with FOLDER:fast; repeatable
+  --package FOLDER  adds the simple calls of another built kafka-wire or a generated runtime, or the fast ones with FOLDER:fast; repeatable
   --runs N          repeats everything in new processes, then prints the geometric means
   --rounds N        turns for each column and row, 5 by default
   --ms N            CPU time of a turn, 400 by default`;

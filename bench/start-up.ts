@@ -5,7 +5,7 @@ import { rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { NODE } from "../scripts/lib/repository.mjs";
-import { installPackage, ROOT } from "../test/e2e/package/packed.ts";
+import { installPackage, outputOf, ROOT } from "../test/e2e/package/packed.ts";
 import { cpuTime } from "./cpu-time.ts";
 import { median } from "./data-path/table.ts";
 
@@ -19,6 +19,11 @@ const PROGRAMS = {
   "the same, and a first frame": `${IMPORTS} requests.Fetch(12).encodeFrame({ correlationId: 1 }, {});`,
   "one codec": 'import "kafka-wire/codecs/fetch-request";',
   "the main entry point": 'import "kafka-wire";',
+};
+
+const RUNTIME_PROGRAMS = {
+  "the runtime, imported": 'import "./kwire/index.mjs";',
+  "the runtime, required": 'import { createRequire } from "node:module"; createRequire(import.meta.url)("./kwire");',
 };
 
 const { values } = parseArgs({
@@ -58,6 +63,8 @@ function printTable(heading: string, rows: Row[], baselineOf: (index: number) =>
 const folder = await install(ROOT);
 const baselines = writePrograms(folder, BASELINES);
 const imports = writePrograms(folder, PROGRAMS);
+await outputOf("npx", ["kwire", "generate", "runtime", "--out", "kwire"], { cwd: folder });
+const runtimes = writePrograms(folder, RUNTIME_PROGRAMS);
 const otherImports = values.package ? writePrograms(await install(values.package), PROGRAMS) : [];
 // `./kwire` always takes the checkout's own Node, so the installed command gets it too.
 const commands: Row[] = [
@@ -66,9 +73,10 @@ const commands: Row[] = [
 ];
 
 for (let round = 0; round < ROUNDS; round++)
-  for (const { command, seconds } of [...baselines, ...imports, ...otherImports, ...commands])
+  for (const { command, seconds } of [...baselines, ...imports, ...runtimes, ...otherImports, ...commands])
     seconds.push(cpuTime(command).seconds);
 
 printTable("Imports, compared with kafkajs", [...baselines, ...imports], () => baselines[0]!);
+printTable("The generated runtime, compared with records", runtimes, () => imports[0]!);
 if (values.package) printTable(`Imports, compared with ${values.package}`, imports, (i) => otherImports[i]!);
 printTable(`kwire ${SHOW.join(" ")}`, commands, () => commands[0]!);

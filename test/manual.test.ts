@@ -12,7 +12,7 @@ import { readScenario } from "../src/live/faults/index.ts";
 import { listFolder } from "../src/live/folders/index.ts";
 import { runPipeline } from "./cli/pipeline.ts";
 import { kwire, type Run } from "./cli/run.ts";
-import { FOLLOWED_GUIDES } from "./e2e/package/guides/followed-guides.ts";
+import { FOLLOWED_GUIDES, KAFKA_GUIDES } from "./e2e/package/guides/followed-guides.ts";
 import { elided } from "./elided.ts";
 import { startExample, type TestBroker } from "./live/client/brokers.ts";
 import { posixTest } from "./posix.ts";
@@ -22,7 +22,8 @@ import { freePort } from "./troubleshoot/tap/sockets.ts";
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
 const read = (file: string): string => readFileSync(ROOT + file, "utf8");
 const files = PAGES.map(({ file }) => file).filter((file) => file !== "CHANGELOG.md");
-const manual = ["README.md", ...files.filter((file) => !FOLLOWED_GUIDES.includes(file))].map(read).join("\n");
+const followed = [...FOLLOWED_GUIDES, ...KAFKA_GUIDES];
+const manual = ["README.md", ...files.filter((file) => !followed.includes(file))].map(read).join("\n");
 const directory = mkdtempSync(join(tmpdir(), "kwire-manual-"));
 
 function blocks(language: string, text = manual): string[] {

@@ -1,8 +1,11 @@
 // The parts that the simple and the fast calls of kwire share.
+import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { CompressionType } from "../../src/core/compression/index.ts";
 import type { Form, InputRecord } from "./workloads.ts";
+
+const ROOT = join(import.meta.dirname, "../..");
 
 /** A built kafka-wire package. */
 export type Build = typeof import("../../src/public/messages.ts") & typeof import("../../src/public/records.ts");
@@ -24,10 +27,11 @@ export interface Calls {
   consume: Record<Form, Consume>;
 }
 
-/** Loads the package in a folder, with its compression codecs. */
-export async function loadBuild(folder: string = join(import.meta.dirname, "../..")): Promise<Build> {
-  const load = createRequire(join(folder, "package.json"));
-  const build: Build = { ...load("kafka-wire/messages"), ...load("kafka-wire/records") };
+/** Loads the package in a folder, with its compression codecs. A generated runtime gets this checkout's messages. */
+export async function loadBuild(folder: string = ROOT): Promise<Build> {
+  const isRuntime = !existsSync(join(folder, "dist"));
+  const load = createRequire(join(isRuntime ? ROOT : folder, "package.json"));
+  const build: Build = { ...load("kafka-wire/messages"), ...load(isRuntime ? folder : "kafka-wire/records") };
   await build.loadCodecs();
   return build;
 }

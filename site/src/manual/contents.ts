@@ -94,7 +94,10 @@ export const GROUPS: readonly Group[] = [
   {
     title: "Use TypeScript",
     about: "Read and write the protocol in your own programs.",
-    guides: [{ ...listPage("library", "Use the library", "Send a typed request, and write a proxy that renames topics."), aliases: ["write a proxy"] }],
+    guides: [
+      { ...listPage("library", "Use the library", "Send a typed request, and write a proxy that renames topics."), aliases: ["write a proxy"] },
+      listPage("existing-client", "Speed up an existing client", "Put kwire's record codecs into a client, without a dependency."),
+    ],
     reference: [listPage("library-reference", "Library details", "Types, records, memory, other runtimes and generated codecs.")],
   },
   {

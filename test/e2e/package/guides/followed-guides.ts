@@ -8,3 +8,6 @@ export const FOLLOWED_GUIDES: readonly string[] = [
   "library",
   "test-an-application",
 ].map((name) => `docs/${name}.md`);
+
+/** The pages that a test in `test/e2e/kafka/` follows, because they need real Kafka. */
+export const KAFKA_GUIDES: readonly string[] = ["docs/existing-client.md"];
