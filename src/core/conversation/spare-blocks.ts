@@ -28,13 +28,20 @@ export class SpareBlocks implements BlockSource {
   }
 }
 
+/** A socket that still writes a view only holds its detached buffer. This keeps that memory from being freed under it. */
+const owners = /* @__PURE__ */ new WeakMap<ArrayBuffer, { buffer: ArrayBuffer }>();
+
 /**
- * Moves a block to a new buffer without a copy. Views of earlier frames become empty, so they can't show a later frame.
+ * Moves a block to a new buffer without a copy. Views of earlier frames become empty, instead of showing a later frame.
  * Only detaching reaches every view, including those that a caller has derived. It slows down all typed arrays a little.
  */
 function reclaim(block: Uint8Array): Uint8Array {
   const buffer = block.buffer as ArrayBuffer;
   // Node 20 lacks `transfer`, and some test environments lack both.
   const moved = buffer.transfer?.() ?? globalThis.structuredClone?.(buffer, { transfer: [buffer] });
-  return moved ? new Uint8Array(moved) : new Uint8Array(block.length);
+  if (!moved) return new Uint8Array(block.length);
+  const owner = owners.get(buffer) ?? { buffer };
+  owner.buffer = moved;
+  owners.set(buffer, owner).set(moved, owner);
+  return new Uint8Array(moved);
 }

@@ -15,7 +15,7 @@ export interface ReaderOptions {
   /**
    * Whether frames share the same memory, which saves garbage collections. A frame and its decoded bytes are then only valid
    * until the next `push`. Once the reader reuses their memory, they are empty, and reading their records throws.
-   * The reader keeps at most two unused blocks, each of up to 64 MiB. False by default.
+   * If you write them to a socket, wait for its callback before the next `push`. The reader keeps at most two unused blocks, each of up to 64 MiB. False by default.
    */
   reuseMemory?: boolean;
 }

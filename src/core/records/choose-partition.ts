@@ -1,4 +1,4 @@
-import { isUint8Array } from "../wire/index.ts";
+import { checkAttached, isUint8Array } from "../wire/index.ts";
 import { checkInt, invalid } from "./check-fields.ts";
 
 const SEED = 0x9747b28c;
@@ -12,6 +12,7 @@ const MULTIPLIER = 0x5bd1e995;
  */
 export function choosePartition(key: Uint8Array, partitionCount: number): number {
   if (!isUint8Array(key)) throw invalid("expected bytes", "key");
+  checkAttached(key);
   checkInt(partitionCount, "partitionCount", 32);
   if (partitionCount < 1) throw invalid(`expected 1 or more, got ${partitionCount}`, "partitionCount");
   return (hashMurmur2(key) & 0x7fff_ffff) % partitionCount;

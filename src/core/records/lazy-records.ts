@@ -86,9 +86,12 @@ function* generateBatches(
   readOld?: OldMessageReader,
 ): Generator<PlacedLazyBatch, undefined> {
   const { bytes } = source;
+  checkAttached(bytes);
+  const { length } = bytes;
   let start = 0;
   // The magic must be there to know the length and format of a batch.
-  for (let index = 0; start + BATCH.magic.at < bytes.length; index++) {
+  for (let index = 0; start + BATCH.magic.at < length; index++) {
+    checkAttached(bytes);
     const magic = bytes[start + BATCH.magic.at]!;
     if (magic < 2 && !readOld) refuseMagic(source, start, index);
     const end = findWholeBatchEnd(source, start, index);
@@ -100,6 +103,4 @@ function* generateBatches(
     } else yield readOld!(source, start, end, index);
     start = end;
   }
-  // If the memory was taken back between two batches, the loop has ended early.
-  checkAttached(bytes);
 }

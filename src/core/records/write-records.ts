@@ -1,4 +1,4 @@
-import { allocate, encodeUtf8, isUint8Array, writeText } from "../wire/index.ts";
+import { allocate, checkAttached, encodeUtf8, isUint8Array, writeText } from "../wire/index.ts";
 import { checkArray, checkObject, checkPayload, exactInt64, invalid } from "./check-fields.ts";
 import { BATCH_HEADER_SIZE } from "./format.ts";
 import { putSizeBefore, putVarint, putVarlong } from "./put-fields.ts";
@@ -143,6 +143,7 @@ export class RecordsWriter {
     // Reading the length first tells V8 the class, which makes the check free.
     const size = (payload as Uint8Array).length;
     if (!isUint8Array(payload)) return REFUSED;
+    if (size === 0) checkAttached(payload);
     if (size > this.#limit - start && !this.#grow(start, size, size, maxSize)) return REFUSED;
     const { memory } = this;
     const at = putVarint(memory, start, size | 0);

@@ -1,7 +1,11 @@
 // Memory that is used again gives an error or the right bytes, and never those of other records.
+import { setImmediate } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { beforeAll, describe, expect, test } from "vitest";
 import { createFrameReader, requests, responses } from "../../../src/public/messages.ts";
 import {
+  choosePartition,
   encodeBatch,
   iterateBatches,
   iterateRecords,
@@ -98,6 +102,19 @@ const MISTAKES: Record<string, (received: Received) => () => unknown> = {
       },
     ]),
   ),
+  ...Object.fromEntries(
+    (["key", "value", "headers"] as const).map((field) => [
+      `encodeBatch with a kept record's ${field}`,
+      ({ partition }: Received) => {
+        const record = { key: null, value: null, [field]: readPartition(partition, 0n).records[0]![field] };
+        return () => encodeBatch({ records: [record] });
+      },
+    ]),
+  ),
+  choosePartition({ partition }) {
+    const { key } = readPartition(partition, 0n).records[0]!;
+    return () => choosePartition(key!, 100);
+  },
   "cursor.bytes"(received) {
     const cursor = openCursor(received);
     return () => cursor.bytes;
@@ -181,4 +198,29 @@ test("the error for an unpaired surrogate says how to replace it", () => {
   expect(() => encodeBatch({ records: [{ key: null, value: "\ud800" }] })).toThrow(
     expect.objectContaining({ hint: expect.stringContaining("toWellFormed()") }),
   );
+});
+
+test.each([iterateBatches, iterateRecords])(
+  "a program may transfer its own bytes after the last item of %o",
+  (iterate) => {
+    const bytes = encodeBatch({ records: [{ key: "k", value: "v" }] });
+    const iterator = iterate(bytes);
+    iterator.next();
+    structuredClone(bytes, { transfer: [bytes.buffer as ArrayBuffer] });
+    expect(iterator.next().done).toBe(true);
+  },
+);
+
+test("a view that a socket may still be writing keeps its memory from being freed", async () => {
+  setFlagsFromString("--expose-gc");
+  const collectGarbage = runInNewContext("gc");
+  const [stale, movedBuffer] = (() => {
+    const { receive } = connect();
+    const { bytes } = receive(0).frame;
+    receive(1);
+    return [bytes, new WeakRef(receive(2).frame.bytes.buffer)] as const;
+  })();
+  await setImmediate();
+  collectGarbage();
+  expect([stale.length, movedBuffer.deref()?.byteLength]).toEqual([0, 2 * CHUNK_SIZE]);
 });

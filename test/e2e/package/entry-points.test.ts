@@ -111,7 +111,7 @@ describe("the bundled library", () => {
     ["toHex, fromHex", "/wire", 300],
     ["createCodecReader", "/messages", 9_300],
     ["requests, responses", "/messages", 62_000],
-    ["encodeBatch", "/records", 6_800],
+    ["encodeBatch", "/records", 6_900],
     ["iterateRecords", "/records", 12_100],
     ["RecordCursor", "/records", 18_600],
     ["compile", "/schema", 17_300],
