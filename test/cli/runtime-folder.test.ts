@@ -34,7 +34,7 @@ test("an update replaces and removes the files of another release, and keeps you
   writeFileSync(join(out, "notes.md"), "mine");
   write(NEW);
   expect(readAll(out)).toEqual({ ...NEW, "notes.md": "mine", "kwire-files.json": expect.any(String) });
-  expect(planUpdate(out, NEW)).toEqual({ writes: new Map(), removals: [], obstacle: undefined });
+  expect(planUpdate(out, NEW)).toEqual({ writes: new Map(), removals: [], refusal: undefined });
 });
 
 test("an update keeps an old file that you changed", () => {
@@ -63,7 +63,8 @@ test("Windows line endings aren't a change", () => {
 test.each(["index.js", "client.js", "kwire-files.json"])("the first run refuses a folder with %s", (path) => {
   mkdirSync(out);
   writeFileSync(join(out, path), "{}");
-  expectRefusal(path);
+  expect(() => write(NEW)).toThrow(`${out}: expected an empty folder, or one with a valid kwire-files.json`);
+  expect(readAll(out)).toEqual({ [path]: "{}" });
 });
 
 test.each(["index.js", "types"])("an update refuses your file %s", (path) => {
@@ -112,4 +113,18 @@ test("an empty name, or one folder for codecs and runtime, is a usage error", as
   for (const runtime of ["", out])
     expect((await kwire(["generate", "ts", "--out", out, "--runtime", runtime])).code).toBe(2);
   expect(readAll(root)).toEqual({});
+});
+
+test("a path with .. is checked where it is written", () => {
+  mkdirSync(out);
+  writeFileSync(join(out, "index.js"), "mine");
+  const detour = `${root}/missing/../runtime`;
+  expect(() => applyUpdate(detour, planUpdate(detour, NEW))).toThrow("Nothing was written");
+  expect(readAll(out)).toEqual({ "index.js": "mine" });
+});
+
+test("the error counts the other changed files", () => {
+  write(NEW);
+  for (const path of Object.keys(NEW)) writeFileSync(join(out, path), "formatted");
+  expect(() => write(NEW)).toThrow(/index\.js: expected a file that kwire wrote, .* 1 more file\./);
 });

@@ -26,6 +26,8 @@ import {
   usage,
 } from "./arguments.ts";
 
+const SHOWN_PATHS = 5;
+
 interface GenerateOptions extends CatalogFlags {
   out: string;
   messages?: string[];
@@ -154,11 +156,13 @@ async function writeRuntime(terminal: Terminal, { out, check }: Pick<GenerateOpt
   const { applyUpdate, planUpdate } = await import("../io/runtime-folder.ts");
   const update = inFiles(out, () => planUpdate(out, readPackagedRuntime()));
   const changed = [...update.writes.keys(), ...update.removals];
+  if (update.refusal) throw update.refusal;
   if (!check) inFiles(out, () => applyUpdate(out, update));
   if (changed.length === 0) return terminal.note(`${out} is up to date`);
   if (!check) return terminal.note(`${out} has the runtime; ${counted(changed.length, "file")} changed`);
   terminal.note(`${out} is out of date; ${counted(changed.length, "file")} would change:`);
-  for (const path of changed) terminal.note(`  ${join(out, path)}`);
+  for (const path of changed.slice(0, SHOWN_PATHS)) terminal.note(`  ${join(out, path)}`);
+  if (changed.length > SHOWN_PATHS) terminal.note("  …");
   terminal.exitCode = 1;
 }
 

@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, posix } from "node:path";
+import { dirname, join, normalize, posix } from "node:path";
 import { KwireError } from "../../core/error/index.ts";
+import { counted } from "../../core/text/index.ts";
 import { listFilesBelow, listFolder } from "../../live/folders/index.ts";
 
 /** The file that has a hash of each file that kwire wrote. */
@@ -13,12 +14,14 @@ export interface RuntimeUpdate {
   writes: Map<string, string>;
   /** Unchanged files of another release that this one doesn't have. */
   removals: string[];
-  /** A path that prevents the update, because kwire didn't write its content. */
-  obstacle: string | undefined;
+  /** The error, if the update would overwrite something that kwire didn't write. */
+  refusal: KwireError | undefined;
 }
 
 /** Compares a folder with the texts of the runtime, by their paths. It changes nothing. */
-export function planUpdate(folder: string, runtime: Readonly<Record<string, string>>): RuntimeUpdate {
+export function planUpdate(givenFolder: string, runtime: Readonly<Record<string, string>>): RuntimeUpdate {
+  // `join` removes each `..` as text, so the system could otherwise look at another folder than the one that is written.
+  const folder = normalize(givenFolder);
   const hashes = Object.fromEntries(Object.entries(runtime).map(([path, text]) => [path, hashText(text)]));
   // The hashes come last, so that you can repeat an interrupted update.
   const texts = { ...runtime, [HASHES_FILE]: `${JSON.stringify({ kwireFiles: hashes }, null, 2)}\n` };
@@ -33,21 +36,34 @@ export function planUpdate(folder: string, runtime: Readonly<Record<string, stri
   const writes = new Map(Object.entries(texts).filter(([path, text]) => !hasHash(path, hashText(text))));
   const removals = Object.keys(oldHashes ?? {}).filter((path) => !(path in texts) && isOwn(path));
   // In a folder with other code, the runtime's package.json would change how Node loads that code.
-  if (!oldHashes) return { writes, removals, obstacle: existsSync(folder) ? listFolder(folder)[0] : undefined };
-  const obstacles = [...writes.keys()].filter((path) => !isOwn(path)).map((path) => findObstacle(folder, path));
-  return { writes, removals, obstacle: obstacles.find((path) => path !== undefined) };
+  if (!oldHashes) return { writes, removals, refusal: refuseOtherFolder(folder) };
+  const obstacles = [...writes.keys()]
+    .filter((path) => !isOwn(path))
+    .flatMap((path) => findObstacle(folder, path) ?? []);
+  return { writes, removals, refusal: refuseChanges(folder, obstacles) };
+}
+
+function refuseOtherFolder(folder: string): KwireError | undefined {
+  const [entry] = existsSync(folder) ? listFolder(folder) : [];
+  if (entry === undefined) return undefined;
+  const reason = `expected an empty folder, or one with a valid ${HASHES_FILE}, got one with ${JSON.stringify(entry)}. Nothing was written.`;
+  return new KwireError(reason, { code: "file", location: folder, hint: "Choose a new folder, or empty this one." });
+}
+
+function refuseChanges(folder: string, [path, ...others]: readonly string[]): KwireError | undefined {
+  if (path === undefined) return undefined;
+  const rest = others.length > 0 ? ` The same goes for ${counted(others.length, "more file")}.` : "";
+  const reason = `expected a file that kwire wrote, got a changed or another one.${rest} Nothing was written.`;
+  const hint = "Move or delete it, and run the command again. If a formatter has changed it, exclude the folder.";
+  return new KwireError(reason, { code: "file", location: join(folder, path), hint });
 }
 
 /**
  * Writes and removes the files of an update.
- * @throws KwireError `file` if the update has an obstacle; nothing is changed then
+ * @throws KwireError `file` if the update has a refusal; nothing is changed then
  */
-export function applyUpdate(folder: string, { writes, removals, obstacle }: RuntimeUpdate): void {
-  if (obstacle !== undefined) {
-    const reason = "expected a file that kwire wrote, got other content. Nothing was written.";
-    const hint = "Choose a new or empty folder, or move this file away.";
-    throw new KwireError(reason, { code: "file", location: join(folder, obstacle), hint });
-  }
+export function applyUpdate(folder: string, { writes, removals, refusal }: RuntimeUpdate): void {
+  if (refusal) throw refusal;
   for (const path of removals) rmSync(join(folder, path));
   for (const [path, text] of writes) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });

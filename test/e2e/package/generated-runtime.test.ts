@@ -150,7 +150,9 @@ test("Chromium runs a bundle from Vite", async () => {
 });
 
 test("--check exits with 1 for a missing or changed runtime, and --out keeps the change", async () => {
-  await expect(generate("runtime", "--out", "changed", "--check")).rejects.toThrow(/exit code 1\n.*out of date/);
+  await expect(generate("runtime", "--out", "changed", "--check")).rejects.toThrow(
+    /exit code 1\n.*out of date.*\n(?: {2}changed.*\n){5} {2}…\n$/,
+  );
   await generate("runtime", "--out", "changed");
   await generate("runtime", "--out", "changed", "--check");
   appendFileSync(join(cwd, "changed/index.js"), "// mine");
