@@ -2,6 +2,7 @@ import { rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { readRecordsVectors } from "../../core/records/vectors.ts";
 import { GuideReader } from "../package/guides/follow-guide.ts";
 import { installPackage, ROOT } from "../package/packed.ts";
 import { Cluster, until } from "./cluster.ts";
@@ -90,6 +91,18 @@ test.concurrent.for([
   expect(adapted).toEqual(original);
   expect(original).toMatchObject([...RECEIVED, ...RECEIVED, ...RECEIVED]);
   expect(original!.map(({ offset }) => Number(offset))).toEqual([0, 1, 2, 3, 13, 14, 15, 16, 17, 18, 19, 20]);
+});
+
+test("the adapted client stops before a damaged batch, and throws if that comes first", async () => {
+  const Decoder = load("./client/src/protocol/decoder.js");
+  const Encoder = load("./client/src/protocol/encoder.js");
+  const decodeMessages = load("./client/src/protocol/requests/fetch/v4/decodeMessages.js");
+  const decode = (...batches: Buffer[]) =>
+    decodeMessages(new Decoder(new Encoder().writeBytes(Buffer.concat(batches)).buffer));
+  const intact = Buffer.from(readRecordsVectors().find(({ id }) => /^v2\/none.*\/create\/50$/.test(id))!.hex, "hex");
+  const damaged = Buffer.from(intact.with(-1, intact.at(-1)! ^ 1));
+  expect(await decode(intact, damaged, intact)).toHaveLength(50);
+  await expect(decode(damaged, intact)).rejects.toThrow("the CRC is wrong");
 });
 
 test.concurrent.for([2, 3, 4])("Kafka accepts compression %d, and the adapted client reads it", async (compression) => {
