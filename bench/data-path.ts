@@ -128,7 +128,7 @@ async function compareGroup(group: string, java: Column, libraries: Column[]): P
     if (row.operation === "produce") sizes.set(row, await checkProduce(row, java, running));
     else await checkFetch(row, columns);
     for (const column of columns)
-      await column.time(row.task, (column === java ? javaWarmUpMs : warmUpMs) / rows.length);
+      await column.time(row.task, Math.round((column === java ? javaWarmUpMs : warmUpMs) / rows.length));
   }
 
   async function compareRow(row: Row): Promise<Result> {

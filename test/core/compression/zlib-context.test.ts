@@ -48,7 +48,8 @@ test("a zstd frame with too small a window has the same result after one with a 
 test.each([
   [{}, true],
   [{ node: "23.1.0" }, false],
-  [{ node: "26.0.0" }, false],
+  [{ node: "26.0.0" }, true],
+  [{ node: "28.0.0" }, false],
   [{ bun: "1.5.0" }, false],
   [{ deno: "2.9.6" }, false],
   [{ electron: "40.0.0" }, false],
