@@ -26,6 +26,7 @@ const OPTIONS: Record<string, object> = {
 const LONGEST = [
   "browser/reading",
   "browser/workbench",
+  "kafka/failover",
   "kafka/durability",
   "limits/large-trees",
   "limits/large-response",

@@ -51,9 +51,10 @@ export const GROUPS: readonly Group[] = [
   },
   {
     title: "Test your implementation",
-    about: "Check a broker, a codec or a client, in any language.",
+    about: "Check a broker, a cluster, a codec or a client, in any language.",
     guides: [
       listPage("test-a-broker", "Test a broker", "Check whether your broker, proxy or mock responds like Kafka."),
+      listPage("test-a-cluster", "Test a cluster", "Kill and pause its nodes, and see what clients lose."),
       listPage("codecs", "Test a codec", "Run test vectors through your encoder and decoder."),
       listPage("clients", "Test a client", "Check whether your producer and consumer keep their records when Kafka fails."),
       listPage("adapters", "Write an adapter", "Connect a client library to the checks."),
@@ -62,6 +63,7 @@ export const GROUPS: readonly Group[] = [
     reference: [
       listPage("broker-checks", "Broker checks", "Results, suites, time limits, and what isn't checked."),
       listPage("durability", "Restarts and crashes", "What a broker must keep after SIGTERM and SIGKILL."),
+      listPage("failover", "Failover checks", "What a cluster must keep when one node fails."),
       listPage("codecs-reference", "Codec checks", "A codec adapter's replies, and the format of test vectors."),
       listPage("clients-reference", "Client checks", "Results, random faults with `--explore`, and limits."),
       listPage("adapters-reference", "The adapter contract", "What a client's adapter reads and prints."),

@@ -6,6 +6,14 @@ export { hasShownHarm, isInRemovedVersions, listFailedUses } from "./causes/rank
 export { listCommonApis, listVersionSenders } from "./census/senders.ts";
 export { LATEST_BROKER_SUITE } from "./checks/all.ts";
 export { DURABILITY_CHECKS } from "./durability/checks.ts";
+export type { FailoverSettings } from "./failover/context.ts";
+export type { FaultRun } from "./failover/fault-run.ts";
+export { FAILOVER_FAULTS } from "./failover/faults.ts";
+export type { FaultFinding } from "./failover/findings.ts";
+export { NODE_PLACEHOLDER, type NodeEvent } from "./failover/nodes.ts";
+export { FailoverReport } from "./failover/report.ts";
+export { FAILOVER_CHECKS, type FailoverResult } from "./failover/results.ts";
+export { FAILOVER_SYMPTOMS, type FailoverSymptom } from "./failover/symptoms.ts";
 export { recordedExpectations } from "./model/expectations.ts";
 export { suiteHas } from "./model/suites.ts";
 export { type BrokerCrash, describeCrash, describeEnding, listSuspects, STAYS_UP } from "./process/crash.ts";

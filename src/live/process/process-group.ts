@@ -27,6 +27,9 @@ export interface ProcessGroup {
   /** Returns the IDs of the processes that kwire had no permission to kill, as under `sudo`. */
   listSurvivors(): readonly number[];
   signal(signal: NodeJS.Signals): void;
+  /** Stops all processes, also those outside the group, until `resume`. Windows can't do that. */
+  pause(): void;
+  resume(): void;
   /** Sends SIGTERM, and SIGKILL after a time, by default 2 seconds. Returns whether SIGTERM was enough. */
   end(graceMs?: number): Promise<boolean>;
 }
@@ -55,6 +58,8 @@ export async function startGroup(
     isRunning: () => child.exitCode === null && child.signalCode === null,
     listSurvivors: () => tree.survivors,
     signal: (signal) => tree.signal(signal),
+    pause: () => void tree.freeze(),
+    resume: () => tree.thaw(),
     end: (graceMs = GRACE_MS) => tree.end(graceMs),
   };
 }

@@ -54,6 +54,26 @@ export class ProcessTree {
     return this.#ending;
   }
 
+  /** Sends SIGSTOP until no new process appears, and returns their IDs. */
+  freeze(): Set<number> {
+    send(-this.#root, "SIGSTOP");
+    const stopped = new Set<number>();
+    for (let round = 0; round < MAX_FREEZE_ROUNDS; round++) {
+      const running = this.#list().filter(({ pid }) => !stopped.has(pid));
+      if (running.length === 0) break;
+      for (const { pid } of running) {
+        send(pid, "SIGSTOP");
+        stopped.add(pid);
+      }
+    }
+    return stopped;
+  }
+
+  /** Sends SIGCONT, to children first, so that no parent sees its child as stopped. */
+  thaw(): void {
+    for (const { pid } of this.#list().reverse()) send(pid, "SIGCONT");
+  }
+
   async #terminate(graceMs: number): Promise<boolean> {
     let running = this.#list();
     if (running.length === 0) {
@@ -80,16 +100,7 @@ export class ProcessTree {
 
   /** Stops all processes first, so that none can start another one, or react to the end of its parent. */
   #kill(): void {
-    send(-this.#root, "SIGSTOP");
-    const stopped = new Set<number>();
-    for (let round = 0; round < MAX_FREEZE_ROUNDS; round++) {
-      const running = this.#list().filter(({ pid }) => !stopped.has(pid));
-      if (running.length === 0) break;
-      for (const { pid } of running) {
-        send(pid, "SIGSTOP");
-        stopped.add(pid);
-      }
-    }
+    const stopped = this.freeze();
     for (const pid of [...stopped].reverse()) send(pid, "SIGKILL");
     send(-this.#root, "SIGKILL");
     this.survivors = [...stopped].filter(isForbidden);

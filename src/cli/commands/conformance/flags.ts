@@ -24,6 +24,7 @@ export interface ConformanceFlags extends BrokerFlags, CatalogFlags {
   junit?: string;
   client?: boolean;
   codec?: boolean;
+  cluster?: boolean;
   printAdapter?: string | true;
   save?: string;
   /** In milliseconds. */

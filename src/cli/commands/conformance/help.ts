@@ -8,7 +8,8 @@ Examples:
   kwire test broker localhost:9092
   kwire test client --print-adapter kafkajs > adapter.mjs
   kwire test client -- node adapter.mjs
-  kwire test codec -- python3 adapter.py`;
+  kwire test codec -- python3 adapter.py
+  kwire test cluster localhost:9092,localhost:9093,localhost:9094 -- ./node {n}`;
 
 /** What each command does, and the text after its flags. */
 export const SUBJECT_HELP: Record<TestSubject, { description: string; text: string }> = {

@@ -42,7 +42,12 @@ export async function runAndReport<Result extends BasicResult>(
     if (baseline) cases.unshift(toBaselineCase(baseline));
     if (error)
       cases.push({ classname: "run", name: "run", result: { kind: "error", message: error.message, ...details } });
-    return junitXml(flags.testWords ? `kwire test ${chooseSubject(flags)}` : `kwire conformance ${subject}`, cases);
+    return junitXml(
+      flags.testWords
+        ? `kwire test ${flags.cluster ? "cluster" : chooseSubject(flags)}`
+        : `kwire conformance ${subject}`,
+      cases,
+    );
   };
   const countLosses = (): number => (baseline && !baseline.updated ? baseline.lost.length : 0);
   const formatText = (): string =>

@@ -43,7 +43,9 @@ function findKind(word: string): string {
 }
 
 /** @param words those after `kwire test` */
-export function rejectUnknownSubject({ commands }: Command, words: readonly string[]): never {
+export function rejectUnknownSubject(parent: Command, words: readonly string[]): never {
+  // A cluster's test kills processes, so no guess leads to it.
+  const commands = parent.commands.filter((command) => command.name() !== "cluster");
   const named = commands.find((command) => words.includes(`--${command.name()}`));
   // A first word such as `producer` stands where the subject belongs, unless it is a program such as `node`.
   const isSubject = /^(?:broker|server|proxy|client|producer|consumer|codec|encoder|decoder)s?$/i.test(words[0]!);
@@ -59,7 +61,7 @@ export function rejectUnknownSubject({ commands }: Command, words: readonly stri
     fitting.length > 0
       ? fitting.map((command) => correct(command, rest))
       : commands.map((command) => correct(command, []));
-  return reject("expected broker, client or codec after test:", calls);
+  return reject("expected broker, client, codec or cluster after test:", calls);
 }
 
 /** @param words those after the command's name, which lack an address or an adapter, or have too much */

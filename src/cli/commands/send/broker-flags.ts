@@ -1,4 +1,4 @@
-import { type Command, InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ConfigChoice } from "../../../live/client/index.ts";
 import { parseDuration } from "../../../traffic/analysis/index.ts";
 import type { TlsFlags } from "../tls-flags.ts";
@@ -44,6 +44,15 @@ export function addBrokerFlags(command: Command): Command {
   return command
     .option("--timeout <seconds>", "how long to wait for each response; 10 by default", parseSeconds)
     .optionsGroup("Options:");
+}
+
+/** Like {@link addBrokerFlags}. The help leaves out the flags for TLS and logins, but a shell completes them. */
+export function addUnlistedBrokerFlags(command: Command): Command {
+  const isShown = ({ helpGroupHeading, long }: Option): boolean => helpGroupHeading !== GROUP || long === "--timeout";
+  return addBrokerFlags(command).configureHelp({
+    groupItems: (_all, visible) =>
+      new Map([["Options:", visible.filter((item) => item instanceof Option && isShown(item))]]),
+  });
 }
 
 /** Returns the connection flags that a command got, as arguments. None of them is a secret. */

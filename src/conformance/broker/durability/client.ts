@@ -57,10 +57,12 @@ export class DurabilityClient {
   readonly #stage: UseStage;
   readonly #profile: WireProfile;
   readonly #hasSeveralBrokers: boolean;
+  readonly #acks: number;
   /** One for each topic, group and transactional ID. */
   readonly #clients = new Map<string, ImitatedClient>();
 
-  constructor(stage: UseStage, profile: WireProfile, hasSeveralBrokers: boolean) {
+  constructor(stage: UseStage, profile: WireProfile, hasSeveralBrokers: boolean, acks = -1) {
+    this.#acks = acks;
     this.#stage = stage;
     this.#profile = profile;
     this.#hasSeveralBrokers = hasSeveralBrokers;
@@ -77,30 +79,30 @@ export class DurabilityClient {
   };
 
   async describeTopic(name: string): Promise<Body> {
-    return (await this.#findClient(name).findTopic()).topic;
+    return (await this.findClient(name).findTopic()).topic;
   }
 
   /** It asks for all topics, because a request with the name may create the topic. */
   async isListed(name: string): Promise<boolean> {
-    return (await this.#findClient(name).askMetadata(null)).body.topics.some(({ errorCode }: Body) => !errorCode);
+    return (await this.findClient(name).askMetadata(null)).body.topics.some(({ errorCode }: Body) => !errorCode);
   }
 
   async callController(topic: string, api: ApiName, request: Body): Promise<CallResult> {
-    const client = this.#findClient(topic);
+    const client = this.findClient(topic);
     return client.call(this.#hasSeveralBrokers ? await client.findController() : client.bootstrap, api, request);
   }
 
   async callCoordinator(type: "group" | "transaction", key: string, api: ApiName, request: Body): Promise<CallResult> {
-    const client = this.#findClient(key);
+    const client = this.findClient(key);
     return client.call(this.#route(client, await client.findCoordinator(type)), api, request);
   }
 
   /** Returns the batch's offset. */
   async produce(partition: PartitionAddress, records: Uint8Array, transactionalId: string | null): Promise<number> {
     const { index, topic: name } = partition;
-    const { client, leader } = await this.#findLeader(partition);
+    const { client, leader } = await this.findLeader(partition);
     const topicData = [{ name, partitionData: [{ index, records }] }];
-    const { body, lacks } = await client.call(leader, "Produce", { transactionalId, acks: -1, topicData });
+    const { body, lacks } = await client.call(leader, "Produce", { transactionalId, acks: this.#acks, topicData });
     const entry = body.responses
       .find(client.isOwnTopic)
       ?.partitionResponses.find((result: Body) => result.index === index);
@@ -113,7 +115,7 @@ export class DurabilityClient {
     partition: PartitionAddress,
     { fetchOffset, isCommitted, maxBytes }: FetchWish,
   ): Promise<{ entry: Body; consumed: ReturnType<typeof readPartition> }> {
-    const { client, leader } = await this.#findLeader(partition);
+    const { client, leader } = await this.findLeader(partition);
     const partitions = [{ partition: partition.index, fetchOffset, partitionMaxBytes: maxBytes }];
     const topics = [{ topic: client.name, topicId: client.topicId, partitions }];
     const result = await client.call(leader, "Fetch", {
@@ -165,14 +167,17 @@ export class DurabilityClient {
   }
 
   async #callLeader(partition: PartitionAddress, api: ApiName, values: Body): Promise<Body> {
-    const { client, leader } = await this.#findLeader(partition);
+    const { client, leader } = await this.findLeader(partition);
     const topics = [{ name: client.name, partitions: [{ partitionIndex: partition.index, ...values }] }];
     const result = await client.call(leader, api, { replicaId: -1, timeoutMs: 30_000, topics });
     return findPartition(client, result, result.body.topics, partition.index);
   }
 
-  async #findLeader({ topic, index }: PartitionAddress): Promise<{ client: ImitatedClient; leader: BrokerNode }> {
-    const client = this.#findClient(topic);
+  protected async findLeader({
+    topic,
+    index,
+  }: PartitionAddress): Promise<{ client: ImitatedClient; leader: BrokerNode }> {
+    const client = this.findClient(topic);
     return { client, leader: this.#route(client, (await client.findPartitions(index + 1))[index]!.leader) };
   }
 
@@ -181,7 +186,7 @@ export class DurabilityClient {
     return this.#hasSeveralBrokers ? node : client.bootstrap;
   }
 
-  #findClient(name: string): ImitatedClient {
+  protected findClient(name: string): ImitatedClient {
     // An admin client's Metadata request creates no topic.
     if (!this.#clients.has(name))
       this.#clients.set(name, new ImitatedClient(this.#stage, this.#profile, name, "admin"));

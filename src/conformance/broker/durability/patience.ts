@@ -95,6 +95,11 @@ export function findErrorCodeOf(error: unknown): number | undefined {
   return symptom?.kind === "error" ? errorCodes[symptom.error as keyof typeof errorCodes] : undefined;
 }
 
+/** Whether a request has failed with an error that clients don't retry. */
+export function isRefusal(error: unknown): error is UseProblem {
+  return error instanceof UseProblem && error.details.symptom?.kind === "error" && !error.details.retry;
+}
+
 /** Whether a response says that a topic doesn't exist. */
 export function isMissingTopic(error: unknown): boolean {
   const symptom = error instanceof UseProblem ? error.details.symptom : undefined;

@@ -1,12 +1,11 @@
 import { type ApiName, errorCodes } from "../../../core/messages/index.ts";
 import { encodeBatch } from "../../../core/records/index.ts";
-import { UseProblem } from "../imitation/problem.ts";
 import type { Body } from "../model/check.ts";
 import { describeAddedPartition } from "../model/request-frame.ts";
 import { DurabilityFault } from "../results/durability-fault.ts";
 import type { DurabilityClient } from "./client.ts";
 import type { LogModel, ModelCommit, ModelRecord, ModelTransaction } from "./model.ts";
-import { findErrorCodeOf } from "./patience.ts";
+import { findErrorCodeOf, isRefusal } from "./patience.ts";
 import { makeContent } from "./records.ts";
 import type { Scene, ScenePartition } from "./scene.ts";
 import { type BatchShape, type CommitStep, isTransactional, type ProducerName } from "./steps.ts";
@@ -295,9 +294,4 @@ export class WritingSteps {
     partition.log.judgeWrite(records, this.#countsOffsets ? endBefore : baseOffset, endBefore);
     return records;
   }
-}
-
-/** Whether a request has failed with an error that clients don't retry. */
-function isRefusal(error: unknown): error is UseProblem {
-  return error instanceof UseProblem && error.details.symptom?.kind === "error" && !error.details.retry;
 }

@@ -270,7 +270,7 @@ export class ImitatedClient {
 
   /** The address that the user gave. */
   get bootstrap(): BrokerNode {
-    return { endpoint: this.stage.links.target.endpoint };
+    return { endpoint: this.stage.findBootstrap?.() ?? this.stage.links.target.endpoint };
   }
 
   #judge(call: UseCall, body: Body, { isMember = false, isListing = false } = {}): number {

@@ -73,3 +73,8 @@ export async function persist<Result>(clock: UseClock, step: () => Promise<Resul
     }
   }
 }
+
+/** For `catch`, if the caller can do without the step. Any other error is a bug. */
+export function ignoreProblem(error: unknown): undefined {
+  if (!(error instanceof UseProblem)) throw error;
+}

@@ -1,3 +1,4 @@
+import type { Endpoint } from "../../../traffic/capture/index.ts";
 import type { Links } from "../connections/links.ts";
 import { AnsweredRequests } from "./answered-requests.ts";
 import type { UseClock } from "./clock.ts";
@@ -11,6 +12,8 @@ export interface UseStage {
   links: Links;
   clock: UseClock;
   guard: ClusterGuard;
+  /** Returns the address to begin with, if that changes. */
+  findBootstrap?: (() => Endpoint) | undefined;
   /** Collects the requests that explain a failed use. */
   answered?: AnsweredRequests;
   /** Collects the odd values of one use. Suites 4 and 5 have none. */
@@ -42,5 +45,12 @@ export interface PreparedTopic {
 
 /** Makes the stage for some clients. To give one of them its own time, copy the stage with another clock. */
 export function createStage(links: Links, clock: UseClock): Required<UseStage> {
-  return { links, clock, guard: new ClusterGuard(links), answered: new AnsweredRequests(), oddValues: undefined };
+  return {
+    links,
+    clock,
+    guard: new ClusterGuard(links),
+    answered: new AnsweredRequests(),
+    oddValues: undefined,
+    findBootstrap: undefined,
+  };
 }

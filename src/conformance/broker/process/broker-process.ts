@@ -97,6 +97,19 @@ export class BrokerProcess implements ManagedBroker {
     );
   }
 
+  /** Sends SIGSTOP to all its processes. */
+  pause(): void {
+    this.#launch!.group.pause();
+  }
+
+  resume(): void {
+    this.#launch!.group.resume();
+  }
+
+  async respondsWithin(timeoutMs: number): Promise<boolean> {
+    return !(await this.#probe(this.#probeVersion!, timeoutMs));
+  }
+
   /** Stops the broker at the end of a run. */
   async end(): Promise<void> {
     if (!this.#launch) return;

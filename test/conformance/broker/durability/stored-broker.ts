@@ -147,7 +147,8 @@ export class StoredBroker {
   }
 }
 
-async function* readFrames(socket: Duplex): AsyncGenerator<Buffer> {
+/** Splits what a socket receives into requests. */
+export async function* readFrames(socket: Duplex): AsyncGenerator<Buffer> {
   let unread = Buffer.alloc(0);
   try {
     for await (const chunk of socket) {

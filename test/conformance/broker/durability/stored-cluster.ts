@@ -2,7 +2,7 @@ import { RELEASES, ScriptedCluster, startNewEpoch } from "../../../../src/confor
 import { ScriptedLog } from "../../../../src/conformance/cluster/partition-log.ts";
 import type { Change, TimedProducer } from "./journal.ts";
 
-/** A scripted cluster of one node, which notes each change of its data, and can replay it. */
+/** A scripted cluster, by default of one node, which notes each change of its data, and can replay it. */
 export class StoredCluster extends ScriptedCluster {
   declare readonly producers: Map<string, TimedProducer>;
   /** The changes that aren't in the journal yet. */
@@ -12,9 +12,9 @@ export class StoredCluster extends ScriptedCluster {
   /** The commits of open transactions. */
   readonly pendingCommits: Set<Extract<Change, { kind: "commit" }>> = new Set();
 
-  constructor() {
-    super({ ...RELEASES["3.9"], nodeIds: [1, 1, 1], createsTopics: true, hasCreateTopics: true });
-    this.nodes.length = 1;
+  constructor(nodeIds: readonly [number, number, number] = [1, 1, 1]) {
+    super({ ...RELEASES["3.9"], nodeIds, createsTopics: true, hasCreateTopics: true });
+    this.nodes.length = new Set(nodeIds).size;
     this.logs.push(this.offsetsLog);
     this.offsetsLog.appendMarker = (producerId, _epoch, isCommit) =>
       this.change({ kind: "commits-end", producerId, isCommit });

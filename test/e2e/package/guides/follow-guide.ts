@@ -14,7 +14,7 @@ import { elided } from "../../../elided.ts";
 import { freePort } from "../../../troubleshoot/tap/sockets.ts";
 import { createUserEnvironment, ROOT } from "../packed.ts";
 
-const SHOWN_PORTS = /\b(?:9092|19092)\b/g;
+const SHOWN_PORTS = /\b(?:909[234]|19092)\b/g;
 const BLOCKS = /^```(\w+)(?: title="([^"]+)")?\n(.*?)^```/gms;
 
 /** A reader in a project's folder. */
@@ -56,7 +56,7 @@ export class GuideReader {
   }
 
   #localize(text: string): string {
-    return text.replace(SHOWN_PORTS, (port) => this.#ports[port]!);
+    return text.replace(SHOWN_PORTS, (port) => this.#ports[port] ?? port);
   }
 
   #write(file: string, text: string, isDiff: boolean): void {

@@ -10,4 +10,4 @@ export const FOLLOWED_GUIDES: readonly string[] = [
 ].map((name) => `docs/${name}.md`);
 
 /** The pages that a test in `test/e2e/kafka/` follows, because they need real Kafka. */
-export const KAFKA_GUIDES: readonly string[] = ["docs/existing-client.md"];
+export const KAFKA_GUIDES: readonly string[] = ["docs/existing-client.md", "docs/test-a-cluster.md"];

@@ -8,8 +8,12 @@ import { formatCall } from "../flags.ts";
 import { formatToCopy } from "../report-parts.ts";
 
 /** Asks whether kwire may change a broker. Anything but yes means no. */
-export async function askForConsent(terminal: Terminal, address: string): Promise<boolean> {
-  terminal.note(prose("The checks create and delete topics, groups and ACLs. Some can crash a broker."));
+export async function askForConsent(
+  terminal: Terminal,
+  address: string,
+  warning = "The checks create and delete topics, groups and ACLs. Some can crash a broker.",
+): Promise<boolean> {
+  terminal.note(prose(warning));
   const answer = await terminal.ask(`Allow changes to ${oneLine(address)}? [y/N] `);
   return /^y(?:es)?$/i.test(answer.trim());
 }

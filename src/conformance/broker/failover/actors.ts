@@ -1,0 +1,144 @@
+/** The plain clients of the load. Each function returns one turn of a client, which throws `UseProblem`. @module */
+
+import { errorCodes } from "../../../core/messages/index.ts";
+import { encodeBatch, type NewBatch } from "../../../core/records/index.ts";
+import type { PartitionAddress } from "../durability/client.ts";
+import { findErrorCodeOf, isRefusal } from "../durability/patience.ts";
+import type { ProducerIdentity } from "../imitation/produce.ts";
+import type { Body } from "../model/check.ts";
+import { type FailoverClient, LOAD_PROFILE } from "./client.ts";
+import type { FailoverContext } from "./context.ts";
+import type { ClientHistory, ToldTransaction } from "./history.ts";
+
+const FETCH_BYTES = 1 << 15;
+/** kwire's own names are shorter. */
+const MAX_NAME_BYTES = 16;
+
+/** What one client of the load works with. */
+export interface ActorScene {
+  context: FailoverContext;
+  history: ClientHistory;
+  client: FailoverClient;
+  /** Counts up at each fault, and before each accounting. */
+  getStep(): number;
+}
+
+/** A batch with one record. */
+interface LoadBatch {
+  name: string;
+  bytes: Uint8Array;
+}
+
+interface IdempotentProducer extends ProducerIdentity {
+  baseSequence: number;
+  /** The last acknowledged batch, and the one after it. */
+  last?: LoadBatch;
+  pending?: LoadBatch;
+}
+
+/** Makes a batch with a new record. */
+export function makeBatch(history: ClientHistory, producer: Omit<NewBatch, "records"> = {}): LoadBatch {
+  const name = history.makeName("r");
+  const records = [{ key: name, value: name, timestamp: Date.now() }];
+  return { name, bytes: encodeBatch({ ...LOAD_PROFILE.batch, ...producer, records }) };
+}
+
+/** Sends a batch once, and notes its acknowledgement. */
+export async function sendBatch(
+  { context, history, client }: ActorScene,
+  partition: PartitionAddress,
+  { name, bytes }: LoadBatch,
+  transactionalId: string | null = null,
+): Promise<void> {
+  const offset = await client.produce(partition, bytes, transactionalId).catch((error) => {
+    if (findErrorCodeOf(error) !== errorCodes.DUPLICATE_SEQUENCE_NUMBER) throw error;
+    return -1;
+  });
+  history.noteRecord("acknowledged", { name, partition, offset }, context.tell(client.lastLeader!));
+}
+
+/**
+ * Writes with a producer ID, and sends a batch until it is acknowledged.
+ * After each failure and step, it first sends its last acknowledged batch again, as if the response were lost.
+ */
+export function writeWithRetries(scene: ActorScene, partition: PartitionAddress): () => Promise<void> {
+  let producer: IdempotentProducer | undefined;
+  let repeatedStep = scene.getStep();
+  async function write(): Promise<void> {
+    const request = { transactionalId: null, transactionTimeoutMs: LOAD_PROFILE.transactionTimeoutsMs.idempotent };
+    producer ??= { ...readIdentity(await scene.client.callAny("InitProducerId", request)), baseSequence: 0 };
+    const step = scene.getStep();
+    if (producer.last && step !== repeatedStep) await sendBatch(scene, partition, producer.last);
+    repeatedStep = step;
+    const { producerId, producerEpoch, baseSequence } = producer;
+    producer.pending ??= makeBatch(scene.history, { producerId, producerEpoch, baseSequence });
+    await sendBatch(scene, partition, producer.pending);
+    producer = { producerId, producerEpoch, baseSequence: baseSequence + 1, last: producer.pending };
+  }
+  return () =>
+    write().catch((error) => {
+      repeatedStep = -1;
+      // An application gives up the record, and makes a new producer.
+      if (isRefusal(error)) producer = undefined;
+      throw error;
+    });
+}
+
+/** @throws UseProblem if the response to InitProducerId has no usable ID */
+export function readIdentity({ body, lacks }: Awaited<ReturnType<FailoverClient["callAny"]>>): ProducerIdentity {
+  const { producerId, producerEpoch } = body;
+  if (producerId < 0n || producerEpoch < 0) throw lacks("producerId", "a producer ID", "later");
+  return { producerId, producerEpoch };
+}
+
+/** Fetches once, and returns the records by their names. */
+export async function fetchNames(
+  client: FailoverClient,
+  partition: PartitionAddress,
+  fetchOffset: number,
+  isCommitted: boolean,
+): Promise<{ records: { name: string; offset: number }[]; nextOffset: number; entry: Body }> {
+  const { entry, consumed } = await client.fetch(partition, { fetchOffset, isCommitted, maxBytes: FETCH_BYTES });
+  const records = consumed.records.map(({ value, offset }) => ({
+    // Other text would end up in the report.
+    name: /^r\d+$/.exec(Buffer.from(value?.subarray(0, MAX_NAME_BYTES) ?? []).toString())?.[0] ?? "unknown",
+    offset: Number(offset),
+  }));
+  return { records, nextOffset: Number(consumed.nextOffset), entry };
+}
+
+/** Follows a partition, and notes each record. */
+export function followPartition(
+  scene: ActorScene,
+  partition: PartitionAddress,
+  isCommitted: boolean,
+): () => Promise<void> {
+  const { context, history, client } = scene;
+  let position = 0;
+  return async () => {
+    const { records, nextOffset } = await fetchNames(client, partition, position, isCommitted).catch((error) => {
+      if (findErrorCodeOf(error) === errorCodes.OFFSET_OUT_OF_RANGE) position = 0;
+      throw error;
+    });
+    const telling = context.tell(client.lastLeader!);
+    for (const { name, offset } of records)
+      if (history.hasMade(name)) history.noteRecord("delivered", { name, partition, offset }, telling);
+    position = nextOffset;
+  };
+}
+
+/** Returns a function that sends a new commit. `producer` has the IDs that TxnOffsetCommit needs. */
+export function prepareCommit(
+  { context, history, client }: ActorScene,
+  groupId: string,
+  partition: PartitionAddress,
+  inTransaction?: { transaction: ToldTransaction; producer: Body },
+): () => Promise<void> {
+  const commit = history.addCommit(groupId, partition, inTransaction?.transaction);
+  const partitions = [{ partitionIndex: partition.index, committedOffset: commit.offset, committedMetadata: "" }];
+  const request = { ...inTransaction?.producer, groupId, topics: [{ name: partition.topic, partitions }] };
+  return async () => {
+    await client.callCoordinator("group", groupId, inTransaction ? "TxnOffsetCommit" : "OffsetCommit", request);
+    commit.acknowledged = context.tell((await client.findCoordinator("group", groupId)).endpoint);
+  };
+}

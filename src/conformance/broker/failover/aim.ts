@@ -1,0 +1,55 @@
+import { ignoreProblem } from "../imitation/problem.ts";
+import type { FailoverClient } from "./client.ts";
+import type { FailoverContext } from "./context.ts";
+import type { LoadPlan } from "./load-plan.ts";
+import type { ManagedNode } from "./nodes.ts";
+
+/** The nodes that a fault hits. */
+export interface FaultAim {
+  leader: ManagedNode;
+  /** A replica of a partition that `leader` leads. */
+  follower: ManagedNode;
+  /** Whether `leader` leads a partition, coordinates a group, and coordinates a transactional ID. */
+  leads: boolean;
+  coordinatesGroup: boolean;
+  coordinatesTransactions: boolean;
+}
+
+/**
+ * Chooses the leader that also coordinates the most.
+ * @param client it asks the nodes, because a proxy may hide them
+ * @param turn among equal nodes, each fault takes another one
+ */
+export async function aimFault(
+  context: FailoverContext,
+  client: FailoverClient,
+  plan: LoadPlan,
+  turn: number,
+): Promise<FaultAim> {
+  const { nodes } = context;
+  const findCoordinators = (type: "group" | "transaction", keys: readonly string[]) =>
+    Promise.all(
+      keys.map(async (key) => {
+        const coordinator = await client.findCoordinator(type, key).catch(ignoreProblem);
+        return coordinator && nodes.find(coordinator.endpoint);
+      }),
+    );
+  const { partitions } = await context.persist(client, () => client.listPartitions(plan.topics[0]!));
+  const groupCoordinators = await findCoordinators("group", plan.groups);
+  const transactionCoordinators = await findCoordinators("transaction", plan.transactionalIds);
+  const aims = nodes.all.map((_, index): FaultAim => {
+    const leader = nodes.all[(index + turn) % nodes.all.length]!;
+    const led = partitions.filter((partition) => partition.leader && nodes.find(partition.leader.endpoint) === leader);
+    const replicas = led.flatMap(({ replicas }) => replicas).flatMap(({ endpoint }) => nodes.find(endpoint) ?? []);
+    return {
+      leader,
+      follower: [...replicas, ...nodes.all].find((node) => node !== leader)!,
+      leads: led.length > 0,
+      coordinatesGroup: groupCoordinators.includes(leader),
+      coordinatesTransactions: transactionCoordinators.includes(leader),
+    };
+  });
+  const rate = (aim: FaultAim): number =>
+    4 * Number(aim.leads) + 2 * Number(aim.coordinatesGroup) + Number(aim.coordinatesTransactions);
+  return aims.toSorted((a, b) => rate(b) - rate(a))[0]!;
+}

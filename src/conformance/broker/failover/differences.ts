@@ -1,0 +1,160 @@
+/** Compares what clients were told with what the cluster returns now. It sends nothing. @module */
+
+import type { PartitionAddress } from "../durability/client.ts";
+import type { ClientHistory, CommitSeries, SentCommit, Telling, ToldRecord, ToldTransaction } from "./history.ts";
+import type { FailoverSymptom } from "./symptoms.ts";
+
+/** A partition, as a consumer has read it from its start. */
+export interface ReadLog {
+  /** The offsets of each record, by its name. */
+  offsets: Map<string, number[]>;
+  /** The first offset that the consumer didn't get to. */
+  endOffset: number;
+  /** Whether an open transaction hides the records from there on. */
+  isHeldBack: boolean;
+}
+
+/** What the cluster returns now. It lacks what can't be read. */
+export interface ClusterContent {
+  logs: Map<PartitionAddress, ReadLog>;
+  committedOffsets: Map<CommitSeries, number>;
+}
+
+/** One thing that isn't as a client was told. */
+export interface HistoryDifference {
+  symptom: FailoverSymptom;
+  /** The record, transaction or commit. With the symptom, it identifies the difference. */
+  subject: string;
+  /** What a client was told. The text follows the name of the node. */
+  told?: (Telling & { text: string }) | undefined;
+  /** What the cluster does instead, without a full stop. */
+  found: string;
+  /** Whether the record may only be hidden, because consumers can't get that far. */
+  isBeyondEnd?: boolean;
+}
+
+/** Lists everything that differs. While the load runs, the newest requests can cause differences that don't last. */
+export function listDifferences(history: ClientHistory, content: ClusterContent): HistoryDifference[] {
+  const committed = findCommitted(history, content);
+  return [
+    ...history.records.flatMap((record) => compareRecord(record, history, content, committed) ?? []),
+    ...[...content.logs].flatMap(([partition, log]) => listSurplus(partition, log, history)),
+    ...[...content.committedOffsets].flatMap(([series, offset]) => compareCommits(series, offset, committed) ?? []),
+    ...Array.from(history.unfenced, ([id, telling]): HistoryDifference => {
+      const found = "the cluster has accepted it, although a newer producer had taken over";
+      return { symptom: "unfenced", subject: id, told: { ...telling, text: `got a commit of producer ${id}` }, found };
+    }),
+  ];
+}
+
+/** A transaction without a response is committed as soon as any part of it shows. */
+function findCommitted(history: ClientHistory, { logs, committedOffsets }: ClusterContent): Set<ToldTransaction> {
+  const visibleNames = [
+    ...history.records.filter(({ delivered }) => delivered).map(({ name }) => name),
+    ...[...logs.values()].flatMap(({ offsets }) => [...offsets.keys()]),
+  ];
+  const shown = new Set(visibleNames.map((name) => history.transactions.get(name)));
+  for (const [{ commits }, returned] of committedOffsets)
+    shown.add(commits.find(({ offset }) => offset === returned)?.transaction);
+  const isCommitted = (transaction: ToldTransaction): boolean =>
+    transaction.state === "committed" || (transaction.state === "unknown" && shown.has(transaction));
+  return new Set([...history.transactions.values()].filter(isCommitted));
+}
+
+function compareRecord(
+  record: ToldRecord,
+  history: ClientHistory,
+  { logs }: ClusterContent,
+  committed: ReadonlySet<ToldTransaction>,
+): HistoryDifference | undefined {
+  const { name, partition, offset, delivered } = record;
+  const transaction = history.transactions.get(name);
+  if (delivered && isAborted(transaction)) {
+    const told = { ...delivered, text: `delivered ${describeRecord(record)} to a consumer with read_committed` };
+    return { symptom: "leaked", subject: transaction.name, told, found: "its transaction was never committed" };
+  }
+  const log = logs.get(partition);
+  if (!log || (transaction && !committed.has(transaction))) return undefined;
+  const offsets = log.offsets.get(name);
+  if (offsets && (offset < 0 || offsets.includes(offset))) return undefined;
+  const told = describeTelling(record, transaction);
+  if (offsets) return { symptom: "moved", subject: name, told, found: `Fetch returns it at offset ${offsets[0]}` };
+  const isBeyondEnd = offset >= log.endOffset;
+  if (isBeyondEnd && log.isHeldBack) {
+    const found = `an open transaction still hides it, from offset ${log.endOffset} on`;
+    return { symptom: "reads-stop", subject: namePartition(partition), told, found, isBeyondEnd };
+  }
+  const found = describeGap(log, offset);
+  return { symptom: transaction ? "torn" : "lost", subject: transaction?.name ?? name, told, found, isBeyondEnd };
+}
+
+function isAborted(transaction: ToldTransaction | undefined): transaction is ToldTransaction {
+  return transaction?.state === "aborted" && !transaction.isOpen;
+}
+
+function describeGap({ offsets, endOffset }: ReadLog, offset: number): string {
+  if (offset >= endOffset) return `Fetch returns no record from offset ${endOffset} on`;
+  const isTaken = [...offsets.values()].some((taken) => taken.includes(offset));
+  return isTaken ? "Fetch returns another record at that offset" : "Fetch doesn't return it";
+}
+
+function describeTelling(record: ToldRecord, transaction: ToldTransaction | undefined): HistoryDifference["told"] {
+  const { acknowledged, delivered } = record;
+  const place = describeRecord(record);
+  if (transaction?.committed) return { ...transaction.committed, text: `committed a transaction with ${place}` };
+  if (!acknowledged) return { ...delivered!, text: `delivered ${place} to a consumer` };
+  return { ...acknowledged, text: `acknowledged ${place}${transaction ? ", whose transaction shows elsewhere" : ""}` };
+}
+
+function describeRecord({ name, offset, partition }: ToldRecord): string {
+  return `record ${name} ${offset < 0 ? "in" : `at offset ${offset} of`} ${namePartition(partition)}`;
+}
+
+/** Names a partition as Kafka's logs do. */
+export function namePartition({ topic, index }: PartitionAddress): string {
+  return `${topic}-${index}`;
+}
+
+/** Finds what a log must not have. A batch is only sent twice with idempotence, so every duplicate is a fault. */
+function listSurplus(partition: PartitionAddress, log: ReadLog, history: ClientHistory): HistoryDifference[] {
+  const records = new Map(history.records.reverse().map((record) => [record.name, record]));
+  return [...log.offsets].flatMap(([name, offsets]): HistoryDifference[] => {
+    const transaction = history.transactions.get(name);
+    const record = records.get(name);
+    if (isAborted(transaction)) {
+      const place = describeRecord({ name, partition, offset: offsets[0]! });
+      const found = `Fetch with read_committed returns ${place}, whose transaction was never committed`;
+      return [{ symptom: "leaked", subject: transaction.name, found }];
+    }
+    if (offsets.length === 1 || !record) return [];
+    const found = `Fetch returns it at the offsets ${offsets[0]} and ${offsets[1]}`;
+    return [{ symptom: "duplicated", subject: name, told: describeTelling(record, transaction), found }];
+  });
+}
+
+function compareCommits(
+  { groupId, partition, commits }: CommitSeries,
+  returnedOffset: number,
+  committed: ReadonlySet<ToldTransaction>,
+): HistoryDifference | undefined {
+  const isCertain = ({ acknowledged, transaction }: SentCommit): boolean =>
+    transaction ? committed.has(transaction) : acknowledged !== undefined;
+  const last = commits.findLast(isCertain);
+  const returned = commits.find(({ offset }) => offset === returnedOffset);
+  const owner = `group ${groupId}, for partition ${partition.index}`;
+  if (isAborted(returned?.transaction)) {
+    const found = `OffsetFetch returns offset ${returnedOffset} of ${owner}, whose transaction was never committed`;
+    return { symptom: "leaked", subject: returned.transaction.name, found };
+  }
+  // A commit without a response may still arrive after a later one.
+  const mayBeLate = returned && !returned.transaction && !returned.acknowledged;
+  if (!last || mayBeLate || (returned && returned.offset >= last.offset)) return undefined;
+  const { transaction, acknowledged, offset } = last;
+  const text = `accepted offset ${offset} of ${owner}${transaction ? ", in a committed transaction" : ""}`;
+  return {
+    symptom: transaction ? "torn" : "rewound",
+    subject: transaction?.name ?? `${offset}`,
+    told: acknowledged && { ...acknowledged, text },
+    found: `OffsetFetch returns ${returnedOffset < 0 ? "no offset" : `offset ${returnedOffset}`}`,
+  };
+}

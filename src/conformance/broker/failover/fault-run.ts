@@ -1,0 +1,224 @@
+import { delay } from "../../../core/text/index.ts";
+import { PAUSE_MS } from "../imitation/clock.ts";
+import { ignoreProblem, UseProblem } from "../imitation/problem.ts";
+import { account } from "./accounting.ts";
+import { aimFault, type FaultAim } from "./aim.ts";
+import { FailoverClient } from "./client.ts";
+import type { FailoverContext } from "./context.ts";
+import type { HistoryDifference } from "./differences.ts";
+import { DWELL_MS, FAILOVER_FAULTS, type FailoverFault, type FaultSteps, NO_FAULT } from "./faults.ts";
+import { addFindings, type FaultFinding } from "./findings.ts";
+import { skipMissedColumns, skipUnreadColumns } from "./gaps.ts";
+import type { LoadCounts } from "./history.ts";
+import { FailoverLoad, type LoadActor } from "./load.ts";
+import { type LoadPlan, planLoad } from "./load-plan.ts";
+import type { NodeEvent } from "./nodes.ts";
+import { type ColumnGaps, type FailoverSymptom, type LoadActivity, skipColumn } from "./symptoms.ts";
+
+const ACTIVITY_SUBJECTS = {
+  writes: "writes to",
+  reads: "reads of",
+  transactions: "transactions of",
+  commits: "commits of group",
+};
+
+/** Hears what a fault is doing. */
+export interface FaultListener {
+  onStatus(status: string): void;
+  onFinding(finding: FaultFinding): void;
+}
+
+/** Plays one fault on new topics and groups, and keeps what it has shown. */
+export class FaultRun {
+  readonly fault: FailoverFault;
+  readonly gaps: ColumnGaps;
+  readonly findings: Map<FailoverSymptom, FaultFinding> = new Map();
+  /** The longest time in which a client got nowhere. */
+  readonly stoppedMs: Partial<Record<LoadActivity, number>> = {};
+  counts: LoadCounts = { records: 0, transactions: 0, commits: 0 };
+  topics: readonly string[] = [];
+  startTime = 0;
+  endTime = 0;
+  readonly #context: FailoverContext;
+  readonly #listener: FaultListener;
+  #plan!: LoadPlan;
+  #load!: FailoverLoad;
+  /** The clients that work while all nodes are up. */
+  #actors: LoadActor[] = [];
+
+  constructor(context: FailoverContext, fault: FailoverFault, gaps: ColumnGaps, listener: FaultListener) {
+    this.#context = context;
+    this.fault = fault;
+    this.gaps = { ...gaps };
+    this.#listener = listener;
+  }
+
+  /** What has happened to the nodes since the load began. */
+  get events(): NodeEvent[] {
+    return this.#context.nodes.events.filter(({ time }) => time >= this.startTime && time <= (this.endTime || time));
+  }
+
+  /** @throws UseProblem if the load can't write or read, although all nodes are up */
+  async play(prefix: string): Promise<void> {
+    const context = this.#context;
+    const stage = context.makeStage(context.signal, context.settings.target.timeoutMs);
+    const admin = new FailoverClient(stage);
+    const observer = new FailoverClient({ ...stage, findBootstrap: context.nodes.pickAddress });
+    try {
+      this.#listener.onStatus("creating topics");
+      this.#plan = await planLoad(context, admin, `${prefix}-${this.fault.id}`, this.gaps);
+      this.topics = this.#plan.topics;
+      this.#load = new FailoverLoad(context, this.#plan);
+      await this.#startLoad();
+      await this.#playFault(observer);
+    } finally {
+      admin.close();
+      observer.close();
+      await this.#load?.stop();
+    }
+    this.counts = this.#load.history.countAcknowledged();
+  }
+
+  async #startLoad(): Promise<void> {
+    const load = this.#load;
+    this.#listener.onStatus("starting the load");
+    this.#actors = load.actors;
+    load.startReaders();
+    this.#leaveOut(await this.#listStuck());
+    this.startTime = Date.now();
+    load.startWriters();
+    this.#actors = load.actors;
+    this.#leaveOut(await this.#listStuck());
+    await this.#context.wait(DWELL_MS);
+    for (const actor of this.#actors) actor.longestStopMs = 0;
+  }
+
+  /** What doesn't work with all nodes up isn't blamed on the fault. */
+  #leaveOut(stuck: readonly LoadActor[]): void {
+    for (const { activity, subject, lastProblem } of stuck) {
+      const reason = `${ACTIVITY_SUBJECTS[activity]} ${subject} fail with all nodes up: ${lastProblem}`;
+      if (activity === "writes" || activity === "reads") throw new UseProblem("stops", reason);
+      skipColumn(this.gaps, activity, reason);
+      this.#actors = this.#actors.filter((actor) => actor.activity !== activity);
+    }
+  }
+
+  async #playFault(observer: FailoverClient): Promise<void> {
+    const context = this.#context;
+    const countInSync = async (): Promise<number> => {
+      const { partitions } = await observer.listPartitions(this.topics[0]!);
+      return partitions.reduce((sum, { inSyncCount }) => sum + inSyncCount, 0);
+    };
+    const inSyncCount = await context.persist(observer, countInSync);
+    const aim = await aimFault(context, observer, this.#plan, FAILOVER_FAULTS.indexOf(this.fault));
+    await this.fault.play(this.#makeSteps(aim));
+    this.#listener.onStatus("waiting for all nodes to return");
+    await context.nodes.start(context.nodes.all.filter(({ state }) => state === "down"));
+    // A cluster that doesn't restore its replicas gets the next fault anyway.
+    const awaitReplicas = async (): Promise<void> => {
+      for (const _ of context.nodes.all)
+        if ((await countInSync()) < inSyncCount) throw new UseProblem("stops", "not in sync");
+    };
+    await context.persist(observer, awaitReplicas).catch(ignoreProblem);
+    if (this.fault === NO_FAULT) this.#load.beginStep();
+    await this.#check(true);
+    if (this.fault !== NO_FAULT) skipMissedColumns(this.gaps, aim);
+    for (const { activity, longestStopMs } of this.#actors)
+      this.stoppedMs[activity] = Math.max(this.stoppedMs[activity] ?? 0, longestStopMs);
+  }
+
+  #makeSteps({ leader, follower }: FaultAim): FaultSteps {
+    const { nodes } = this.#context;
+    const load = this.#load;
+    return {
+      leader,
+      follower,
+      others: nodes.all.filter((node) => node !== leader),
+      kill(node) {
+        load.beginStep();
+        return nodes.kill(node);
+      },
+      pause(paused) {
+        load.beginStep();
+        return nodes.pause(paused);
+      },
+      resume: (paused) => nodes.resume(paused),
+      wait: (ms) => this.#context.wait(ms),
+      awaitClients: () => this.#awaitClients(),
+      check: () => this.#check(false),
+      prepareLateClients: () => load.prepareLateClients(),
+    };
+  }
+
+  /** Waits until each client has begun and finished a turn, and returns those that haven't by the limit. */
+  async #listStuck(): Promise<LoadActor[]> {
+    const startTime = Date.now();
+    for (;;) {
+      await this.#context.wait(PAUSE_MS / 4);
+      if (this.#load.error) throw this.#load.error;
+      await this.#restartExited();
+      const stuck = this.#actors.filter(({ lastStart }) => lastStart < startTime);
+      if (stuck.length === 0 || Date.now() > startTime + this.#context.settings.limitMs) return stuck;
+    }
+  }
+
+  /** It starts them again as a supervisor would, so that the fault stays the only one. */
+  async #restartExited(): Promise<void> {
+    for (const node of this.#context.nodes.takeExited()) {
+      const { exitCode, output } = (await node.process.findEnding())!;
+      const lastLine = output.length > 0 ? `. Its last line is: ${output.at(-1)}` : "";
+      const found = `node ${node.number} has exited with code ${exitCode}${lastLine}`;
+      if (this.fault === NO_FAULT) throw new UseProblem("stops", found);
+      this.#report([{ symptom: "crash", subject: `${node.number}`, found }]);
+      await this.#context.nodes.start([node]);
+    }
+  }
+
+  /** Returns the clients that didn't resume. */
+  async #awaitClients(): Promise<LoadActor[]> {
+    this.#listener.onStatus("waiting for the clients to resume");
+    const stuck = await this.#listStuck();
+    if (this.fault === NO_FAULT) {
+      this.#leaveOut(stuck);
+      return stuck;
+    }
+    const limit = delay(this.#context.settings.limitMs);
+    this.#report(
+      stuck.map(({ activity, subject, lastProblem }) => ({
+        symptom: `${activity}-stop`,
+        subject,
+        found: `${ACTIVITY_SUBJECTS[activity]} ${subject} have failed for ${limit}: ${lastProblem}`,
+      })),
+    );
+    return stuck;
+  }
+
+  async #check(areAllBack: boolean): Promise<void> {
+    const stuck = await this.#awaitClients();
+    this.#listener.onStatus(areAllBack ? "reading everything back" : "reading everything back, without a node");
+    this.#load.beginStep();
+    const unreadable = new Set(stuck.filter(({ activity }) => activity !== "writes").map(({ subject }) => subject));
+    // Without all replicas, Kafka holds consumers back. And a transaction that is stuck holds them back anywhere.
+    const hasStuckTransactions = this.gaps.transactions || stuck.some(({ activity }) => activity === "transactions");
+    const isUndecided = ({ symptom, isBeyondEnd }: HistoryDifference): boolean =>
+      isBeyondEnd === true && (!areAllBack || (symptom === "reads-stop" && Boolean(hasStuckTransactions)));
+    const isSettled = (difference: HistoryDifference): boolean =>
+      this.findings.get(difference.symptom)?.times.has(difference.subject) || (areAllBack && isUndecided(difference));
+    const differences = await account(this.#context, {
+      history: this.#load.history,
+      plan: this.#plan,
+      unreadable,
+      isSettled,
+    });
+    this.#report(differences.filter((difference) => !isUndecided(difference)));
+    if (!areAllBack) return;
+    this.endTime = Date.now();
+    skipUnreadColumns(this.gaps, this.#plan, unreadable);
+    const isHeldBack = differences.some(({ symptom, isBeyondEnd }) => symptom === "reads-stop" && isBeyondEnd);
+    if (isHeldBack) skipColumn(this.gaps, "transactions", "an open transaction hides later records");
+  }
+
+  #report(differences: readonly HistoryDifference[]): void {
+    for (const finding of addFindings(this.findings, differences, this.events)) this.#listener.onFinding(finding);
+  }
+}

@@ -1,0 +1,46 @@
+/** Finds the columns that can't pass, because kwire didn't get to look. @module */
+
+import type { FaultAim } from "./aim.ts";
+import type { FailoverContext } from "./context.ts";
+import { namePartition } from "./differences.ts";
+import type { LoadPlan } from "./load-plan.ts";
+import { type ColumnGaps, type FailoverColumn, skipColumn } from "./symptoms.ts";
+
+const NEEDED_APIS = {
+  transactions: ["FindCoordinator", "InitProducerId", "AddPartitionsToTxn", "EndTxn"],
+  commits: ["FindCoordinator", "OffsetCommit", "OffsetFetch"],
+} as const;
+
+/** Returns the columns that the cluster's APIs or the user's settings rule out. */
+export function findAbsentColumns(context: FailoverContext): ColumnGaps {
+  const gaps: ColumnGaps = {};
+  for (const column of ["transactions", "commits"] as const) {
+    const api = context.findMissing(NEEDED_APIS[column]);
+    if (api) gaps[column] = { result: "absent", reason: `the cluster has no version of ${api} that librdkafka sends` };
+  }
+  if (context.settings.acks === 1) gaps.transactions = { result: "absent", reason: "transactions need acks=all" };
+  return gaps;
+}
+
+/** A fault that didn't hit is no pass. */
+export function skipMissedColumns(gaps: ColumnGaps, aim: FaultAim): void {
+  const skip = (column: FailoverColumn, task: string): void =>
+    skipColumn(gaps, column, `kwire found no sign that node ${aim.leader.number} ${task}`);
+  if (!aim.leads) skip("records", "led a partition");
+  if (!aim.leads) skip("failover", "led a partition");
+  if (!aim.leads && !aim.coordinatesTransactions) skip("transactions", "had a part in a transaction");
+  if (!aim.coordinatesGroup) skip("commits", "coordinated a group");
+}
+
+/** What kwire couldn't read back hasn't passed. */
+export function skipUnreadColumns(gaps: ColumnGaps, plan: LoadPlan, unreadable: ReadonlySet<string>): void {
+  const subjects = {
+    records: plan.partitions.map(namePartition),
+    transactions: [...plan.transactionPartitions.map(namePartition), ...plan.transactionalIds],
+    commits: [...plan.groups, ...plan.lateGroups],
+  };
+  for (const column of ["records", "transactions", "commits"] as const) {
+    const subject = subjects[column].find((name) => unreadable.has(name));
+    if (subject) skipColumn(gaps, column, `kwire couldn't read ${subject} back`);
+  }
+}

@@ -1,0 +1,101 @@
+import type { PartitionAddress } from "../durability/client.ts";
+
+/** Who told a client something, and when. */
+export interface Telling {
+  /** `node 2`, or `the proxy`. */
+  by: string;
+  /** As `Date.now()` counts. */
+  time: number;
+}
+
+/** A record at an offset, as a producer or a consumer heard of it. */
+export interface ToldRecord {
+  /** Its key and its value. No other record of the fault has it. */
+  name: string;
+  partition: PartitionAddress;
+  /** -1 if the response had none. */
+  offset: number;
+  acknowledged?: Telling;
+  delivered?: Telling;
+}
+
+/** A transaction is `unknown` from its request to commit until the response. Without that request, it's `aborted`. */
+export interface ToldTransaction {
+  name: string;
+  state: "aborted" | "unknown" | "committed";
+  /** The response to its commit. */
+  committed?: Telling;
+  /** Whether its producer may still ask to commit it. */
+  isOpen: boolean;
+}
+
+/** One offset that a group has tried to commit. Without an acknowledgement, it can take effect at any time, or never. */
+export interface SentCommit {
+  offset: number;
+  acknowledged?: Telling;
+  transaction: ToldTransaction | undefined;
+}
+
+/** The commits of one group for one partition, in the order in which they were sent. */
+export interface CommitSeries {
+  groupId: string;
+  partition: PartitionAddress;
+  commits: SentCommit[];
+}
+
+/** How much of the load the cluster has acknowledged. */
+export type LoadCounts = Record<"records" | "transactions" | "commits", number>;
+
+/** What the cluster has told the clients during one fault. */
+export class ClientHistory {
+  /** The transaction of each record that has one, by the record's name. */
+  readonly transactions: Map<string, ToldTransaction> = new Map();
+  /** The commits that were accepted from replaced producers, by their transactional IDs. */
+  readonly unfenced: Map<string, Telling> = new Map();
+  readonly #records = new Map<string, ToldRecord>();
+  readonly #series = new Map<string, CommitSeries>();
+  #serial = 0;
+
+  get records(): ToldRecord[] {
+    return [...this.#records.values()];
+  }
+
+  get commitSeries(): CommitSeries[] {
+    return [...this.#series.values()];
+  }
+
+  countAcknowledged(): LoadCounts {
+    const recordNames = this.records.filter(({ acknowledged }) => acknowledged).map(({ name }) => name);
+    const transactions = [...this.transactions.values()].filter(({ committed }) => committed);
+    const commits = this.commitSeries.flatMap((series) => series.commits).filter(({ acknowledged }) => acknowledged);
+    return { records: new Set(recordNames).size, transactions: new Set(transactions).size, commits: commits.length };
+  }
+
+  /** Returns a new name for a record or a transaction. */
+  makeName(kind: "r" | "t"): string {
+    return `${kind}${++this.#serial}`;
+  }
+
+  /** Whether a record can be one of the load's. A broken cluster can return any number of others. */
+  hasMade(name: string): boolean {
+    return Number(name.slice(1)) <= this.#serial;
+  }
+
+  /** Only the first acknowledgement and the first delivery at each offset are kept. */
+  noteRecord(how: "acknowledged" | "delivered", record: ToldRecord, telling: Telling): void {
+    const key = `${record.name} ${record.partition.index} ${record.offset}`;
+    const known = this.#records.get(key) ?? record;
+    known[how] ??= telling;
+    this.#records.set(key, known);
+  }
+
+  /** Adds a commit with a higher offset than all before. */
+  addCommit(groupId: string, partition: PartitionAddress, transaction?: ToldTransaction): SentCommit {
+    const key = `${groupId} ${partition.index}`;
+    const series = this.#series.get(key) ?? { groupId, partition, commits: [] };
+    const commit = { offset: ++this.#serial, transaction };
+    series.commits.push(commit);
+    this.#series.set(key, series);
+    return commit;
+  }
+}

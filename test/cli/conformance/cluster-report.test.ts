@@ -1,0 +1,171 @@
+// `kwire test cluster` without nodes: wrong calls, settings, and the report's text.
+import { expect, test } from "vitest";
+import { readClusterSettings } from "../../../src/cli/commands/conformance/cluster/cluster-settings.ts";
+import { formatClusterReport } from "../../../src/cli/commands/conformance/cluster/cluster-text.ts";
+import { toPrintable } from "../../../src/cli/io/style.ts";
+import { Terminal } from "../../../src/cli/io/terminal.ts";
+import { FAILOVER_FAULTS } from "../../../src/conformance/broker/failover/faults.ts";
+import { FAILOVER_CHECKS, judgeCheck } from "../../../src/conformance/broker/failover/results.ts";
+import { kwire } from "../run.ts";
+
+const NODES = "localhost:1,localhost:2,localhost:3";
+
+test.each([
+  ["localhost:1,localhost:2 --allow-changes -- ./node {n}", "expected at least 3 different addresses, got 2"],
+  [
+    "localhost:1,localhost:2,localhost:2 --allow-changes -- ./node {n}",
+    "expected at least 3 different addresses, got 2",
+  ],
+  [`${NODES} --allow-changes -- ./node`, "expected {n} in the command"],
+  [`${NODES} --allow-changes`, "then --, and then the command that starts a node"],
+  ["localhost:1 localhost:2 localhost:3 -- ./node {n}", "expected the nodes' addresses with commas between them"],
+  [`${NODES} -- ./node {n}`, "To let it, add --allow-changes before --"],
+  [`${NODES} --replicas 4 -- ./node {n}`, "--replicas: expected at most 3 for 3 nodes, got 4"],
+  [`${NODES} --replicas 0 -- ./node {n}`, "expected a number from 1 to 99"],
+  [`${NODES} --topic-config acks -- ./node {n}`, '--topic-config: expected KEY=VALUE, got "acks"'],
+  [`${NODES} --only partition -- ./node {n}`, "partition"],
+  [`${NODES} --skip * -- ./node {n}`, "--skip leaves out every check"],
+])("kwire test cluster %s is a wrong call", async (words, message) => {
+  const { code, stdout, stderr } = await kwire(["test", "cluster", ...words.split(" ")]);
+  expect(stderr.replace(/\s+/g, " ")).toContain(message);
+  expect([code, stdout]).toEqual([2, ""]);
+});
+
+test("--list has the checks of a fault", async () => {
+  const { stdout } = await kwire(["test", "cluster", "--list", "--only", "behind", "--json"]);
+  expect(stdout.match(/\w+\/\w+/g)).toEqual([
+    "behind/records",
+    "behind/transactions",
+    "behind/commits",
+    "behind/failover",
+  ]);
+});
+
+test.each([
+  [{}, { replicas: 3, acks: -1, limitMs: 60_000, proxy: undefined }, { "min.insync.replicas": "2" }],
+  [
+    { replicas: 1, acks: "1", failoverLimit: 0.5 },
+    { replicas: 1, acks: 1, limitMs: 500 },
+    { "min.insync.replicas": "1" },
+  ],
+  [{ topicConfig: ["min.insync.replicas=3", "a=b=c"] }, {}, { "min.insync.replicas": "3", a: "b=c" }],
+  [{ topicConfig: ["min.insync.replicas="], proxy: "localhost:4" }, { proxy: { port: 4 } }, {}],
+])("the flags %j give the settings %j and %j", (flags, expected, topicConfigs) => {
+  const terminal = new Terminal({
+    stdin: process.stdin,
+    stdout: process.stdout,
+    stderr: process.stderr,
+    colours: false,
+  });
+  const settings = readClusterSettings(terminal, [NODES], ["./node-{n}"], flags as never);
+  expect(settings).toMatchObject(expected);
+  expect(settings.topicConfigs).toEqual(topicConfigs);
+});
+
+/** Makes the run of each fault. `symptoms` and `gaps` are by its ID. */
+function formatReport(symptoms: Record<string, string[]>, gaps: Record<string, object> = {}, flags = {}): string {
+  const runs = FAILOVER_FAULTS.map((fault) => {
+    const times = new Map([
+      ["r1", 3000],
+      ["r2", 3800],
+    ]);
+    const findings = (symptoms[fault.id] ?? []).map(
+      (symptom) => [symptom, { symptom, story: `The story of ${fault.id}.`, times }] as const,
+    );
+    return {
+      fault,
+      findings: new Map(findings),
+      gaps: gaps[fault.id] ?? {},
+      stoppedMs: { writes: 1200, transactions: 9300, reads: 2500, commits: 10_400 },
+      counts: { records: 1000, transactions: 20, commits: 1 },
+      startTime: 1000,
+      events: [
+        { action: "paused", nodes: [3], time: 2000 },
+        { action: "killed", nodes: [1], time: 4000 },
+        { action: "resumed", nodes: [3], time: 4000 },
+        { action: "started", nodes: [1], time: 11_000 },
+      ],
+    };
+  });
+  const checks = FAILOVER_CHECKS.map((check) => {
+    const result = judgeCheck(check, runs.find(({ fault }) => fault.id === check.fault) as never, runs[0] as never);
+    return { ...result, isProblem: result.result === "fail" };
+  });
+  const options = { settings: { target: { bootstrap: [1, 2, 3] } } };
+  return toPrintable(formatClusterReport({ runs, checks, options } as never, flags, 80), false);
+}
+
+test("a pass says what it doesn't prove", () => {
+  expect(formatReport({})).toMatchInlineSnapshot(`
+    "Your cluster of 3 nodes loses nothing in 19 checks.
+
+                                                         stopped for
+    fault     records       transactions   commits       writes   reads    commits
+    no-fault  kept          kept           kept
+    kill      kept          kept           kept          9.3 s    2.5 s    10 s
+    pause     kept          kept           kept          9.3 s    2.5 s    10 s
+    behind    kept          kept           kept          9.3 s    2.5 s    10 s
+    alone     kept          kept           kept          9.3 s    2.5 s    10 s
+
+    The load had 5000 records, 100 transactions and 5 commits. This doesn't test
+    fsync, because SIGKILL leaves the page cache whole. It doesn't test network
+    partitions either.
+    "
+  `);
+});
+
+test("a symptom of several faults is one entry, and only the first has a timeline", () => {
+  const skipped = { commits: { result: "skipped", reason: "it has no coordinator" } };
+  const symptoms = { kill: ["writes-stop", "reads-stop"], behind: ["torn", "lost"], alone: ["lost"] };
+  expect(formatReport(symptoms, { pause: skipped })).toMatchInlineSnapshot(`
+    "Your cluster of 3 nodes has 3 things to fix.
+
+                                                         stopped for
+    fault     records       transactions   commits       writes   reads    commits
+    no-fault  kept          kept           kept
+    kill      kept          kept           kept          no (3)   no (3)   10 s
+    pause     kept          kept           unclear       9.3 s    2.5 s    10 s
+    behind    lost (1)      torn (2)       kept          9.3 s    2.5 s    10 s
+    alone     lost (1)      kept           kept          9.3 s    2.5 s    10 s
+
+    1. Records are gone: 2 records in behind, 2 in alone.
+       The story of behind.
+
+       node 1   ─────────────────········································───
+       node 2   ────────────────────────────────────────────────────────────
+       node 3   ─────░░░░░░░░░░░░───────────────────────────────────────────
+       lost                x   x
+                0 s               ─ up   ░ paused   · down              11 s
+
+    2. Committed transactions aren't whole: 2 transactions in behind.
+       The story of behind.
+
+    3. Writes don't resume: 2 partitions in kill.
+       The story of kill.
+
+    Not checked: commits in pause, because it has no coordinator.
+    "
+  `);
+});
+
+test("the report has five entries, and --verbose has all", () => {
+  const symptoms = { kill: ["lost", "moved", "duplicated", "torn", "leaked", "unfenced", "rewound"] };
+  expect(formatReport(symptoms).match(/^\d\.|--verbose.*/gm)).toEqual([
+    "1.",
+    "2.",
+    "3.",
+    "4.",
+    "5.",
+    "--verbose prints 2 more.",
+  ]);
+  expect(formatReport(symptoms, {}, { verbose: true }).match(/^\d\.|--verbose|node 1/gm)).toHaveLength(14);
+});
+
+test("a symptom of the row without a fault isn't blamed on a fault, but another one is", () => {
+  const text = formatReport({ "no-fault": ["lost"], kill: ["lost"], pause: ["lost", "duplicated"] });
+  expect(text.match(/^\S+ +(?:lost|twice|unclear)\b/gm)).toEqual([
+    "no-fault  lost",
+    "kill      unclear",
+    "pause     twice",
+  ]);
+});

@@ -1,0 +1,81 @@
+// Each rule of `kwire test cluster` has a bug that it catches, with real processes and signals.
+import { describe, test, vi } from "vitest";
+import { kwire } from "../../../cli/run.ts";
+import { FAILOVER_BUGS, makeOddHabits } from "./failover-bugs.ts";
+import { type FailoverBug, withFakeCluster } from "./fake-cluster.ts";
+
+// The runs share one thread.
+vi.setConfig({ maxConcurrency: 3 });
+
+/** For a bug that stops clients. Other runs have the default, which they never reach. */
+const SHORT_LIMIT = "--failover-limit 8";
+
+function testCluster(bug: FailoverBug, flags: string) {
+  return withFakeCluster(bug, async ({ addresses, command }) => {
+    const words = `test cluster ${addresses} --allow-changes --timeout 2 --json ${flags}`.trim().split(" ");
+    const { code, stdout, stderr } = await kwire([...words, "--", ...command]);
+    const report = JSON.parse(stdout);
+    const findings = report.checks.flatMap(({ id, findings }) => findings.map((finding) => ({ id, ...finding })));
+    const listIds = (result: string): string[] =>
+      report.checks.filter((check) => check.result === result).map(({ id }) => id);
+    return { code, stderr, report, findings, listIds };
+  });
+}
+
+describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () => {
+  test("passes every check, although it loses responses and is out of date for a moment", async ({ expect }) => {
+    const { code, report, findings, listIds } = await testCluster(makeOddHabits(), "--strict");
+    expect([report.error, findings, listIds("skipped"), code]).toEqual([null, [], [], 0]);
+    expect(listIds("pass")).toHaveLength(19);
+    const actions = report.faults.map(
+      ({ id, events }) => `${id}: ${events.map(({ action, nodes }) => `${action} ${nodes.length}`).join(", ")}`,
+    );
+    expect(actions).toEqual([
+      "no-fault: ",
+      "kill: killed 1, started 1",
+      "pause: paused 1, resumed 1",
+      "behind: paused 1, killed 1, resumed 1, started 1",
+      "alone: paused 2, killed 1, resumed 2, started 1",
+    ]);
+    for (const { acknowledged, stoppedMs } of report.faults) {
+      expect(Math.min(acknowledged.records, acknowledged.transactions, acknowledged.commits)).toBeGreaterThan(0);
+      expect(Object.keys(stoppedMs).sort()).toEqual(["commits", "reads", "transactions", "writes"]);
+    }
+  });
+
+  // biome-ignore format: a table
+  test.for([
+    ["the successor lacks the last records", "kill/records", "lost", /^Node \d acknowledged record r\d+ at offset \d+ of kwire-\w+-kill-\d\. Then kwire killed node \d\. Now Fetch returns another record at that offset\.$/],
+    ["a node that returns overwrites an old record", "kill/records", "lost", /at offset 2 .* Then kwire killed node (\d), and started node \1\. Now Fetch doesn't return it\.$/],
+    ["the successor counts offsets from 1", "kill/records", "moved", /at offset 0 .* Now Fetch returns it at offset 1\.$/],
+    ["the successor forgets the producers", "kill/records", "duplicated", /Now Fetch returns it at the offsets \d+ and \d+\.$/],
+    ["a leader acknowledges without its followers", "alone/records", "lost", /acknowledged .* after kwire paused nodes \d and \d\. Then kwire killed/],
+    ["consumers get records that no follower has", "alone/records", "lost", /^Node \d delivered record .* to a consumer/],
+    ["a follower that is behind becomes the leader", "behind/records", "lost", /Then kwire .*killed node \d, and resumed node \d/],
+    ["a replaced leader acknowledges writes", "pause/records", "lost", /after kwire resumed node \d\. But Fetch returns another record/],
+    ["a replaced coordinator acknowledges commits", "pause/commits", "rewound", /after kwire resumed node \d\. But OffsetFetch returns offset \d+\.$/],
+    ["the new coordinator lacks the commits", "kill/commits", "rewound", /accepted offset \d+ of group .* Now OffsetFetch returns no offset\.$/],
+    ["the new coordinator lacks the offsets of transactions", "kill/transactions", "torn", /in a committed transaction\. Then/],
+    ["the successor lacks the records of transactions", "kill/transactions", "torn", /committed a transaction with record .* Now Fetch doesn't return it\.$/],
+    ["the successor forgets the aborts", "kill/transactions", "leaked", / transaction was never committed\.$/],
+    ["the new coordinator forgets the epochs", "kill/transactions", "unfenced", /although a newer producer had taken over\.$/],
+    ["no node takes the partitions over", "kill/failover", "writes-stop", /^kwire killed node \d\. Now writes to .* have failed for 8\.0 s: /],
+    ["no node takes the commits over", "kill/failover", "commits-stop", /COORDINATOR_NOT_AVAILABLE/],
+    ["a second node crashes", "kill/failover", "crash", /has exited with code 3\. Its last line is: panic: index out of range\.$/],
+  ] as const)("%s", async ([bug, id, symptom, story], { expect }) => {
+    const flags = `--only ${id.split("/")[0]} ${symptom.endsWith("-stop") ? SHORT_LIMIT : ""}`;
+    const { code, stderr, findings, listIds } = await testCluster(FAILOVER_BUGS[bug](), flags);
+    expect(findings).toEqual([{ id, symptom, count: expect.any(Number), story: expect.stringMatching(story) }]);
+    expect([listIds("fail"), code]).toEqual([[id], 3]);
+    expect(stderr).toContain(`FAIL ${id}: `);
+  });
+
+  test("a loss without a fault fails the run, and isn't blamed on the fault too", async ({ expect }) => {
+    const { code, report, listIds } = await testCluster(
+      FAILOVER_BUGS["every partition drops its third record"](),
+      "--only kill",
+    );
+    expect([listIds("fail"), listIds("skipped"), code]).toEqual([["no-fault/records"], ["kill/records"], 3]);
+    expect(report.checks.find(({ id }) => id === "kill/records").reason).toBe("the same happens without a fault");
+  });
+});
