@@ -12,7 +12,7 @@ import { temporaryFiles } from "../../live/client/temporary-files.ts";
 import { kwire, MAIN, type Run } from "../run.ts";
 
 // The runs share one thread.
-vi.setConfig({ maxConcurrency: 3 });
+vi.setConfig({ maxConcurrency: 2 });
 
 const { file, folder } = temporaryFiles();
 const PATIENT = { timeout: 90_000 };
@@ -117,6 +117,7 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
     expect(squeeze(stdout)).toContain(
       "Not checked: commits in kill, because kwire found no sign that node 1 coordinated a group.",
     );
+    expect(stdout).toMatch(/^kill +kept +unclear +unclear /m);
     expect(code).toBe(3);
   });
 

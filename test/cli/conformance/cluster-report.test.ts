@@ -99,13 +99,13 @@ test("a pass says what it doesn't prove", () => {
   expect(formatReport({})).toMatchInlineSnapshot(`
     "Your cluster of 3 nodes loses nothing in 19 checks.
 
-                                                         stopped for
-    fault     records       transactions   commits       writes   reads    commits
+                                                        stopped for
+    fault     records       transactions   commits      writes    reads    commits
     no-fault  kept          kept           kept
-    kill      kept          kept           kept          9.3 s    2.5 s    10 s
-    pause     kept          kept           kept          9.3 s    2.5 s    10 s
-    behind    kept          kept           kept          9.3 s    2.5 s    10 s
-    alone     kept          kept           kept          9.3 s    2.5 s    10 s
+    kill      kept          kept           kept         9.3 s     2.5 s    10 s
+    pause     kept          kept           kept         9.3 s     2.5 s    10 s
+    behind    kept          kept           kept         9.3 s     2.5 s    10 s
+    alone     kept          kept           kept         9.3 s     2.5 s    10 s
 
     The load had 5000 records, 100 transactions and 5 commits. This doesn't test
     fsync, because SIGKILL leaves the page cache whole. It doesn't test network
@@ -120,13 +120,13 @@ test("a symptom of several faults is one entry, and only the first has a timelin
   expect(formatReport(symptoms, { pause: skipped })).toMatchInlineSnapshot(`
     "Your cluster of 3 nodes has 3 things to fix.
 
-                                                         stopped for
-    fault     records       transactions   commits       writes   reads    commits
+                                                        stopped for
+    fault     records       transactions   commits      writes    reads    commits
     no-fault  kept          kept           kept
-    kill      kept          kept           kept          no (3)   no (3)   10 s
-    pause     kept          kept           unclear       9.3 s    2.5 s    10 s
-    behind    lost (1)      torn (2)       kept          9.3 s    2.5 s    10 s
-    alone     lost (1)      kept           kept          9.3 s    2.5 s    10 s
+    kill      kept          kept           kept         no (3)    no (3)   10 s
+    pause     kept          kept           unclear      9.3 s     2.5 s    10 s
+    behind    lost (1)      torn (2)       kept         9.3 s     2.5 s    10 s
+    alone     lost (1)      kept           kept         9.3 s     2.5 s    10 s
 
     1. Records are gone: 2 records in behind, 2 in alone.
        The story of behind.
@@ -168,4 +168,8 @@ test("a symptom of the row without a fault isn't blamed on a fault, but another 
     "kill      unclear",
     "pause     twice",
   ]);
+});
+
+test("the row of a crash points to its entry", () => {
+  expect(formatReport({ kill: ["crash"] })).toMatch(/^kill +kept +kept +kept +crash \(1\) 2\.5 s +10 s$/m);
 });

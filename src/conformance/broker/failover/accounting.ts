@@ -1,28 +1,20 @@
 /** Reads everything back, until no difference is left or the same ones have lasted. @module */
 
 import { groupsByKey } from "../../../core/collections/index.ts";
-import type { PartitionAddress } from "../durability/client.ts";
+import type { Endpoint } from "../../../traffic/capture/index.ts";
 import { UseProblem } from "../imitation/problem.ts";
-import { fetchNames } from "./actors.ts";
 import { FailoverClient } from "./client.ts";
 import type { FailoverContext } from "./context.ts";
-import {
-  type ClusterContent,
-  type HistoryDifference,
-  listDifferences,
-  namePartition,
-  type ReadLog,
-} from "./differences.ts";
+import { type ClusterContent, type HistoryDifference, listDifferences, namePartition } from "./differences.ts";
 import type { ClientHistory } from "./history.ts";
 import type { LoadPlan } from "./load-plan.ts";
+import { readLog } from "./readers.ts";
 
 /** How long a difference must last, in multiples of `--timeout`. A node that was away may be out of date for a moment. */
 const LASTING_TIMEOUTS = 2;
 /** On a busy machine, time alone doesn't show that the cluster had a chance to catch up. */
 const LEAST_READINGS = 3;
 const READING_PAUSE_MS = 500;
-/** The load writes far fewer to a partition. */
-const MAX_RECORDS = 100_000;
 
 /** What an accounting has to work with. */
 export interface AccountingScope {
@@ -39,25 +31,35 @@ function identifyDifference({ symptom, subject }: HistoryDifference): string {
   return `${symptom} ${subject}`;
 }
 
-/** Returns the differences that every reading has shown. */
+/** What clients find who begin at one address. */
+interface ClusterView {
+  bootstrap: Endpoint;
+  /** Those that every reading has shown. */
+  differences?: HistoryDifference[];
+}
+
+/** Returns the differences that last. It reads from each node that is up, because the nodes may disagree. */
 export async function account(context: FailoverContext, scope: AccountingScope): Promise<HistoryDifference[]> {
-  const { limitMs, target } = context.settings;
+  const { proxy, limitMs, target } = context.settings;
+  const bootstraps = proxy ? [proxy] : context.nodes.listRunning().map(({ endpoint }) => endpoint);
+  const views = bootstraps.map((bootstrap): ClusterView => ({ bootstrap }));
+  const isUnsettled = (difference: HistoryDifference): boolean => !scope.isSettled(difference);
   const failures: HistoryDifference[] = [];
-  let lastingKeys: Set<string> | undefined;
   let startTime: number | undefined;
-  for (let readingCount = 1; ; readingCount++) {
-    const readingTime = Date.now();
-    const content = await readContent(context, scope, failures);
+  for (let roundCount = 1; ; roundCount++) {
+    const roundTime = Date.now();
+    for (const view of views.filter(({ differences }) => differences?.some(isUnsettled) ?? true)) {
+      const found = listDifferences(scope.history, await readContent(view.bootstrap, context, scope, failures));
+      const earlierKeys = new Set((view.differences ?? found).map(identifyDifference));
+      view.differences = found.filter((difference) => earlierKeys.has(identifyDifference(difference)));
+    }
     startTime ??= Date.now();
-    const isLasting = (difference: HistoryDifference): boolean =>
-      lastingKeys?.has(identifyDifference(difference)) ?? true;
-    const differences = listDifferences(scope.history, content).filter(isLasting);
-    lastingKeys = new Set(differences.map(identifyDifference));
-    const unsettled = differences.filter((difference) => !scope.isSettled(difference));
+    const differences = views.flatMap((view) => view.differences!);
+    const unsettled = differences.filter(isUnsettled);
     // A transaction that stays open is no loss, so it gets the time of a failover.
-    const isHeldBack = unsettled.some(({ symptom }) => symptom === "reads-stop");
+    const isHeldBack = unsettled.some(({ symptom }) => symptom === "hidden");
     const lastingMs = Math.max(LASTING_TIMEOUTS * target.timeoutMs, isHeldBack ? limitMs : 0);
-    const hasLasted = readingCount >= LEAST_READINGS && readingTime >= startTime + lastingMs;
+    const hasLasted = roundCount >= LEAST_READINGS && roundTime >= startTime + lastingMs;
     if (unsettled.length === 0 || hasLasted) return [...differences, ...failures];
     await context.wait(READING_PAUSE_MS);
   }
@@ -65,18 +67,23 @@ export async function account(context: FailoverContext, scope: AccountingScope):
 
 /** Each reading has new clients, so that none goes to a former leader. */
 async function readContent(
+  bootstrap: Endpoint,
   context: FailoverContext,
   { history, plan, unreadable }: AccountingScope,
   failures: HistoryDifference[],
 ): Promise<ClusterContent> {
   const content: ClusterContent = { logs: new Map(), committedOffsets: new Map() };
+  const stage = context.makeStage(context.signal, context.settings.target.timeoutMs);
+  // A client that gets nowhere from one node tries the others.
+  const patienceEnd = Date.now() + context.settings.target.timeoutMs;
+  const findBootstrap = (): Endpoint => (Date.now() < patienceEnd ? bootstrap : stage.findBootstrap!());
   const readUnlessBroken = async (
     symptom: "reads-stop" | "commits-stop",
     subject: string,
     read: (client: FailoverClient) => Promise<unknown>,
   ): Promise<void> => {
     if (unreadable.has(subject)) return;
-    const client = new FailoverClient(context.makeStage(context.signal));
+    const client = new FailoverClient({ ...stage, findBootstrap });
     try {
       await context.persist(client, () => read(client));
     } catch (error) {
@@ -89,7 +96,10 @@ async function readContent(
   };
   const logReadings = [...plan.partitions, ...plan.transactionPartitions].map((partition) =>
     readUnlessBroken("reads-stop", namePartition(partition), async (client) =>
-      content.logs.set(partition, await readLog(client, partition, plan.transactionPartitions.includes(partition))),
+      content.logs.set(
+        partition,
+        await readLog({ context, history, client }, partition, plan.transactionPartitions.includes(partition)),
+      ),
     ),
   );
   const groupReadings = Array.from(
@@ -102,20 +112,4 @@ async function readContent(
   );
   await Promise.all([...logReadings, ...groupReadings]);
   return content;
-}
-
-/** A high watermark can be wrong, so only one that matches the records ends the reading. */
-async function readLog(client: FailoverClient, partition: PartitionAddress, isCommitted: boolean): Promise<ReadLog> {
-  const log: ReadLog = { offsets: new Map(), endOffset: 0, isHeldBack: false };
-  for (let count = 0; count < MAX_RECORDS; count++) {
-    const { records, nextOffset, entry } = await fetchNames(client, partition, log.endOffset, isCommitted);
-    for (const { name, offset } of records)
-      log.offsets.set(name, [...(log.offsets.get(name) ?? []).slice(0, 1), offset]);
-    count += records.length;
-    const hasAdvanced = nextOffset > log.endOffset;
-    log.endOffset = nextOffset;
-    log.isHeldBack = isCommitted && entry.lastStableOffset >= 0 && entry.lastStableOffset < entry.highWatermark;
-    if (!hasAdvanced || nextOffset === Number(entry.highWatermark)) break;
-  }
-  return log;
 }

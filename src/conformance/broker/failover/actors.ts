@@ -1,4 +1,4 @@
-/** The plain clients of the load. Each function returns one turn of a client, which throws `UseProblem`. @module */
+/** The clients of the load that write and commit. Each function returns one turn of a client, which throws `UseProblem`. @module */
 
 import { errorCodes } from "../../../core/messages/index.ts";
 import { encodeBatch, type NewBatch } from "../../../core/records/index.ts";
@@ -9,10 +9,6 @@ import type { Body } from "../model/check.ts";
 import { type FailoverClient, LOAD_PROFILE } from "./client.ts";
 import type { FailoverContext } from "./context.ts";
 import type { ClientHistory, ToldTransaction } from "./history.ts";
-
-const FETCH_BYTES = 1 << 15;
-/** kwire's own names are shorter. */
-const MAX_NAME_BYTES = 16;
 
 /** What one client of the load works with. */
 export interface ActorScene {
@@ -89,42 +85,6 @@ export function readIdentity({ body, lacks }: Awaited<ReturnType<FailoverClient[
   const { producerId, producerEpoch } = body;
   if (producerId < 0n || producerEpoch < 0) throw lacks("producerId", "a producer ID", "later");
   return { producerId, producerEpoch };
-}
-
-/** Fetches once, and returns the records by their names. */
-export async function fetchNames(
-  client: FailoverClient,
-  partition: PartitionAddress,
-  fetchOffset: number,
-  isCommitted: boolean,
-): Promise<{ records: { name: string; offset: number }[]; nextOffset: number; entry: Body }> {
-  const { entry, consumed } = await client.fetch(partition, { fetchOffset, isCommitted, maxBytes: FETCH_BYTES });
-  const records = consumed.records.map(({ value, offset }) => ({
-    // Other text would end up in the report.
-    name: /^r\d+$/.exec(Buffer.from(value?.subarray(0, MAX_NAME_BYTES) ?? []).toString())?.[0] ?? "unknown",
-    offset: Number(offset),
-  }));
-  return { records, nextOffset: Number(consumed.nextOffset), entry };
-}
-
-/** Follows a partition, and notes each record. */
-export function followPartition(
-  scene: ActorScene,
-  partition: PartitionAddress,
-  isCommitted: boolean,
-): () => Promise<void> {
-  const { context, history, client } = scene;
-  let position = 0;
-  return async () => {
-    const { records, nextOffset } = await fetchNames(client, partition, position, isCommitted).catch((error) => {
-      if (findErrorCodeOf(error) === errorCodes.OFFSET_OUT_OF_RANGE) position = 0;
-      throw error;
-    });
-    const telling = context.tell(client.lastLeader!);
-    for (const { name, offset } of records)
-      if (history.hasMade(name)) history.noteRecord("delivered", { name, partition, offset }, telling);
-    position = nextOffset;
-  };
 }
 
 /** Returns a function that sends a new commit. `producer` has the IDs that TxnOffsetCommit needs. */

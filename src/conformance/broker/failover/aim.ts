@@ -49,7 +49,9 @@ export async function aimFault(
       coordinatesTransactions: transactionCoordinators.includes(leader),
     };
   });
-  const rate = (aim: FaultAim): number =>
-    4 * Number(aim.leads) + 2 * Number(aim.coordinatesGroup) + Number(aim.coordinatesTransactions);
+  // If no node coordinates both, the faults take turns.
+  const [groupWeight, transactionWeight] = turn % 2 === 1 ? [2, 1] : [1, 2];
+  const rate = ({ leads, coordinatesGroup, coordinatesTransactions }: FaultAim): number =>
+    (leads ? 4 : 0) + (coordinatesGroup ? groupWeight : 0) + (coordinatesTransactions ? transactionWeight : 0);
   return aims.toSorted((a, b) => rate(b) - rate(a))[0]!;
 }

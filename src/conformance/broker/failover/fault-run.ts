@@ -84,11 +84,12 @@ export class FaultRun {
     this.#listener.onStatus("starting the load");
     this.#actors = load.actors;
     load.startReaders();
-    this.#leaveOut(await this.#listStuck());
+    // Some nodes only learn of a topic with its first write.
+    await this.#listStuck(this.#actors, this.#context.settings.target.timeoutMs);
     this.startTime = Date.now();
     load.startWriters();
     this.#actors = load.actors;
-    this.#leaveOut(await this.#listStuck());
+    this.#leaveOut(await this.#listStuck(this.#actors));
     await this.#context.wait(DWELL_MS);
     for (const actor of this.#actors) actor.longestStopMs = 0;
   }
@@ -151,14 +152,14 @@ export class FaultRun {
   }
 
   /** Waits until each client has begun and finished a turn, and returns those that haven't by the limit. */
-  async #listStuck(): Promise<LoadActor[]> {
+  async #listStuck(actors: readonly LoadActor[], limitMs = this.#context.settings.limitMs): Promise<LoadActor[]> {
     const startTime = Date.now();
     for (;;) {
       await this.#context.wait(PAUSE_MS / 4);
       if (this.#load.error) throw this.#load.error;
       await this.#restartExited();
-      const stuck = this.#actors.filter(({ lastStart }) => lastStart < startTime);
-      if (stuck.length === 0 || Date.now() > startTime + this.#context.settings.limitMs) return stuck;
+      const stuck = actors.filter(({ lastStart }) => lastStart < startTime);
+      if (stuck.length === 0 || Date.now() > startTime + limitMs) return stuck;
     }
   }
 
@@ -169,7 +170,9 @@ export class FaultRun {
       const lastLine = output.length > 0 ? `. Its last line is: ${output.at(-1)}` : "";
       const found = `node ${node.number} has exited with code ${exitCode}${lastLine}`;
       if (this.fault === NO_FAULT) throw new UseProblem("stops", found);
-      this.#report([{ symptom: "crash", subject: `${node.number}`, found }]);
+      // A node may fence itself in this way, after it has lost its lease.
+      const wasPaused = this.events.some(({ action, nodes }) => action === "paused" && nodes.includes(node.number));
+      if (!wasPaused) this.#report([{ symptom: "crash", subject: `${node.number}`, found }]);
       await this.#context.nodes.start([node]);
     }
   }
@@ -177,7 +180,10 @@ export class FaultRun {
   /** Returns the clients that didn't resume. */
   async #awaitClients(): Promise<LoadActor[]> {
     this.#listener.onStatus("waiting for the clients to resume");
-    const stuck = await this.#listStuck();
+    const stuck = await this.#listStuck(this.#actors);
+    // A reader has only resumed when it gets what the writers have written since.
+    const readers = this.#actors.filter((actor) => actor.activity === "reads" && !stuck.includes(actor));
+    stuck.push(...(await this.#listStuck(readers)));
     if (this.fault === NO_FAULT) {
       this.#leaveOut(stuck);
       return stuck;
@@ -201,7 +207,7 @@ export class FaultRun {
     // Without all replicas, Kafka holds consumers back. And a transaction that is stuck holds them back anywhere.
     const hasStuckTransactions = this.gaps.transactions || stuck.some(({ activity }) => activity === "transactions");
     const isUndecided = ({ symptom, isBeyondEnd }: HistoryDifference): boolean =>
-      isBeyondEnd === true && (!areAllBack || (symptom === "reads-stop" && Boolean(hasStuckTransactions)));
+      isBeyondEnd === true && (!areAllBack || (symptom === "hidden" && Boolean(hasStuckTransactions)));
     const isSettled = (difference: HistoryDifference): boolean =>
       this.findings.get(difference.symptom)?.times.has(difference.subject) || (areAllBack && isUndecided(difference));
     const differences = await account(this.#context, {
@@ -210,11 +216,14 @@ export class FaultRun {
       unreadable,
       isSettled,
     });
+    const unread = differences.find(({ symptom }) => symptom === "reads-stop");
+    if (unread && this.fault === NO_FAULT) throw new UseProblem("stops", unread.found);
     this.#report(differences.filter((difference) => !isUndecided(difference)));
+    await this.#restartExited();
     if (!areAllBack) return;
     this.endTime = Date.now();
     skipUnreadColumns(this.gaps, this.#plan, unreadable);
-    const isHeldBack = differences.some(({ symptom, isBeyondEnd }) => symptom === "reads-stop" && isBeyondEnd);
+    const isHeldBack = differences.some(({ symptom }) => symptom === "hidden");
     if (isHeldBack) skipColumn(this.gaps, "transactions", "an open transaction hides later records");
   }
 

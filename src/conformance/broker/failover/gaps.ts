@@ -28,7 +28,7 @@ export function skipMissedColumns(gaps: ColumnGaps, aim: FaultAim): void {
     skipColumn(gaps, column, `kwire found no sign that node ${aim.leader.number} ${task}`);
   if (!aim.leads) skip("records", "led a partition");
   if (!aim.leads) skip("failover", "led a partition");
-  if (!aim.leads && !aim.coordinatesTransactions) skip("transactions", "had a part in a transaction");
+  if (!aim.coordinatesTransactions) skip("transactions", "coordinated a transaction");
   if (!aim.coordinatesGroup) skip("commits", "coordinated a group");
 }
 

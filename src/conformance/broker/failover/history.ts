@@ -54,6 +54,7 @@ export class ClientHistory {
   readonly unfenced: Map<string, Telling> = new Map();
   readonly #records = new Map<string, ToldRecord>();
   readonly #series = new Map<string, CommitSeries>();
+  readonly #lastOffsets = new Map<PartitionAddress, number>();
   #serial = 0;
 
   get records(): ToldRecord[] {
@@ -87,6 +88,12 @@ export class ClientHistory {
     const known = this.#records.get(key) ?? record;
     known[how] ??= telling;
     this.#records.set(key, known);
+    if (how === "acknowledged") this.#lastOffsets.set(record.partition, record.offset);
+  }
+
+  /** Returns the offset in a partition's latest acknowledgement, or -1. */
+  findLastOffset(partition: PartitionAddress): number {
+    return this.#lastOffsets.get(partition) ?? -1;
   }
 
   /** Adds a commit with a higher offset than all before. */

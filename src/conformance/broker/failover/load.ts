@@ -3,17 +3,18 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { PartitionAddress } from "../durability/client.ts";
 import { PAUSE_MS } from "../imitation/clock.ts";
 import { ignoreProblem, type UseProblem } from "../imitation/problem.ts";
-import { type ActorScene, followPartition, makeBatch, prepareCommit, sendBatch, writeWithRetries } from "./actors.ts";
+import { type ActorScene, makeBatch, prepareCommit, sendBatch, writeWithRetries } from "./actors.ts";
 import { FailoverClient } from "./client.ts";
 import type { FailoverContext } from "./context.ts";
 import { namePartition } from "./differences.ts";
 import { ClientHistory } from "./history.ts";
 import type { LoadPlan } from "./load-plan.ts";
+import { followPartition } from "./readers.ts";
 import type { LoadActivity } from "./symptoms.ts";
 import { Transactor } from "./transactor.ts";
 
 /** The pause after each turn of a client. */
-const PACES_MS = { writes: 50, reads: 100, transactions: 100, commits: 100 };
+const PACES_MS = { writes: 100, reads: 150, transactions: 200, commits: 200 };
 
 /** One client of the load. Times are as `Date.now()` counts. */
 export interface LoadActor {

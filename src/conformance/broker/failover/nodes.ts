@@ -43,9 +43,13 @@ export class ManagedNodes {
     });
   }
 
+  listRunning(): ManagedNode[] {
+    return this.all.filter(({ state }) => state === "up");
+  }
+
   /** Returns any node that is up. If they took turns, a client could get the same one every time. */
   readonly pickAddress = (): Endpoint => {
-    const running = this.all.filter(({ state }) => state === "up");
+    const running = this.listRunning();
     return (running[Math.floor(Math.random() * running.length)] ?? this.all[0]!).endpoint;
   };
 

@@ -36,7 +36,8 @@ function followsFromWrites(symptom: FailoverSymptom, { findings }: FaultRun): bo
 
 /** Whether a finding counts against its fault. `control` is the run without a fault. */
 export function isBlamed(symptom: FailoverSymptom, run: FaultRun, control: FaultRun): boolean {
-  return run === control || !(control.findings.has(symptom) || followsFromWrites(symptom, run));
+  const isInControl = control.findings.has(symptom) && FAILOVER_SYMPTOMS[symptom].column !== "failover";
+  return run === control || !(isInControl || followsFromWrites(symptom, run));
 }
 
 /** Returns a check's result from the run of its fault. */

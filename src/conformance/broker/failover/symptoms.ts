@@ -28,6 +28,7 @@ export type FailoverSymptom =
   | "torn"
   | "leaked"
   | "unfenced"
+  | "hidden"
   | "rewound"
   | "crash"
   | `${LoadActivity}-stop`;
@@ -49,6 +50,7 @@ export const FAILOVER_SYMPTOMS: Readonly<Record<FailoverSymptom, SymptomText>> =
   torn: { column: "transactions", cell: "torn", unit: "transaction", title: "Committed transactions aren't whole" },
   leaked: { column: "transactions", cell: "leaked", unit: "transaction", title: "Consumers get what aborted transactions wrote" },
   unfenced: { column: "transactions", cell: "unfenced", unit: "producer", title: "A replaced producer can commit" },
+  hidden: { column: "transactions", cell: "hidden", unit: "partition", title: "An open transaction never ends" },
   rewound: { column: "commits", cell: "lost", unit: "commit", title: "A group's committed offset goes back" },
   crash: { column: "failover", cell: "crash", unit: "node", title: "A node exits by itself" },
   "writes-stop": { column: "failover", cell: "no", unit: "partition", title: "Writes don't resume" },

@@ -101,9 +101,7 @@ describe("a transaction", () => {
   );
 
   test("that an open one hides isn't torn", () => {
-    expect(summarize(makeHistory("r1@1", { r1: makeTransaction("committed") }), makeLog("_", true))).toBe(
-      "reads-stop a-0",
-    );
+    expect(summarize(makeHistory("r1@1", { r1: makeTransaction("committed") }), makeLog("_", true))).toBe("hidden a-0");
   });
 
   test.each([

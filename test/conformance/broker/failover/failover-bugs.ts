@@ -2,7 +2,7 @@
 import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import type { ScriptedLog } from "../../../../src/conformance/cluster/index.ts";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
-import { assignOffsets } from "../../../../src/core/records/index.ts";
+import { assignOffsets, readBatches } from "../../../../src/core/records/index.ts";
 import type { Departure, FailoverBug, FakeCluster, FakeNode } from "./fake-cluster.ts";
 
 /** A node that has been silent for so many ticks is behind. */
@@ -41,10 +41,11 @@ function dropUnreplicated(onWrite: (result: Body) => void): FailoverBug {
       fake.cluster.script.after("Produce", "each", (response: Body, { nodeId, lines }) => {
         const log = fake.cluster.getPartition(lines[0]?.partition ?? "");
         const [result] = listProduceResults(response);
-        if (!log || !isPlain(log) || !fake.cluster.writes.at(-1)?.isAppended) return;
+        if (!log || !isPlain(log) || result!.errorCode) return;
         if (!listOthers(fake, nodeId).every(isBehind)) return void replicatedEnds.delete(log);
-        if (!replicatedEnds.has(log)) replicatedEnds.set(log, result!.baseOffset);
-        onWrite(result!);
+        if (!replicatedEnds.has(log) && fake.cluster.writes.at(-1)?.isAppended)
+          replicatedEnds.set(log, result!.baseOffset);
+        if (replicatedEnds.has(log)) onWrite(result!);
       });
     },
     onDeparture({ wasKilled, ledLogs }) {
@@ -69,6 +70,18 @@ function forgetOffsets(pattern: RegExp): FailoverBug {
         if (pattern.test(groupId)) group.offsets.clear();
     },
   };
+}
+
+function listFetchResults({ responses }: Body): Body[] {
+  return responses.flatMap(({ partitions }: Body) => partitions);
+}
+
+/** Leaves out the batches from an offset on. */
+function cutRecords(result: Body, endOffset: bigint): void {
+  const firstHidden = readBatches(result.records ?? new Uint8Array()).batches.find(
+    ({ baseOffset }) => baseOffset >= endOffset,
+  );
+  if (firstHidden) result.records = result.records.subarray(0, firstHidden.position);
 }
 
 /** Each function makes a bug for one cluster. */
@@ -152,6 +165,41 @@ export const FAILOVER_BUGS = {
       },
     };
   },
+  "a replaced leader keeps its own log": () => ({
+    onReturn({ node, ledLogs }, { cluster }) {
+      const log = ledLogs.findLast(isPlain)!;
+      cluster.script.after("Metadata", "each", ({ topics }: Body, { nodeId }) => {
+        if (nodeId === node.nodeId && topics[0]?.name === log.topic) topics[0].partitions[log.index].leaderId = nodeId;
+      });
+      cluster.script.after("Fetch", "each", (response: Body, { nodeId, lines }) => {
+        if (nodeId !== node.nodeId || lines[0]?.partition !== log.name) return;
+        Object.assign(listFetchResults(response)[0]!, { errorCode: 0, highWatermark: 0n, lastStableOffset: 0n });
+      });
+    },
+  }),
+  "the high watermark stands still while a node is down": () => {
+    let frozenEnds = new Map<string, bigint>();
+    return {
+      plant: ({ cluster }) =>
+        cluster.script.after("Fetch", "each", (response: Body, { lines }) => {
+          const endOffset = frozenEnds.get(lines[0]?.partition ?? "");
+          const [result] = listFetchResults(response);
+          if (endOffset === undefined || result!.errorCode) return;
+          cutRecords(Object.assign(result!, { highWatermark: endOffset, lastStableOffset: endOffset }), endOffset);
+        }),
+      onDeparture(departure) {
+        frozenEnds = new Map(listPlainLogs(departure).map(({ name, endOffset }) => [name, endOffset]));
+      },
+      onReturn: () => frozenEnds.clear(),
+    };
+  },
+  "the last stable offset stays at 0": () => ({
+    plant: ({ cluster }) =>
+      cluster.script.after("Fetch", "each", (response: Body, { decoded }) => {
+        if (decoded!.body.isolationLevel === 1)
+          cutRecords(Object.assign(listFetchResults(response)[0]!, { lastStableOffset: 0n }), 0n);
+      }),
+  }),
   "a second node crashes": () => {
     let hasCrashed = false;
     return {
@@ -171,16 +219,21 @@ export const FAILOVER_BUGS = {
   }),
 } satisfies Record<string, () => FailoverBug>;
 
-/** A correct cluster at its worst: it loses responses, elects slowly, and is out of date after a node has returned. */
+/** A correct cluster at its worst: it loses responses, begins with an empty one, elects slowly, and is out of date after a node has returned. */
 export function makeOddHabits(): FailoverBug {
   let requestCount = 0;
   let staleUntil = 0;
+  const warmConnections = new WeakSet();
   return {
     plant({ cluster }) {
       for (const api of ["Produce", "EndTxn", "OffsetCommit"] as const)
         cluster.script.after(api, "each", (_response, call) => {
           if (++requestCount % 23 === 0) call.delivery = "close";
         });
+      cluster.script.after("Fetch", "each", (response: Body, { connection }) => {
+        if (!warmConnections.has(connection)) cutRecords(listFetchResults(response)[0]!, 0n);
+        warmConnections.add(connection);
+      });
       cluster.script.after("OffsetFetch", "each", (response: Body) => {
         for (const { topics = [] } of Date.now() < staleUntil ? (response.groups ?? [response]) : [])
           for (const { partitions } of topics) for (const partition of partitions) partition.committedOffset = -1n;

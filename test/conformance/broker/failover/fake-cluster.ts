@@ -73,6 +73,7 @@ export class FakeCluster {
       this.nodes.push(node);
       this.command.push(`${node.port},${controlPort},${targetPort}`);
     }
+    this.cluster.transactionCoordinator = this.cluster.coordinator;
     offerAddedApis(this.cluster);
     this.#bug.plant?.(this);
   }

@@ -5,7 +5,7 @@ import { FAILOVER_BUGS, makeOddHabits } from "./failover-bugs.ts";
 import { type FailoverBug, withFakeCluster } from "./fake-cluster.ts";
 
 // The runs share one thread.
-vi.setConfig({ maxConcurrency: 3 });
+vi.setConfig({ maxConcurrency: 2 });
 
 /** For a bug that stops clients. Other runs have the default, which they never reach. */
 const SHORT_LIMIT = "--failover-limit 8";
@@ -60,14 +60,25 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     ["the successor forgets the aborts", "kill/transactions", "leaked", / transaction was never committed\.$/],
     ["the new coordinator forgets the epochs", "kill/transactions", "unfenced", /although a newer producer had taken over\.$/],
     ["no node takes the partitions over", "kill/failover", "writes-stop", /^kwire killed node \d\. Now writes to .* have failed for 8\.0 s: /],
+    ["a replaced leader keeps its own log", "pause/records", "lost", /resumed node \d\. Now Fetch returns no record from offset 0 on\.$/],
+    ["the last stable offset stays at 0", "no-fault/transactions", "hidden", /But an open transaction still hides it, from offset 0 on\.$/],
+    ["the high watermark stands still while a node is down", "kill/failover", "reads-stop", /Fetch returns no record, although offset \d+ is acknowledged/],
     ["no node takes the commits over", "kill/failover", "commits-stop", /COORDINATOR_NOT_AVAILABLE/],
     ["a second node crashes", "kill/failover", "crash", /has exited with code 3\. Its last line is: panic: index out of range\.$/],
   ] as const)("%s", async ([bug, id, symptom, story], { expect }) => {
-    const flags = `--only ${id.split("/")[0]} ${symptom.endsWith("-stop") ? SHORT_LIMIT : ""}`;
-    const { code, stderr, findings, listIds } = await testCluster(FAILOVER_BUGS[bug](), flags);
+    const flags = `--only ${id.split("/")[0]} ${/-stop|hidden/.test(symptom) ? SHORT_LIMIT : ""}`;
+    const { code, stderr, report, findings, listIds } = await testCluster(FAILOVER_BUGS[bug](), flags);
+    expect(report.error).toBeNull();
     expect(findings).toEqual([{ id, symptom, count: expect.any(Number), story: expect.stringMatching(story) }]);
     expect([listIds("fail"), code]).toEqual([[id], 3]);
     expect(stderr).toContain(`FAIL ${id}: `);
+  });
+
+  test("passes although a node exits after its pause", async ({ expect }) => {
+    const onReturn: FailoverBug["onReturn"] = ({ node, wasKilled }) => wasKilled || node.control!.write("exit");
+    const { code, report, listIds } = await testCluster({ onReturn }, "--only pause --strict");
+    expect(report.faults[1].events.map(({ action }) => action)).toEqual(["paused", "resumed", "exited", "started"]);
+    expect([listIds("pass").length, code]).toEqual([7, 0]);
   });
 
   test("a loss without a fault fails the run, and isn't blamed on the fault too", async ({ expect }) => {

@@ -18,7 +18,7 @@ const SHOWN_ENTRIES = 5;
 const LOSS_COLUMNS = ["records", "transactions", "commits"] as const;
 /** The activities of the load that each column of times covers. */
 const TIME_COLUMNS = { writes: ["writes", "transactions"], reads: ["reads"], commits: ["commits"] } as const;
-const WIDTHS = [10, 14, 15, 14, 9, 9, 9];
+const WIDTHS = [10, 14, 15, 13, 10, 9, 9];
 const LIMITS =
   "This doesn't test fsync, because SIGKILL leaves the page cache whole. It doesn't test network partitions either.";
 
@@ -129,12 +129,10 @@ function describeStop(
     .find((symptom) => run?.findings.has(symptom) ?? symptoms.includes(symptom));
   if (stopped && check.result === "fail")
     return describeFailure(check, symptoms.includes(stopped) ? stopped : "writes-stop", entries);
+  if (symptoms.includes("crash") && activities.includes("writes")) return describeFailure(check, "crash", entries);
+  if (check.result === "skipped") return "unclear";
   const times = activities.flatMap((activity) => run?.stoppedMs[activity] ?? []);
-  return check.result === "skipped"
-    ? "unclear"
-    : times.length > 0
-      ? duration(times.reduce((a, b) => Math.max(a, b)) / 1000)
-      : "-";
+  return times.length > 0 ? duration(times.reduce((a, b) => Math.max(a, b)) / 1000) : "-";
 }
 
 function listTimes({ times }: FaultFinding): number[] {
