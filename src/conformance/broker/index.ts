@@ -10,6 +10,7 @@ export type { FailoverSettings } from "./failover/context.ts";
 export type { FaultRun } from "./failover/fault-run.ts";
 export { FAILOVER_FAULTS } from "./failover/faults.ts";
 export type { FaultFinding } from "./failover/findings.ts";
+export { formatTopicConfigs } from "./failover/load-plan.ts";
 export { NODE_PLACEHOLDER, type NodeEvent } from "./failover/nodes.ts";
 export { FailoverReport } from "./failover/report.ts";
 export { FAILOVER_CHECKS, type FailoverResult } from "./failover/results.ts";

@@ -9,6 +9,7 @@ import { apiKeys, errorCodes } from "../../../src/core/messages/index.ts";
 import { FAILOVER_BUGS } from "../../conformance/broker/failover/failover-bugs.ts";
 import { type FailoverBug, type FakeCluster, withFakeCluster } from "../../conformance/broker/failover/fake-cluster.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { kwire, MAIN, type Run } from "../run.ts";
 
 // The runs share one thread.
@@ -136,7 +137,7 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
         return kwire(listWords(fake, `--only ${fault}`, `touch ${marker}-$3; exec sleep 200`));
       });
       expect(squeeze(stderr)).toContain(`${fact}, so the fault didn't reach it`);
-      expect([code, stdout.includes(`\n${fault} `)]).toEqual([1, false]);
+      expect([code, stdout.includes(`\n${fault} `), stderr.includes("couldn't stop")]).toEqual([1, false, true]);
     },
   );
 
@@ -165,6 +166,33 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
       /the load can't run, even without a fault: writes .*UNKNOWN_SERVER_ERROR.* kwire test broker 127\.0\.0\.1:\d+ --allow-changes/,
     );
     expect([code, stdout]).toEqual([1, ""]);
+  });
+
+  test("stops at once if the cluster refuses a topic's setting", async ({ expect }) => {
+    const plant = ({ cluster }: FakeCluster): void =>
+      cluster.script.after("CreateTopics", "each", ({ topics }: Body) => {
+        topics[0].errorCode = errorCodes.INVALID_CONFIG;
+      });
+    const { code, stderr } = await testCluster({ plant }, "--topic-config retention=1 --failover-limit 600");
+    expect(squeeze(stderr)).toContain(
+      "--topic-config: CreateTopics returns INVALID_CONFIG for min.insync.replicas=2 and retention=1",
+    );
+    expect(code).toBe(1);
+  });
+
+  test("names the flag of a proxy that doesn't run", async ({ expect }) => {
+    const { code, stderr, pids } = await testCluster({}, `--proxy 127.0.0.1:${await freePort()}`);
+    expect(squeeze(stderr)).toMatch(/--proxy: cannot connect .* Start your proxy/);
+    expect([code, pids]).toEqual([1, []]);
+  });
+
+  test("suggests the order of the addresses if a signal hits another node", async ({ expect }) => {
+    const { code, stderr } = await withFakeCluster({}, (fake) => {
+      const [first, ...others] = fake.addresses.split(",");
+      return kwire(listWords(fake, "--only kill").with(2, [...others, first].join(",")));
+    });
+    expect(squeeze(stderr)).toContain("the fault didn't reach it List the addresses in the order of {n}.");
+    expect([code, stderr.includes("couldn't stop")]).toEqual([1, false]);
   });
 
   test("names a taken port, and leaves no other node running", async ({ expect }) => {

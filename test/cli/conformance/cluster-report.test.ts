@@ -63,7 +63,12 @@ test.each([
 });
 
 /** Makes the run of each fault. `symptoms` and `gaps` are by its ID. */
-function formatReport(symptoms: Record<string, string[]>, gaps: Record<string, object> = {}, flags = {}): string {
+function formatReport(
+  symptoms: Record<string, string[]>,
+  gaps: Record<string, object> = {},
+  flags = {},
+  ending = {},
+): string {
   const runs = FAILOVER_FAULTS.map((fault) => {
     const times = new Map([
       ["r1", 3000],
@@ -91,22 +96,24 @@ function formatReport(symptoms: Record<string, string[]>, gaps: Record<string, o
     const result = judgeCheck(check, runs.find(({ fault }) => fault.id === check.fault) as never, runs[0] as never);
     return { ...result, isProblem: result.result === "fail" };
   });
-  const options = { settings: { target: { bootstrap: [1, 2, 3] } } };
-  return toPrintable(formatClusterReport({ runs, checks, options } as never, flags, 80), false);
+  const topicConfigs = { "min.insync.replicas": "2" };
+  const options = { settings: { target: { bootstrap: [1, 2, 3] }, replicas: 3, acks: -1, topicConfigs } };
+  return toPrintable(formatClusterReport({ runs, checks, options, ...ending } as never, flags, 80), false);
 }
 
 test("a pass says what it doesn't prove", () => {
   expect(formatReport({})).toMatchInlineSnapshot(`
     "Your cluster of 3 nodes loses nothing in 19 checks.
 
-                                                        stopped for
-    fault     records       transactions   commits      writes    reads    commits
-    no-fault  kept          kept           kept
-    kill      kept          kept           kept         9.3 s     2.5 s    10 s
-    pause     kept          kept           kept         9.3 s     2.5 s    10 s
-    behind    kept          kept           kept         9.3 s     2.5 s    10 s
-    alone     kept          kept           kept         9.3 s     2.5 s    10 s
+                                                     stopped for
+    fault     records      transactions  commits     writes     reads      commits
+    no-fault  kept         kept          kept
+    kill      kept         kept          kept        9.3 s      2.5 s      10 s
+    pause     kept         kept          kept        9.3 s      2.5 s      10 s
+    behind    kept         kept          kept        9.3 s      2.5 s      10 s
+    alone     kept         kept          kept        9.3 s      2.5 s      10 s
 
+    Settings: 3 replicas, min.insync.replicas=2, acks=all.
     The load had 5000 records, 100 transactions and 5 commits. This doesn't test
     fsync, because SIGKILL leaves the page cache whole. It doesn't test network
     partitions either.
@@ -120,30 +127,32 @@ test("a symptom of several faults is one entry, and only the first has a timelin
   expect(formatReport(symptoms, { pause: skipped })).toMatchInlineSnapshot(`
     "Your cluster of 3 nodes has 3 things to fix.
 
-                                                        stopped for
-    fault     records       transactions   commits      writes    reads    commits
-    no-fault  kept          kept           kept
-    kill      kept          kept           kept         no (3)    no (3)   10 s
-    pause     kept          kept           unclear      9.3 s     2.5 s    10 s
-    behind    lost (1)      torn (2)       kept         9.3 s     2.5 s    10 s
-    alone     lost (1)      kept           kept         9.3 s     2.5 s    10 s
+                                                     stopped for
+    fault     records      transactions  commits     writes     reads      commits
+    no-fault  kept         kept          kept
+    kill      kept         kept          kept        stuck (3)  stuck (3)  10 s
+    pause     kept         kept          unclear     9.3 s      2.5 s      10 s
+    behind    lost (1)     torn (2)      kept        9.3 s      2.5 s      10 s
+    alone     lost (1)     kept          kept        9.3 s      2.5 s      10 s
 
-    1. Records are gone: 2 records in behind, 2 in alone.
+    1. Records are gone: 2 records in the row behind, 2 in alone.
        The story of behind.
 
        node 1   ─────────────────········································───
        node 2   ────────────────────────────────────────────────────────────
        node 3   ─────░░░░░░░░░░░░───────────────────────────────────────────
        lost                x   x
-                0 s               ─ up   ░ paused   · down              11 s
+                0 s                                                     11 s
+                ─ up   ░ paused   · down
 
-    2. Committed transactions aren't whole: 2 transactions in behind.
+    2. Committed transactions aren't whole: 2 transactions in the row behind.
        The story of behind.
 
-    3. Writes don't resume: 2 partitions in kill.
+    3. Writes don't resume: 2 partitions in the row kill.
        The story of kill.
 
     Not checked: commits in pause, because it has no coordinator.
+    Settings: 3 replicas, min.insync.replicas=2, acks=all.
     "
   `);
 });
@@ -171,5 +180,11 @@ test("a symptom of the row without a fault isn't blamed on a fault, but another 
 });
 
 test("the row of a crash points to its entry", () => {
-  expect(formatReport({ kill: ["crash"] })).toMatch(/^kill +kept +kept +kept +crash \(1\) 2\.5 s +10 s$/m);
+  expect(formatReport({ kill: ["crash"] })).toMatch(/^kill +kept +kept +kept +crash \(1\) +2\.5 s +10 s$/m);
+});
+
+test("a run that ends early doesn't begin like a pass", () => {
+  const error = new Error("interrupted");
+  expect(formatReport({}, {}, {}, { error })).toMatch(/^The run is incomplete\. 19 checks passed\.\n/);
+  expect(formatReport({}, {}, {}, { error, runs: [] })).toMatch(/^.* passed, but kwire finished no fault\.\n/);
 });

@@ -1,6 +1,8 @@
 /** Creates the topics of one fault, and finds names that spread its groups over the nodes. @module */
 
+import { KwireError } from "../../../core/error/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
+import { listed } from "../../../core/text/index.ts";
 import type { PartitionAddress } from "../durability/client.ts";
 import { findErrorCodeOf } from "../durability/patience.ts";
 import { UseProblem } from "../imitation/problem.ts";
@@ -63,7 +65,7 @@ export async function planLoad(
   };
 }
 
-/** A node that has just returned may not get replicas yet, so it tries again after any error. */
+/** A node that has just returned may not get replicas yet, so it tries again after most errors. */
 async function createTopic(
   context: FailoverContext,
   client: FailoverClient,
@@ -75,7 +77,9 @@ async function createTopic(
   const request = { topics: [{ name, numPartitions, replicationFactor: replicas, configs }] };
   await context.persist(client, () =>
     client.callController(name, "CreateTopics", request).catch((error) => {
-      if (findErrorCodeOf(error) !== errorCodes.TOPIC_ALREADY_EXISTS) throw error;
+      const errorCode = findErrorCodeOf(error);
+      if (errorCode === errorCodes.INVALID_CONFIG && configs.length > 0) throw describeRefusedSettings(topicConfigs);
+      if (errorCode !== errorCodes.TOPIC_ALREADY_EXISTS) throw error;
     }),
   );
   return context.persist(client, async () => {
@@ -83,6 +87,17 @@ async function createTopic(
     if (partitions.some(({ leader }) => !leader)) throw metadata.lacks("leaderId", "a leader for each partition");
     return partitions.slice(0, MAX_PARTITIONS).map((_, index) => ({ topic: name, index }));
   });
+}
+
+function describeRefusedSettings(topicConfigs: Readonly<Record<string, string>>): KwireError {
+  const reason = `CreateTopics returns INVALID_CONFIG for ${listed(formatTopicConfigs(topicConfigs))}`;
+  const hint = "Correct your setting. To leave out kwire's own, add --topic-config min.insync.replicas=";
+  return new KwireError(reason, { code: "invalid-value", location: "--topic-config", hint });
+}
+
+/** Returns each setting as KEY=VALUE. */
+export function formatTopicConfigs(topicConfigs: Readonly<Record<string, string>>): string[] {
+  return Object.entries(topicConfigs).map(([key, value]) => `${key}=${value}`);
 }
 
 /** Returns a name for each node, with as many different coordinators as it finds. */

@@ -106,10 +106,14 @@ export class ManagedNodes {
     await Promise.all(this.all.map(({ process }) => process.end()));
   }
 
-  /** Returns the addresses of the nodes that `end` didn't stop. */
-  listSurvivors(): string[] {
-    const isAlive = ({ process }: ManagedNode): boolean => process.leavesAddressOpen || process.survivors.size > 0;
-    return this.all.filter(isAlive).map(({ endpoint }) => endpoint.text);
+  /** Returns the addresses of the nodes that `end` didn't stop. One that was left open may have belonged to another node. */
+  async listSurvivors(): Promise<string[]> {
+    const addresses: string[] = [];
+    for (const { endpoint, process } of this.all) {
+      const isStillOpen = process.leavesAddressOpen && (await process.isAddressOpen());
+      if (isStillOpen || process.survivors.size > 0) addresses.push(endpoint.text);
+    }
+    return addresses;
   }
 
   #note(action: NodeEvent["action"], nodes: readonly ManagedNode[], state: ManagedNode["state"]): void {
@@ -127,6 +131,7 @@ async function startNode({ number, endpoint, process }: ManagedNode): Promise<vo
 
 function describeMiss({ number, endpoint }: ManagedNode, fact: string): KwireError {
   const reason = `node ${number} ${fact}, so the fault didn't reach it`;
-  const hint = "Give kwire the node's own program. It can't signal one that runs in a container, or as another user.";
+  const hint =
+    "List the addresses in the order of {n}. kwire can't signal a node that runs in a container, or as another user.";
   return new KwireError(reason, { code: "invalid-value", location: endpoint.text, hint });
 }

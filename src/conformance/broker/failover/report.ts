@@ -53,7 +53,9 @@ export class FailoverReport extends SuiteReport<FailoverResult, FailoverOptions>
     try {
       this.onStatus?.(`starting ${nodes.all.length} nodes`);
       await Promise.all([nodes.start(nodes.all), loadCodecs()]);
-      await context.links.start();
+      await context.links.start().catch((error) => {
+        throw settings.proxy && error instanceof KwireError ? blameProxy(error) : error;
+      });
       context.links.close();
       await awaitFormation(context);
       for (const fault of FAILOVER_FAULTS) await this.#runFault(context, fault);
@@ -64,7 +66,7 @@ export class FailoverReport extends SuiteReport<FailoverResult, FailoverOptions>
     } finally {
       this.onStatus?.("stopping the nodes");
       await nodes.end();
-      this.survivors = nodes.listSurvivors();
+      this.survivors = await nodes.listSurvivors();
     }
   }
 
@@ -148,4 +150,8 @@ export class FailoverReport extends SuiteReport<FailoverResult, FailoverOptions>
     const hint = `Start your nodes, and find out what stops librdkafka: ${brokerTest}`;
     return new KwireError(`the load can't run, even without a fault: ${message}`, { code: "invalid-value", hint });
   }
+}
+
+function blameProxy({ reason, code }: KwireError): KwireError {
+  return new KwireError(reason, { code, location: "--proxy", hint: "Start your proxy before you run kwire." });
 }

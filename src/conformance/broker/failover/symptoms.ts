@@ -53,8 +53,8 @@ export const FAILOVER_SYMPTOMS: Readonly<Record<FailoverSymptom, SymptomText>> =
   hidden: { column: "transactions", cell: "hidden", unit: "partition", title: "An open transaction never ends" },
   rewound: { column: "commits", cell: "lost", unit: "commit", title: "A group's committed offset goes back" },
   crash: { column: "failover", cell: "crash", unit: "node", title: "A node exits by itself" },
-  "writes-stop": { column: "failover", cell: "no", unit: "partition", title: "Writes don't resume" },
-  "reads-stop": { column: "failover", cell: "no", unit: "partition", title: "Reads don't resume" },
-  "transactions-stop": { column: "failover", cell: "no", unit: "producer", title: "Transactions don't resume" },
-  "commits-stop": { column: "failover", cell: "no", unit: "group", title: "Commits don't resume" },
+  "writes-stop": { column: "failover", cell: "stuck", unit: "partition", title: "Writes don't resume" },
+  "reads-stop": { column: "failover", cell: "stuck", unit: "partition", title: "Reads don't resume" },
+  "transactions-stop": { column: "failover", cell: "stuck", unit: "producer", title: "Transactions don't resume" },
+  "commits-stop": { column: "failover", cell: "stuck", unit: "group", title: "Commits don't resume" },
 };

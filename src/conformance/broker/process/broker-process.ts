@@ -66,7 +66,7 @@ export class BrokerProcess implements ManagedBroker {
 
   async start(): Promise<void> {
     this.#throwIfInterrupted();
-    if (await this.#isAddressOpen())
+    if (await this.isAddressOpen())
       throw this.#createError(
         "the address is already taken, so kwire didn't run your command. Stop the program that listens there, or choose another port",
       );
@@ -148,7 +148,7 @@ export class BrokerProcess implements ManagedBroker {
 
   async #staysOpen(): Promise<boolean> {
     const deadline = Date.now() + this.#target.timeoutMs;
-    for (; await this.#isAddressOpen(); await sleep(POLL_MS))
+    for (; await this.isAddressOpen(); await sleep(POLL_MS))
       if (Date.now() > deadline || this.#signal.aborted) return true;
     return false;
   }
@@ -192,7 +192,7 @@ export class BrokerProcess implements ManagedBroker {
   }
 
   /** It only connects, and sends nothing. */
-  async #isAddressOpen(): Promise<boolean> {
+  async isAddressOpen(): Promise<boolean> {
     const socket = await connect(this.#target.endpoint, { ...this.#target, tls: undefined }).catch(() => undefined);
     socket?.destroy();
     return socket !== undefined;

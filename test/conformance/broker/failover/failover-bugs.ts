@@ -79,7 +79,7 @@ function listFetchResults({ responses }: Body): Body[] {
 /** Leaves out the batches from an offset on. */
 function cutRecords(result: Body, endOffset: bigint): void {
   const firstHidden = readBatches(result.records ?? new Uint8Array()).batches.find(
-    ({ baseOffset }) => baseOffset >= endOffset,
+    ({ baseOffset }) => baseOffset! >= endOffset,
   );
   if (firstHidden) result.records = result.records.subarray(0, firstHidden.position);
 }
@@ -113,7 +113,7 @@ export const FAILOVER_BUGS = {
     dropUnreplicated((result) => Object.assign(result, { errorCode: errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND })),
   "a follower that is behind becomes the leader": () => ({
     onDeparture(departure, fake) {
-      const follower = departure.wasKilled && listOthers(fake, departure.node.nodeId).find(isBehind);
+      const follower = departure.wasKilled ? listOthers(fake, departure.node.nodeId).find(isBehind) : undefined;
       for (const log of follower ? listPlainLogs(departure) : []) truncate(log, follower!.replicatedEnds.get(log)!);
     },
   }),

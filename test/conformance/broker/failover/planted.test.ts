@@ -1,5 +1,6 @@
 // Each rule of `kwire test cluster` has a bug that it catches, with real processes and signals.
 import { describe, test, vi } from "vitest";
+import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import { kwire } from "../../../cli/run.ts";
 import { FAILOVER_BUGS, makeOddHabits } from "./failover-bugs.ts";
 import { type FailoverBug, withFakeCluster } from "./fake-cluster.ts";
@@ -14,8 +15,8 @@ function testCluster(bug: FailoverBug, flags: string) {
   return withFakeCluster(bug, async ({ addresses, command }) => {
     const words = `test cluster ${addresses} --allow-changes --timeout 2 --json ${flags}`.trim().split(" ");
     const { code, stdout, stderr } = await kwire([...words, "--", ...command]);
-    const report = JSON.parse(stdout);
-    const findings = report.checks.flatMap(({ id, findings }) => findings.map((finding) => ({ id, ...finding })));
+    const report: { error: string | null; checks: Body[]; faults: Body[] } = JSON.parse(stdout);
+    const findings = report.checks.flatMap(({ id, findings }) => findings.map((finding: Body) => ({ id, ...finding })));
     const listIds = (result: string): string[] =>
       report.checks.filter((check) => check.result === result).map(({ id }) => id);
     return { code, stderr, report, findings, listIds };
@@ -28,7 +29,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     expect([report.error, findings, listIds("skipped"), code]).toEqual([null, [], [], 0]);
     expect(listIds("pass")).toHaveLength(19);
     const actions = report.faults.map(
-      ({ id, events }) => `${id}: ${events.map(({ action, nodes }) => `${action} ${nodes.length}`).join(", ")}`,
+      ({ id, events }) => `${id}: ${events.map(({ action, nodes }: Body) => `${action} ${nodes.length}`).join(", ")}`,
     );
     expect(actions).toEqual([
       "no-fault: ",
@@ -77,7 +78,12 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
   test("passes although a node exits after its pause", async ({ expect }) => {
     const onReturn: FailoverBug["onReturn"] = ({ node, wasKilled }) => wasKilled || node.control!.write("exit");
     const { code, report, listIds } = await testCluster({ onReturn }, "--only pause --strict");
-    expect(report.faults[1].events.map(({ action }) => action)).toEqual(["paused", "resumed", "exited", "started"]);
+    expect(report.faults[1]!.events.map(({ action }: Body) => action)).toEqual([
+      "paused",
+      "resumed",
+      "exited",
+      "started",
+    ]);
     expect([listIds("pass").length, code]).toEqual([7, 0]);
   });
 
@@ -87,6 +93,6 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
       "--only kill",
     );
     expect([listIds("fail"), listIds("skipped"), code]).toEqual([["no-fault/records"], ["kill/records"], 3]);
-    expect(report.checks.find(({ id }) => id === "kill/records").reason).toBe("the same happens without a fault");
+    expect(report.checks.find(({ id }) => id === "kill/records")!.reason).toBe("the same happens without a fault");
   });
 });

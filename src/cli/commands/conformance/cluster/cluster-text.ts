@@ -2,9 +2,11 @@ import {
   FAILOVER_SYMPTOMS,
   type FailoverReport,
   type FailoverResult,
+  type FailoverSettings,
   type FailoverSymptom,
   type FaultFinding,
   type FaultRun,
+  formatTopicConfigs,
 } from "../../../../conformance/broker/index.ts";
 import type { Reported } from "../../../../conformance/shared/index.ts";
 import { groupsByKey, sumOf } from "../../../../core/collections/index.ts";
@@ -18,7 +20,7 @@ const SHOWN_ENTRIES = 5;
 const LOSS_COLUMNS = ["records", "transactions", "commits"] as const;
 /** The activities of the load that each column of times covers. */
 const TIME_COLUMNS = { writes: ["writes", "transactions"], reads: ["reads"], commits: ["commits"] } as const;
-const WIDTHS = [10, 14, 15, 13, 10, 9, 9];
+const WIDTHS = [10, 13, 14, 12, 11, 11, 9];
 const LIMITS =
   "This doesn't test fsync, because SIGKILL leaves the page cache whole. It doesn't test network partitions either.";
 
@@ -43,6 +45,7 @@ export function formatClusterReport(
   const caveats = [
     shown.length < entries.length ? `--verbose prints ${entries.length - shown.length} more.` : "",
     ...listGaps(report.checks),
+    describeSettings(report.options.settings),
     entries.length === 0 && !report.error ? `${describeLoad(report.runs)} ${LIMITS}` : "",
   ];
   const blocks = [
@@ -64,7 +67,7 @@ function listEntries(checks: readonly Check[]): ClusterEntry[] {
     .filter((entry) => entry.cases.length > 0);
 }
 
-function describeAnswer({ checks, options, error }: FailoverReport, entries: readonly ClusterEntry[]): string {
+function describeAnswer({ checks, runs, options, error }: FailoverReport, entries: readonly ClusterEntry[]): string {
   const subject = `Your cluster of ${options.settings.target.bootstrap.length} nodes`;
   if (entries.length > 0) return `${subject} has ${counted(entries.length, "thing")} to fix.`;
   const count = (result: string): number =>
@@ -73,7 +76,11 @@ function describeAnswer({ checks, options, error }: FailoverReport, entries: rea
     count("fail") > 0 && counted(count("fail"), "known failure"),
     count("skipped") > 0 && `${count("skipped")} without a result${options.strict ? ", so --strict fails" : ""}`,
   ].filter(Boolean);
-  if (rest.length > 0 || error || count("pass") === 0)
+  if (error) {
+    const scope = runs.length > 1 ? "" : ", but kwire finished no fault";
+    return `The run is incomplete. ${counted(count("pass"), "check")} passed${scope}.`;
+  }
+  if (rest.length > 0 || count("pass") === 0)
     return `${subject} passes ${counted(count("pass"), "check")}${rest.map((part) => `, with ${part}`).join("")}.`;
   return `${subject} loses nothing in ${counted(count("pass"), "check")}.`;
 }
@@ -150,7 +157,7 @@ function formatEntry(
   const { fault, finding } = cases[0]!;
   const counts = cases.map((known, index) => {
     const { size } = known.finding.times;
-    return `${index === 0 ? counted(size, unit) : grouped(size)} in ${known.fault}`;
+    return index === 0 ? `${counted(size, unit)} in the row ${known.fault}` : `${grouped(size)} in ${known.fault}`;
   });
   const run = hasTimeline && runs.find((ended) => ended.fault.id === fault);
   const timeline = run ? drawTimeline(run, options.settings.target.bootstrap.length, cell, listTimes(finding)) : [];
@@ -172,6 +179,15 @@ function listGaps(checks: readonly Check[]): string[] {
     const faults = isWholeColumn ? "" : ` in ${listed(group.map(({ fault }) => fault))}`;
     return `Not checked: ${column}${faults}, because ${reason}.`;
   });
+}
+
+function describeSettings({ replicas, acks, topicConfigs }: FailoverSettings): string {
+  const settings = [
+    counted(replicas, "replica"),
+    ...formatTopicConfigs(topicConfigs),
+    `acks=${acks === 1 ? 1 : "all"}`,
+  ];
+  return `Settings: ${settings.join(", ")}.`;
 }
 
 function describeLoad(runs: readonly FaultRun[]): string {

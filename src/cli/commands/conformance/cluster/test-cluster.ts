@@ -21,7 +21,7 @@ import { runAndReport } from "../run-and-report.ts";
 import { type FailoverFlags, readClusterSettings } from "./cluster-settings.ts";
 import { formatClusterReport } from "./cluster-text.ts";
 
-const WARNING = "kwire starts, kills and pauses the nodes. It creates topics and groups, and deletes its topics.";
+const WARNING = "kwire starts, kills and pauses the nodes. It creates topics and groups.";
 
 /** Runs `kwire test cluster`. `words` are the arguments before `--`. */
 export async function testCluster(

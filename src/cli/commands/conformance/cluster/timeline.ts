@@ -34,12 +34,11 @@ export function drawTimeline(
   });
   const columns = new Set(times.map(findColumn));
   const marks = Array.from({ length: WIDTH }, (_, column) => (columns.has(column) ? "x" : " "));
+  const axis = `0 s${delay(spanMs).padStart(WIDTH - 3)}`;
   const legend = `${UP} up   ${MARKS.paused} paused   ${MARKS.killed} down`;
-  const axis =
-    `0 s${legend.padStart((WIDTH + legend.length) / 2 - 3)}`.padEnd(WIDTH - delay(spanMs).length) + delay(spanMs);
   return [
     ...nodeLines,
     label.padEnd(LABEL_WIDTH) + style("red", marks.join("").trimEnd()),
-    " ".repeat(LABEL_WIDTH) + style("gray", axis),
+    ...[axis, legend].map((line) => " ".repeat(LABEL_WIDTH) + style("gray", line)),
   ];
 }
