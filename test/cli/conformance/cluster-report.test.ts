@@ -70,12 +70,13 @@ function formatReport(
   ending = {},
 ): string {
   const runs = FAILOVER_FAULTS.map((fault) => {
-    const times = new Map([
-      ["r1", 3000],
-      ["r2", 3800],
-    ]);
+    const makeTimes = (symptom: string) =>
+      new Map([
+        ["r1", symptom.endsWith("-stop") ? undefined : 3000],
+        ["r2", symptom.endsWith("-stop") ? undefined : 3800],
+      ]);
     const findings = (symptoms[fault.id] ?? []).map(
-      (symptom) => [symptom, { symptom, story: `The story of ${fault.id}.`, times }] as const,
+      (symptom) => [symptom, { symptom, story: `The story of ${fault.id}.`, times: makeTimes(symptom) }] as const,
     );
     return {
       fault,
@@ -187,4 +188,8 @@ test("a run that ends early doesn't begin like a pass", () => {
   const error = new Error("interrupted");
   expect(formatReport({}, {}, {}, { error })).toMatch(/^The run is incomplete\. 19 checks passed\.\n/);
   expect(formatReport({}, {}, {}, { error, runs: [] })).toMatch(/^.* passed, but kwire finished no fault\.\n/);
+});
+
+test("clients that don't resume have no timeline, because they were told nothing", () => {
+  expect(formatReport({ kill: ["writes-stop"] })).toMatch(/^1\. Writes don't resume.*\n.*\n\nSettings: /m);
 });

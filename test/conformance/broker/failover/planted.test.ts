@@ -73,6 +73,8 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     expect(findings).toEqual([{ id, symptom, count: expect.any(Number), story: expect.stringMatching(story) }]);
     expect([listIds("fail"), code]).toEqual([[id], 3]);
     expect(stderr).toContain(`FAIL ${id}: `);
+    // Only the two partitions of the killed node stop, although Metadata has errors for their topic.
+    if (symptom === "writes-stop") expect(findings[0].count).toBe(2);
   });
 
   test("passes although a node exits after its pause", async ({ expect }) => {
@@ -88,11 +90,12 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
   });
 
   test("a loss without a fault fails the run, and isn't blamed on the fault too", async ({ expect }) => {
-    const { code, report, listIds } = await testCluster(
+    const { code, stderr, report, listIds } = await testCluster(
       FAILOVER_BUGS["every partition drops its third record"](),
       "--only kill",
     );
     expect([listIds("fail"), listIds("skipped"), code]).toEqual([["no-fault/records"], ["kill/records"], 3]);
     expect(report.checks.find(({ id }) => id === "kill/records")!.reason).toBe("the same happens without a fault");
+    expect(stderr.match(/^FAIL \S+/gm)).toEqual(["FAIL no-fault/records:"]);
   });
 });
