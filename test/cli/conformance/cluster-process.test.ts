@@ -109,6 +109,17 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
     expect(squeeze(stdout)).toContain("Not checked: transactions, because transactions need acks=all.");
   });
 
+  test("doesn't repeat a transaction's offset that got no response, because Kafka 3.9 would hide it", async ({
+    expect,
+  }) => {
+    const offsets: bigint[] = [];
+    const swallows: FailoverBug["swallows"] = ({ api, body }) =>
+      api.name === "TxnOffsetCommit" && offsets.push((body as Body).topics[0].partitions[0].committedOffset) === 1;
+    const { stdout } = await testCluster({ swallows }, "--only no-fault");
+    expect(stdout).toMatch(/^no-fault +kept +kept +kept$/m);
+    expect(offsets.lastIndexOf(offsets[0]!)).toBe(0);
+  });
+
   test("passes no column whose coordinator the fault didn't hit", async ({ expect }) => {
     const plant = ({ cluster }: FakeCluster): void =>
       cluster.script.after("CreateTopics", "each", () => {

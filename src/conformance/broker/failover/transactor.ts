@@ -125,7 +125,9 @@ export class Transactor {
     const { transactionalId: groupId, findCommitPartition } = this.#plan;
     if (!findCommitPartition) return;
     await this.#call("AddOffsetsToTxn", { ...ids, groupId });
-    await this.#persist(prepareCommit(this.#scene, groupId, findCommitPartition(), { transaction, producer: ids }));
+    const commit = prepareCommit(this.#scene, groupId, findCommitPartition(), { transaction, producer: ids });
+    // Kafka 3.9 hides a repeated offset if its first request times out later. By default, real clients wait longer than that.
+    await this.#persist(commit, { repeatsAfterSilence: false });
   }
 
   async #end({ ids }: EpochProducer, committed: boolean): Promise<Telling> {
@@ -140,13 +142,14 @@ export class Transactor {
   }
 
   /** Repeats a request as a client does, so that a transaction stays open across a failover. */
-  async #persist<Result>(send: () => Promise<Result>): Promise<Result> {
+  async #persist<Result>(send: () => Promise<Result>, { repeatsAfterSilence = true } = {}): Promise<Result> {
     for (; ; await sleep(RETRY_MS)) {
       try {
         return await send();
       } catch (error) {
         const isFinal: boolean = isRefusal(error) || this.#plan.signal.aborted;
         if (isFinal || !(error instanceof UseProblem)) throw error;
+        if (!repeatsAfterSilence && error.details.symptom?.kind === "silent") throw error;
         this.#hasMissedResponse ||= error.details.symptom?.kind !== "error";
         this.#plan.onRetry(error);
         this.#scene.client.forgetRoutes();

@@ -209,12 +209,12 @@ export const FAILOVER_BUGS = {
       },
     };
   },
-  "every partition drops its third record": () => ({
+  "every partition drops its second record": () => ({
     plant: ({ cluster }) =>
       cluster.script.after("Produce", "each", () => {
         for (const log of cluster.logs)
-          if (isPlain(log) && log.batches.length > 5)
-            log.batches = log.batches.filter(({ baseOffset }) => baseOffset !== 2n);
+          if (isPlain(log) && log.batches.length > 2)
+            log.batches = log.batches.filter(({ baseOffset }) => baseOffset !== 1n);
       }),
   }),
 } satisfies Record<string, () => FailoverBug>;

@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { NodeCall, type NodeConnection } from "../../../../src/conformance/cluster/call.ts";
 import type { ScriptedLog } from "../../../../src/conformance/cluster/index.ts";
 import { respond } from "../../../../src/conformance/cluster/respond.ts";
+import type { DecodedFrame } from "../../../../src/core/protocol/index.ts";
 import { outgoingOf } from "../../../../src/live/client/index.ts";
 import { freePort } from "../../../troubleshoot/tap/sockets.ts";
 import { offerAddedApis, respondToAddedApi } from "../durability/added-apis.ts";
@@ -38,6 +39,8 @@ export interface Departure {
 /** A difference from a correct cluster. */
 export interface FailoverBug {
   plant?(fake: FakeCluster): void;
+  /** Whether a request stays without a response. */
+  swallows?(request: DecodedFrame): boolean;
   /** Follows the election of the successor. */
   onDeparture?(departure: Departure, fake: FakeCluster): void;
   onReturn?(departure: Departure, fake: FakeCluster): void;
@@ -157,7 +160,7 @@ export class FakeCluster {
       const { frame } = outgoingOf(bytes);
       const response = (frame && respondToAddedApi(this.cluster, frame)) ?? (await respond(this.cluster, call));
       if (!response || call.delivery === "close") break;
-      socket.write(response);
+      if (!(frame && this.#bug.swallows?.(frame))) socket.write(response);
     }
     socket.destroy();
   }

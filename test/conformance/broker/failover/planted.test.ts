@@ -91,7 +91,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
 
   test("a loss without a fault fails the run, and isn't blamed on the fault too", async ({ expect }) => {
     const { code, stderr, report, listIds } = await testCluster(
-      FAILOVER_BUGS["every partition drops its third record"](),
+      FAILOVER_BUGS["every partition drops its second record"](),
       "--only kill",
     );
     expect([listIds("fail"), listIds("skipped"), code]).toEqual([["no-fault/records"], ["kill/records"], 3]);
