@@ -180,10 +180,10 @@ export class FaultRun {
   /** Returns the clients that didn't resume. */
   async #awaitClients(): Promise<LoadActor[]> {
     this.#listener.onStatus("waiting for the clients to resume");
-    const stuck = await this.#listStuck(this.#actors);
+    const stuckAtFirst = await this.#listStuck(this.#actors);
     // A reader has only resumed when it gets what the writers have written since.
-    const readers = this.#actors.filter((actor) => actor.activity === "reads" && !stuck.includes(actor));
-    stuck.push(...(await this.#listStuck(readers)));
+    const readers = this.#actors.filter((actor) => actor.activity === "reads" && !stuckAtFirst.includes(actor));
+    const stuck = stuckAtFirst.concat(await this.#listStuck(readers));
     if (this.fault === NO_FAULT) {
       this.#leaveOut(stuck);
       return stuck;
