@@ -15,7 +15,7 @@ import type { Choice, VerdictText } from "./verdict.ts";
  */
 export function opinionVerdict(
   opinion: Opinion,
-  { notes, opinions, frames, isPartial }: Recognized,
+  { notes, opinions, frames, areFramesValid }: Recognized,
   choose: (other: Opinion) => void,
   display?: MistakeDisplay,
 ): VerdictText {
@@ -23,7 +23,7 @@ export function opinionVerdict(
   const isAboutText = !message && (situation ?? lead) !== undefined;
   const faultyCount = frames.filter((frame) => hasFault(frame.opinion)).length;
   const isWrong = faultyCount > 0 || hasFault(opinion);
-  const isSure = !isPartial && [opinion, ...frames.map((frame) => frame.opinion)].every(isChecked);
+  const isSure = areFramesValid && [opinion, ...frames.map((frame) => frame.opinion)].every(isChecked);
   const verdict: VerdictText = {
     state: isWrong ? "wrong" : isSure ? "fits" : "unsure",
     title: isAboutText ? headlineOf(opinion) : title,
@@ -45,7 +45,7 @@ export function opinionVerdict(
   else if (faultyCount > 0 && !hasFault(opinion))
     verdict.remark = make("p", {}, "Another message in this input has a fault.");
   else if (opinion.uncheckedMember) verdict.remark = make("p", {}, opinion.uncheckedMember);
-  else if (message && opinion.missingCodecs.length === 0 && !isWrong && !isPartial && faults.length === 0)
+  else if (message && opinion.missingCodecs.length === 0 && !isWrong && areFramesValid && faults.length === 0)
     verdict.remark = createNextSteps(opinion);
   if (isAboutText) verdict.answer = { badges: badgeOf(opinion), advice: adviceOf(opinion), notes };
   if (page) verdict.page = { href: `../${page}`, text: "Troubleshoot this" };

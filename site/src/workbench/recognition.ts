@@ -2,7 +2,12 @@ import { defaultCatalog } from "kafka-wire/internal/catalog";
 import type { CompressionType } from "kafka-wire/internal/compression";
 import type { ExpectedMessage, Subject } from "kafka-wire/internal/edit";
 import { explain } from "kafka-wire/internal/explain";
-import { describeUncheckedMember, findRecordedVersion, type Verdict } from "kafka-wire/internal/recognize";
+import {
+  areMessagesValid,
+  describeUncheckedMember,
+  findRecordedVersion,
+  type Verdict,
+} from "kafka-wire/internal/recognize";
 import { findSituation, HARMLESS_LABELS, type Harmless } from "kafka-wire/internal/situations";
 import { isOnlyOverLimit } from "./over-limit.ts";
 
@@ -35,8 +40,8 @@ export interface Recognized {
   /** How the bytes were written: `xxd output`. */
   format: string | undefined;
   byteCount: number;
-  /** Whether kwire stopped before the last frames. */
-  isPartial: boolean;
+  /** False for several frames, unless kwire has read them all, and each is valid. */
+  areFramesValid: boolean;
   notes: readonly string[];
   /** The likeliest first. Of a log, everything that it tells of. */
   opinions: readonly Opinion[];
@@ -49,11 +54,12 @@ const MAX_FRAMES = 200;
 
 /** Tells what an input is. */
 export function recognize(input: string | Uint8Array, expected: ExpectedMessage): Recognized {
-  const { format, notes, bytes, verdicts, frames } = explain(defaultCatalog(), input, { as: expected });
+  const explanation = explain(defaultCatalog(), input, { as: expected });
+  const { format, notes, bytes, verdicts, frames } = explanation;
   return {
     format,
     byteCount: bytes?.length ?? 0,
-    isPartial: frames.length > 0 && frames.at(-1)!.end < bytes!.length,
+    areFramesValid: frames.length === 0 || areMessagesValid(explanation),
     notes,
     opinions: verdicts.filter(({ seen }, i) => i < MAX_OPINIONS || seen).map(opinionOf),
     frames: frames

@@ -1,12 +1,14 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import {
   applyFix,
+  areMessagesValid,
   countMistakes,
   describeUncheckedMember,
   type Explanation,
   FRAMING_FACTS,
   findFraming,
   findRecordedVersion,
+  listMessageVerdicts,
   nameAssumedFraming,
   numberFaults,
   type Verdict,
@@ -140,15 +142,10 @@ export function describeAssumption(verdict: Verdict): string[] {
 }
 
 /** If all bytes are valid, a mistake can only be in a value, or in the code that reads them. */
-function formatNextSteps(
-  catalog: Catalog,
-  { verdicts, frames, bytes }: Explanation,
-  { body, sizePrefix }: ExplanationFlags,
-): string {
-  const messages = (frames.length > 0 ? frames : [{ verdicts }]).map((frame) => frame.verdicts[0]!);
-  const isValid = ({ reading, faults, ruleNotes }: Verdict): boolean =>
-    reading !== undefined && faults.length === 0 && !ruleNotes?.some(({ broken }) => broken);
-  if (!messages.every(isValid) || (frames.length > 0 && frames.at(-1)!.end < bytes!.length)) return "";
+function formatNextSteps(catalog: Catalog, explanation: Explanation, { body, sizePrefix }: ExplanationFlags): string {
+  if (!areMessagesValid(explanation)) return "";
+  const { frames } = explanation;
+  const messages = listMessageVerdicts(explanation);
   const doubt = messages.map((message) => describeUncheckedMember(catalog, message)).find(Boolean);
   if (doubt) return `${block(doubt)}\n`;
   const last = messages.at(-1)!;

@@ -1,0 +1,20 @@
+import type { Explanation, Verdict } from "../explanation/index.ts";
+
+/** Returns the likeliest verdict about each message of an input. */
+export function listMessageVerdicts({ verdicts, frames }: Explanation): Verdict[] {
+  if (frames.length === 0) return verdicts.slice(0, 1);
+  return frames.flatMap((frame) => frame.verdicts.slice(0, 1));
+}
+
+/** Whether kwire has read an input to its end, and found only valid messages. */
+export function areMessagesValid(explanation: Explanation): boolean {
+  const lastFrame = explanation.frames.at(-1);
+  const isPartial = lastFrame !== undefined && lastFrame.end < explanation.bytes!.length;
+  const messages = listMessageVerdicts(explanation);
+  return !isPartial && messages.length > 0 && messages.every(isValidMessage);
+}
+
+function isValidMessage({ reading, faults, ruleNotes }: Verdict): boolean {
+  const breaksRule = ruleNotes?.some(({ broken }) => broken) ?? false;
+  return reading !== undefined && faults.length === 0 && !breaksRule;
+}
