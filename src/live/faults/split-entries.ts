@@ -40,12 +40,19 @@ export function coordinatedGroups(struct: StructLayout, value: StructValue): str
 
 /** Chooses the entries that a rule names. */
 export function chooserOf({ filter, partitions }: Rule): Chooser {
-  const has = <Key>(wanted: readonly Key[] | undefined, key: Key | undefined): boolean | undefined =>
-    !wanted || (key === undefined ? undefined : wanted.includes(key));
   return ({ topic, partition, group }) => {
-    const verdicts = [has(filter.topic, topic), has(partitions, partition), has(filter.group, group)];
-    return verdicts.includes(false) ? false : verdicts.includes(undefined) ? undefined : true;
+    const matches = [matchKey(filter.topic, topic), matchKey(partitions, partition), matchKey(filter.group, group)];
+    if (matches.includes(false)) return false;
+    if (matches.includes(undefined)) return undefined;
+    return true;
   };
+}
+
+/** Returns undefined if the rule needs a key that isn't known at this place. */
+function matchKey<Key>(wantedKeys: readonly Key[] | undefined, key: Key | undefined): boolean | undefined {
+  if (!wantedKeys) return true;
+  if (key === undefined) return undefined;
+  return wantedKeys.includes(key);
 }
 
 /** Splits a message into one with the chosen entries and one with the others. */
@@ -56,31 +63,48 @@ export function splitEntries(
   names: TopicNames,
   outer: EntryPlace = {},
 ): Split {
-  const scalars = Object.fromEntries(Object.entries(value).filter(([, one]) => typeof one !== "object"));
+  const scalars = pickScalars(value);
   const place = placeOf(struct, scalars, names, outer);
-  const verdict = choose(place);
-  if (verdict !== undefined) return verdict ? { chosen: value } : { rest: value };
+  const isChosen = choose(place);
+  if (isChosen !== undefined) return keepWhole(value, isChosen);
+
+  function splitElement(key: string, elementStruct: StructLayout | undefined, element: StructValue): Split {
+    if (elementStruct) return splitEntries(elementStruct, element, choose, names, place);
+    // A plain element, such as a partition's number, only has a meaning in its struct.
+    const elementPlace = placeOf(struct, { ...scalars, [key]: [element] }, names, place);
+    return keepWhole(element, choose(elementPlace) ?? false);
+  }
+
   const chosen = { ...value };
   const rest = { ...value };
   let hasChosen = false;
   let hasRest = false;
-  for (const { key, type } of presentFields(struct).filter((field) => field.type.kind === "array")) {
-    const inner = structOf(type);
-    const splits = entriesAt(value, key).map((entry): Split => {
-      if (inner) return splitEntries(inner, entry, choose, names, place);
-      return choose(placeOf(struct, { ...scalars, [key]: [entry] }, names, place))
-        ? { chosen: entry }
-        : { rest: entry };
-    });
-    const partOf = (part: keyof Split): Value[] =>
-      splits.map((split) => split[part]).filter((one) => one !== undefined);
-    if (partOf("chosen").length === 0) continue;
-    chosen[key] = partOf("chosen");
-    rest[key] = partOf("rest");
+  const arrayFields = presentFields(struct).filter(({ type }) => type.kind === "array");
+  for (const { key, type } of arrayFields) {
+    const splits = entriesAt(value, key).map((element) => splitElement(key, structOf(type), element));
+    const chosenElements = listParts(splits, "chosen");
+    if (chosenElements.length === 0) continue;
+    const restElements = listParts(splits, "rest");
+    chosen[key] = chosenElements;
+    rest[key] = restElements;
     hasChosen = true;
-    hasRest ||= partOf("rest").length > 0;
+    hasRest ||= restElements.length > 0;
   }
-  return hasChosen ? { chosen, rest: hasRest ? rest : undefined } : { rest: value };
+  if (!hasChosen) return { rest: value };
+  return { chosen, rest: hasRest ? rest : undefined };
+}
+
+function pickScalars(value: StructValue): StructValue {
+  const scalarFields = Object.entries(value).filter(([, fieldValue]) => typeof fieldValue !== "object");
+  return Object.fromEntries(scalarFields);
+}
+
+function keepWhole(value: StructValue, isChosen: boolean): Split {
+  return isChosen ? { chosen: value } : { rest: value };
+}
+
+function listParts(splits: readonly Split[], side: keyof Split): Value[] {
+  return splits.map((split) => split[side]).filter((part) => part !== undefined);
 }
 
 function placeOf(struct: StructLayout, value: StructValue, names: TopicNames, outer: EntryPlace): EntryPlace {

@@ -9,6 +9,8 @@ export interface Commit extends Sighting {
 }
 
 const MAX_COMMITS = 300_000;
+/** This many are kept beyond the followed records, because a late response can bring one that is already committed. */
+const SPARE_COMMITS = 8;
 
 /** The commits that may be the first after a record. The ledger keeps too few of them for that. */
 export class CommitLog {
@@ -32,27 +34,41 @@ export class CommitLog {
     const commits = this.#commits.get(entry) ?? [];
     const last = commits.at(-1);
     if (last?.offset === commit.offset) return;
-    const followed = this.#followsAll ? Number.POSITIVE_INFINITY : (this.#followed.get(entry.partition.name) ?? -1);
-    // A few are kept beyond the followed records, because a late response can bring one that is already committed.
-    const isSpare = commits.length > 8 && commits.at(-8)!.offset > followed && commit.offset > last!.offset;
-    this.isFull ||= !isSpare && this.#count === MAX_COMMITS;
+    const replacesSpare = this.#hasAllSpares(entry, commits) && commit.offset > last!.offset;
+    if (!replacesSpare && this.#count === MAX_COMMITS) this.isFull = true;
     if (this.isFull) return;
-    if (isSpare) commits.splice(-7, 1);
+    // The oldest spare stays, because it may be the first commit after a followed record.
+    if (replacesSpare) commits.splice(1 - SPARE_COMMITS, 1);
     else this.#count++;
-    commits.push({ ...commit, client, highest: Math.max(commit.offset, last?.highest ?? 0) });
+    const highest = Math.max(commit.offset, last?.highest ?? 0);
+    commits.push({ ...commit, client, highest });
     this.#commits.set(entry, commits);
   }
 
   /** Returns the first commit beyond an offset from a time on. */
   firstAfter(entry: GroupOffset, offset: number, time: number): Commit | undefined {
     const commits = this.#commits.get(entry) ?? [];
-    let low = 0;
-    for (let high = commits.length; low < high; ) {
-      const middle = (low + high) >> 1;
-      if (commits[middle]!.highest > offset && commits[middle]!.time >= time) high = middle;
-      else low = middle + 1;
-    }
-    while (low < commits.length && commits[low]!.offset <= offset) low++;
-    return commits[low];
+    let index = findFirstIndex(commits, (commit) => commit.highest > offset && commit.time >= time);
+    // The group may have gone back since its highest commit.
+    while (index < commits.length && commits[index]!.offset <= offset) index++;
+    return commits[index];
   }
+
+  #hasAllSpares({ partition }: GroupOffset, commits: readonly Commit[]): boolean {
+    if (this.#followsAll || commits.length <= SPARE_COMMITS) return false;
+    const followedOffset = this.#followed.get(partition.name) ?? -1;
+    return commits.at(-SPARE_COMMITS)!.offset > followedOffset;
+  }
+}
+
+/** Searches by halving, so all commits after a match must match too. Without a match, it returns the length. */
+function findFirstIndex(commits: readonly Commit[], matches: (commit: Commit) => boolean): number {
+  let low = 0;
+  let high = commits.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (matches(commits[middle]!)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
 }

@@ -87,8 +87,11 @@ class SeriesPlayer {
       if (crash) return this.#judgeCrash(crash, result, index);
       if (index < this.#doneCount) continue;
       this.#suspicion = undefined;
-      if (suiteHas(links.suite, "detours") && run.hasStopped && !wasStopped && index < length - 1)
-        run = (yield* this.#takeDetour(run, index, result, hasLostState)) ?? run;
+      const blocksLaterSteps = run.hasStopped && !wasStopped && index < length - 1;
+      if (blocksLaterSteps && suiteHas(links.suite, "detours")) {
+        const detour = yield* this.#takeDetour(run, index, result, hasLostState);
+        run = detour ?? run;
+      }
       this.#series = run.series;
       this.#doneCount++;
       this.#hooks.onResult(result, index, run.isBlockedBy(result.id));
@@ -97,23 +100,24 @@ class SeriesPlayer {
 
   #judgeCrash(crash: BrokerCrash, result: NamedOutcome, stepIndex: number): void {
     const earlier = this.#suspicion;
-    const isRepeated = earlier !== undefined && [0, 1].includes(earlier.stepIndex - stepIndex);
+    const isRepeated = earlier !== undefined && isSameOrPreviousStep(stepIndex, earlier.stepIndex);
     const isBlamed = isToBlame(crash, isRepeated, this.#context.supervisor!.crashes);
     this.#suspicion = isBlamed ? undefined : { crash, stepIndex };
     if (!isBlamed) return;
+    if (isRepeated) earlier.crash.blamedId = result.id;
+    this.#failForCrash(crash, result, stepIndex);
+  }
+
+  #failForCrash(crash: BrokerCrash, result: NamedOutcome, stepIndex: number): void {
     const { id, api, version } = result;
     crash.blamedId = id;
-    if (isRepeated) earlier.crash.blamedId = id;
     const isOwnRequest = result.failure !== undefined && result.failure.rows[OUTCOME] === CRASHED;
     const evidence = isOwnRequest ? result : { id, ...(api && { api, version: version! }) };
     const step = leaveOutCrash(this.#series, stepIndex, id);
     this.#series = { ...this.#series, steps: this.#series.steps.with(stepIndex, step) };
     this.#doneCount = Math.max(this.#doneCount, stepIndex + 1);
-    this.#hooks.onResult(
-      { ...evidence, result: "fail", reason: describeCrash(crash), crashes: [crash] },
-      stepIndex,
-      true,
-    );
+    const outcome: NamedOutcome = { ...evidence, result: "fail", reason: describeCrash(crash), crashes: [crash] };
+    this.#hooks.onResult(outcome, stepIndex, true);
   }
 
   /** A broker that can't be reached ends the run, unless kwire can start it again. */
@@ -145,16 +149,22 @@ class SeriesPlayer {
   }
 
   async #start(series: CheckSeries): Promise<SeriesRun> {
-    const name = this.#runCount === 0 ? this.#hooks.name : `${this.#hooks.name}r${this.#runCount}`;
-    this.#runCount++;
-    const needsForeignName = series.steps.some(({ sendTo }) => sendTo === "wrong-broker");
-    const findForeignName = (): Promise<string> => this.#context.cluster.findForeignName(name);
-    const foreignName = needsForeignName && (await this.#attempt(series.id, findForeignName)).result;
-    const run = new SeriesRun(this.#context, series, foreignName || name);
+    const name = await this.#chooseName(series);
+    const run = new SeriesRun(this.#context, series, name);
     this.#hooks.onRun(run);
     const { crash } = await this.#attempt(series.id, () => run.prepare());
     if (crash) this.#context.noTopics = undefined;
     return run;
+  }
+
+  /** Each run gets a new topic and group. */
+  async #chooseName(series: CheckSeries): Promise<string> {
+    const name = this.#runCount === 0 ? this.#hooks.name : `${this.#hooks.name}r${this.#runCount}`;
+    this.#runCount++;
+    const needsForeignName = series.steps.some(({ sendTo }) => sendTo === "wrong-broker");
+    if (!needsForeignName) return name;
+    const { result: foreignName } = await this.#attempt(series.id, () => this.#context.cluster.findForeignName(name));
+    return foreignName || name;
   }
 
   *#pauseBefore(run: SeriesRun, step: CheckStep): Generator<number, void> {
@@ -168,16 +178,11 @@ class SeriesPlayer {
     const reason = this.#context.links.silences.reasonToEnd ?? AFTER_DEATH;
     const work = async (): Promise<NamedOutcome> => {
       const stepResult = await run.run(step);
-      if (this.#context.supervisor && step === run.series.steps.at(-1) && stepResult.request)
-        await sleep(AFTER_SERIES_MS);
+      const hasSentLastRequest = step === run.series.steps.at(-1) && stepResult.request;
+      if (this.#context.supervisor && hasSentLastRequest) await sleep(AFTER_SERIES_MS);
       return stepResult;
     };
-    // kwire's own probe can crash the broker. A step without a version has sent nothing, and mustn't be blamed for that.
-    const { result, crash } = await this.#attempt(
-      id,
-      work,
-      (done) => done?.result !== "absent" || done.version !== undefined,
-    );
+    const { result, crash } = await this.#attempt(id, work, mayHaveSent);
     return { result: result ?? { id, result: "skipped", reason }, crash };
   }
 
@@ -199,13 +204,24 @@ class SeriesPlayer {
         await this.#runStep(run, step);
       }
       if (run.hasStopped || this.#hooks.isOver() || hasLostState()) continue;
-      for (const fault of [failure, ...(result.otherFailures ?? [])]) fault.wasBypassed = true;
-      if (avoids && avoids.api !== failure.step.api)
-        failure.culprit = { api: avoids.api, text: "succeeds, but the new partitions don't work" };
+      const failures = [failure, ...(result.otherFailures ?? [])];
+      for (const bypassed of failures) bypassed.wasBypassed = true;
+      const avoidsOtherApi = avoids !== undefined && avoids.api !== failure.step.api;
+      if (avoidsOtherApi) failure.culprit = { api: avoids.api, text: "succeeds, but the new partitions don't work" };
       return run;
     }
     return undefined;
   }
+}
+
+/** A broker may crash just after its response, which kwire only notices in the next step. */
+function isSameOrPreviousStep(stepIndex: number, otherIndex: number): boolean {
+  return stepIndex === otherIndex || stepIndex === otherIndex - 1;
+}
+
+/** kwire's own probe can crash the broker. A step without a version has sent nothing, and mustn't be blamed for that. */
+function mayHaveSent(outcome: NamedOutcome | undefined): boolean {
+  return outcome?.result !== "absent" || outcome.version !== undefined;
 }
 
 /** Returns a step that isn't sent again. The later steps that need its work are skipped. */

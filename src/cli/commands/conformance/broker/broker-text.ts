@@ -22,6 +22,7 @@ import { formatUses } from "./uses-text.ts";
 
 const SHOWN_APIS = 12;
 const SHOWN_UNCOMPARED = 5;
+const JUNIT_COLUMNS = 160;
 /** What a run on a controller leaves out. */
 export const CONTROLLER =
   "This port is a KRaft controller's. kwire only checks its bytes and manners, and doesn't test its quorum.";
@@ -29,56 +30,77 @@ export const CONTROLLER =
 /** Returns the report for people: the verdict, a line for each cause, their evidence, and the counts. */
 export function formatBrokerReport(report: BrokerReport, columns: number | undefined): string {
   const { address, checks, error, isController, prefix } = report;
-  const wrapped = (text: string): string => wrap(text, columns);
-  const { pass, note, fail, absent, skipped } = countResults(checks);
-  const isSinceUses = suiteHas(report.options.suite, "uses");
-  const uses = report.listUses();
-  const unclear = uses.filter(({ cell }) => cell === "unclear").length;
-  const otherCounts = [
+  const wrapText = (text: string): string => wrap(text, columns);
+  const formatLines = (lines: readonly string[]): string => lines.map((line) => wrapText(prose(line))).join("\n");
+  const hasUses = suiteHas(report.options.suite, "uses");
+  const causes = report.listCauses();
+  const processLines = [describeSurvival(report) ?? [], listProcessCaveats(report)].flat();
+  const nameCause = (index: number): string => (causes.length > 1 ? ` (cause ${index + 1})` : "");
+  const { absent } = countResults(checks);
+  const parts = [
+    formatLines([`${address}: ${describeVerdict(report, hasUses)}`]),
+    formatUses(report.listUses(), causes, columns),
+    formatLines(processLines.map((line) => oneLine(line))),
+    hasUses && !isController && formatLines([describeMissingApis(report.listMissingApis())]),
+    isController && formatLines([CONTROLLER]),
+    describeUncompared(report).map(wrapText).join("\n"),
+    causes.map((cause, index) => formatCause(cause, index, columns)).join("\n"),
+    ...causes.map((cause, index) => failureText(cause, nameCause(index), columns)),
+    ...formatNotes(checks).map(wrapText),
+    formatCountsByKind(checks, hasUses),
+    formatLines(listSkipReasons(checks, causes)),
+    absent > 0 && `${absent} absent: --json has each reason`,
+    error instanceof ForcedStop && formatLines([`Topics, groups and ACLs that start with ${prefix} may be left.`]),
+  ];
+  return `${parts.filter(Boolean).join("\n\n")}\n`;
+}
+
+function describeVerdict(report: BrokerReport, hasUses: boolean): string {
+  const { checks, error } = report;
+  const { pass, fail } = countResults(checks);
+  const failedCount = checks.filter(({ result, isKnown }) => result === "fail" && !isKnown).length;
+  const missedCount = checks.filter(({ result, isProblem }) => result === "skipped" && isProblem).length;
+  const known = fail > failedCount ? `, ${counted(fail - failedCount, "known failure")}` : "";
+  const passColour = error || missedCount > 0 ? "yellow" : "green";
+  const headline =
+    failedCount > 0
+      ? style("red", `${counted(failedCount, "check")} failed, ${pass} passed${known}`)
+      : style(passColour, `${counted(pass, "check")} passed, none failed${known}`);
+  const verdict = [headline, ...(hasUses ? listOtherCounts(report) : [])].join(", ");
+  if (missedCount === 0) return verdict;
+  return verdict + style("red", `. --strict fails, because kwire skipped ${counted(missedCount, "check")}`);
+}
+
+function listOtherCounts(report: BrokerReport): string[] {
+  const { note, absent, skipped } = countResults(report.checks);
+  const unclear = report.listUses().filter(({ cell }) => cell === "unclear").length;
+  const counts = [
     unclear > 0 && `${unclear} unclear`,
     note > unclear && counted(note - unclear, "note"),
     skipped > 0 && `${skipped} skipped`,
     absent > 0 && `${absent} absent`,
   ];
-  const others = isSinceUses ? otherCounts.flatMap((count) => (count ? `, ${count}` : [])).join("") : "";
-  const failed = checks.filter(({ result, isKnown }) => result === "fail" && !isKnown);
-  const known = fail > failed.length ? `, ${counted(fail - failed.length, "known failure")}` : "";
-  const missed = checks.filter(({ result, isProblem }) => result === "skipped" && isProblem).length;
-  const strict = missed > 0 ? style("red", `. --strict fails, because kwire skipped ${counted(missed, "check")}`) : "";
-  const verdict =
-    failed.length > 0
-      ? style("red", `${counted(failed.length, "check")} failed, ${pass} passed${known}`)
-      : style(error || missed > 0 ? "yellow" : "green", `${counted(pass, "check")} passed, none failed${known}`);
-  const causes = report.listCauses();
-  const levels = [...groupsByKey(checks, ({ kind }) => kind)].map(([level, results]) => {
-    const { note: notes, timeout: _timeout, ...counts } = countResults(results);
-    return { level, ...counts, ...(isSinceUses && { note: notes }) };
+  return counts.filter((count) => count !== false);
+}
+
+function formatCountsByKind(checks: readonly BrokerEntry[], hasNotes: boolean): string {
+  const checksByKind = groupsByKey(checks, ({ kind }) => kind);
+  const rows = Array.from(checksByKind, ([level, results]) => {
+    const { note, timeout: _timeout, ...counts } = countResults(results);
+    return hasNotes ? { level, ...counts, note } : { level, ...counts };
   });
-  const blockers = new Map(causes.flatMap(({ blocked }, index) => blocked.map(({ id }) => [id, index + 1])));
-  const skips = groupsByKey(
-    checks.filter(({ result }) => result === "skipped"),
-    ({ id, reason }) => (blockers.has(id) ? `blocked by cause ${blockers.get(id)}` : reason!),
+  return table(rows).trimEnd();
+}
+
+function listSkipReasons(checks: readonly BrokerEntry[], causes: readonly BrokerCause[]): string[] {
+  const causeNumbers = new Map(causes.flatMap(({ blocked }, index) => blocked.map(({ id }) => [id, index + 1])));
+  const findReason = ({ id, reason }: BrokerEntry): string =>
+    causeNumbers.has(id) ? `blocked by cause ${causeNumbers.get(id)}` : reason!;
+  const skipped = checks.filter(({ result }) => result === "skipped");
+  return Array.from(
+    groupsByKey(skipped, findReason),
+    ([reason, { length }]) => `${length} skipped: ${oneLine(reason)}`,
   );
-  const reasons = [...skips].map(([reason, { length }]) => wrapped(prose(`${length} skipped: ${oneLine(reason)}`)));
-  const parts = [
-    wrapped(prose(`${address}: ${verdict}${others}${strict}`)),
-    formatUses(uses, causes, columns),
-    [describeSurvival(report) ?? [], listProcessCaveats(report)]
-      .flat()
-      .map((line) => wrapped(prose(oneLine(line))))
-      .join("\n"),
-    isSinceUses && !isController && wrapped(prose(describeMissingApis(report.listMissingApis()))),
-    isController && wrapped(prose(CONTROLLER)),
-    describeUncompared(report).map(wrapped).join("\n"),
-    causes.map((cause, index) => formatCause(cause, index, columns)).join("\n"),
-    ...causes.map((cause, index) => failureText(cause, causes.length > 1 ? ` (cause ${index + 1})` : "", columns)),
-    ...formatNotes(checks).map(wrapped),
-    table(levels).trimEnd(),
-    reasons.join("\n"),
-    absent > 0 && `${absent} absent: --json has each reason`,
-    error instanceof ForcedStop && wrapped(prose(`Topics, groups and ACLs that start with ${prefix} may be left.`)),
-  ];
-  return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
 function describeMissingApis(apis: readonly string[]): string {
@@ -132,31 +154,28 @@ export function toJunitCase(check: Reported<BrokerEntry>): JunitCase {
 }
 
 function toJunitResult(check: Reported<BrokerEntry>): JunitCase["result"] {
-  const { result, reason, failure, isProblem, command } = check;
+  const { result, reason, failure, isProblem } = check;
   if (result === "pass") return undefined;
   if (!isProblem) return { kind: "skipped", message: `${result === "fail" ? "known failure" : result}: ${reason}` };
-  if (!failure && result === "fail")
-    return {
-      kind: "failure",
-      message: reason!,
-      details: [
-        ...listStoryLines(check),
-        ...listCheckOutput(check),
-        ...listExchangeLines(check),
-        ...listMistakeLines(check),
-        ...(command ? [command] : []),
-        check.checkCommand,
-      ].join("\n"),
-    };
-  if (!failure) return { kind: "failure", message: `skipped with --strict: ${reason}` };
-  const lines = [ruleLine(failure), failureLine(check)];
-  const details = [
-    ...lines,
-    ...listOtherFailures(check),
-    ...failureDetails(failure, 160),
+  if (failure) {
+    const headLines = [ruleLine(failure), failureLine(check)];
+    const lines = [...headLines, ...listOtherFailures(check), ...failureDetails(failure, JUNIT_COLUMNS)];
+    const details = [...lines, ...listCheckOutput(check), ...listMistakeLines(check), check.command].join("\n");
+    return { kind: "failure", message: headLines.join(" "), details };
+  }
+  if (result === "fail")
+    return { kind: "failure", message: reason!, details: listUncomparedEvidence(check).join("\n") };
+  return { kind: "failure", message: `skipped with --strict: ${reason}` };
+}
+
+/** For a check that fails without a compared response, such as a use or a durability check. */
+function listUncomparedEvidence(check: Reported<BrokerEntry>): string[] {
+  return [
+    ...listStoryLines(check),
     ...listCheckOutput(check),
+    ...listExchangeLines(check),
     ...listMistakeLines(check),
-    command,
-  ].join("\n");
-  return { kind: "failure", message: lines.join(" "), details };
+    ...(check.command ? [check.command] : []),
+    check.checkCommand,
+  ];
 }
