@@ -1,17 +1,17 @@
 // Prints the help of every command as JSON, for the site's pages on commands.
 import type { Command } from "commander";
 import type { CommandHelp } from "../site/src/manual/help-markdown.ts";
+import type { KwireCommand } from "../src/cli/help.ts";
 import { Terminal } from "../src/cli/io/terminal.ts";
 import { createProgram } from "../src/cli/program.ts";
 
 const { stdin, stdout, stderr } = process;
 const program = await createProgram(new Terminal({ stdin, stdout, stderr, colours: false }), undefined);
+program.hasFullHelp = true;
 console.log(JSON.stringify(readHelp(program, [])));
 
 function readHelp(command: Command, path: string[]): CommandHelp {
   const help = command.createHelp();
-  let output = "";
-  command.configureOutput({ writeOut: (text) => (output += text) }).outputHelp();
   return {
     path,
     group: command.helpGroup(),
@@ -32,7 +32,7 @@ function readHelp(command: Command, path: string[]): CommandHelp {
           description: help.optionDescription(option),
         })),
     ],
-    text: output.slice(command.helpInformation().length),
+    text: (command as KwireCommand).listParagraphs().join("\n\n"),
     commands: help
       .visibleCommands(command)
       .filter((child) => command.commands.includes(child))

@@ -1,25 +1,43 @@
 import { readFileSync } from "node:fs";
-import { Command } from "commander";
+import type { Command } from "commander";
+import { KwireCommand, RARE_COMMANDS_GROUP } from "./help.ts";
 import { expandStars } from "./io/expand-stars.ts";
 import { usePackagedExamples } from "./io/packaged-examples.ts";
 import type { Terminal } from "./io/terminal.ts";
-import { wrapHelp } from "./io/wrap-help.ts";
 
 const EXAMPLES = `
 Examples:
   kwire show Vote 2                         the reference page of Vote v2
-  kwire serve                               the site and the workbench
-  kwire diff 4.3 4.4                        what a Kafka release changed
   kwire explain 0000000b0012000000000001ffff
                                             the wrong byte in a message
-  kwire encode Vote 2 --frame --set voterId=3 | kwire decode
-  kwire send Metadata --to localhost:9092   what a real broker responds
   kwire test broker localhost:9092          what to fix in your broker
-  kwire explain "Local: Queue full"         the causes and the fix of an error
-  kwire diagnose --to localhost:9092        what is wrong in a live cluster
-  kwire diagnose broker.pcap                what is wrong in a packet capture
+  kwire diagnose --to localhost:9092        what is wrong in a live cluster`;
 
-Exit codes: 0 success, 1 bad input (the reason is on standard error), 2 wrong usage, 3 a check found a problem, 70 a bug in kwire.`;
+const MORE_HELP = "Each command has its own --help. For more commands, run kwire help --all.";
+
+const EXIT_CODES =
+  "Exit codes: 0 success, 1 bad input (the reason is on standard error), 2 wrong usage, 3 a check found a problem, 70 a bug in kwire.";
+
+/** The line of each common command in `kwire --help`. */
+const SUMMARIES: Readonly<Record<string, string>> = {
+  show: "Print a message's page, or a client library's known problems.",
+  serve: "Open the site: reference, guides and workbench.",
+  list: "List the APIs and messages.",
+  diff: "Compare API versions, Kafka releases or two messages.",
+  errors: "List Kafka's error codes, or explain one.",
+  gotchas: "List common mistakes with the protocol.",
+  compat: "Show which versions a Kafka release or a broker supports.",
+  explain: "Identify bytes and find the wrong one, or explain an error.",
+  decode: "Print what each byte of a message is.",
+  encode: "Write the bytes of a message.",
+  send: "Send one request to a broker, and print the response.",
+  test: "Check a broker, a cluster, a client library or a codec.",
+  generate: "Write TypeScript codecs, test vectors or a Wireshark plugin.",
+  diagnose: "Say what is wrong in a live cluster or a packet capture.",
+  capture: "Show the Kafka traffic in a packet capture.",
+  log: "Show the records in a broker's log files.",
+  tap: "Watch an application's traffic, or test it under faults.",
+};
 
 const { version } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
 
@@ -35,7 +53,6 @@ const JOBS: Readonly<Record<string, Record<string, () => Promise<Adder>>>> = {
     errors: async () => (await import("./commands/errors.ts")).addErrors,
     gotchas: async () => (await import("./commands/gotchas.ts")).addGotchas,
     compat: async () => (await import("./commands/compat/compat.ts")).addCompat,
-    catalog: async () => (await import("./commands/catalog.ts")).addCatalog,
   },
   "Find the wrong byte:": {
     explain: async () => (await import("./commands/explain/explain.ts")).addExplain,
@@ -53,7 +70,8 @@ const JOBS: Readonly<Record<string, Record<string, () => Promise<Adder>>>> = {
     log: async () => (await import("./commands/log/log.ts")).addLog,
     tap: async () => (await import("./commands/tap/tap.ts")).addTap,
   },
-  "Other commands:": {
+  [RARE_COMMANDS_GROUP]: {
+    catalog: async () => (await import("./commands/catalog.ts")).addCatalog,
     schema: async () => (await import("./commands/schema-check.ts")).addSchema,
     conformance: async () => (await import("./commands/conformance/conformance.ts")).addConformance,
     completion: async () => (await import("./commands/completion/completion.ts")).addCompletion,
@@ -67,28 +85,27 @@ const COMMANDS = Object.entries(JOBS).flatMap(([job, commands]) =>
  * Creates the `kwire` command. It throws errors instead of exiting.
  * @param name the sub-command that will run; for any other text all are loaded, for the help and for errors
  */
-export async function createProgram(terminal: Terminal, name: string | undefined): Promise<Command> {
-  const program = new Command("kwire")
+export async function createProgram(terminal: Terminal, name: string | undefined): Promise<KwireCommand> {
+  const program: KwireCommand = new KwireCommand("kwire")
     .description(
       "The workbench for the Kafka wire protocol: look up a message, find the wrong byte, and test your implementation.",
     )
     .version(version)
-    .addHelpText("after", EXAMPLES)
+    .addHelpText("after", () => (program.hasFullHelp ? `${EXAMPLES}\n\n${EXIT_CODES}` : `${EXAMPLES}\n\n${MORE_HELP}`))
     .exitOverride()
     .hook("preAction", (_program, command) => expandStars(command))
     .hook("preAction", (_program, command) => usePackagedExamples(command, terminal))
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .configureOutput({
-      // Commander wraps its own part, and writes the added text separately.
-      writeOut: (text) =>
-        void terminal.write(terminal.columns && text.startsWith("\n") ? wrapHelp(text, terminal.columns) : text),
+      writeOut: (text) => void terminal.write(text),
       writeErr: (text) => terminal.note(text.trimEnd()),
-      getOutHelpWidth: () => terminal.columns ?? 80,
-      getErrHelpWidth: () => terminal.columns ?? 80,
+      // In a pipe, only the lists of options are wrapped.
+      getOutHelpWidth: () => terminal.columns ?? 0,
     });
   const wanted = COMMANDS.some((own) => own.name === name) ? COMMANDS.filter((own) => own.name === name) : COMMANDS;
   for (const [i, add] of (await Promise.all(wanted.map(({ load }) => load()))).entries())
     add(program.commandsGroup(wanted[i]!.job), terminal, (other) => createProgram(terminal, other));
+  for (const command of program.commands) command.summary(SUMMARIES[command.name()] ?? "");
   // For an unknown command, `suggestCommands` prints a whole call.
   program.helpCommand(true).showSuggestionAfterError(false);
   pointToHelp(program, "kwire");

@@ -1,5 +1,6 @@
-import { CommanderError } from "commander";
+import { type Command, CommanderError } from "commander";
 import { KwireError } from "../core/error/index.ts";
+import type { KwireCommand } from "./help.ts";
 import { BAD_INPUT, report } from "./io/report.ts";
 import type { Terminal } from "./io/terminal.ts";
 import { createProgram } from "./program.ts";
@@ -18,12 +19,20 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
 
 async function execute(args: readonly string[], terminal: Terminal): Promise<void> {
   const program = await createProgram(terminal, args[0]);
-  // Commander's own help command only reads the first name.
-  if (args[0] === "help") {
-    const parent = program.commands.find((command) => command.name() === args[1]);
-    parent?.commands.find((command) => command.name() === args[2])?.help();
-  }
+  if (args[0] === "help") printHelp(program, args.slice(1));
   await program.parseAsync(args[0] === "version" ? ["--version"] : args, { from: "user" });
+}
+
+/** Commander's own help command only reads the first name. It still reports an unknown one. */
+function printHelp(program: KwireCommand, words: readonly string[]): void {
+  const [name, childName] = words.filter((word) => word !== "--all");
+  const findChild = (parent: Command | undefined, wanted: string | undefined): Command | undefined =>
+    parent?.commands.find((command) => command.name() === wanted);
+  const parent = name === undefined ? program : findChild(program, name);
+  const command = (findChild(parent, childName) ?? parent) as KwireCommand | undefined;
+  if (!command) return;
+  command.hasFullHelp = words.includes("--all");
+  command.help();
 }
 
 /** Whether an error can mean that the user guessed a command or its arguments. */

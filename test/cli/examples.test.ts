@@ -20,7 +20,7 @@ const directory = mkdtempSync(join(tmpdir(), "kwire-examples-"));
 /** The examples of a command's help, without their comments, up to the first program that isn't kwire. */
 async function examplesOf(command: string): Promise<string[]> {
   const { stdout } = await kwire([...command.split(" ").filter(Boolean), "--help"]);
-  const examples = stdout.slice(stdout.search(/^Examples?:$/m)).matchAll(/^ {2}(\S.*?)(?: {3,}.*)?$/gm);
+  const examples = /^Examples?:\n.*?\n\n/ms.exec(stdout)![0].matchAll(/^ {2}(\S.*?)(?: {3,}.*)?$/gm);
   return [...examples].map(([, example]) => example!.replace(/ (\| (?!kwire)|> ).*/, ""));
 }
 

@@ -29,3 +29,23 @@ test("the tap's help leaves out the scenarios of older releases", async () => {
   expect(help).toContain("broker-restart chaos");
   expect(help).not.toContain("@");
 });
+
+test("the program's help fits on a screen, with one line for each common command", async () => {
+  const lines = (await kwire(["--help"], "", { columns: 80 })).stdout.trimEnd().split("\n");
+  expect(lines.length).toBeLessThanOrEqual(40);
+  expect(lines.filter((line) => line.length > 80 || /^ {17}\S/.test(line))).toEqual([]);
+});
+
+test.each([
+  [[], /^ {2}conformance /m],
+  [[], /^Exit codes: /m],
+  [["send"], /^ {2}--sasl /m],
+  [["test", "cluster"], /^ {2}--tls-ca /m],
+])("only the full help of %j has %s", async (path, pattern) => {
+  expect((await kwire([...path, "--help"])).stdout).not.toMatch(pattern);
+  expect((await kwire(["help", ...path, "--all"])).stdout).toMatch(pattern);
+});
+
+test.each(["show", "send", "tap"])("the help of %s has its examples before its options", async (command) => {
+  expect((await printHelp(command)).match(/^(?:Examples|Options):$/gm)).toEqual(["Examples:", "Options:"]);
+});

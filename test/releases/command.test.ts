@@ -1,4 +1,5 @@
 import { Readable } from "node:stream";
+import type { Command } from "commander";
 import { describe, expect, test } from "vitest";
 import { Terminal } from "../../src/cli/io/terminal.ts";
 import { createProgram } from "../../src/cli/program.ts";
@@ -35,7 +36,7 @@ describe.each(readReleases())("release %s", (name, release) => {
   const { commands = {}, keys = {} } = DIFFERENCES[name] ?? {};
 
   test.each(Object.entries(release.flags))("kwire %s has its flags", (path, flags) => {
-    let command = program;
+    let command: Command = program;
     for (const word of path.split(" ").filter(Boolean)) command = command.commands.find((one) => one.name() === word)!;
     const today = command.options.flatMap(({ short, long, required }) => [
       // The help shows a flag's second name first, and its value only after the last name.

@@ -77,7 +77,8 @@ async function recordTypes(): Promise<TypeGraph> {
 }
 
 async function recordFlags(path: string[]): Promise<Release["flags"]> {
-  const help = await kwire([...path, "--help"]);
+  const hasFullHelp = (await kwire(["--help"])).includes("help --all");
+  const help = await kwire(hasFullHelp ? ["help", ...path, "--all"] : [...path, "--help"]);
   // Options and commands can be in groups with other titles.
   const commands = /^Usage: .*\[command\]$/m.test(help) ? help.split("\nExamples:")[0]! : "";
   const options = [...help.matchAll(/^ {2}(?:-\w, )?(--(?!help)[\w-]+)( <)?/gm)];

@@ -24,11 +24,12 @@ export function findCommand(parent: Command, [name, ...rest]: readonly string[])
 /** Rates how well a command's own help fits some words. 0 if it has none of them. The first can have a typo. */
 export function rateFit(command: Command, words: readonly string[]): number {
   const path = pathOf(command);
+  const helper = command.createHelp();
   const places = [
     [FIT.name, listTerms(path[0]!)],
     [FIT.description, listTerms(`${command.name()} ${command.description()}`)],
     [FIT.group, listTerms(command.helpGroup())],
-    [FIT.help, listTerms(command.helpInformation())],
+    [FIT.help, listTerms(helper.formatHelp(command, helper))],
   ] as const;
   const rate = (word: string, i: number): number => {
     const [stem = ""] = stemsOf(word);

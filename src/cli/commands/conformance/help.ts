@@ -17,7 +17,7 @@ export const SUBJECT_HELP: Record<TestSubject, { description: string; text: stri
     description: "Check whether a broker, proxy or mock responds like Kafka.",
     text: `
 Use a test broker: kwire sends unusual requests, which can crash it. Without --allow-changes, kwire asks in a terminal, and
-elsewhere changes nothing. For TLS and logins, it takes the connection flags of kwire send, and tries one wrong password.
+elsewhere changes nothing. If you log in, it also tries one wrong password.
 
 With a command, kwire starts the broker, goes on after a crash, and checks what survives SIGTERM and SIGKILL. It waits 6 times
 the --timeout for a start, and 3 times for a stop.

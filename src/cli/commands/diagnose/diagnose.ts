@@ -53,7 +53,7 @@ export function addDiagnose(program: Command, terminal: Terminal): void {
     .argument("[file...]", "captures of tcpdump, dumpcap or Wireshark")
     .option("--json", "print the findings as JSON")
     .option("--html <file>", "also write the findings and their pictures as one page");
-  addFilterOptions(command)
+  command
     .addOption(KEY_LOG_OPTION)
     .addOption(SCHEMAS_OPTION)
     .addOption(ADD_SCHEMAS_OPTION)
@@ -62,6 +62,7 @@ export function addDiagnose(program: Command, terminal: Terminal): void {
     .option("--for <seconds>", "how long to watch groups; 15 by default", parseSeconds)
     .option("--records", "show the record at which a group is stuck; with --write, keep all records that were read")
     .option("--write <file>", "record the exchanges as pcapng, for a ticket");
+  addFilterOptions(command.optionsGroup("Filters:"));
   addBrokerFlags(command)
     .addHelpText("after", EXAMPLES)
     .action(async (paths: string[], options: DiagnoseOptions) => {

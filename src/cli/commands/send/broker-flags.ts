@@ -1,6 +1,7 @@
-import { type Command, InvalidArgumentError, Option } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
 import type { ConfigChoice } from "../../../live/client/index.ts";
 import { parseDuration } from "../../../traffic/analysis/index.ts";
+import { CONNECTION_GROUP } from "../../help.ts";
 import type { TlsFlags } from "../tls-flags.ts";
 
 /** The flags that say how to reach a broker. */
@@ -33,11 +34,9 @@ const FLAGS = [
   ["--client-id <id>", "kwire by default"],
 ] as const;
 
-const GROUP = "Connection:";
-
 /** Adds the flags for TLS, the login and the timeout. */
 export function addBrokerFlags(command: Command): Command {
-  command.optionsGroup(GROUP);
+  command.optionsGroup(CONNECTION_GROUP);
   // In `diagnose`, --client-id is a filter.
   const isNew = (flags: string): boolean => !command.options.some(({ long }) => long === flags.split(" ")[0]);
   for (const [flags, description] of FLAGS) if (isNew(flags)) command.option(flags, description);
@@ -46,19 +45,11 @@ export function addBrokerFlags(command: Command): Command {
     .optionsGroup("Options:");
 }
 
-/** Like {@link addBrokerFlags}. The help leaves out the flags for TLS and logins, but a shell completes them. */
-export function addUnlistedBrokerFlags(command: Command): Command {
-  const isShown = ({ helpGroupHeading, long }: Option): boolean => helpGroupHeading !== GROUP || long === "--timeout";
-  return addBrokerFlags(command).configureHelp({
-    groupItems: (_all, visible) =>
-      new Map([["Options:", visible.filter((item) => item instanceof Option && isShown(item))]]),
-  });
-}
-
 /** Returns the connection flags that a command got, as arguments. None of them is a secret. */
 export function givenBrokerFlags(command: Command): string[] {
   return command.options.flatMap((option) => {
-    const value = option.helpGroupHeading === GROUP ? command.getOptionValue(option.attributeName()) : undefined;
+    const value =
+      option.helpGroupHeading === CONNECTION_GROUP ? command.getOptionValue(option.attributeName()) : undefined;
     if (value === undefined) return [];
     return value === true ? [option.long!] : [option.long!, String(value)];
   });

@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Terminal } from "../../../io/terminal.ts";
 import { collect, countProgramWords } from "../../arguments.ts";
-import { addUnlistedBrokerFlags, parseSeconds } from "../../send/broker-flags.ts";
+import { addBrokerFlags, parseSeconds } from "../../send/broker-flags.ts";
 import { createOptions } from "../options.ts";
 
 /** The flags that work as in a broker's test. */
@@ -15,7 +15,7 @@ const OWN_DESCRIPTIONS: Readonly<Record<string, string>> = {
 const HELP = `
 kwire runs the command once for each address, with {n} counting from 1. It kills
 and pauses these nodes under a small load, and checks that the cluster keeps
-what it has told clients. For TLS and logins, see kwire send --help.
+what it has told clients.
 
 Examples:
   kwire test cluster localhost:9092,localhost:9093,localhost:9094 --allow-changes -- ./start-node {n}
@@ -38,7 +38,7 @@ export function addClusterTest(parent: Command, terminal: Terminal, listWords: (
     .option("--failover-limit <seconds>", "how long clients may be stopped; 60 by default", parseSeconds)
     .option("--verbose", "print every failure, with its timeline");
   for (const { option } of createOptions("broker")) if (SHARED_FLAGS.includes(option.long!)) command.addOption(option);
-  addUnlistedBrokerFlags(command);
+  addBrokerFlags(command);
   for (const option of command.options) option.description = OWN_DESCRIPTIONS[option.long!] ?? option.description;
   command.action(async () => {
     const addressCount = command.args.length - (countProgramWords(parent) ?? 0);
