@@ -231,6 +231,16 @@ describe("a trait", () => {
     ]);
   });
 
+  test("leaves the title of another failure alone", async () => {
+    const fault: RoughFault = {
+      intercept: ({ api, version }) =>
+        (isFlexible(api.name as ApiName, version) || api.name === "OffsetFetch") && "closed",
+    };
+    const { titles } = await testRoughBroker(IDS, [fault]);
+    expect(titles.length).toBeGreaterThan(1);
+    expect(titles.filter((title) => title.includes("flexible version"))).toHaveLength(1);
+  });
+
   test("isn't named if other requests with it work", async () => {
     const { titles } = await testRoughBroker(IDS, [closeOn("Fetch", 12), closeOn("ListOffsets", 6)]);
     expect(titles.sort()).toEqual(["Fetch closes the connection.", "ListOffsets closes the connection."]);
