@@ -63,7 +63,7 @@ test("the README and the command's help start with the groups of the manual", as
       .match(/(?<=^## ).*/gm)!
       .slice(0, 4),
   ).toEqual(titles);
-  expect((await kwire(["--help"])).stdout.match(/^\w.*(?=:$)/gm)!.slice(1, 5)).toEqual(titles);
+  expect((await kwire(["--help"])).stdout.match(/^\w.*(?=:$)/gm)!.slice(0, 4)).toEqual(titles);
 });
 
 test("only one page gives exit codes, apart from changes between releases", () => {
@@ -72,10 +72,10 @@ test("only one page gives exit codes, apart from changes between releases", () =
 });
 
 test("the manual shows every sub-command", async () => {
-  const list = (await kwire(["--help"])).stdout.split("Examples:")[0]!;
+  const list = (await kwire(["help", "--all"])).stdout.split("Examples:")[0]!;
   const names = list.match(/(?<=^ {2})\w+/gm)!;
   expect(names).toHaveLength(22);
-  expect(names.filter((name) => !manual.includes(`kwire ${name}`))).toEqual(["help"]);
+  expect(names.filter((name) => !manual.includes(`kwire ${name}`))).toEqual([]);
 });
 
 test.each(blocks("sh").flatMap((block) => block.trim().split("\n")))("%s", async (command) => {
@@ -158,6 +158,11 @@ test("the README and the page Test show the real report for the mock broker", as
   expect(elided(stdout, shown)).toBe(shown);
 }, 600_000);
 
+test("the README's story of a cluster is that of the guide, which CI follows", () => {
+  const [, story] = blocks("text", read("README.md"))[1]!.split("…\n");
+  expect(read("docs/test-a-cluster.md")).toContain(`\`\`\`text\n${story}`);
+});
+
 test("the cases in the manual are valid case files", async () => {
   const explored = blocks("text", read("docs/clients-reference.md"))[0]!.split("runs:\n")[1]!;
   for (const text of [`kwire-case 1\n${explored}`, blocks("text", read("docs/cases.md"))[0]!]) {
@@ -192,7 +197,7 @@ test("the manual's case with calls gives an adapter the calls of the contract", 
 });
 
 test("the manual has no other blocks", () => {
-  expect(blocks("text")).toHaveLength(12);
+  expect(blocks("text")).toHaveLength(13);
   expect(blocks("json")).toHaveLength(3);
   expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
     new Set(["console", "java", "json", "properties", "sh", "shell", "text", "ts"]),
@@ -208,7 +213,7 @@ test("the README's figures are those of bench/README.md", () => {
   );
   const means = /bytes, geometric mean.*/.exec(read("bench/README.md"))![0].match(/[\d.]+/g)!;
   expect(read("README.md")).toContain(
-    `${means[1]} times Java's speed, and reads them at ${means[5]}. Its simple calls reach ${means[0]} and ${means[4]}`,
+    `${means[1]} times as fast as Java, and reads them ${means[5]} times as fast. Its simple calls reach ${means[0]} and ${means[4]} times Java's speed`,
   );
 });
 
