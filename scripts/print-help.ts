@@ -1,5 +1,4 @@
 // Prints the help of every command as JSON, for the site's pages on commands.
-import type { Command } from "commander";
 import type { CommandHelp } from "../site/src/manual/help-markdown.ts";
 import type { KwireCommand } from "../src/cli/help.ts";
 import { Terminal } from "../src/cli/io/terminal.ts";
@@ -7,10 +6,10 @@ import { createProgram } from "../src/cli/program.ts";
 
 const { stdin, stdout, stderr } = process;
 const program = await createProgram(new Terminal({ stdin, stdout, stderr, colours: false }), undefined);
-program.hasFullHelp = true;
 console.log(JSON.stringify(readHelp(program, [])));
 
-function readHelp(command: Command, path: string[]): CommandHelp {
+function readHelp(command: KwireCommand, path: string[]): CommandHelp {
+  command.hasFullHelp = true;
   const help = command.createHelp();
   return {
     path,
@@ -32,10 +31,10 @@ function readHelp(command: Command, path: string[]): CommandHelp {
           description: help.optionDescription(option),
         })),
     ],
-    text: (command as KwireCommand).listParagraphs().join("\n\n"),
+    text: command.listParagraphs().join("\n\n"),
     commands: help
       .visibleCommands(command)
       .filter((child) => command.commands.includes(child))
-      .map((child) => readHelp(child, [...path, child.name()])),
+      .map((child) => readHelp(child as KwireCommand, [...path, child.name()])),
   };
 }

@@ -7,7 +7,7 @@ export const RARE_COMMANDS_GROUP = "Other commands:";
 /** The flags for TLS and logins. Only `kwire help COMMAND --all` lists them all. */
 export const CONNECTION_GROUP = "Connection:";
 const COMMON_CONNECTION_FLAGS = ["--config", "--timeout"];
-const CONNECTION_HINT = "For TLS and logins, see kwire help send --all.";
+const CONNECTION_HINT = "For TLS, logins and more connection flags, see kwire help send --all.";
 const EXAMPLES_HEADING = /^Examples?:\n/;
 
 /** A command whose added text is a part of its help, so that the examples can come before the options. */

@@ -13,7 +13,7 @@ Examples:
   kwire test broker localhost:9092          what to fix in your broker
   kwire diagnose --to localhost:9092        what is wrong in a live cluster`;
 
-const MORE_HELP = "Each command has its own --help. For more commands, run kwire help --all.";
+const MORE_HELP = "Each command has its own --help. For more commands, and for the exit codes, run kwire help --all.";
 
 const EXIT_CODES =
   "Exit codes: 0 success, 1 bad input (the reason is on standard error), 2 wrong usage, 3 a check found a problem, 70 a bug in kwire.";

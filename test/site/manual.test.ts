@@ -91,7 +91,7 @@ test("the index links to each command and sub-command, but to no hidden one", ()
 });
 
 test.each(commands)("the page of $name has every word of its help", async ({ name, sections }) => {
-  const { stdout } = await kwire([...name.split(" ").slice(1), "--help"]);
+  const { stdout } = await kwire(["help", ...name.split(" ").slice(1), "--all"]);
   const words = stdout.replace(/^Usage:|^\S.*:$|.*display help for command/gm, "").split(/\s+/);
   const pageText = sections.map(({ text }) => text).join(" ");
   expect(words.length).toBeGreaterThan(10);

@@ -172,6 +172,42 @@ export const BACKGROUND: readonly ListedPage[] = [
     "The formats of Java and kcat, and config providers.",
     "src/live/client/config/README.md",
   ),
+  listPage(
+    "use-waits",
+    "How long a use waits",
+    "The waits and recorded outcomes behind a broker's table.",
+    "src/conformance/broker/uses/README.md",
+  ),
+  listPage(
+    "going-on",
+    "How a run goes on after a fault",
+    "The detours and skips of a broker's checks.",
+    "src/conformance/broker/series/README.md",
+  ),
+  listPage(
+    "causes",
+    "From failures to things to fix",
+    "How a broker's failures are grouped and ranked.",
+    "src/conformance/broker/causes/README.md",
+  ),
+  listPage(
+    "restart-limits",
+    "What a restart is blamed for",
+    "The rules for crashes, and all time limits.",
+    "src/conformance/broker/durability/README.md",
+  ),
+  listPage(
+    "stop-order",
+    "The order of SIGTERM",
+    "How kwire stops wrappers and pipelines.",
+    "src/live/process/README.md",
+  ),
+  listPage(
+    "client-blame",
+    "What a client's checks blame",
+    "The rules for stalls, flaws and calls.",
+    "src/conformance/client/README.md",
+  ),
   listPage("upgrading", "Upgrading", "What you must change for a new release."),
   listPage("changelog", "Changelog", "What each release adds and corrects.", "CHANGELOG.md"),
 ];
