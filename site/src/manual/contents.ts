@@ -180,8 +180,8 @@ export const BACKGROUND: readonly ListedPage[] = [
   ),
   listPage(
     "going-on",
-    "How a run goes on after a fault",
-    "The detours and skips of a broker's checks.",
+    "Detours and skips",
+    "What a broker's checks do after a fault.",
     "src/conformance/broker/series/README.md",
   ),
   listPage(
@@ -204,8 +204,8 @@ export const BACKGROUND: readonly ListedPage[] = [
   ),
   listPage(
     "client-blame",
-    "What a client's checks blame",
-    "The rules for stalls, flaws and calls.",
+    "Stalls, flaws and calls",
+    "What the checks of a library blame, and why.",
     "src/conformance/client/README.md",
   ),
   listPage("upgrading", "Upgrading", "What you must change for a new release."),
