@@ -74,7 +74,7 @@ const LOOK_UP =
   /src[\\/](?:inspect[\\/]encodings|troubleshoot[\\/]situations)[\\/]|(?:version-steps|layout-diff|diff-words)\.ts$/;
 /** Large layers that several sub-commands need, but most never do. */
 const RARE =
-  /src[\\/](?:core[\\/](?:payload|mistakes|conversation)|traffic[\\/](?:tls|dissect)|troubleshoot[\\/](?:ledger|story|diagnosis))[\\/]/;
+  /src[\\/](?:live[\\/]process|core[\\/](?:payload|mistakes|conversation)|traffic[\\/](?:tls|dissect)|troubleshoot[\\/](?:ledger|story|diagnosis))[\\/]/;
 
 /** Whether a module is in one of these layers, or imports one through any others. */
 function needsRare(id: string, context: ChunkingContext): boolean {

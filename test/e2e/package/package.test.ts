@@ -42,7 +42,7 @@ describe("the packed package", () => {
       .split("\n")
       .map((file) => file.replace(/^package\//, ""));
     const known =
-      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|NOTICE|dist\/site\.bin|dist\/runtime\.json|dist\/licenses\.txt|examples\/[\w-]+\.(ts|pcap\.gz)|adapters\/(client|codec)\/[\w-]+\.(go|java|mjs|py|rs)|scenarios\/[\w@.-]+\.rules|examples\/tap\/([\w.]+\.(py|ts)|junit\/(pom\.xml|src\/.+\.java))|examples\/kafka-logs\/[\w./-]+|examples\/schemas\/[\w.-]+|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|\w+Data\.txt|licenses\.txt))$/;
+      /^(package\.json|README\.md|CHANGELOG\.md|LICENSE|NOTICE|dist\/site\.bin|dist\/runtime\.json|dist\/licenses\.txt|examples\/[\w-]+\.(ts|pcap\.gz)|examples\/start-kafka-node|adapters\/(client|codec)\/[\w-]+\.(go|java|mjs|py|rs)|scenarios\/[\w@.-]+\.rules|examples\/tap\/([\w.]+\.(py|ts)|junit\/(pom\.xml|src\/.+\.java))|examples\/kafka-logs\/[\w./-]+|examples\/schemas\/[\w.-]+|dist\/.+\.(js|d\.ts)|dist\/bin\/(.+\.cjs|catalog\w+\.txt|\w+Data\.txt|licenses\.txt))$/;
     expect(files.filter((file) => !known.test(file))).toEqual([]);
     for (const file of [
       "LICENSE",
@@ -52,6 +52,7 @@ describe("the packed package", () => {
       "examples/kafka-logs/java-txn-0/00000000000000000002.log",
       "examples/mock-broker.ts",
       "examples/rebalances.pcap.gz",
+      "examples/start-kafka-node",
       "examples/tap/test_retry.py",
       "examples/tap/retry.test.ts",
       "examples/tap/junit/pom.xml",
