@@ -73,7 +73,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     expect(findings).toEqual([{ id, symptom, count: expect.any(Number), story: expect.stringMatching(story) }]);
     expect([listIds("fail"), code]).toEqual([[id], 3]);
     expect(stderr).toContain(`FAIL ${id}: `);
-    // Only the two partitions of the killed node stop, although Metadata has errors for their topic.
+    // Only the two partitions of the killed node stop.
     if (symptom === "writes-stop") expect(findings[0].count).toBe(2);
   });
 
