@@ -1,5 +1,5 @@
 // The layout of every help: the examples come first, and what a newcomer doesn't need is behind `--all`.
-import { type AddHelpTextPosition, Command, Help, type HelpContext, Option } from "commander";
+import { Command, type HelpContext, type Option } from "commander";
 import { wrapHelp } from "./io/wrap-help.ts";
 
 /** The commands that only `kwire help --all` lists. */
@@ -20,14 +20,14 @@ export class KwireCommand extends Command {
     return new KwireCommand(name);
   }
 
-  override addHelpText(_position: AddHelpTextPosition, text: string | ((context: never) => string)): this {
-    this.#addedText = typeof text === "string" ? () => text : (text as () => string);
+  override addHelpText(_position: "after", text: string | (() => string)): this {
+    this.#addedText = typeof text === "string" ? () => text : text;
     return this;
   }
 
   /** Returns the paragraphs of details and examples, without wrapping them. */
   listParagraphs(): string[] {
-    const hasConnection = this.options.some((option) => isRare(option));
+    const hasConnection = this.options.some(isRareOption);
     const hint = hasConnection && !this.hasFullHelp ? CONNECTION_HINT : "";
     return [hint, ...this.#addedText().trim().split("\n\n")].filter(Boolean);
   }
@@ -43,22 +43,29 @@ export class KwireCommand extends Command {
     return `${[usage, description, ...body, ...details].join("\n\n")}\n`;
   }
 
-  /** It leaves `visibleOptions` and `visibleCommands` alone, because completion and the site use them. */
+  /** Only this helper hides anything, because completion and the site need all commands and options. */
   #formatLists(context: HelpContext | undefined): string {
     const helper = this.createHelp();
-    const isShown = (item: Command | Option): boolean => this.hasFullHelp || !this.#isHidden(item);
     helper.prepareContext({ ...context, helpWidth: this.configureOutput().getOutHelpWidth!() || 80 });
-    helper.groupItems = (all, visible, findGroup) =>
-      Help.prototype.groupItems.call(helper, all, visible.filter(isShown), findGroup as never) as never;
+    if (this.hasFullHelp) return helper.formatHelp(this, helper);
+    const options = helper.visibleOptions(this).filter((option) => this.parent && !isRareOption(option));
+    const commands = helper.visibleCommands(this).filter((command) => this.parent || !isRareCommand(command));
+    helper.visibleOptions = () => options;
+    helper.visibleCommands = () => commands;
     return helper.formatHelp(this, helper);
-  }
-
-  #isHidden(item: Command | Option): boolean {
-    if (item instanceof Option) return !this.parent || isRare(item);
-    return !this.parent && (item.helpGroup() === RARE_COMMANDS_GROUP || item.name() === "help");
   }
 }
 
-function isRare({ helpGroupHeading, long }: Option): boolean {
+/** Returns the innermost command that arguments call, or the program itself. */
+export function findCommand(parent: Command, [name, ...rest]: readonly string[]): Command {
+  const child = parent.commands.find((command) => command.name() === name);
+  return child ? findCommand(child, rest) : parent;
+}
+
+function isRareCommand(command: Command): boolean {
+  return command.helpGroup() === RARE_COMMANDS_GROUP || command.name() === "help";
+}
+
+function isRareOption({ helpGroupHeading, long }: Option): boolean {
   return helpGroupHeading === CONNECTION_GROUP && !COMMON_CONNECTION_FLAGS.includes(long!);
 }

@@ -1,6 +1,6 @@
-import { type Command, CommanderError } from "commander";
+import { CommanderError } from "commander";
 import { KwireError } from "../core/error/index.ts";
-import type { KwireCommand } from "./help.ts";
+import { findCommand, type KwireCommand } from "./help.ts";
 import { BAD_INPUT, report } from "./io/report.ts";
 import type { Terminal } from "./io/terminal.ts";
 import { createProgram } from "./program.ts";
@@ -25,12 +25,9 @@ async function execute(args: readonly string[], terminal: Terminal): Promise<voi
 
 /** Commander's own help command only reads the first name. It still reports an unknown one. */
 function printHelp(program: KwireCommand, words: readonly string[]): void {
-  const [name, childName] = words.filter((word) => word !== "--all");
-  const findChild = (parent: Command | undefined, wanted: string | undefined): Command | undefined =>
-    parent?.commands.find((command) => command.name() === wanted);
-  const parent = name === undefined ? program : findChild(program, name);
-  const command = (findChild(parent, childName) ?? parent) as KwireCommand | undefined;
-  if (!command) return;
+  const names = words.filter((word) => word !== "--all");
+  const command = findCommand(program, names) as KwireCommand;
+  if (command === program && names.length > 0) return;
   command.hasFullHelp = words.includes("--all");
   command.help();
 }

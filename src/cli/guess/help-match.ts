@@ -15,12 +15,6 @@ export function pathOf(command: Command): string[] {
   return command.parent ? [...pathOf(command.parent), command.name()] : [];
 }
 
-/** Returns the innermost command that arguments call, or the program itself. */
-export function findCommand(parent: Command, [name, ...rest]: readonly string[]): Command {
-  const child = parent.commands.find((command) => command.name() === name);
-  return child ? findCommand(child, rest) : parent;
-}
-
 /** Rates how well a command's own help fits some words. 0 if it has none of them. The first can have a typo. */
 export function rateFit(command: Command, words: readonly string[]): number {
   const path = pathOf(command);

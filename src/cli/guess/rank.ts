@@ -1,7 +1,8 @@
 import type { Command } from "commander";
 import { defaultCatalog } from "../../core/catalog/index.ts";
+import { findCommand } from "../help.ts";
 import { listKind, searchMeanings } from "./find-meanings.ts";
-import { FIT, findCommand, listCommands, pathOf, rateFit } from "./help-match.ts";
+import { FIT, listCommands, pathOf, rateFit } from "./help-match.ts";
 import type { Identified } from "./identify.ts";
 import type { Proposal } from "./proposal.ts";
 import { propose, proposeMeaning } from "./propose.ts";

@@ -1,6 +1,7 @@
 import type { Command, Option } from "commander";
 import { defaultCatalog } from "../../core/catalog/index.ts";
-import { findCommand, listCommands, pathOf } from "./help-match.ts";
+import { findCommand } from "../help.ts";
+import { listCommands, pathOf } from "./help-match.ts";
 import { type Identified, identify } from "./identify.ts";
 
 /** A call that was refused, taken apart. */
