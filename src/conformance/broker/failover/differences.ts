@@ -36,9 +36,10 @@ export interface HistoryDifference {
 /** Lists everything that differs. While the load runs, the newest requests can cause differences that don't last. */
 export function listDifferences(history: ClientHistory, content: ClusterContent): HistoryDifference[] {
   const committed = findCommitted(history, content);
+  const firstRecords = new Map(history.records.reverse().map((record) => [record.name, record]));
   return [
     ...history.records.flatMap((record) => compareRecord(record, history, content, committed) ?? []),
-    ...[...content.logs].flatMap(([partition, log]) => listSurplus(partition, log, history)),
+    ...[...content.logs].flatMap(([partition, log]) => listSurplus(partition, log, history, firstRecords)),
     ...[...content.committedOffsets].flatMap(([series, offset]) => compareCommits(series, offset, committed) ?? []),
     ...Array.from(history.unfenced, ([id, telling]): HistoryDifference => {
       const found = "the cluster has accepted it, although a newer producer had taken over";
@@ -116,11 +117,15 @@ export function namePartition({ topic, index }: PartitionAddress): string {
 }
 
 /** Finds what a log must not have. A batch is only sent twice with idempotence, so every duplicate is a fault. */
-function listSurplus(partition: PartitionAddress, log: ReadLog, history: ClientHistory): HistoryDifference[] {
-  const records = new Map(history.records.reverse().map((record) => [record.name, record]));
+function listSurplus(
+  partition: PartitionAddress,
+  log: ReadLog,
+  history: ClientHistory,
+  firstRecords: ReadonlyMap<string, ToldRecord>,
+): HistoryDifference[] {
   return [...log.offsets].flatMap(([name, offsets]): HistoryDifference[] => {
     const transaction = history.transactions.get(name);
-    const record = records.get(name);
+    const record = firstRecords.get(name);
     if (isAborted(transaction)) {
       const place = describeRecord({ name, partition, offset: offsets[0]! });
       const found = `Fetch with read_committed returns ${place}, whose transaction was never committed`;

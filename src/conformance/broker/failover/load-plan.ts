@@ -73,7 +73,7 @@ async function createTopic(
   numPartitions: number,
 ): Promise<PartitionAddress[]> {
   const { replicas, topicConfigs } = context.settings;
-  const configs = Object.entries(topicConfigs).map(([name, value]) => ({ name, value }));
+  const configs = Object.entries(topicConfigs).map(([key, value]) => ({ name: key, value }));
   const request = { topics: [{ name, numPartitions, replicationFactor: replicas, configs }] };
   await context.persist(client, () =>
     client.callController(name, "CreateTopics", request).catch((error) => {
