@@ -1,5 +1,6 @@
 // A wide test takes a fixed sample of its cases: a small one in `npm test`, and perhaps a larger one in `.ci/run`.
 // `npm run test:all`, `npm test -- PATH` and the workflows on GitHub take all cases.
+import { test } from "vitest";
 import { TIER } from "./tiers.ts";
 
 /** Chooses the input for the running tier. A tier without its own gets that of the next larger one. */
@@ -12,4 +13,9 @@ export function chooseByTier<Input>(inputs: { all: Input; slow?: Input; fast?: I
 export function sample<Case>(cases: readonly Case[], counts: { slow?: number; fast?: number }, tier = TIER): Case[] {
   const step = Math.ceil(cases.length / chooseByTier({ all: cases.length, ...counts }, tier));
   return cases.filter((_, index) => index % step === 0);
+}
+
+/** Adds a test that `npm test` leaves out, although it runs the rest of the file. */
+export function slowTest(title: string, run: () => unknown): void {
+  if (TIER !== "fast") test(title, run);
 }

@@ -67,12 +67,14 @@ export class FakeCluster {
     return this.nodes.map(({ port }) => `127.0.0.1:${port}`).join(",");
   }
 
-  async listen(): Promise<void> {
+  /** @param hasProcesses without them, this process serves the nodes' addresses, and you call `replace` and `admit` */
+  async listen(hasProcesses = true): Promise<void> {
     for (const address of this.cluster.nodes) {
-      address.port = await freePort();
       const node: FakeNode = { ...address, silentTicks: 0, isMember: true, replicatedEnds: new Map() };
       const controlPort = await this.#listen((socket) => this.#watch(node, socket));
       const targetPort = await this.#listen((socket) => this.#serve(node, socket));
+      address.port = hasProcesses ? await freePort() : targetPort;
+      node.port = address.port;
       this.nodes.push(node);
       this.command.push(`${node.port},${controlPort},${targetPort}`);
     }
@@ -104,23 +106,23 @@ export class FakeCluster {
       this.pids.add(Number.parseInt(text, 10));
       node.silentTicks = 0;
       node.replicatedEnds = new Map(this.cluster.logs.map((log) => [log, log.endOffset]));
-      if (!node.isMember) this.#admit(node);
+      if (!node.isMember) this.admit(node);
     });
     control.on("close", () => {
       node.control = undefined;
-      this.#replace(node, true);
+      this.replace(node, true);
     });
   }
 
   #tick(): void {
-    for (const node of this.nodes) if (node.control && ++node.silentTicks > SILENT_TICKS) this.#replace(node, false);
+    for (const node of this.nodes) if (node.control && ++node.silentTicks > SILENT_TICKS) this.replace(node, false);
     // Only the checks of clients and of restarts need these.
     this.cluster.writes.length = 0;
     this.cluster.unsaved.length = 0;
   }
 
   /** The last node stays the leader until another one returns. */
-  #replace(node: FakeNode, wasKilled: boolean): void {
+  replace(node: FakeNode, wasKilled: boolean): void {
     const { cluster } = this;
     const { nodeId } = node;
     if (!node.isMember) return;
@@ -136,10 +138,10 @@ export class FakeCluster {
   }
 
   #replaceLast(node: FakeNode): void {
-    if (!node.control && this.#servers[0]!.listening) this.#replace(node, true);
+    if (!node.control && this.#servers[0]!.listening) this.replace(node, true);
   }
 
-  #admit(node: FakeNode): void {
+  admit(node: FakeNode): void {
     node.isMember = true;
     this.cluster.nodes.push({ nodeId: node.nodeId, host: "127.0.0.1", port: node.port });
     this.#bug.onReturn?.(this.#departures.get(node)!, this);
