@@ -1,10 +1,11 @@
-// `npm run bench -- mutants [--since COMMIT] [PATH…] [--sample N] [--seed N] [--test PATH]… [--quick]`: plants small bugs in
-// the source, and prints each one that the fast and the slow tests don't catch.
+// `npm run bench -- mutants [--since COMMIT] [PATH…] [--sample N] [--seed N] [--test PATH]… [--fast] [--quick]`: plants small
+// bugs in the source, and prints each one that the fast and the slow tests don't catch.
 //
 //   --since COMMIT  only in the lines of `src/` that changed since this commit, also in the working tree
 //   --until COMMIT  not in the lines that changed after this commit
 //   PATH            only in this file or folder
 //   --test PATH     only with the tests in this file or folder
+//   --fast          only with the tests of `npm test`
 //   --quick         without the slow pass, which tries the mutants in constants and hooks
 //
 // Stryker makes the mutants, but doesn't run them: it would run all covering tests again for each survivor.
@@ -34,6 +35,7 @@ const { values, positionals } = parseArgs({
     sample: { type: "string" },
     seed: { type: "string", default: "1" },
     test: { type: "string", multiple: true, default: [] },
+    fast: { type: "boolean", default: false },
     quick: { type: "boolean", default: false },
   },
 });
@@ -43,9 +45,9 @@ for (const [flag, commit] of Object.entries({ since, until }))
   if (commit !== undefined && !isCommit(ROOT, commit)) fail(`--${flag}: expected a commit, got "${commit}"`);
 const sampleSize = values.sample === undefined ? undefined : parseCount("--sample", values.sample);
 const seed = parseCount("--seed", values.seed);
-process.env.KWIRE_TIER = "slow";
+process.env.KWIRE_TIER = values.fast ? "fast" : "slow";
 
-const tests = keepInside(values.test, listTestFiles("all"), "tests outside test/e2e");
+const tests = keepInside(values.test, listTestFiles(values.fast ? "fast" : "all"), "tests outside test/e2e");
 const changedLines = since === undefined ? undefined : findChangedLines(ROOT, since);
 const laterLines = until === undefined ? undefined : findChangedLines(ROOT, until);
 const files = keepInside(positionals, globSync("src/**/*.ts", { cwd: ROOT }).sort(), "TypeScript files of src/").filter(
