@@ -3,17 +3,19 @@ import { describe, expect, test } from "vitest";
 import { filesBelow, parseSource, readText } from "./source-file.ts";
 
 const MAX_LINES = 600;
+const DOCUMENTED_EXPORT = /\/\*\*(?:[^*]|\*(?!\/))*\*\/\nexport /g;
 
 const sources = filesBelow("src", /\.ts$/).map((file) => ({ file, text: readText(file) }));
 
 /** Finds the exported declarations without a docstring right above them, as `file:line name`. */
 function undocumentedExports(file: string, text: string): string[] {
+  // Parsing takes long, and most files have a docstring before each `export`.
+  if (!/^export (?![{*]|type [{*])/m.test(text.replace(DOCUMENTED_EXPORT, ""))) return [];
   const { program, comments } = parseSource(file, text);
   const docstringEnds = comments
     .filter(({ type, value }) => type === "Block" && value.startsWith("*"))
     .map(({ end }) => end);
-  const isDocumented = (start: number): boolean =>
-    docstringEnds.some((end) => /^\s*$/.test(text.slice(end, start)) && end <= start);
+  const isDocumented = (start: number): boolean => docstringEnds.includes(text.slice(0, start).trimEnd().length);
   return exportedDeclarations(program)
     .filter(({ start, overloads }) => ![start, ...overloads].some(isDocumented))
     .map(({ name, start }) => `${file}:${text.slice(0, start).split("\n").length} ${name}`);

@@ -1,12 +1,15 @@
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { describe, expect, onTestFinished, test } from "vitest";
-import { kwire, MAIN } from "./run.ts";
+import { describe, expect, test } from "vitest";
+import { sample, slowTest } from "../sample.ts";
+import { kwire } from "./run.ts";
 
-const print = async (line: string) => (await kwire(["diff", ...line.split(" ")])).stdout;
+const outputs = new Map<string, string>();
+
+async function print(line: string): Promise<string> {
+  if (!outputs.has(line)) outputs.set(line, (await kwire(["diff", ...line.split(" ")])).stdout);
+  return outputs.get(line)!;
+}
+
 const readJson = async (line: string) => JSON.parse(await print(`${line} --json`));
 /** The rows of the list, without their padding. */
 const listRows = async (line: string) =>
@@ -26,7 +29,7 @@ describe("kwire diff with releases", () => {
     expect(lines.filter((line) => line.length > 80)).toEqual([]);
   });
 
-  test.each([
+  const ROWS = [
     ["4.4", "+ ApiVersions v5 | New (KIP-1242). The request adds ClusterId, NodeId. Can return REBOOTSTRAP_REQUIRED."],
     ["4.4", "+ GROUP_DELETION_FAILED | New error. Code 134."],
     [
@@ -74,7 +77,9 @@ describe("kwire diff with releases", () => {
       "3.4 3.3",
       "~ ApiVersions v3 | Same version, undone: changed in 3.4 (KIP-866). The response adds ZkMigrationReady.",
     ],
-  ])("diff %s has the row %s", async (line, row) => {
+  ] as const;
+
+  test.each(sample(ROWS, { fast: 9 }))("diff %s has the row %s", async (line, row) => {
     expect(await listRows(line)).toContain(row);
   });
 
@@ -143,7 +148,7 @@ describe("kwire diff with releases", () => {
     expect(await print("4.0 --api ApiVersions")).toContain("An error code only counts if Kafka returns it");
   });
 
-  test("a downgrade undoes exactly the changes of its upgrade", async () => {
+  slowTest("a downgrade undoes exactly the changes of its upgrade", async () => {
     expect(await print("4.4 4.3")).not.toContain("Same version");
     const [upgrade, downgrade] = [await readJson("2.4 4.4"), await readJson("4.4 2.4")];
     const dropKind = ({ kind, ...change }: { kind: string }) => change;
@@ -203,15 +208,6 @@ describe("kwire diff with releases", () => {
   ])("diff %s is refused with exit code %i", async (line, code, error) => {
     const run = await kwire(["diff", ...line.split(" ")]);
     expect(run).toMatchObject({ stdout: "", stderr: expect.stringMatching(error), code });
-  });
-
-  test("--bytes reads files with the names of releases", async () => {
-    const folder = mkdtempSync(join(tmpdir(), "kwire-diff-"));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    writeFileSync(join(folder, "4.3"), "0000000e 0012 0000 00000001 0004 64656d6f");
-    writeFileSync(join(folder, "4.4"), "0000000e 0012 0000 00000002 0004 64656d6f");
-    const { stdout, status } = spawnSync(process.execPath, [MAIN, "diff", "--bytes", "4.3", "4.4"], { cwd: folder });
-    expect([status, String(stdout)]).toEqual([1, expect.stringContaining("correlation_id int32 = 2")]);
   });
 });
 

@@ -9,6 +9,7 @@ import { searchMeanings } from "../../src/cli/guess/find-meanings.ts";
 import { identify } from "../../src/cli/guess/identify.ts";
 import { findMissingFeature } from "../../src/cli/guess/missing-features.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { sample } from "../sample.ts";
 import { kwire } from "./run.ts";
 
 /** ApiVersions v0 from client `demo`, written by hand. */
@@ -29,7 +30,7 @@ function runSuggestion(line: string): ReturnType<typeof kwire> {
   return kwire(args, input);
 }
 
-test.each([
+const SAME_OUTPUTS = [
   ["show fetch-request", "show FetchRequest"],
   ["show Fetch latest --response", "show Fetch --response"],
   ["show Fetch v12 response --tree", "show FetchResponse 12 --tree"],
@@ -44,11 +45,13 @@ test.each([
   [`decode ${HEX}`, "decode"],
   [`decode ApiVersions 0 ${HEX} --json`, "decode --json"],
   ["decode AAAADgASAAAAAAABAARkZW1v", "decode"],
-])("%s prints the same as %s", async (guess, known) => {
+] as const;
+
+test.each(sample(SAME_OUTPUTS, { fast: 7 }))("%s prints the same as %s", async (guess, known) => {
   expect(await kwire(guess.split(" "))).toEqual({ ...(await kwire(known.split(" "), HEX)), code: 0 });
 });
 
-test.each([
+const MEANINGS = [
   ["Fetch.maxWaitMs", /^FetchRequest.MaxWaitMs: int32, v0-/],
   ["Produce 9 acks --request", /^ProduceRequest.Acks: int16.*\nAcks\n/s],
   ["Fetch errorCode", /Partitions.ErrorCode: int16.*FetchResponse.ErrorCode: int16, v7-/s],
@@ -59,7 +62,9 @@ test.each([
   ["socket.request.max.bytes", /A broker setting. Default: 104857600 bytes/],
   ["RecordBatch", /^RecordBatch \(magic 2\).*\nAttributes\n.*guides\/record-batches\//s],
   ["rules", /^kwire show rule min-in-sync$/m],
-])("show finds %s", async (name, text) => {
+] as const;
+
+test.each(sample(MEANINGS, { fast: 4 }))("show finds %s", async (name, text) => {
   expect(await kwire(["show", ...name.split(" ")])).toEqual({
     code: 0,
     stderr: "",
@@ -71,7 +76,7 @@ test("a part of any name finds its meaning", () => {
   expect(searchMeanings(defaultCatalog(), ["Kafka", "3.9"]).map(({ names }) => names[0])).toContain("3.9");
 });
 
-test.runIf(hasShell).each([
+const SUGGESTIONS = [
   ["Vote", 2, "kwire show Vote"],
   ["shwo Vote 2", 2, "kwire show Vote 2"],
   ["lst", 2, "kwire list"],
@@ -97,12 +102,17 @@ test.runIf(hasShell).each([
   [`decode ${SPACED}`, 2, `kwire decode '${SPACED}'`],
   ['encode Metadata 12 {"topics":null}', 1, `echo '{"topics":null}' | kwire encode Metadata 12`],
   ['encode Metadata 12 --json {"topics":null}', 1, `echo '{"topics":null}' | kwire encode Metadata 12`],
-])("%s keeps exit code %i, and suggests %s, which works", async (guess, code, first) => {
-  const run = await kwire(guess.split(" "));
-  const suggestions = listSuggestions(run.stderr);
-  expect([run.code, suggestions[0]]).toEqual([code, first]);
-  for (const line of suggestions) expect((await runSuggestion(line)).code, line).toBe(0);
-});
+] as const;
+
+test.runIf(hasShell).each(sample(SUGGESTIONS, { fast: 5 }))(
+  "%s keeps exit code %i, and suggests %s, which works",
+  async (guess, code, first) => {
+    const run = await kwire(guess.split(" "));
+    const suggestions = listSuggestions(run.stderr);
+    expect([run.code, suggestions[0]]).toEqual([code, first]);
+    for (const line of suggestions) expect((await runSuggestion(line)).code, line).toBe(0);
+  },
+);
 
 test.each([
   [`send ${BROKER} Metadata --tls`, `send Metadata --to ${BROKER} --tls`],
@@ -186,7 +196,7 @@ test("a name with several meanings lists them, and shows none", async () => {
   expect((await kwire(["show", "ErrorCode"])).stderr).toMatch(/:\n(?: {2}kwire show .*\n){12} {2}… and \d+ more/);
 });
 
-test.each([
+const WITHOUT_ANSWER = [
   ["frobnicate", 2],
   ["show 9.9", 1],
   ["show Vote abc", 2],
@@ -202,7 +212,9 @@ test.each([
   ["show Fetch 12 --tree --hex", 2],
   ['encode Vote 2 {"clusterId":"\u202e"}', 1],
   ["send Metadata --config missing.properties --nothing", 2],
-])("%s has no answer, and gets no suggestion", async (guess, code) => {
+] as const;
+
+test.each(sample(WITHOUT_ANSWER, { fast: 5 }))("%s has no answer, and gets no suggestion", async (guess, code) => {
   const run = await kwire(guess.split(" "));
   expect([run.code, run.stdout, listSuggestions(run.stderr)]).toEqual([code, "", []]);
 });

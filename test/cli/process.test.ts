@@ -1,10 +1,13 @@
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { spawn } from "cross-spawn";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { posixTest } from "../posix.ts";
-import { kwireProcess } from "./run.ts";
+import { kwireProcess, MAIN } from "./run.ts";
 
 // The other tests run commands in their own process. These show what is between the command and the system.
 const KWIRE = fileURLToPath(new URL("../../kwire", import.meta.url));
@@ -28,4 +31,13 @@ test("encode does not hang if standard input is open and nobody writes to it", a
   const [[output], [code]] = await Promise.all([once(child.stdout, "data"), once(child, "exit")]);
   expect(String(output)).toBe("000100\n");
   expect(code).toBe(0);
+});
+
+test("diff --bytes reads files with the names of releases", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "kwire-diff-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, "4.3"), "0000000e 0012 0000 00000001 0004 64656d6f");
+  writeFileSync(join(folder, "4.4"), "0000000e 0012 0000 00000002 0004 64656d6f");
+  const { stdout, status } = spawnSync(process.execPath, [MAIN, "diff", "--bytes", "4.3", "4.4"], { cwd: folder });
+  expect([status, String(stdout)]).toEqual([1, expect.stringContaining("correlation_id int32 = 2")]);
 });

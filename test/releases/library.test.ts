@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import { ENTRY_POINTS } from "../../scripts/lib/entry-points.ts";
 import { kwire } from "../cli/run.ts";
-import { chooseByTier } from "../sample.ts";
+import { chooseByTier, slowTest } from "../sample.ts";
 import { listReleases, ROOT, runNode, testPrograms, writePrograms } from "./library.ts";
 import { type Release, readReleases, writeProject } from "./release.ts";
 
@@ -29,7 +29,7 @@ function createProject(project: string, release: Release): void {
   symlinkSync(unbuilt, join(project, "node_modules", release.packageName), "junction");
 }
 
-test("every export of the last release can be imported", () => {
+slowTest("every export of the last release can be imported", () => {
   const project = join(folder, "last");
   createProject(project, listReleases().at(-1)![1]);
   expect(runNode(project, "uses-exports.ts")).toBe("");

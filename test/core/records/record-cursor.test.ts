@@ -4,6 +4,7 @@ import { checkCrcs } from "../../../src/core/records/check-crcs.ts";
 import { createSource } from "../../../src/core/records/lazy-batch.ts";
 import { encodeBatch, encodeMessageSet, loadCodecs, RecordCursor } from "../../../src/public/records.ts";
 import { randomOf, SEED } from "../../random.ts";
+import { chooseByTier, slowTest } from "../../sample.ts";
 import { readByCursor, readObjects } from "./cursor-outcomes.ts";
 import { generateLog } from "./random-log.ts";
 import { readRecordsVectors } from "./vectors.ts";
@@ -17,8 +18,9 @@ test.each([{}, { checkCrc: false, maxInflatedBytes: 600 }])(
   (options) => {
     const random = randomOf(SEED);
     const cursor = new RecordCursor(options);
+    const logCount = chooseByTier({ all: 400, fast: 100 });
     const seen = { records: 0, errors: 0 };
-    for (let i = 0; i < 400; i++) {
+    for (let i = 0; i < logCount; i++) {
       const { partition, fetchOffset } = generateLog(random);
       // The second call meets the damage before which the first one stopped.
       for (const offset of [() => fetchOffset, () => cursor.nextOffset]) {
@@ -28,12 +30,12 @@ test.each([{}, { checkCrc: false, maxInflatedBytes: 600 }])(
         seen.errors += Number("error" in expected);
       }
     }
-    expect(seen.records).toBeGreaterThan(1000);
-    expect(seen.errors).toBeGreaterThan(50);
+    expect(seen.records).toBeGreaterThan(2.5 * logCount);
+    expect(seen.errors).toBeGreaterThan(logCount / 8);
   },
 );
 
-test("it agrees with readPartition on the batches that Java wrote", () => {
+slowTest("it agrees with readPartition on the batches that Java wrote", () => {
   for (const { id, hex } of readRecordsVectors()) {
     const partition = { records: Buffer.from(hex, "hex") };
     deepStrictEqual(readByCursor(partition, 0n), readObjects(partition, 0n), id);

@@ -181,12 +181,6 @@ describe("in a log", () => {
       "Frame 2: The first 16 bytes are missing: the dump starts at offset 0x10.",
     ]);
   });
-
-  test("frames that weren't read aren't called valid", async () => {
-    const text = await run(withSize(toRequest("00000007")).repeat(1010));
-    expect(text).toContain("Explained only the first");
-    expect(text).not.toContain("Valid bytes");
-  });
 });
 
 test("zeros at the start of a body aren't taken for a correlation ID", () => {

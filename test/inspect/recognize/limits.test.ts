@@ -3,6 +3,7 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { fromHex } from "../../../src/core/wire/index.ts";
 import type { Explanation } from "../../../src/inspect/recognize/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
+import { kwire } from "../../cli/run.ts";
 
 const catalog = defaultCatalog();
 
@@ -53,4 +54,25 @@ describe("texts from the input can't steer a terminal, and are short", () => {
     expect(all.join("")).toMatch(/u001b|xxx/);
     expect(all.filter((text) => /[\p{Cc}\u202e]/u.test(text) || text.length > 1_100)).toEqual([]);
   });
+});
+
+test("a thousand frames with one cause all get their answer", () => {
+  const frame = "00000020001200040000000700066d792d61707000096d792d636c69656e7403312e3000";
+  const { frames } = explain(catalog, frame.repeat(1000));
+  expect(frames.filter(({ verdicts }) => verdicts[0]!.mistakes?.length === 1)).toHaveLength(1000);
+});
+
+test("--corrected doesn't drop the frames beyond the limit", async () => {
+  const requests = "0000000e0012000000000001000464656d6f".repeat(1002);
+  expect(await kwire(["explain", "--corrected"], requests)).toMatchObject({ stdout: "", code: 1 });
+});
+
+test("frames that weren't read aren't called valid", async () => {
+  const { stdout } = await kwire([
+    "explain",
+    "--no-tree",
+    "00000014000300010000000700066d792d617070ffffffff".repeat(1010),
+  ]);
+  expect(stdout).toContain("Explained only the first");
+  expect(stdout).not.toContain("Valid bytes");
 });

@@ -4,6 +4,7 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { applyFix, type Expected, findMistakes } from "../../../src/inspect/recognize/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
+import { chooseByTier, slowTest } from "../../sample.ts";
 import { resize, writeProduceResponse } from "./wrong-encoders.ts";
 
 const catalog = defaultCatalog();
@@ -91,17 +92,20 @@ test("a mistake has all its places, and missing bytes are an empty place", () =>
   ]);
 });
 
-test.each([2, 3, 10, 1000])("the answer for %i partitions is the same", (count) => {
-  const { faults, corrected } = examine(
-    writeProduceResponse(count, () => "", true),
-    "Produce 8",
-  );
-  expect(faults).toEqual([
-    "ThrottleTimeMs comes first. It belongs at the end.",
-    "Every partition lacks ErrorMessage, a nullable string after RecordErrors (new in v8). The fix makes up a value: null.",
-  ]);
-  expect(corrected).toBe(writeProduceResponse(count, () => "ffff").toString("hex"));
-});
+test.each(chooseByTier({ all: [2, 3, 10, 1000], fast: [2, 10] }))(
+  "the answer for %i partitions is the same",
+  (count) => {
+    const { faults, corrected } = examine(
+      writeProduceResponse(count, () => "", true),
+      "Produce 8",
+    );
+    expect(faults).toEqual([
+      "ThrottleTimeMs comes first. It belongs at the end.",
+      "Every partition lacks ErrorMessage, a nullable string after RecordErrors (new in v8). The fix makes up a value: null.",
+    ]);
+    expect(corrected).toBe(writeProduceResponse(count, () => "ffff").toString("hex"));
+  },
+);
 
 test("a fault in one of many elements isn't blamed on all", () => {
   const { faults, corrected } = examine(
@@ -172,7 +176,7 @@ describe("no mistake is invented", () => {
   const valid = writeProduceResponse(3, () => "ffff");
 
   test("for a frame that is truncated anywhere", () => {
-    for (let end = 9; end < valid.length; end += 3)
+    for (let end = 9; end < valid.length; end += chooseByTier({ all: 3, fast: 21 }))
       expect(examine(valid.subarray(0, end), "Produce 8").faults[0]).toBe(
         `Truncated: the size is 132, but only ${end - 4} bytes follow.`,
       );
@@ -211,7 +215,7 @@ describe("no mistake is invented", () => {
   });
 });
 
-test("explain numbers the mistakes, and gives the corrected bytes", async () => {
+slowTest("explain numbers the mistakes, and gives the corrected bytes", async () => {
   const run = (count: number, ...flags: string[]) =>
     kwire(
       ["explain", "--as", "Produce 8 response", ...flags],
@@ -230,11 +234,6 @@ test("--corrected passes valid bytes on, and fails without a fix", async () => {
   const request = "0000000e0012000000000001000464656d6f";
   expect((await kwire(["explain", "--corrected", request + request])).stdout).toBe(`${request}\n${request}\n`);
   expect(await kwire(["explain", "--corrected", request.slice(0, -4)])).toMatchObject({ stdout: "", code: 1 });
-});
-
-test("--corrected doesn't drop the frames beyond the limit", async () => {
-  const requests = "0000000e0012000000000001000464656d6f".repeat(1002);
-  expect(await kwire(["explain", "--corrected"], requests)).toMatchObject({ stdout: "", code: 1 });
 });
 
 test("a guessed response with a repeated mistake isn't certain", () => {
@@ -256,11 +255,6 @@ test("five bytes with their highest bit set aren't a varint", () => {
   const partition = `01000000010003 ${"ff".repeat(17)} 80808080 ${"ff".repeat(12)} 0000ff00`;
   const bytes = toFrame(`${start} 00000001 0009 6672616e7a2d6f6c64 0000003131 ${partition}`);
   expect(() => examine(bytes, "Fetch 10")).not.toThrow();
-});
-
-test("a thousand frames with one cause all get their answer", () => {
-  const { frames } = explain(catalog, Array(1000).fill(BOTH_STRINGS.replaceAll(" ", "")).join(""));
-  expect(frames.filter(({ verdicts }) => verdicts[0]!.mistakes?.length === 1)).toHaveLength(1000);
 });
 
 test("a count and the length of bytes aren't one habit", () => {
