@@ -10,9 +10,18 @@ const MAIN = join(ROOT, "src/cli/main.ts");
 const LAST_RELEASE = RELEASE_ORDER.at(-2);
 const readRuns = (release = LAST_RELEASE): FaultyRun[] => readRecording<FaultyRun[]>(`${release}/faulty-runs`);
 const runs = readRuns();
-const cases = RELEASE_ORDER.slice(RELEASE_ORDER.indexOf("0.7.0"), -1).flatMap((release) =>
+const allCases = RELEASE_ORDER.slice(RELEASE_ORDER.indexOf("0.7.0"), -1).flatMap((release) =>
   readRuns(release).flatMap((run) => run.files.map((file) => ({ ...run, ...file, release }))),
 );
+/** If releases recorded the same program and the same file, one run checks them all. */
+const cases = [
+  ...new Map(
+    allCases.map((entry) => [
+      JSON.stringify([entry.source, entry.flags, entry.flag, entry.content, entry.code]),
+      entry,
+    ]),
+  ).values(),
+];
 
 /** A piece of each program's source, and its replacement. The client's bug belongs to a check that isn't chosen. */
 const NEW_BUGS: Record<FaultyRun["kind"], [string, string]> = {
