@@ -158,9 +158,13 @@ test("the README and the page Test show the real report for the mock broker", as
   expect(elided(stdout, shown)).toBe(shown);
 }, 600_000);
 
-test("the README's story of a cluster is that of the guide, which CI follows", () => {
-  const [, story] = blocks("text", read("README.md"))[1]!.split("…\n");
-  expect(read("docs/test-a-cluster.md")).toContain(`\`\`\`text\n${story}`);
+test.each([
+  ["docs/test-a-cluster.md", 1],
+  ["docs/clients.md", 2],
+])("the README has the commands and the output of %s, which CI follows", (file, index) => {
+  const guide = read(file).replaceAll("$ npx kafka-wire ", "$ kwire ");
+  const passages = blocks("text", read("README.md"))[index]!.split(/^…\n|^(?=\$ )/m);
+  expect(passages.filter((passage) => !guide.includes(passage))).toEqual([]);
 });
 
 test("the cases in the manual are valid case files", async () => {
@@ -197,7 +201,7 @@ test("the manual's case with calls gives an adapter the calls of the contract", 
 });
 
 test("the manual has no other blocks", () => {
-  expect(blocks("text")).toHaveLength(13);
+  expect(blocks("text")).toHaveLength(14);
   expect(blocks("json")).toHaveLength(3);
   expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
     new Set(["console", "java", "json", "properties", "sh", "shell", "text", "ts"]),

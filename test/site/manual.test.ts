@@ -35,9 +35,16 @@ test("a table in output gets cells, and keeps its text", () => {
   expect(outputHtml(text).replace(/<.*?>/g, "")).toBe(text);
 });
 
-test.each(["  a  b  c\n  d  e  f", "     a  b  c\nrow  w  x  y  z"])("%j isn't a table with named rows", (text) => {
-  expect(outputHtml(text)).toBe(text);
+test("a row whose last cells are blank keeps its columns", () => {
+  expect(outputHtml("     a  b  c\nrow  x  y")).toContain("<span>x  </span><span>y</span><span></span></span>");
 });
+
+test.each(["  a  b  c\n  d  e  f", "     a  b  c\nrow  x     z", "     a  b  c\nrow  w  x  y  z"])(
+  "%j isn't a table with named rows",
+  (text) => {
+    expect(outputHtml(text)).toBe(text);
+  },
+);
 
 test("a guide forwards the headings that only its reference page has", () => {
   const pages = [makePage("a", "## Both"), makePage("a-reference", "## Both\n### Limits")];

@@ -48,7 +48,8 @@ export function lookUp(catalog: Catalog, args: readonly string[], options: LookU
       );
     }
     const library = findSimilarLibrary(text);
-    if (library) throw refuse(`unknown name "${text}"`, `For the client library, run: kwire show ${library}`);
+    if (library)
+      throw refuse(`unknown name "${text}"`, `kwire knows a client library with a similar name: kwire show ${library}`);
     if (isNameAndVersion) catalog.api(args[0]!);
     throw usage("show", `"${text}": after the name, expected a version: 2 or v2, or a field`);
   }

@@ -33,7 +33,7 @@ Examples:
 export function addConformance(program: Command, terminal: Terminal): void {
   const command = program
     .command("conformance")
-    .description("Like test, but with suite 1 and the full report by default.")
+    .description("The older form of test. By default, it runs suite 1, and prints the full report.")
     .usage("[options] [host:port|--client|--codec] [-- command…]")
     .argument("[host:port]", "the broker; the same as --to")
     .allowExcessArguments()

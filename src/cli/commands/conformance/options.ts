@@ -24,7 +24,7 @@ const TEST_OPTIONS: readonly TestOption[] = [
   { flags: "--skip <id>", help: forAll("leave out these checks"), parse: collect },
   { flags: "--list", help: forAll("print the checks, and run nothing") },
   { flags: "--suite <number>", help: forAll("pin the set of checks: a number, or latest") },
-  { flags: "--baseline <file>", help: forAll("only fail if a check in this file is lost"), conflicts: ["explore", "case"] },
+  { flags: "--baseline <file>", help: forAll("only fail if a check in this file stops passing"), conflicts: ["explore", "case"] },
   { flags: "--update-baseline", help: forAll("write the checks that pass to that file") },
   { flags: "--known-failures <file>", help: forAll("IDs of checks that may fail, one on each line") },
   { flags: "--strict", help: forAll("also fail if kwire had to skip a check") },
