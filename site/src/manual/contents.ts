@@ -165,7 +165,12 @@ export const BACKGROUND: readonly ListedPage[] = [
     "The rules for duplicates, groups and transactions.",
     "src/troubleshoot/verdict/README.md",
   ),
-  listPage("proxy", "What the tap changes", "Addresses, connections and recordings.", "src/troubleshoot/tap/README.md"),
+  listPage(
+    "proxy",
+    "What the tap changes",
+    "Addresses, connections, hits and recordings.",
+    "src/troubleshoot/tap/README.md",
+  ),
   listPage(
     "config",
     "How settings are read",
@@ -175,7 +180,7 @@ export const BACKGROUND: readonly ListedPage[] = [
   listPage(
     "use-waits",
     "How long a use waits",
-    "The waits and recorded outcomes behind a broker's table.",
+    "The waits, tolerances and recorded outcomes behind a broker's table.",
     "src/conformance/broker/uses/README.md",
   ),
   listPage(
@@ -205,7 +210,7 @@ export const BACKGROUND: readonly ListedPage[] = [
   listPage(
     "client-blame",
     "Stalls, flaws and calls",
-    "What the checks of a library blame, and why.",
+    "What the checks and cases of a library blame, and why.",
     "src/conformance/client/README.md",
   ),
   listPage("upgrading", "Upgrading", "What you must change for a new release."),
