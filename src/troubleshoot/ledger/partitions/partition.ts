@@ -52,9 +52,7 @@ export class Partition {
   /** The last stable offset. Undefined until it was below the end. */
   stable: Series | undefined;
   /** Set while a transaction holds the stable offset back. */
-  held:
-    | { offset: number; since: number; last: number; endThen: number; evidence: [first: number, last: number] }
-    | undefined;
+  held: { offset: number; since: number; last: number; evidence: [first: number, last: number] } | undefined;
   /** The longest such time that has ended. */
   longestHeldSeconds = 0;
   readonly stored: StoredRanges = new StoredRanges();
@@ -177,9 +175,7 @@ export class Partition {
     }
     if (held) this.longestHeldSeconds = Math.max(this.longestHeldSeconds, time - held.since);
     this.held =
-      offset < end
-        ? { offset, since: time, last: time, endThen: end, evidence: [exchange.number, exchange.number] }
-        : undefined;
+      offset < end ? { offset, since: time, last: time, evidence: [exchange.number, exchange.number] } : undefined;
   }
 
   /** Notes the offset that a follower asks for. */

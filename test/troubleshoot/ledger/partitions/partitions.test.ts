@@ -252,7 +252,7 @@ describe("the stable offset", () => {
     [
       "is held while it stays below the end",
       (peer) => stables(peer, [0, 5], [0, 6], [0, 7]),
-      { held: { offset: 0, since: 1, last: 3, endThen: 5, evidence: [1, 3] }, longestHeldSeconds: 0 },
+      { held: { offset: 0, since: 1, last: 3, evidence: [1, 3] }, longestHeldSeconds: 0 },
     ],
     [
       "ignores an older value",
