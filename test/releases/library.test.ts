@@ -19,7 +19,8 @@ beforeAll(async () => {
   const exports = { ...Object.fromEntries(sources), "./codecs/*": "./codecs/*.ts", "./package.json": "./package.json" };
   writeProject(unbuilt, { "package.json": JSON.stringify({ ...manifest, exports }) });
   symlinkSync(join(ROOT, "src"), join(unbuilt, "src"), "junction");
-  await kwire(["generate", "ts", "--extension", "ts", "--out", join(unbuilt, "codecs")]);
+  const messages = chooseByTier({ all: [], fast: ["--messages", "Fetch"] });
+  await kwire(["generate", "ts", "--extension", "ts", "--out", join(unbuilt, "codecs"), ...messages]);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 

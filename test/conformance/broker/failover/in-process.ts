@@ -1,4 +1,5 @@
 // A fake cluster without processes, for the direct tests of a failover's parts.
+import { setImmediate } from "node:timers/promises";
 import { onTestFinished, vi } from "vitest";
 import { readClusterSettings } from "../../../../src/cli/commands/conformance/cluster/cluster-settings.ts";
 import { Terminal } from "../../../../src/cli/io/terminal.ts";
@@ -79,5 +80,5 @@ export async function startScene(bug: FailoverBug = {}) {
 /** Makes each wait put the clock forward by 10 seconds, and take no time. */
 export function skipWaits(context: FailoverContext): void {
   vi.useFakeTimers({ toFake: ["Date"] });
-  context.wait = async () => void vi.setSystemTime(Date.now() + 10_000);
+  context.wait = () => setImmediate().then(() => void vi.setSystemTime(Date.now() + 10_000));
 }
