@@ -50,6 +50,8 @@ export class Broker {
   errorCode = 0;
   /** Whether it tells the offset all the same. */
   tellsOffset = false;
+  /** Whether it recognizes the retry of an idempotent producer. */
+  isIdempotent = true;
   fetchError = 0;
   topicId = "AAAAAAAAAAAAAAAAAAAAAQ";
   /** The commit of group `billing` in `orders-0`. */
@@ -146,7 +148,7 @@ export class Broker {
     const [batch] = iterateBatches(records);
     const log = this.log(topic, index);
     const key = `${topic} ${index} ${batch!.producerEpoch} ${batch!.baseSequence} ${batch!.count}`;
-    if (batch!.producerId >= 0n && this.#offsets.has(key)) return this.#offsets.get(key)!;
+    if (this.isIdempotent && batch!.producerId >= 0n && this.#offsets.has(key)) return this.#offsets.get(key)!;
     this.#offsets.set(key, log.values.length);
     log.append(records);
     return this.#offsets.get(key)!;

@@ -393,6 +393,19 @@ describe("equal records", () => {
     expect(report().findings[0]!.details[0]).toMatch(/^The producer raised its epoch/);
   });
 
+  test.each([
+    [0, /^The producer sent it again with the same producer ID, epoch and sequence, but the broker stored both/],
+    [1, /^The broker had stored it, but the client got the error REQUEST_TIMED_OUT/],
+  ])("are the broker's fault only if the retry has the same sequence: it is %i", async (sequence, cause) => {
+    const { connect, finalReport, clock, broker } = scene(["Produce error=REQUEST_TIMED_OUT after times=1"]);
+    const timestamp = clock.ms;
+    broker.isIdempotent = false;
+    connect().send(["a"], { timestamp, sequence: 0 }).send(["a"], { timestamp, sequence });
+    const report = await finalReport();
+    expect(resultOf(report)).toMatchObject({ verdict: "failed", writtenTwice: 1 });
+    expect(report.findings[0]!.details[0]).toMatch(cause);
+  });
+
   test("are one record after trouble, if all others are unique", () => {
     const { connect, report } = scene(["Produce partition=1 error=NOT_LEADER_OR_FOLLOWER times=1"]);
     const sendAll = () => connect().send(numbered(20)).send(["b"], { partition: 1 });

@@ -75,6 +75,13 @@ export function isResentInNewEpoch(last: WatchedTry, next: WatchedTry): boolean 
   return isSameRecord && isSameProducer && !after.isTransactional && after.producerEpoch > before.producerEpoch;
 }
 
+/** Whether two tries are the same batch of an idempotent producer, which a broker must store only once. */
+export function hasSameSequence({ batch: last }: WatchedTry, { batch: next }: WatchedTry): boolean {
+  const fields = ["producerId", "producerEpoch", "baseSequence", "count"] as const;
+  const isSameBatch = fields.every((field) => last.head[field] === next.head[field]);
+  return isIdempotent(last) && last.partition === next.partition && isSameBatch;
+}
+
 /** A client that times out can close its connection without reading a response that has just arrived. */
 function isResentAfterClose(last: WatchedTry, next: WatchedTry): boolean {
   const { client, partition, connection, sentAt } = last.batch;
