@@ -22,6 +22,10 @@ function wordsOf(wanted: RuleWord["group"]): string {
 }
 
 const afterHelp = (): string => `
+To test the retries of a client library, use kwire test client instead.
+For a client's settings and latency, record with --write, and then run
+kwire diagnose FILE --client-id ID.
+
 A rule is an API, followed by words:
   select    ${wordsOf("select")}
   fault     ${wordsOf("fault")}
