@@ -17,6 +17,10 @@ describe("kwire show with a client library", () => {
     );
   });
 
+  test("only the first condition has the label", async () => {
+    expect((await show("librdkafka")).stdout).toMatch(/^ {4}When {6}- A producer .*\n.*\n {14}- The consumer has /m);
+  });
+
   test.each(listKnownLibraries())("$name fits 80 columns", async ({ name }) => {
     const { stdout } = await kwire(["show", name], "", { isTTY: true, columns: 80 });
     const lines = stripVTControlCharacters(stdout).split("\n");

@@ -3,6 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { beforeAll, describe, expect, test } from "vitest";
+import { SpareBlocks } from "../../../src/core/conversation/spare-blocks.ts";
 import { createFrameReader, requests, responses } from "../../../src/public/messages.ts";
 import {
   choosePartition,
@@ -215,12 +216,13 @@ test("a view that a socket may still be writing keeps its memory from being free
   setFlagsFromString("--expose-gc");
   const collectGarbage = runInNewContext("gc");
   const [stale, movedBuffer] = (() => {
-    const { receive } = connect();
-    const { bytes } = receive(0).frame;
-    receive(1);
-    return [bytes, new WeakRef(receive(2).frame.bytes.buffer)] as const;
+    const blocks = new SpareBlocks();
+    const first = blocks.take(CHUNK_SIZE);
+    blocks.giveBack(first);
+    blocks.giveBack(blocks.take(CHUNK_SIZE));
+    return [first, new WeakRef(blocks.take(CHUNK_SIZE).buffer)] as const;
   })();
   await setImmediate();
   collectGarbage();
-  expect([stale.length, movedBuffer.deref()?.byteLength]).toEqual([0, 2 * CHUNK_SIZE]);
+  expect([stale.length, movedBuffer.deref()?.byteLength]).toEqual([0, CHUNK_SIZE]);
 });

@@ -1,5 +1,5 @@
 // The clients of the load, one turn at a time, and the reading at the end.
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { account } from "../../../../src/conformance/broker/failover/accounting.ts";
 import {
   makeBatch,
@@ -9,6 +9,7 @@ import {
 } from "../../../../src/conformance/broker/failover/actors.ts";
 import { followPartition, readLog } from "../../../../src/conformance/broker/failover/readers.ts";
 import { Transactor } from "../../../../src/conformance/broker/failover/transactor.ts";
+import { UseProblem } from "../../../../src/conformance/broker/imitation/problem.ts";
 import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { readBatches } from "../../../../src/core/records/index.ts";
@@ -171,6 +172,20 @@ describe("a transactor", () => {
       0,
       { records: 5, transactions: 3, commits: 4 },
     ]);
+  });
+
+  test("notes that its own coordinator has committed", async () => {
+    const { takeTurn, cluster, history } = await startTransactor();
+    Object.assign(cluster, { coordinator: 1, transactionCoordinator: 3 });
+    await takeTurn();
+    expect([...history.transactions.values()].at(-1)!.committed!.by).toBe("node 3");
+  });
+
+  test("repeats a request after a problem for which no node is to blame", async () => {
+    const { takeTurn, client, retries, listStates } = await startTransactor();
+    vi.spyOn(client, "callCoordinator").mockRejectedValueOnce(new UseProblem("unclear", "the time was up"));
+    await takeTurn();
+    expect([retries[0], listStates()]).toEqual(["the time was up", ["aborted", "committed"]]);
   });
 
   test("notes a commit of the replaced producer", async () => {

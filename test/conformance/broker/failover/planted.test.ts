@@ -15,19 +15,20 @@ function testCluster(bug: FailoverBug, flags: string) {
   return withFakeCluster(bug, async ({ addresses, command }) => {
     const words = `test cluster ${addresses} --allow-changes --timeout 2 --json ${flags}`.trim().split(" ");
     const { code, stdout, stderr } = await kwire([...words, "--", ...command]);
-    const report: { error: string | null; checks: Body[]; faults: Body[] } = JSON.parse(stdout);
+    const report: { error: string | null; nodes: string[]; checks: Body[]; faults: Body[] } = JSON.parse(stdout);
     const findings = report.checks.flatMap(({ id, findings }) => findings.map((finding: Body) => ({ id, ...finding })));
     const listIds = (result: string): string[] =>
       report.checks.filter((check) => check.result === result).map(({ id }) => id);
-    return { code, stderr, report, findings, listIds };
+    return { code, stderr, addresses, report, findings, listIds };
   });
 }
 
 describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () => {
   test("passes every check, although it loses responses and is out of date for a moment", async ({ expect }) => {
-    const { code, report, findings, listIds } = await testCluster(makeOddHabits(), "--strict");
+    const { code, addresses, report, findings, listIds } = await testCluster(makeOddHabits(), "--strict");
     expect([report.error, findings, listIds("skipped"), code]).toEqual([null, [], [], 0]);
     expect(listIds("pass")).toHaveLength(19);
+    expect(report.nodes.join()).toBe(addresses);
     const actions = report.faults.map(
       ({ id, events }) => `${id}: ${events.map(({ action, nodes }: Body) => `${action} ${nodes.length}`).join(", ")}`,
     );

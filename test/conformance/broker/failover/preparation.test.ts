@@ -125,6 +125,13 @@ describe("the load", () => {
     expect(await planLoad(context, client, "t", gaps)).toMatchObject(plan);
   });
 
+  test("has the client ID of librdkafka, after kwire has looked at the cluster", async () => {
+    const clientIds = new Set<unknown>();
+    const { client } = await startScene({ swallows: ({ header }) => !clientIds.add(header.clientId) });
+    await client.listPartitions("t");
+    expect([...clientIds]).toEqual(["kwire", "rdkafka"]);
+  });
+
   test("has neither transactions nor idempotence with acks=1", async () => {
     const { context, client } = await startNodes({}, { acks: 1 });
     expect(findAbsentColumns(context)).toEqual({

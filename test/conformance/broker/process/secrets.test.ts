@@ -6,6 +6,7 @@ import { hideSecretArguments, hideSecretOutput } from "../../../../src/conforman
 test.skipIf(process.platform === "win32").each([
   ["env SASL_PASSWORD='hunter 2' ./broker ''", { SASL_PASSWORD: "hunter 2" }],
   ["./broker --password hunter2 --port 9092", { PASSWORD: "hunter2" }],
+  ["./broker db-pw=hunter2", { DB_PW: "hunter2" }],
   ["./broker --token=hunter2 --token=hunter3", { TOKEN: "hunter2", TOKEN_2: "hunter3" }],
   ["env OPTS='-Dssl.key.password=hunter2 -Xmx1g' ./broker", { SSL_KEY_PASSWORD: "hunter2" }],
   [`sh -c 'DB_PASS="hunter 2" ./broker --secret hunter3; true'`, { DB_PASS: "hunter 2", SECRET: "hunter3" }],
