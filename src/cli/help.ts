@@ -1,5 +1,5 @@
 // The layout of every help: the examples come first, and what a newcomer doesn't need is behind `--all`.
-import { Command, type HelpContext, type Option } from "commander";
+import { type AddHelpTextContext, Command, type HelpContext, type Option } from "commander";
 import { wrapHelp } from "./io/wrap-help.ts";
 
 /** The commands that only `kwire help --all` lists. */
@@ -10,17 +10,19 @@ const COMMON_CONNECTION_FLAGS = ["--config", "--timeout"];
 const CONNECTION_HINT = "For TLS, logins and more connection flags, see kwire help send --all.";
 const EXAMPLES_HEADING = /^Examples?:\n/;
 
+type WriteText = (context: AddHelpTextContext) => string;
+
 /** A command whose added text is a part of its help, so that the examples can come before the options. */
 export class KwireCommand extends Command {
   /** Whether the help leaves nothing out. */
   hasFullHelp = false;
-  #addedText: () => string = () => "";
+  #addedText: WriteText = () => "";
 
   override createCommand(name?: string): KwireCommand {
     return new KwireCommand(name);
   }
 
-  override addHelpText(_position: "after", text: string | (() => string)): this {
+  override addHelpText(_position: "after", text: string | WriteText): this {
     this.#addedText = typeof text === "string" ? () => text : text;
     return this;
   }
@@ -29,7 +31,8 @@ export class KwireCommand extends Command {
   listParagraphs(): string[] {
     const hasConnection = this.options.some(isRareOption);
     const hint = hasConnection && !this.hasFullHelp ? CONNECTION_HINT : "";
-    return [hint, ...this.#addedText().trim().split("\n\n")].filter(Boolean);
+    const addedText = this.#addedText({ error: false, command: this });
+    return [hint, ...addedText.trim().split("\n\n")].filter(Boolean);
   }
 
   override helpInformation(context?: HelpContext): string {
