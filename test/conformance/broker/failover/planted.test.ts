@@ -45,19 +45,20 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     }
   });
 
+  // A response that is on its way during the kill arrives after it. The story then has "But" instead of "Now".
   // biome-ignore format: a table
   test.for([
     ["the successor lacks the last records", "kill/records", "lost", /^Node \d acknowledged record r\d+ at offset \d+ of kwire-\w+-kill-\d\. Then kwire killed node \d\. Now Fetch returns another record at that offset\.$/],
     ["a node that returns overwrites an old record", "kill/records", "lost", /at offset 2 .* Then kwire killed node (\d), and started node \1\. Now Fetch doesn't return it\.$/],
     ["the successor counts offsets from 1", "kill/records", "moved", /at offset 0 .* Now Fetch returns it at offset 1\.$/],
-    ["the successor forgets the producers", "kill/records", "duplicated", /Now Fetch returns it at the offsets \d+ and \d+\.$/],
+    ["the successor forgets the producers", "kill/records", "duplicated", /(?:Now|But) Fetch returns it at the offsets \d+ and \d+\.$/],
     ["a leader acknowledges without its followers", "alone/records", "lost", /acknowledged .* after kwire paused nodes \d and \d\. Then kwire killed/],
     ["consumers get records that no follower has", "alone/records", "lost", /^Node \d delivered record .* to a consumer/],
     ["a follower that is behind becomes the leader", "behind/records", "lost", /Then kwire .*killed node \d, and resumed node \d/],
     ["a replaced leader acknowledges writes", "pause/records", "lost", /after kwire resumed node \d\. But Fetch returns another record/],
     ["a replaced coordinator acknowledges commits", "pause/commits", "rewound", /after kwire resumed node \d\. But OffsetFetch returns offset \d+\.$/],
-    ["the new coordinator lacks the commits", "kill/commits", "rewound", /accepted offset \d+ of group .* Now OffsetFetch returns no offset\.$/],
-    ["the new coordinator lacks the offsets of transactions", "kill/transactions", "torn", /in a committed transaction\. Then/],
+    ["the new coordinator lacks the commits", "kill/commits", "rewound", /accepted offset \d+ of group .* (?:Now|But) OffsetFetch returns no offset\.$/],
+    ["the new coordinator lacks the offsets of transactions", "kill/transactions", "torn", /in a committed transaction(?:\. Then|, .* after) kwire killed/],
     ["the successor lacks the records of transactions", "kill/transactions", "torn", /committed a transaction with record .* Now Fetch doesn't return it\.$/],
     ["the successor forgets the aborts", "kill/transactions", "leaked", / transaction was never committed\.$/],
     ["the new coordinator forgets the epochs", "kill/transactions", "unfenced", /although a newer producer had taken over\.$/],
