@@ -7,7 +7,7 @@ import { addKnownProblem } from "./known-harms.ts";
 import { AWAIT_SENDS, describeLoss, describeTear, type HarmDescription, type Phrases } from "./loss-descriptions.ts";
 import { firstOffsetOf, overtakerOf } from "./records/overtaking.ts";
 import { copiesOf } from "./records/record-cases.ts";
-import { hasSameSequence, isResentInNewEpoch, type ReplayFinder } from "./records/repeats.ts";
+import { isResentInNewEpoch, isResentWithSameSequence, type ReplayFinder } from "./records/repeats.ts";
 import type { CaseGroup } from "./records/tally.ts";
 import { offsetOf, type WatchedRecord, type WatchedTry } from "./records/watched-try.ts";
 import type { Evidence } from "./remarks.ts";
@@ -156,10 +156,10 @@ function causeOfCopies(
 ): [cause: string, fix: string] {
   const [first, second] = copies as [WatchedTry, WatchedTry];
   const { batch } = first;
-  if (first.batch !== second.batch && hasSameSequence(first, second))
+  if (isResentWithSameSequence(first, second))
     return [
       `The producer sent ${them} again with the same producer ID, epoch and sequence, but the broker stored both tries.`,
-      "The retry was correct. Check that your broker supports idempotence, which many mocks don't. Kafka only stores such a retry if it has forgotten the producer, as after producer.id.expiration.ms.",
+      "The retry was correct. Check that your broker supports idempotence: a mock may not. Kafka only stores such a retry if it has forgotten the producer, for example after producer.id.expiration.ms.",
     ];
   if (isResentInNewEpoch(first, second))
     return [

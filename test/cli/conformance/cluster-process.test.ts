@@ -6,7 +6,7 @@ import { createServer } from "node:net";
 import { describe, test, vi } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import { apiKeys, errorCodes } from "../../../src/core/messages/index.ts";
-import { FAILOVER_BUGS } from "../../conformance/broker/failover/failover-bugs.ts";
+import { changeResponses, FAILOVER_BUGS } from "../../conformance/broker/failover/failover-bugs.ts";
 import { type FailoverBug, type FakeCluster, withFakeCluster } from "../../conformance/broker/failover/fake-cluster.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
@@ -40,13 +40,6 @@ function isAlive(pid: number): boolean {
   } catch {
     return false;
   }
-}
-
-function changeMetadata(change: (response: Body, nodeId: number) => unknown): FailoverBug {
-  return {
-    plant: ({ cluster }) =>
-      cluster.script.after("Metadata", "each", (response, { nodeId }) => change(response, nodeId)),
-  };
 }
 
 const squeeze = (text: string): string => text.replace(/\s+/g, " ");
@@ -155,11 +148,13 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
   test.for([
     [
       "has another cluster ID",
-      changeMetadata((response, nodeId) => Object.assign(response, { clusterId: `${nodeId}` })),
+      changeResponses("Metadata", (response, nodeId) => Object.assign(response, { clusterId: `${nodeId}` })),
     ],
     [
       "doesn't list 127.0.0.1:",
-      changeMetadata((response, nodeId) => Object.assign(response, { brokers: [response.brokers[nodeId - 1]] })),
+      changeResponses("Metadata", (response, nodeId) =>
+        Object.assign(response, { brokers: [response.brokers[nodeId - 1]] }),
+      ),
     ],
   ] as const)("says that the nodes form no cluster if one %s", async ([fact, bug], { expect }) => {
     const { code, stdout, stderr, pids } = await testCluster(bug, "--failover-limit 1");

@@ -32,7 +32,7 @@ Examples:
   kwire capture broker.pcap --topic orders --partition 1 --offset 23
   kwire capture broker.pcap --records                 keys and values, decoded
   kwire capture broker.pcap --tree 12                 every byte of exchange 12
-  kwire capture broker.pcap --tree 12 --records       and its records and CRCs
+  kwire capture broker.pcap --tree 12 --records       with records and CRCs
   kwire capture broker.pcap --summary                 latency, errors and clients
   kwire capture broker.pcap --upgrade-to 4.4          clients that an upgrade of the brokers would break
   kwire capture broker.pcap --api Produce --write ticket.pcapng

@@ -39,7 +39,7 @@ Examples:
   kwire diagnose --config client.properties --group billing    why does it lag?
   kwire diagnose --to localhost:9092 --for 0                   one quick look
   kwire diagnose broker.pcap
-  kwire diagnose broker.pcap --client-id web                   acks and batches
+  kwire diagnose broker.pcap --client-id web                   how it behaves
   kwire diagnose broker.pcap --topic orders --json
   kwire diagnose broker.pcap --to localhost:9092               with more names
   kwire diagnose broker.pcap --html report.html                with pictures`;

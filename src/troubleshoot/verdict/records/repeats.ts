@@ -9,6 +9,7 @@ import {
   keepsTimestamps,
   LATE_SECONDS,
   type RepeatEvidence,
+  sequenceOf,
 } from "../../ledger/index.ts";
 import { fateOf, type WatchedRecord, type WatchedTry } from "./watched-try.ts";
 
@@ -75,11 +76,10 @@ export function isResentInNewEpoch(last: WatchedTry, next: WatchedTry): boolean 
   return isSameRecord && isSameProducer && !after.isTransactional && after.producerEpoch > before.producerEpoch;
 }
 
-/** Whether two tries are the same batch of an idempotent producer, which a broker must store only once. */
-export function hasSameSequence({ batch: last }: WatchedTry, { batch: next }: WatchedTry): boolean {
-  const fields = ["producerId", "producerEpoch", "baseSequence", "count"] as const;
-  const isSameBatch = fields.every((field) => last.head[field] === next.head[field]);
-  return isIdempotent(last) && last.partition === next.partition && isSameBatch;
+/** Whether an idempotent producer has sent the same batch again. A broker must store it only once. */
+export function isResentWithSameSequence(last: WatchedTry, next: WatchedTry): boolean {
+  const isSameSize = last.batch.head.count === next.batch.head.count;
+  return isIdempotent(last.batch) && isSameSize && sequenceOf(last) === sequenceOf(next);
 }
 
 /** A client that times out can close its connection without reading a response that has just arrived. */

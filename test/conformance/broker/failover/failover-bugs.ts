@@ -54,6 +54,16 @@ function dropUnreplicated(onWrite: (result: Body) => void): FailoverBug {
   };
 }
 
+/** Changes every response to an API. */
+export function changeResponses(
+  api: "ApiVersions" | "Metadata" | "CreateTopics",
+  change: (response: Body, nodeId: number) => unknown,
+): FailoverBug {
+  return {
+    plant: ({ cluster }) => cluster.script.after(api, "each", (response, { nodeId }) => change(response, nodeId)),
+  };
+}
+
 /** Changes the responses to an API from the first departure on. */
 function changeAfterDeparture(
   api: "EndTxn" | "Produce" | "OffsetCommit",

@@ -39,7 +39,6 @@ export async function startNodes(bug: FailoverBug = {}, settings: Partial<Failov
         start: async () => node.isMember || fake.admit(node),
         stop: async () => fake.replace(node, true),
         pause: () => fake.replace(node, false),
-        resume: () => fake.admit(node),
         respondsWithin: async () => false,
       },
     });

@@ -45,7 +45,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     }
   });
 
-  // A response that is on its way during the kill arrives after it. The story then has "But" instead of "Now".
+  // A response can arrive just after the kill. The story then has "But" instead of "Now".
   // biome-ignore format: a table
   test.for([
     ["the successor lacks the last records", "kill/records", "lost", /^Node \d acknowledged record r\d+ at offset \d+ of kwire-\w+-kill-\d\. Then kwire killed node \d\. Now Fetch returns another record at that offset\.$/],

@@ -1,4 +1,4 @@
-// What happens before a fault: the nodes form a cluster, the load gets its topics, and the fault its node.
+// Before a fault, the nodes form a cluster, the load gets its topics, and kwire chooses a node.
 import { describe, expect, test } from "vitest";
 import { aimFault } from "../../../../src/conformance/broker/failover/aim.ts";
 import { awaitFormation } from "../../../../src/conformance/broker/failover/formation.ts";
@@ -11,17 +11,9 @@ import { planLoad } from "../../../../src/conformance/broker/failover/load-plan.
 import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import { apiKeys, errorCodes } from "../../../../src/core/messages/index.ts";
 import { endpointOf } from "../../../../src/traffic/capture/index.ts";
+import { changeResponses } from "./failover-bugs.ts";
 import type { FailoverBug, FakeCluster } from "./fake-cluster.ts";
 import { PLAN, skipWaits, startNodes, startScene } from "./in-process.ts";
-
-function changeResponses(
-  api: "ApiVersions" | "Metadata" | "CreateTopics" | "FindCoordinator",
-  change: (response: Body, nodeId: number) => unknown,
-): FailoverBug {
-  return {
-    plant: ({ cluster }) => cluster.script.after(api, "each", (response, { nodeId }) => change(response, nodeId)),
-  };
-}
 
 function hideApi(api: keyof typeof apiKeys): FailoverBug {
   return changeResponses("ApiVersions", (response) => {
@@ -38,7 +30,6 @@ function rotateCoordinators({ cluster }: FakeCluster): void {
 }
 
 const skipped = (reason: string) => ({ result: "skipped" as const, reason });
-const NO_COORDINATORS = { commits: skipped(""), transactions: skipped("") };
 
 describe("the nodes", () => {
   const listOnlyItself = changeResponses("Metadata", (response, nodeId) => {
@@ -127,7 +118,12 @@ describe("the load", () => {
 
   test("has the client ID of librdkafka, after kwire has looked at the cluster", async () => {
     const clientIds = new Set<unknown>();
-    const { client } = await startScene({ swallows: ({ header }) => !clientIds.add(header.clientId) });
+    const { client } = await startScene({
+      swallows({ header }) {
+        clientIds.add(header.clientId);
+        return false;
+      },
+    });
     await client.listPartitions("t");
     expect([...clientIds]).toEqual(["kwire", "rdkafka"]);
   });
@@ -137,7 +133,9 @@ describe("the load", () => {
     expect(findAbsentColumns(context)).toEqual({
       transactions: { result: "absent", reason: "transactions need acks=all" },
     });
-    expect(await planLoad(context, client, "t", NO_COORDINATORS)).toMatchObject({ isIdempotent: false });
+    expect(await planLoad(context, client, "t", { commits: skipped(""), transactions: skipped("") })).toMatchObject({
+      isIdempotent: false,
+    });
   });
 
   test("takes groups with different coordinators", async () => {
