@@ -1,5 +1,5 @@
 // A wide test takes a fixed sample of its cases: a small one in `npm test`, and perhaps a larger one in `.ci/run`.
-// `npm run test:all`, `npm test -- PATH` and the workflows on GitHub take all cases.
+// `.ci/run PART`, `npm test -- PATH`, `npm run test:all` and the workflows on GitHub take all cases.
 import { test } from "vitest";
 import { TIER } from "./tiers.ts";
 
@@ -19,3 +19,6 @@ export function sample<Case>(cases: readonly Case[], counts: { slow?: number; fa
 export function slowTest(title: string, run: () => unknown): void {
   if (TIER !== "fast") test(title, run);
 }
+
+/** A test that only runs with all cases. A plain `.ci/run` has no time for it, and lists it as skipped. */
+export const longTest = test.runIf(TIER === "all");

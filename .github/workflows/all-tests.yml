@@ -34,5 +34,3 @@ jobs:
       - name: Give the checkout and the home folder to the container's user, as git and Wine require
         run: chown -R root "$GITHUB_WORKSPACE" "$HOME"
       - run: .ci/run ${{ matrix.part }}
-        env:
-          KWIRE_TIER: all

@@ -10,7 +10,7 @@ import { encodeBatch, encodeMessageSet } from "../../src/core/records/index.ts";
 import { blankSecrets, openDoc } from "../../src/inspect/edit/index.ts";
 import { writePcap } from "../e2e/tools/wireshark/pcap.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
-import { sample } from "../sample.ts";
+import { chooseByTier, sample } from "../sample.ts";
 import { type Chunk, record } from "../troubleshoot/tap/record.ts";
 import { readParquet } from "./parquet/read-parquet.ts";
 import { kwire } from "./run.ts";
@@ -18,6 +18,7 @@ import { copyOf } from "./written-copy.ts";
 
 const PASSWORD = "hunter2-Tr0ub4dor.horse";
 const BYTES = Buffer.from(PASSWORD);
+const DAMAGED_COPIES = chooseByTier({ all: 150, slow: 50, fast: 150 });
 const header = { correlationId: 7, clientId: "admin" };
 const catalog = defaultCatalog();
 const folder = mkdtempSync(join(tmpdir(), "kwire-secrets-"));
@@ -104,7 +105,7 @@ function variantsOf(frames: Uint8Array[]): Uint8Array[][] {
   };
   return [
     frames,
-    ...Array.from({ length: 150 }, (_, n) =>
+    ...Array.from({ length: DAMAGED_COPIES }, (_, n) =>
       frames.map((bytes, i) => (i === n % frames.length ? damage(bytes) : bytes)),
     ),
   ];

@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import { SEED } from "../random.ts";
+import { chooseByTier } from "../sample.ts";
 import { samplesOf, tryMutation } from "./mutated-captures.ts";
 
 // bench/fuzz-captures.ts runs the same for longer.
 test.each([
-  ["packets", 160],
-  ["tls", 90],
+  ["packets", chooseByTier({ all: 160, slow: 60 })],
+  ["tls", chooseByTier({ all: 90, slow: 40 })],
 ] as const)(`mutated captures of %s are read without a crash (seed ${SEED})`, async (kind, rounds) => {
   const samples = samplesOf(kind);
   let withExchanges = 0;

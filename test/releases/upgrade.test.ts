@@ -1,6 +1,7 @@
 // An upgrade must not turn a user's CI red. If this fails, put the harsher check into a new suite.
 import { join } from "node:path";
 import { test } from "vitest";
+import { chooseByTier } from "../sample.ts";
 import { RELEASE_ORDER } from "./changes.ts";
 import { listFailures, readTestReport, runWithFile } from "./faulty-runs.ts";
 import { ROOT } from "./library.ts";
@@ -10,7 +11,8 @@ const MAIN = join(ROOT, "src/cli/main.ts");
 const LAST_RELEASE = RELEASE_ORDER.at(-2);
 const readRuns = (release = LAST_RELEASE): FaultyRun[] => readRecording<FaultyRun[]>(`${release}/faulty-runs`);
 const runs = readRuns();
-const allCases = RELEASE_ORDER.slice(RELEASE_ORDER.indexOf("0.7.0"), -1).flatMap((release) =>
+const RELEASES = RELEASE_ORDER.slice(RELEASE_ORDER.indexOf("0.7.0"), -1);
+const allCases = chooseByTier({ all: RELEASES, slow: RELEASES.slice(-1) }).flatMap((release) =>
   readRuns(release).flatMap((run) => run.files.map((file) => ({ ...run, ...file, release }))),
 );
 /** If releases recorded the same program and the same file, one run checks them all. */

@@ -9,6 +9,7 @@ import { apiKeys, errorCodes } from "../../../src/core/messages/index.ts";
 import { changeResponses, FAILOVER_BUGS } from "../../conformance/broker/failover/failover-bugs.ts";
 import { type FailoverBug, type FakeCluster, withFakeCluster } from "../../conformance/broker/failover/fake-cluster.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { sample } from "../../sample.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { kwire, MAIN, type Run } from "../run.ts";
 
@@ -229,7 +230,7 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
     expect([code, stdout.includes("\nkill "), pids]).toEqual([3, false, []]);
   });
 
-  test.for(["SIGINT", "SIGTERM", "SIGHUP"] as const)(
+  test.for(sample(["SIGINT", "SIGTERM", "SIGHUP"] as const, { slow: 1 }))(
     "leaves no node running or paused after %s",
     async (signal, { expect }) => {
       let isPaused = false;

@@ -7,6 +7,7 @@ import type { MessageLayout, StructValue } from "../../../src/core/layout/index.
 import { FastWriter, fromHex, toHex } from "../../../src/core/wire/index.ts";
 import { fc } from "../../fast-check.ts";
 import { randomOf, SEED } from "../../random.ts";
+import { chooseByTier } from "../../sample.ts";
 import { readVectors, type Vector } from "../vectors/vectors.ts";
 import { layouts, messages } from "./arbitrary.ts";
 
@@ -68,8 +69,9 @@ describe("compiled codecs", () => {
   test("refuse what the reference refuses, with its words, and read what it reads", { timeout: 120_000 }, () => {
     const random = randomOf(SEED);
     const pick = <T>(list: readonly T[]): T => list[Math.floor(random() * list.length)]!;
+    const inputCount = chooseByTier({ all: 20_000, slow: 5_000 });
     let refused = 0;
-    for (let i = 0; i < 20_000; i++) {
+    for (let i = 0; i < inputCount; i++) {
       const vector = pick(vectors);
       const layout = catalogOf(vector).layout(vector.schema, vector.version);
       const bytes = fromHex(vector.body)!;
@@ -90,7 +92,7 @@ describe("compiled codecs", () => {
         refused++;
       }
     }
-    expect(refused).toBeGreaterThan(2_000);
+    expect(refused).toBeGreaterThan(inputCount / 10);
   });
 
   test("never read beyond the given end", () => {

@@ -16,6 +16,7 @@ import {
 } from "../../../src/core/records/index.ts";
 import { fromHex } from "../../../src/core/wire/index.ts";
 import { randomOf, SEED } from "../../random.ts";
+import { chooseByTier } from "../../sample.ts";
 import { readRecordsVectors } from "./vectors.ts";
 
 await loadCodecs();
@@ -121,8 +122,9 @@ test("broken bytes end in the same records or the same error as with the reader 
 }, () => {
   const random = randomOf(SEED);
   const small = vectors.filter(({ id, hex }) => id.startsWith("v2/") && hex.length <= 4_000);
+  const inputCount = chooseByTier({ all: 1_500, slow: 500 });
   let refused = 0;
-  for (let i = 0; i < 1_500; i++) {
+  for (let i = 0; i < inputCount; i++) {
     const { hex, id } = small[Math.floor(random() * small.length)]!;
     const bytes = fromHex(hex)!;
     // Half of the inputs can have damage in the batch's header, the others only after it. Many new bytes continue a varint.
@@ -141,7 +143,7 @@ test("broken bytes end in the same records or the same error as with the reader 
       refused++;
     }
   }
-  expect(refused).toBeGreaterThan(300);
+  expect(refused).toBeGreaterThan(inputCount / 5);
 });
 
 test.each([

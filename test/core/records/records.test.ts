@@ -15,6 +15,7 @@ import { walk } from "../../../src/core/trace/index.ts";
 import { fromHex, toHex } from "../../../src/core/wire/index.ts";
 import { decodeLine } from "../../cli/decode-line.ts";
 import { randomOf, SEED } from "../../random.ts";
+import { chooseByTier } from "../../sample.ts";
 import { tilingProblems } from "../../trace.ts";
 import { readRecordsVectors } from "./vectors.ts";
 
@@ -174,7 +175,7 @@ describe("bad bytes", () => {
 
   test("changed anywhere, they end in batches or in an error with a place", { timeout: 60_000 }, () => {
     const random = randomOf(SEED);
-    for (let i = 0; i < 4_000; i++) {
+    for (let i = 0; i < chooseByTier({ all: 4_000, slow: 1_000 }); i++) {
       const { id, hex } = samples[Math.floor(random() * samples.length)]!;
       const bytes = fromHex(hex)!;
       for (let n = 1 + random() * 4; n > 0; n--) bytes[Math.floor(random() * bytes.length)] = random() * 256;

@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 import { describe, expect, test } from "vitest";
+import { sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
 
@@ -7,7 +8,7 @@ useSite();
 
 // Together they have everything that guides consist of.
 test.each(["read-records", "files-on-disk"])("axe finds nothing in the guide %s", async (slug) => {
-  for (const colorScheme of ["light", "dark"] as const) {
+  for (const colorScheme of sample(["light", "dark"] as const, { slow: 1 })) {
     const page = await open(`guides/${slug}/`, { bypassCSP: true, colorScheme });
     expect(await axeViolations(page), colorScheme).toEqual([]);
   }

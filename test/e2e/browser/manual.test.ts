@@ -1,33 +1,36 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
 
 useSite();
 
-test.each([
-  ["docs/", "light", 700],
-  ["docs/", "light", 320],
-  ["docs/", "dark", 601],
-  ["docs/fix-an-encoder/", "light", 1440],
-  ["docs/test-a-broker/", "light", 390],
-  ["docs/test-a-broker/", "dark", 1440],
-  ["docs/commands/", "dark", 390],
-  ["docs/commands/tap/", "light", 320],
-  ["docs/output-formats/", "dark", 390],
-  ["docs/writes/", "light", 320],
-  ["docs/tap/", "light", 390],
-  ["wireshark/", "dark", 390],
-] as const)(
-  "%s is accessible in the %s theme at %i px, with all links of the top bar",
-  async (path, colorScheme, width) => {
-    const page = await open(path, { colorScheme, viewport: { width, height: 900 }, bypassCSP: true });
-    expect(await axeViolations(page)).toEqual([]);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
-    expect(await page.locator(".top nav a:visible").count()).toBe(6);
-    expect(await page.$eval(".top nav", (nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
-  },
-);
+test.each(
+  sample(
+    [
+      ["docs/", "light", 700],
+      ["docs/", "light", 320],
+      ["docs/", "dark", 601],
+      ["docs/fix-an-encoder/", "light", 1440],
+      ["docs/test-a-broker/", "light", 390],
+      ["docs/test-a-broker/", "dark", 1440],
+      ["docs/commands/", "dark", 390],
+      ["docs/commands/tap/", "light", 320],
+      ["docs/output-formats/", "dark", 390],
+      ["docs/writes/", "light", 320],
+      ["docs/tap/", "light", 390],
+      ["wireshark/", "dark", 390],
+    ] as const,
+    { slow: 4 },
+  ),
+)("%s is accessible in the %s theme at %i px, with all links of the top bar", async (path, colorScheme, width) => {
+  const page = await open(path, { colorScheme, viewport: { width, height: 900 }, bypassCSP: true });
+  expect(await axeViolations(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+  expect(await page.locator(".top nav a:visible").count()).toBe(6);
+  expect(await page.$eval(".top nav", (nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
+});
 
 test("the index and the menu keep guides and reference apart", async () => {
   const page = await open("docs/", { viewport: { width: 1440, height: 900 } });

@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 
 import { describe, expect, test } from "vitest";
-import { sample } from "../../sample.ts";
+import { longTest, sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
 
@@ -29,8 +29,22 @@ const PAGES = [
   "library/",
   "library/messages/",
 ];
-/** In CI, these pages are only checked in the dark theme, and the others only in the light one. */
-const DARK_PAGES = sample(PAGES, { slow: PAGES.length / 3 });
+const WIDE_PAGES = [
+  "StreamsGroupDescribe/v1/",
+  "StreamsGroupDescribe/v1-recorded/",
+  "StreamsGroupDescribe/",
+  "StreamsGroupDescribe/diff/0-1/",
+  "library/schema/",
+];
+const CROWDED_PAGES = [
+  "Fetch/v18/",
+  "Metadata/v13/",
+  "ConsumerGroupHeartbeat/v1/",
+  "LeaderAndIsr/v7/",
+  "DescribeGroups/v6/",
+];
+/** Every fifth pair makes a sample with both themes. */
+const THEMED_PAGES = PAGES.flatMap((path) => (["light", "dark"] as const).map((theme) => [path, theme] as const));
 
 useSite();
 
@@ -49,15 +63,15 @@ describe("without JavaScript", () => {
   });
 });
 
-test.each(PAGES)("axe finds nothing on /%s", async (path) => {
-  for (const colorScheme of ["light", "dark"] as const) {
-    if (DARK_PAGES.length < PAGES.length && (colorScheme === "dark") !== DARK_PAGES.includes(path)) continue;
+test.each(sample(THEMED_PAGES, { slow: THEMED_PAGES.length / 5 }))(
+  "axe finds nothing on /%s in the %s theme",
+  async (path, colorScheme) => {
     const page = await open(path, { bypassCSP: true, colorScheme });
-    expect(await axeViolations(page), colorScheme).toEqual([]);
-  }
-});
+    expect(await axeViolations(page)).toEqual([]);
+  },
+);
 
-test("axe finds nothing in a tree with folded elements", async () => {
+longTest("axe finds nothing in a tree with folded elements", async () => {
   const page = await open("ApiVersions/v4-recorded/", { bypassCSP: true });
   expect(await axeViolations(page)).toEqual([]);
 });
@@ -71,14 +85,7 @@ test("axe finds nothing in the search and in a recorded sample", async () => {
   expect(await axeViolations(page)).toEqual([]);
 });
 
-test.each([
-  ...PAGES,
-  "StreamsGroupDescribe/v1/",
-  "StreamsGroupDescribe/v1-recorded/",
-  "StreamsGroupDescribe/",
-  "StreamsGroupDescribe/diff/0-1/",
-  "library/schema/",
-])("/%s fits its screen", async (path) => {
+test.each(sample([...PAGES, ...WIDE_PAGES], { slow: 9 }))("/%s fits its screen", async (path) => {
   const page = await open(path);
   for (const width of [320, 390, 700, 1024, 1101, 1280, 1381, 1440]) {
     await page.setViewportSize({ width, height: 800 });
@@ -100,16 +107,10 @@ test.each([
   [390, "second"],
   [1440, "smallest"],
   [1440, "second"],
-])("no reading covers another one at %i px in the %s sample", async (width, sample) => {
-  for (const path of [
-    "Fetch/v18/",
-    "Metadata/v13/",
-    "ConsumerGroupHeartbeat/v1/",
-    "LeaderAndIsr/v7/",
-    "DescribeGroups/v6/",
-  ]) {
+])("no reading covers another one at %i px in the %s sample", async (width, sampleName) => {
+  for (const path of sample(CROWDED_PAGES, { slow: 1 })) {
     const page = await open(`${path}#response`, { viewport: { width, height: 900 } });
-    if (sample === "second") {
+    if (sampleName === "second") {
       await page.locator("#response .switch a").nth(1).click();
       await page.waitForURL(/v\d+-/);
     }

@@ -2,7 +2,7 @@
 // Bytes and tree side by side.
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { chooseByTier } from "../../sample.ts";
+import { chooseByTier, sample } from "../../sample.ts";
 import { isInView, open, useSite } from "./open-site.ts";
 
 useSite();
@@ -37,7 +37,7 @@ async function defineHelpers(page: Page): Promise<void> {
 declare function isShown(element: Element): boolean;
 declare function spread(elements: HTMLElement[]): HTMLElement[];
 
-describe.each(PAGES)("%s", (path) => {
+describe.each(sample(PAGES, { slow: 3 }))("%s", (path) => {
   test("pointing at any field shows its bytes, and the page stays where it is", async () => {
     const page = await open(path, LAPTOP);
     await defineHelpers(page);

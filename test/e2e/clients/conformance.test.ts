@@ -31,7 +31,7 @@ const JAVA_RACES = [
 ];
 
 test("Java passes suite 1, and in later suites only fails for its known bug", async () => {
-  const ids = sample(CLIENT_CHECKS, { slow: CLIENT_CHECKS.length / 5 }).map(({ id }) => id);
+  const ids = sample(CLIENT_CHECKS, { slow: CLIENT_CHECKS.length / 11 }).map(({ id }) => id);
   const results = await runChecks(
     "java",
     chooseByTier({ all: "--suite latest", slow: `--suite latest --only ${ids}` }),

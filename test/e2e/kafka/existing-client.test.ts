@@ -1,8 +1,9 @@
 import { rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect } from "vitest";
 import { readRecordsVectors } from "../../core/records/vectors.ts";
+import { longTest } from "../../sample.ts";
 import { GuideReader } from "../package/guides/follow-guide.ts";
 import { installPackage, ROOT } from "../package/packed.ts";
 import { Cluster, until } from "./cluster.ts";
@@ -73,13 +74,17 @@ async function read(library: string, topic: string, count: number) {
   return messages;
 }
 
-test("the guide works as written", async () => {
-  const reader = new GuideReader(folder, { 9092: cluster.address().split(":")[1]! });
-  expect(await reader.follow("docs/existing-client.md")).toBe(5);
-  expect(load("./client/src/protocol/requests/fetch/v4/decodeMessages.js").toString()).toContain("iterateBatches");
-}, 300_000);
+longTest(
+  "the guide works as written",
+  async () => {
+    const reader = new GuideReader(folder, { 9092: cluster.address().split(":")[1]! });
+    expect(await reader.follow("docs/existing-client.md")).toBe(5);
+    expect(load("./client/src/protocol/requests/fetch/v4/decodeMessages.js").toString()).toContain("iterateBatches");
+  },
+  300_000,
+);
 
-test.concurrent.for([
+longTest.concurrent.for([
   ["kafkajs", 0],
   ["kafkajs", GZIP],
   ["./client", 0],
@@ -93,7 +98,7 @@ test.concurrent.for([
   expect(original!.map(({ offset }) => Number(offset))).toEqual([0, 1, 2, 3, 13, 14, 15, 16, 17, 18, 19, 20]);
 });
 
-test("the adapted client stops before a damaged batch, and throws if that comes first", async () => {
+longTest("the adapted client stops before a damaged batch, and throws if that comes first", async () => {
   const Decoder = load("./client/src/protocol/decoder.js");
   const Encoder = load("./client/src/protocol/encoder.js");
   const decodeMessages = load("./client/src/protocol/requests/fetch/v4/decodeMessages.js");
@@ -105,8 +110,11 @@ test("the adapted client stops before a damaged batch, and throws if that comes 
   await expect(decode(damaged, intact)).rejects.toThrow("the CRC is wrong");
 });
 
-test.concurrent.for([2, 3, 4])("Kafka accepts compression %d, and the adapted client reads it", async (compression) => {
-  const topic = await cluster.createTopic();
-  await write("./client", topic, compression);
-  expect(await read("./client", topic, 12)).toMatchObject([...RECEIVED, ...RECEIVED, ...RECEIVED]);
-});
+longTest.concurrent.for([2, 3, 4])(
+  "Kafka accepts compression %d, and the adapted client reads it",
+  async (compression) => {
+    const topic = await cluster.createTopic();
+    await write("./client", topic, compression);
+    expect(await read("./client", topic, 12)).toMatchObject([...RECEIVED, ...RECEIVED, ...RECEIVED]);
+  },
+);

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { requests, responses } from "../../../src/public/messages.ts";
 import { kwire } from "../../cli/run.ts";
+import { longTest } from "../../sample.ts";
 import { readText } from "../../source-file.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { GuideReader } from "../package/guides/follow-guide.ts";
@@ -34,19 +35,23 @@ test("the guide's programs compile, without any", async () => {
   expect(readText("docs/library.md")).not.toMatch(/(?::|\bas) any\b/);
 });
 
-test("the proxy renames the topics of all checks, and fails none", async () => {
-  const port = await freePort();
-  const proxy = [process.execPath, join(project, "proxy.mts"), `${port}`, cluster.address().split(":")[1]!];
-  const flags = ["--allow-changes", "--keep", "--jobs", "4", "--skip", "durability/term,durability/kill", "--json"];
-  const { checks, counts, prefix } = JSON.parse(
-    (await kwire(["test", "broker", `127.0.0.1:${port}`, ...flags, "--", ...proxy])).stdout,
-  );
-  const failedIds = checks.flatMap(({ id, result }: { id: string; result: string }) => (result === "fail" ? id : []));
-  expect(failedIds).toEqual([]);
-  expect(counts.pass).toBeGreaterThan(1400);
-  const { stdout } = await kwire(["send", "Metadata", "--set", "topics=null", "--to", cluster.address(), "--json"]);
-  expect([stdout.includes(`"shop-${prefix}`), stdout.includes(`"${prefix}`)]).toEqual([true, false]);
-}, 400_000);
+longTest(
+  "the proxy renames the topics of all checks, and fails none",
+  async () => {
+    const port = await freePort();
+    const proxy = [process.execPath, join(project, "proxy.mts"), `${port}`, cluster.address().split(":")[1]!];
+    const flags = ["--allow-changes", "--keep", "--jobs", "4", "--skip", "durability/term,durability/kill", "--json"];
+    const { checks, counts, prefix } = JSON.parse(
+      (await kwire(["test", "broker", `127.0.0.1:${port}`, ...flags, "--", ...proxy])).stdout,
+    );
+    const failedIds = checks.flatMap(({ id, result }: { id: string; result: string }) => (result === "fail" ? id : []));
+    expect(failedIds).toEqual([]);
+    expect(counts.pass).toBeGreaterThan(1400);
+    const { stdout } = await kwire(["send", "Metadata", "--set", "topics=null", "--to", cluster.address(), "--json"]);
+    expect([stdout.includes(`"shop-${prefix}`), stdout.includes(`"${prefix}`)]).toEqual([true, false]);
+  },
+  400_000,
+);
 
 const MIB = 1024 * 1024;
 const HEADER = { correlationId: 1 };

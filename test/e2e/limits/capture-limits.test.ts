@@ -9,6 +9,7 @@ import { afterAll, expect, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { MAX_KEY_LOG_BYTES } from "../../../src/traffic/tls/index.ts";
 import { SEED } from "../../random.ts";
+import { longTest } from "../../sample.ts";
 import { ACK, PCAP_HEAD, TcpScript } from "../../traffic/capture/tcp-script.ts";
 
 /** SECURITY.md has this cap. */
@@ -82,7 +83,7 @@ test("600 MB that wait for a lost packet", async () => {
   expect(await diagnosed(times(10_000, afterGap))).toContain("The capture is missing");
 });
 
-test("10,000 open connections, each with a client ID of 30 KB", async () => {
+longTest("10,000 open connections, each with a client ID of 30 KB", async () => {
   const request = (i: number): Uint8Array =>
     requests.ApiVersions(0).encodeFrame({ correlationId: 1, clientId: `${i}`.padEnd(30_000, "x") }, {});
   expect(await diagnosed(times(10_000, (i) => opened(i, request(i))))).toContain("There were too many clients");

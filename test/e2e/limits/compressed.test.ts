@@ -5,7 +5,7 @@ import { SEED } from "../../random.ts";
 import { chooseByTier } from "../../sample.ts";
 
 /** Of each type: a twentieth of `KWIRE_FUZZ_COUNT`. */
-const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? chooseByTier({ all: 200_000, slow: 40_000 })) / 20;
+const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? chooseByTier({ all: 200_000, slow: 20_000 })) / 20;
 
 test.each(["gzip", "snappy", "lz4", "zstd"] as const)(
   `${COUNT} damaged streams of %s end in an answer (seed ${SEED})`,

@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { expect, test } from "vitest";
 import { startServer } from "../../live/client/brokers.ts";
+import { longTest } from "../../sample.ts";
 
 /** SECURITY.md has this cap. */
 const CAP_MB = 600;
@@ -45,7 +46,7 @@ test.each([
   expect(stderr).toMatch(/^Metadata response v0, byte 0x36ee83, topics\[399998\]: .*limit.*\n {2}kwire prints at most/);
 });
 
-test("390,000 topics are printed, as a tree and as JSON", { timeout: 600_000 }, async () => {
+longTest("390,000 topics are printed, as a tree and as JSON", { timeout: 600_000 }, async () => {
   const response = responseWith(390_000);
   // Each topic has five lines in both forms.
   expect(await capped("send", response)).toMatchObject({ code: 0, lines: 5 * 390_000 + 10 });

@@ -4,9 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect } from "vitest";
 import { kwire } from "../../cli/run.ts";
 import { randomOf } from "../../random.ts";
+import { longTest } from "../../sample.ts";
 import { damage, ENDINGS, filesOf, LOGS, writeCase } from "../../traffic/log/damage.ts";
 import { FIRST_BUILDS_MS } from "./client.ts";
 
@@ -52,21 +53,21 @@ beforeAll(async () => {
 }, FIRST_BUILDS_MS);
 afterAll(() => rmSync(directory, { recursive: true }));
 
-test("Kafka has judged every case", () => {
+longTest("Kafka has judged every case", () => {
   expect(cases.filter(({ kafka }) => kafka === undefined)).toEqual([]);
 });
 
-test("neither finds anything in an intact file", () => {
+longTest("neither finds anything in an intact file", () => {
   expect(cases.filter(({ way, own, kafka }) => way === undefined && (own !== "nothing" || kafka))).toEqual([]);
 });
 
-test("kwire misses no damage that Kafka's recovery, its readers or its dump tool find", () => {
+longTest("kwire misses no damage that Kafka's recovery, its readers or its dump tool find", () => {
   const misses = cases.flatMap((own, i) => (own.kafka && own.own === "nothing" ? [{ i, ...own }] : []));
   expect(misses).toEqual([]);
 });
 
 // With KWIRE_FUZZ_SEED, only this test should fail.
-test("the verdicts by kind of file, which bench/README.md sums up", () => {
+longTest("the verdicts by kind of file, which bench/README.md sums up", () => {
   const rows = ENDINGS.map((ending) => {
     const own = cases.filter(({ name, way }) => way && name.endsWith(ending));
     const count = (isFound: boolean, verdict: Case["own"]) =>

@@ -10,6 +10,7 @@ import { ENTRY_POINTS } from "../../../scripts/lib/entry-points.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { generateWireshark } from "../../../src/generate/index.ts";
 import { readVectors, type Vector } from "../../core/vectors/vectors.ts";
+import { longTest } from "../../sample.ts";
 import { installRuntime } from "./install-runtime.ts";
 import { copyInstalledProject } from "./installed-project.ts";
 import { bytesBelow, outputOf, ROOT } from "./packed.ts";
@@ -154,7 +155,7 @@ describe("the packed package", () => {
     expect(await outputOf("node", ["bundle.mjs"], { cwd: consumer })).toBe("Fetch orders\n");
   });
 
-  test("works in Jest as the site says, with every compression type", async () => {
+  longTest("works in Jest as the site says, with every compression type", async () => {
     const cwd = mkdtempSync(join(directory, "jest-"));
     const program = `test.each(["gzip", "snappy", "lz4", "zstd"])("%s", async (compression) => {
       const { responses } = await import("kafka-wire/messages");

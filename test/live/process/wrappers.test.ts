@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test, vi } from "vitest";
 import { startGroup } from "../../../src/live/process/index.ts";
+import { sample } from "../../sample.ts";
 
 /**
  * Logs each signal, and that it has saved its data. It writes these events into a file too.
@@ -111,13 +112,17 @@ describe.runIf(process.platform === "linux").concurrent("a service gets one SIGT
     LAYOUTS.map((layout) => [wrapper.name, layout.name, wrapper, layout] as const),
   );
 
-  test.each(cases)("behind %s, %s", async (_wrapperName, _layoutName, wrapper, layout) => {
-    // A wrapper that signals its whole group kills `tee` itself.
-    const isQuiet = wrapper.signalsGroup === true && layout !== LAYOUTS[0];
-    const result = await stopService(wrapper, layout, isQuiet);
-    const output = isQuiet ? "ready\n" : "ready\nsignal\nsaved\n";
-    expect(result).toEqual({ wasEnough: true, events: "signal\nsaved\n", output });
-  });
+  // A third of the pairs has each wrapper and each layout.
+  test.each(sample(cases, { slow: cases.length / 3 }))(
+    "behind %s, %s",
+    async (_wrapperName, _layoutName, wrapper, layout) => {
+      // A wrapper that signals its whole group kills `tee` itself.
+      const isQuiet = wrapper.signalsGroup === true && layout !== LAYOUTS[0];
+      const result = await stopService(wrapper, layout, isQuiet);
+      const output = isQuiet ? "ready\n" : "ready\nsignal\nsaved\n";
+      expect(result).toEqual({ wasEnough: true, events: "signal\nsaved\n", output });
+    },
+  );
 
   test.each([
     ["a named pipe", `mkfifo pipe; cat pipe & ${START} > pipe`],

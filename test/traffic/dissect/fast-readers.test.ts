@@ -6,6 +6,10 @@ import { type CapturedMessage, JsonWriter } from "../../../src/traffic/dissect/i
 import { MessageDecoder } from "../../../src/traffic/dissect/message-decoder.ts";
 import { catalogOf, readVectors } from "../../core/vectors/vectors.ts";
 import { damaged, randomOf, SEED } from "../../random.ts";
+import { chooseByTier } from "../../sample.ts";
+
+/** The first run has the intact bytes. */
+const RUNS_PER_VECTOR = chooseByTier({ all: 12, slow: 4 });
 
 /** Brings a decoded value and the JSON of a request log into one form. A missing tagged field has its default. */
 function comparable(type: TypeLayout, value: unknown): unknown {
@@ -38,7 +42,7 @@ test("the skimmer and the JSON writer agree with the reference decoder on Kafka'
       const layout = catalog.layout(schema, apiVersion);
       const root: TypeLayout = { kind: "struct", struct: layout.struct, presence: undefined };
       const intact = new Uint8Array(Buffer.from(body, "hex"));
-      for (let run = 0; run < 12; run++) {
+      for (let run = 0; run < RUNS_PER_VECTOR; run++) {
         const bytes = run === 0 ? intact : damaged(intact, random);
         const frame = {
           kind,

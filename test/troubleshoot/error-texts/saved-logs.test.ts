@@ -44,7 +44,7 @@ function streamed(text: string, pieceLength = 1 << 16): Promise<Explanation> {
   return explainLog(catalog, pieces());
 }
 
-describe.each(sample(FORMS, { fast: 2 }))("%s", (_name, save) => {
+describe.each(sample(FORMS, { fast: 2, slow: FORMS.length / 2 }))("%s", (_name, save) => {
   test("a trace keeps its root cause and its time", () => {
     const saved = explain(catalog, save(TRACE));
     expect(answerOf(saved)).toEqual(answerOf(explain(catalog, TRACE.join("\n"))));

@@ -11,7 +11,11 @@ test.each<Program>(["spring", "jaas", "librdkafka", "compose"])("generated files
   const [seed, ...expected] = readFileSync(new URL(`data/${program}.txt`, import.meta.url), "utf8")
     .trimEnd()
     .split("\n");
-  const count = chooseByTier({ all: expected.length, fast: program === "spring" ? 15 : 40 });
+  const count = chooseByTier({
+    all: expected.length,
+    slow: Math.ceil(expected.length / 3),
+    fast: program === "spring" ? 15 : 40,
+  });
   const paths = writeSettings(program, mkdtempSync(`${folder}/`), Number(seed), count);
   expect(paths.map((path) => readWithKwire(program, path))).toEqual(expected.slice(0, count));
 });

@@ -2,6 +2,7 @@
 import { describe, test, vi } from "vitest";
 import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import { kwire } from "../../../cli/run.ts";
+import { longTest, sample } from "../../../sample.ts";
 import { FAILOVER_BUGS, makeOddHabits } from "./failover-bugs.ts";
 import { type FailoverBug, withFakeCluster } from "./fake-cluster.ts";
 
@@ -10,6 +11,31 @@ vi.setConfig({ maxConcurrency: 2 });
 
 /** For a bug that stops clients. Other runs have the default, which they never reach. */
 const SHORT_LIMIT = "--failover-limit 8";
+
+// A response can arrive just after the kill. The story then has "But" instead of "Now".
+// biome-ignore format: a table
+const PLANTED_BUGS = [
+  ["a leader acknowledges without its followers", "alone/records", "lost", /acknowledged .* after kwire paused nodes \d and \d\. Then kwire killed/],
+  ["a node that returns overwrites an old record", "kill/records", "lost", /at offset 2 .* Then kwire killed node (\d), and started node \1\. Now Fetch doesn't return it\.$/],
+  ["the successor counts offsets from 1", "kill/records", "moved", /at offset 0 .* Now Fetch returns it at offset 1\.$/],
+  ["the successor forgets the producers", "kill/records", "duplicated", /(?:Now|But) Fetch returns it at the offsets \d+ and \d+\.$/],
+  ["the successor lacks the last records", "kill/records", "lost", /^Node \d acknowledged record r\d+ at offset \d+ of kwire-\w+-kill-\d\. Then kwire killed node \d\. Now Fetch returns another record at that offset\.$/],
+  ["consumers get records that no follower has", "alone/records", "lost", /^Node \d delivered record .* to a consumer/],
+  ["a follower that is behind becomes the leader", "behind/records", "lost", /Then kwire .*killed node \d, and resumed node \d/],
+  ["a replaced leader acknowledges writes", "pause/records", "lost", /after kwire resumed node \d\. But Fetch returns another record/],
+  ["a replaced coordinator acknowledges commits", "pause/commits", "rewound", /after kwire resumed node \d\. But OffsetFetch returns offset \d+\.$/],
+  ["the new coordinator lacks the commits", "kill/commits", "rewound", /accepted offset \d+ of group .* (?:Now|But) OffsetFetch returns no offset\.$/],
+  ["the new coordinator lacks the offsets of transactions", "kill/transactions", "torn", /in a committed transaction(?:\. Then|, .* after) kwire killed/],
+  ["the successor lacks the records of transactions", "kill/transactions", "torn", /committed a transaction with record .* Now Fetch doesn't return it\.$/],
+  ["the successor forgets the aborts", "kill/transactions", "leaked", / transaction was never committed\.$/],
+  ["the new coordinator forgets the epochs", "kill/transactions", "unfenced", /although a newer producer had taken over\.$/],
+  ["no node takes the partitions over", "kill/failover", "writes-stop", /^kwire killed node \d\. Now writes to .* have failed for 8\.0 s: /],
+  ["a replaced leader keeps its own log", "pause/records", "lost", /resumed node \d\. Now Fetch returns no record from offset 0 on\.$/],
+  ["the last stable offset stays at 0", "no-fault/transactions", "hidden", /But an open transaction still hides it, from offset 0 on\.$/],
+  ["the high watermark stands still while a node is down", "kill/failover", "reads-stop", /Fetch returns no record, although offset \d+ is acknowledged/],
+  ["no node takes the commits over", "kill/failover", "commits-stop", /COORDINATOR_NOT_AVAILABLE/],
+  ["a second node crashes", "kill/failover", "crash", /has exited with code 3\. Its last line is: panic: index out of range\.$/],
+] as const;
 
 function testCluster(bug: FailoverBug, flags: string) {
   return withFakeCluster(bug, async ({ addresses, command }) => {
@@ -45,30 +71,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     }
   });
 
-  // A response can arrive just after the kill. The story then has "But" instead of "Now".
-  // biome-ignore format: a table
-  test.for([
-    ["the successor lacks the last records", "kill/records", "lost", /^Node \d acknowledged record r\d+ at offset \d+ of kwire-\w+-kill-\d\. Then kwire killed node \d\. Now Fetch returns another record at that offset\.$/],
-    ["a node that returns overwrites an old record", "kill/records", "lost", /at offset 2 .* Then kwire killed node (\d), and started node \1\. Now Fetch doesn't return it\.$/],
-    ["the successor counts offsets from 1", "kill/records", "moved", /at offset 0 .* Now Fetch returns it at offset 1\.$/],
-    ["the successor forgets the producers", "kill/records", "duplicated", /(?:Now|But) Fetch returns it at the offsets \d+ and \d+\.$/],
-    ["a leader acknowledges without its followers", "alone/records", "lost", /acknowledged .* after kwire paused nodes \d and \d\. Then kwire killed/],
-    ["consumers get records that no follower has", "alone/records", "lost", /^Node \d delivered record .* to a consumer/],
-    ["a follower that is behind becomes the leader", "behind/records", "lost", /Then kwire .*killed node \d, and resumed node \d/],
-    ["a replaced leader acknowledges writes", "pause/records", "lost", /after kwire resumed node \d\. But Fetch returns another record/],
-    ["a replaced coordinator acknowledges commits", "pause/commits", "rewound", /after kwire resumed node \d\. But OffsetFetch returns offset \d+\.$/],
-    ["the new coordinator lacks the commits", "kill/commits", "rewound", /accepted offset \d+ of group .* (?:Now|But) OffsetFetch returns no offset\.$/],
-    ["the new coordinator lacks the offsets of transactions", "kill/transactions", "torn", /in a committed transaction(?:\. Then|, .* after) kwire killed/],
-    ["the successor lacks the records of transactions", "kill/transactions", "torn", /committed a transaction with record .* Now Fetch doesn't return it\.$/],
-    ["the successor forgets the aborts", "kill/transactions", "leaked", / transaction was never committed\.$/],
-    ["the new coordinator forgets the epochs", "kill/transactions", "unfenced", /although a newer producer had taken over\.$/],
-    ["no node takes the partitions over", "kill/failover", "writes-stop", /^kwire killed node \d\. Now writes to .* have failed for 8\.0 s: /],
-    ["a replaced leader keeps its own log", "pause/records", "lost", /resumed node \d\. Now Fetch returns no record from offset 0 on\.$/],
-    ["the last stable offset stays at 0", "no-fault/transactions", "hidden", /But an open transaction still hides it, from offset 0 on\.$/],
-    ["the high watermark stands still while a node is down", "kill/failover", "reads-stop", /Fetch returns no record, although offset \d+ is acknowledged/],
-    ["no node takes the commits over", "kill/failover", "commits-stop", /COORDINATOR_NOT_AVAILABLE/],
-    ["a second node crashes", "kill/failover", "crash", /has exited with code 3\. Its last line is: panic: index out of range\.$/],
-  ] as const)("%s", async ([bug, id, symptom, story], { expect }) => {
+  test.for(sample(PLANTED_BUGS, { slow: 5 }))("%s", async ([bug, id, symptom, story], { expect }) => {
     const flags = `--only ${id.split("/")[0]} ${/-stop|hidden/.test(symptom) ? SHORT_LIMIT : ""}`;
     const { code, stderr, report, findings, listIds } = await testCluster(FAILOVER_BUGS[bug](), flags);
     expect(report.error).toBeNull();
@@ -79,7 +82,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     if (symptom === "writes-stop") expect(findings[0].count).toBe(2);
   });
 
-  test("passes although a node exits after its pause", async ({ expect }) => {
+  longTest("passes although a node exits after its pause", async ({ expect }) => {
     const onReturn: FailoverBug["onReturn"] = ({ node, wasKilled }) => wasKilled || node.control!.write("exit");
     const { code, report, listIds } = await testCluster({ onReturn }, "--only pause --strict");
     expect(report.faults[1]!.events.map(({ action }: Body) => action)).toEqual([

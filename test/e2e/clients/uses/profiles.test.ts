@@ -1,5 +1,5 @@
 // Proves the profiles: each pinned library sends what kwire's imitation of it sends, and stops where its profile says.
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { Links } from "../../../../src/conformance/broker/connections/links.ts";
 import { CLIENT_PROFILES } from "../../../../src/conformance/broker/imitation/profiles.ts";
 import { USE_CHECKS } from "../../../../src/conformance/broker/uses/uses.ts";
@@ -31,6 +31,9 @@ const KNOWN_DIFFERENCES: Readonly<Record<string, RegExp>> = {
 };
 
 const FLAGS = ["--allow-changes", "--timeout", "30", "--json"];
+
+// Six of the tests only wait for a minute.
+vi.setConfig({ maxConcurrency: 8 });
 
 const kafka = new Cluster();
 const clients = new Map<string, RealClient>();

@@ -1,10 +1,11 @@
 import { rmSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
+import { sample } from "../../../sample.ts";
 import { copyInstalledProject } from "../installed-project.ts";
 import { GuideReader } from "./follow-guide.ts";
 import { FOLLOWED_GUIDES } from "./followed-guides.ts";
 
-test.skipIf(process.platform === "win32").each(FOLLOWED_GUIDES)(
+test.skipIf(process.platform === "win32").each(sample(FOLLOWED_GUIDES, { slow: 4 }))(
   "%s works as written, in an empty project",
   async (page) => {
     const folder = copyInstalledProject();

@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { listFolder } from "../../../../src/live/folders/index.ts";
 import { kwire } from "../../../cli/run.ts";
+import { longTest } from "../../../sample.ts";
 import { ENGINES, installEngines } from "./engines.ts";
 
 const ROOT = fileURLToPath(new URL("../../../../", import.meta.url));
@@ -41,14 +42,18 @@ function run(script: string, ...args: string[]): string[] {
     .split("\n");
 }
 
-test("DuckDB and Spark give the same answers about the same captures", async () => {
-  for (const file of listFolder(captures)) await kwire(["capture", join(captures, file), "--parquet", tables]);
-  expect(listFolder(tables)).toHaveLength(68);
-  const answers = run("examples/duckdb/questions.py", tables);
-  // The broker's request log has 34 client IDs. One is its own connection to the controller, which is older than the captures.
-  expect(answers).toContain('{"software": "apache-kafka-java 4.4.0", "clients": 33}');
-  expect(run("examples/spark/questions.py", captures, join(directory, "table"))).toEqual(answers);
-}, 600_000);
+longTest(
+  "DuckDB and Spark give the same answers about the same captures",
+  async () => {
+    for (const file of listFolder(captures)) await kwire(["capture", join(captures, file), "--parquet", tables]);
+    expect(listFolder(tables)).toHaveLength(68);
+    const answers = run("examples/duckdb/questions.py", tables);
+    // The broker's request log has 34 client IDs. One is its own connection to the controller, which is older than the captures.
+    expect(answers).toContain('{"software": "apache-kafka-java 4.4.0", "clients": 33}');
+    expect(run("examples/spark/questions.py", captures, join(directory, "table"))).toEqual(answers);
+  },
+  600_000,
+);
 
 test("a folder with tables of release e8d0598 and of today is one table in DuckDB, pyarrow and Spark", () => {
   const data = `${ROOT}test/releases/data/`;

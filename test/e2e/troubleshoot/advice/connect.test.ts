@@ -1,10 +1,11 @@
 // A task fails in a real Connect worker. Its trace goes to `kwire explain`, and the printed fixes must make it run.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect } from "vitest";
 import { requests } from "../../../../src/core/messages/index.ts";
 import { encodeBatch, iterateRecords } from "../../../../src/public/records.ts";
 import { kwire } from "../../../cli/run.ts";
+import { longTest } from "../../../sample.ts";
 import { ask } from "../../../troubleshoot/tap/sockets.ts";
 import { Cluster } from "../../kafka/cluster.ts";
 import { type ConnectorConfig, ConnectWorker } from "./connect-worker.ts";
@@ -29,7 +30,7 @@ afterAll(async () => {
   await cluster[Symbol.asyncDispose]();
 });
 
-test("a source writes a record of 5,000,000 bytes after the fixes for its producer and its topic", async () => {
+longTest("a source writes a record of 5,000,000 bytes after the fixes for its producer and its topic", async () => {
   using tools = startTools(cluster.directory);
   const topic = await cluster.createTopic();
   const config = { "connector.class": "Connectors$Source", topic, bytes: "5000000" };
@@ -41,14 +42,14 @@ test("a source writes a record of 5,000,000 bytes after the fixes for its produc
   await expect.poll(async () => (await valuesIn(topic))[0]?.length).toBeGreaterThan(5_000_000);
 });
 
-test("a sink reads plain JSON after the fix for its converter", async () => {
+longTest("a sink reads plain JSON after the fix for its converter", async () => {
   const { config, received } = await sinkOf(['{"id":1}']);
   const printed = await explained(await failureOf("plain", config));
   await runsWith("plain", { ...config, ...settingsIn(printed) });
   await expect.poll(received).toBe("{id=1}\n");
 });
 
-test("a sink keeps a bad record in a dead letter topic, on a cluster with one broker", async () => {
+longTest("a sink keeps a bad record in a dead letter topic, on a cluster with one broker", async () => {
   const { config, received } = await sinkOf(["not JSON", '{"schema":{"type":"string"},"payload":"good"}']);
   const trace = await failureOf("mixed", config);
   const { "errors.deadletterqueue.topic.replication.factor": replicas, ...others } = settingsIn(await explained(trace));
@@ -60,7 +61,7 @@ test("a sink keeps a bad record in a dead letter topic, on a cluster with one br
   await expect.poll(() => valuesIn(others["errors.deadletterqueue.topic.name"]!)).toEqual(["not JSON"]);
 });
 
-test("a sink without an offset starts after the fix for its consumer", async () => {
+longTest("a sink without an offset starts after the fix for its consumer", async () => {
   const sink = await sinkOf(['{"schema":{"type":"string"},"payload":"first"}']);
   const config = { ...sink.config, "consumer.override.auto.offset.reset": "none" };
   const printed = await explained(await failureOf("new", config));

@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect } from "vitest";
+import { longTest } from "../../../sample.ts";
 import { Cluster } from "../../kafka/cluster.ts";
 import { Clients } from "./clients.ts";
 import { diagnose, findingsAbout, type Result } from "./command.ts";
@@ -22,11 +23,11 @@ afterAll(async () => {
   await cluster[Symbol.asyncDispose]();
 });
 
-test.for(FAULTY)("on Kafka 3.3, group %s gets the finding of its fault", (group) => {
+longTest.for(FAULTY)("on Kafka 3.3, group %s gets the finding of its fault", (group) => {
   expectFault(findingsAbout(result, group), FAULTS[group]!);
 });
 
-test("on Kafka 3.3, a healthy group and a healthy broker get no finding", () => {
+longTest("on Kafka 3.3, a healthy group and a healthy broker get no finding", () => {
   expect(result.flows.map(({ group }) => group)).toContain("ok-keeping-up");
   expect(result.findings).toHaveLength(FAULTY.length);
 });
