@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { BROKER_SCRIPT } from "../../test/e2e/kafka/cluster.ts";
-import { findFirstPort } from "../../test/e2e/kafka/three-nodes.ts";
+import { findFirstPort } from "../../test/troubleshoot/tap/sockets.ts";
 
 /** After SIGKILL, Kafka only starts once its old session has expired. By default, that takes 9 s. */
 export const SHORT_SESSION: readonly string[] = ["broker.session.timeout.ms=2000", "broker.heartbeat.interval.ms=200"];

@@ -1,5 +1,5 @@
-import { once } from "node:events";
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { randomInt } from "node:crypto";
+import { connect, createServer, type Socket } from "node:net";
 import type { FrameCodec, Input } from "../../../src/core/messages/index.ts";
 
 /** Connects to a port of this machine. */
@@ -24,10 +24,27 @@ export async function ask<Request, Response>(
 }
 
 /** Returns a port that was free a moment ago. */
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
+export function freePort(): Promise<number> {
+  return findFirstPort([0]);
+}
+
+const reservedPorts = new Set<number>();
+
+/** Finds free ports below those that broker.sh or the system picks, so that they stay free until a start or restart. */
+export async function findFirstPort(offsets: readonly number[]): Promise<number> {
+  for (let attempt = 0; attempt < 50; attempt++) {
+    const firstPort = randomInt(12_000, 18_900);
+    const ports = offsets.map((offset) => firstPort + offset);
+    if (ports.some((port) => reservedPorts.has(port))) continue;
+    for (const port of ports) reservedPorts.add(port);
+    if ((await Promise.all(ports.map(isFree))).every(Boolean)) return firstPort;
+  }
+  throw new Error(`found no ${offsets.length} free ports`);
+}
+
+function isFree(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const server = createServer().on("error", () => resolve(false));
+    server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
+  });
 }

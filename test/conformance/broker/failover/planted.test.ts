@@ -99,6 +99,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
       FAILOVER_BUGS["every partition drops its second record"](),
       "--only kill",
     );
+    expect(report.error).toBeNull();
     expect([listIds("fail"), listIds("skipped"), code]).toEqual([["no-fault/records"], ["kill/records"], 3]);
     expect(report.checks.find(({ id }) => id === "kill/records")!.reason).toBe("the same happens without a fault");
     expect(stderr.match(/^FAIL \S+/gm)).toEqual(["FAIL no-fault/records:"]);
