@@ -9,7 +9,7 @@ import { apiKeys, errorCodes } from "../../../src/core/messages/index.ts";
 import { changeResponses, FAILOVER_BUGS } from "../../conformance/broker/failover/failover-bugs.ts";
 import { type FailoverBug, type FakeCluster, withFakeCluster } from "../../conformance/broker/failover/fake-cluster.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { sample } from "../../sample.ts";
+import { longTest, sample } from "../../sample.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { kwire, MAIN, type Run } from "../run.ts";
 
@@ -64,7 +64,7 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
     expect([code, topics.map((name) => name.replace(/^kwire-\w+-/, ""))]).toEqual([3, ["kill", "kill-tx"]]);
   });
 
-  test("passes with a known failure, and leaves out a column", async ({ expect }) => {
+  longTest("passes with a known failure, and leaves out a column", async ({ expect }) => {
     const flags = `--only kill --skip */commits --known-failures ${file("kill/records")}`;
     const { code, stdout, stderr, pids } = await testCluster(loseRecords(), flags);
     expect(stdout).toMatch(/^Your cluster of 3 nodes passes 4 checks, with 1 known failure\.\n/);
@@ -114,7 +114,7 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
     expect(offsets.lastIndexOf(offsets[0]!)).toBe(0);
   });
 
-  test("passes no column whose coordinator the fault didn't hit", async ({ expect }) => {
+  longTest("passes no column whose coordinator the fault didn't hit", async ({ expect }) => {
     const plant = ({ cluster }: FakeCluster): void =>
       cluster.script.after("CreateTopics", "each", () => {
         for (const log of cluster.logs) log.leader = 1;
@@ -223,7 +223,7 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
     expect([code, pids]).toEqual([1, []]);
   });
 
-  test("fails if a node doesn't start again", async ({ expect }) => {
+  longTest("fails if a node doesn't start again", async ({ expect }) => {
     const script = `mkdir ${folder}/started-$3 2>/dev/null || { echo the log is damaged; exit 4; }; exec "$@"`;
     const { code, stdout, pids } = await testCluster({}, "--only kill", script);
     expect(squeeze(stdout)).toMatch(/^The run ended early: node \d didn't start: .* the log is damaged/);

@@ -6,6 +6,7 @@ import { firstApis } from "../../../site/src/lib/api-groups.ts";
 import { listOfferedPresets, listSamplePages } from "../../../site/src/lib/samples.ts";
 import type { RecordedExchange } from "../../../src/inspect/samples/index.ts";
 import { kwire } from "../../cli/run.ts";
+import { longTest } from "../../sample.ts";
 import { isInView, open, useSite } from "./open-site.ts";
 
 const LAPTOP = { viewport: { width: 1440, height: 900 } };
@@ -38,7 +39,7 @@ test.each([
   expect(await (await fetch(`${page.url()}index.md`)).text()).toContain(exchange.text);
 });
 
-test("the first screen of at least 8 of the 10 refusals of Start here has the story and the error", async () => {
+longTest("the first screen of at least 8 of the 10 refusals of Start here has the story and the error", async () => {
   const misses: string[] = [];
   for (const api of firstApis) {
     const version = api.versions.findLast((other) => listOfferedPresets(api, other).includes("refused"));

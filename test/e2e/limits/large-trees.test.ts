@@ -46,21 +46,22 @@ async function measured(...args: string[]): Promise<{ code: number; lines: strin
   return { code, lines: Buffer.concat(stdout).toString().split("\n"), peakMb };
 }
 
-/** The longest text comes first. */
 const FORMS: [string, (bytes: Buffer) => Buffer | string, string[]][] = [
   ["pairs of hex", (bytes) => bytes.toString("hex").replace(/../g, "$& "), []],
   ["binary, with --hex", (bytes) => bytes, ["--hex"]],
   ["base64", (bytes) => bytes.toString("base64"), []],
 ];
 
-describe.each([
-  { topicCount: 25_000, capMb: 300, forms: FORMS },
-  { topicCount: 250_000, capMb: 600, forms: sample(FORMS, { slow: 1 }) },
-])(
+const SIZES = [
+  { topicCount: 25_000, capMb: 300 },
+  { topicCount: 250_000, capMb: 600 },
+];
+
+describe.each(sample(SIZES, { slow: 1 }))(
   "explain takes less than $capMb MB for $topicCount partitions",
   { timeout: 300_000 },
-  ({ topicCount, capMb, forms }) => {
-    test.each(forms)("%s", async (_title, write, flags) => {
+  ({ topicCount, capMb }) => {
+    test.each(FORMS)("%s", async (_title, write, flags) => {
       const { code, lines, peakMb } = await measured(
         "explain",
         saved("request", write(requestWith(topicCount))),

@@ -4,6 +4,7 @@ import { publint } from "publint";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
 import { readRecordsVectors } from "../../core/records/vectors.ts";
+import { longTest } from "../../sample.ts";
 import { readText } from "../../source-file.ts";
 import { launchBrowser } from "../browser/open-site.ts";
 import { copyInstalledProject } from "./installed-project.ts";
@@ -162,7 +163,7 @@ test("--check exits with 1 for a missing or changed runtime, and --out keeps the
   rmSync(join(cwd, "changed"), { recursive: true });
 });
 
-test("publint and attw find nothing", async () => {
+longTest("publint and attw find nothing", async () => {
   expect((await publint({ pkgDir: join(cwd, "kwire"), pack: false, level: "warning" })).messages).toEqual([]);
   const tarball = (await outputOf("npm", ["pack", "./kwire"], { cwd })).trim();
   await toolsInstalled;

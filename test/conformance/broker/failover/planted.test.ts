@@ -71,7 +71,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     }
   });
 
-  test.for(sample(PLANTED_BUGS, { slow: 5 }))("%s", async ([bug, id, symptom, story], { expect }) => {
+  test.for(sample(PLANTED_BUGS, { slow: 3 }))("%s", async ([bug, id, symptom, story], { expect }) => {
     const flags = `--only ${id.split("/")[0]} ${/-stop|hidden/.test(symptom) ? SHORT_LIMIT : ""}`;
     const { code, stderr, report, findings, listIds } = await testCluster(FAILOVER_BUGS[bug](), flags);
     expect(report.error).toBeNull();

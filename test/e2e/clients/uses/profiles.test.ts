@@ -7,6 +7,7 @@ import type { DecodedFrame } from "../../../../src/core/protocol/index.ts";
 import { BATCH } from "../../../../src/core/records/index.ts";
 import { targetOf } from "../../../../src/live/client/index.ts";
 import { kwire } from "../../../cli/run.ts";
+import { longTest } from "../../../sample.ts";
 import { Cluster } from "../../kafka/cluster.ts";
 import { LIBRARIES } from "../libraries.ts";
 import { changeField } from "./change-field.ts";
@@ -99,7 +100,7 @@ function collectFacts(...proxies: { connections: readonly DecodedFrame[][] }[]):
 describe.concurrent("a stopping response", () => {
   const cases = CLIENT_PROFILES.flatMap(({ id, stopsAt }) => stopsAt.map((kind) => [id, kind] as const));
 
-  test.for(cases)("stops %s and its imitation: %s", { timeout: 600_000 }, async ([id, kind], { expect }) => {
+  longTest.for(cases)("stops %s and its imitation: %s", { timeout: 600_000 }, async ([id, kind], { expect }) => {
     const { useName, edit, adminSettings, error, limitMs = 120_000 } = STOPPING_RESPONSES[kind];
     const check = USE_CHECKS.find(({ profile, use }) => profile.id === id && use.name === useName)!;
     using proxy = await startWatchingProxy(kafka.address(), edit);
@@ -121,7 +122,7 @@ describe.concurrent("a stopping response", () => {
 describe.concurrent("a missing value", () => {
   const cases = CLIENT_PROFILES.flatMap(({ id, copesWithout }) => copesWithout.map((field) => [id, field] as const));
 
-  test.for(cases)("doesn't stop %s or its imitation: %s", { timeout: 600_000 }, async ([id, field], { expect }) => {
+  longTest.for(cases)("doesn't stop %s or its imitation: %s", { timeout: 600_000 }, async ([id, field], { expect }) => {
     const [useName, change] = MISSING_VALUES[field]!;
     const check = USE_CHECKS.find(({ profile, use }) => profile.id === id && use.name === useName)!;
     using proxy = await startWatchingProxy(kafka.address(), changeField(change));

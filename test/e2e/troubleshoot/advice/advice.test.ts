@@ -11,6 +11,7 @@ import { LIBRARIES } from "../../../../src/troubleshoot/advice/libraries.ts";
 import { SERVER_SETTINGS, type ServerSettingName } from "../../../../src/troubleshoot/advice/server-settings.ts";
 import { serverValue } from "../../../../src/troubleshoot/advice/setting-lines.ts";
 import { kwire } from "../../../cli/run.ts";
+import { longTest } from "../../../sample.ts";
 import { filesBelow, readText } from "../../../source-file.ts";
 import {
   findingCommands,
@@ -52,7 +53,7 @@ afterAll(async () => {
 });
 
 describe.each(LIBRARIES)("%s", { timeout: 600_000 }, (library) => {
-  test("accepts each setting as it is advised, and refuses it without what it needs", async () => {
+  longTest("accepts each setting as it is advised, and refuses it without what it needs", async () => {
     const trials = trialsOf(library);
     const verdicts = await verdictsOf(library, trials, cluster, tlsBroker);
     expect(verdicts.map((verdict, i) => `${trials[i]?.title}: ${verdict}`)).toEqual(
@@ -62,7 +63,7 @@ describe.each(LIBRARIES)("%s", { timeout: 600_000 }, (library) => {
     );
   });
 
-  test("a wrong name would fail", async () => {
+  longTest("a wrong name would fail", async () => {
     const values = { Misspelled: "1" };
     const trial: Trial = { title: "", role: "producer", listener: "plain", values, isValid: false };
     expect(await verdictsOf(library, [trial], cluster).catch(({ stderr }) => [stderr])).toEqual([
@@ -71,7 +72,7 @@ describe.each(LIBRARIES)("%s", { timeout: 600_000 }, (library) => {
   });
 });
 
-test("a client without the CA or without its certificate would fail", async () => {
+longTest("a client without the CA or without its certificate would fail", async () => {
   const values = { DialTLSConfig: "&tls.Config{}" };
   const trials = (["privateCa", "mutual"] as const).map(
     (listener): Trial => ({ title: listener, role: "producer", listener, values, isValid: false }),
@@ -82,19 +83,22 @@ test("a client without the CA or without its certificate would fail", async () =
   ]);
 });
 
-test("with the group protocol of KIP-848, Java refuses exactly the settings that the broker's replace", async () => {
-  const trials = trialsOf("Java")
-    .filter(({ role, isValid }) => role === "consumer" && isValid)
-    .map((trial) => ({ ...trial, values: { ...trial.values, "group.protocol": "consumer" } }));
-  const verdicts = await verdictsOf("Java", trials, cluster);
-  const replaced = Object.entries(CLIENT_SETTINGS).filter(([, own]) => own.onBroker?.consumer);
-  expect(new Set(trials.filter((_, i) => verdicts[i] !== "ok").map(({ title }) => title))).toEqual(
-    new Set(replaced.map(([name]) => `${name}: as advised`)),
-  );
-  expect(
-    trials.filter(({ title }, i) => verdicts[i] === "ok" && replaced.some(([name]) => title.startsWith(name))),
-  ).toEqual([]);
-});
+longTest(
+  "with the group protocol of KIP-848, Java refuses exactly the settings that the broker's replace",
+  async () => {
+    const trials = trialsOf("Java")
+      .filter(({ role, isValid }) => role === "consumer" && isValid)
+      .map((trial) => ({ ...trial, values: { ...trial.values, "group.protocol": "consumer" } }));
+    const verdicts = await verdictsOf("Java", trials, cluster);
+    const replaced = Object.entries(CLIENT_SETTINGS).filter(([, own]) => own.onBroker?.consumer);
+    expect(new Set(trials.filter((_, i) => verdicts[i] !== "ok").map(({ title }) => title))).toEqual(
+      new Set(replaced.map(([name]) => `${name}: as advised`)),
+    );
+    expect(
+      trials.filter(({ title }, i) => verdicts[i] === "ok" && replaced.some(([name]) => title.startsWith(name))),
+    ).toEqual([]);
+  },
+);
 
 describe("the cluster's settings", () => {
   test("a broker knows its settings, and starts with their values", async () => {
@@ -124,50 +128,55 @@ describe("the cluster's settings", () => {
     await expect.poll(() => succeed(command("listClientQuotas", target))).toContain(`${name}=`);
   });
 
-  test("the broker, the Java client or librdkafka knows each setting that a page or the catalogue's advice names", async () => {
-    const files = [
-      ...filesBelow("catalog", /error-notes|(?:apis|situations)\/.*json$/),
-      ...filesBelow("site/src/troubleshoot", /\.ts$/),
-    ];
-    const named = new Set(files.flatMap((file) => readText(file).match(/(?<=`)[a-z]+(?:\.[a-z\d]+)+(?=[`=])/g) ?? []));
-    const ofCluster = [
-      await settingsOf("broker", "1"),
-      await settingsOf("topic", "settings"),
-      await settingsOf("group", "any"),
-    ];
-    const others = [...named].filter((name) => !ofCluster.some((known) => known.has(name)));
-    const trials = others.flatMap((name) =>
-      (["producer", "consumer"] as const).map(
-        (role): Trial => ({ title: name, role, listener: "plain", values: { [name]: "1" }, isValid: true }),
-      ),
-    );
-    const ofJava = await verdictsOf("Java", trials, cluster);
-    const notOfJava = trials.filter(
-      ({ title }) => ofJava.filter((line) => line.includes(`unknown setting ${title} `)).length === 2,
-    );
-    const ofLibrdkafka = await verdictsOf("librdkafka", notOfJava, cluster);
-    const isUnknown = (name: string) =>
-      ofLibrdkafka.some((line) => line.includes(`No such configuration property: "${name}"`));
-    // This test has no Streams, Connect, Spring, Schema Registry or ZooKeeper to give their settings to.
-    const OF_OTHER_PROGRAMS =
-      /^(?:spring\.(?:json|cloud)|zookeeper|basic\.auth|(?:key|value)\.converter|(?:producer|consumer)\.override)\b|^(?:application\.id|state\.dir|errors\.tolerance|offset\.flush\.timeout\.ms|plugin\.(?:path|discovery)|(?:(?:config|offset|status)\.storage\.)?replication\.factor|task\.shutdown\.graceful\.timeout\.ms|default\.timestamp\.extractor|rest\.advertised\.host\.name|schemas\.enable|schema\.registry\.(?:url|ssl\.truststore\.location)|specific\.avro\.reader)$/;
-    // Files, features, a system property, and a Python module, and settings of a config provider, the admin client and Kafka 3.
-    expect(others.filter((name) => isUnknown(name) && !OF_OTHER_PROGRAMS.test(name)).sort()).toEqual([
-      "admin.properties",
-      "aiokafka.helpers",
-      "allowed.paths",
-      "bootstrap.controllers",
-      "inter.broker.protocol.version",
-      "kraft.version",
-      "message.format.version",
-      "meta.properties",
-      "metadata.version",
-      "org.apache.kafka.sasl.oauthbearer.allowed.urls",
-      "share.version",
-      "streams.version",
-      "transaction.version",
-    ]);
-  });
+  longTest(
+    "the broker, the Java client or librdkafka knows each setting that a page or the catalogue's advice names",
+    async () => {
+      const files = [
+        ...filesBelow("catalog", /error-notes|(?:apis|situations)\/.*json$/),
+        ...filesBelow("site/src/troubleshoot", /\.ts$/),
+      ];
+      const named = new Set(
+        files.flatMap((file) => readText(file).match(/(?<=`)[a-z]+(?:\.[a-z\d]+)+(?=[`=])/g) ?? []),
+      );
+      const ofCluster = [
+        await settingsOf("broker", "1"),
+        await settingsOf("topic", "settings"),
+        await settingsOf("group", "any"),
+      ];
+      const others = [...named].filter((name) => !ofCluster.some((known) => known.has(name)));
+      const trials = others.flatMap((name) =>
+        (["producer", "consumer"] as const).map(
+          (role): Trial => ({ title: name, role, listener: "plain", values: { [name]: "1" }, isValid: true }),
+        ),
+      );
+      const ofJava = await verdictsOf("Java", trials, cluster);
+      const notOfJava = trials.filter(
+        ({ title }) => ofJava.filter((line) => line.includes(`unknown setting ${title} `)).length === 2,
+      );
+      const ofLibrdkafka = await verdictsOf("librdkafka", notOfJava, cluster);
+      const isUnknown = (name: string) =>
+        ofLibrdkafka.some((line) => line.includes(`No such configuration property: "${name}"`));
+      // This test has no Streams, Connect, Spring, Schema Registry or ZooKeeper to give their settings to.
+      const OF_OTHER_PROGRAMS =
+        /^(?:spring\.(?:json|cloud)|zookeeper|basic\.auth|(?:key|value)\.converter|(?:producer|consumer)\.override)\b|^(?:application\.id|state\.dir|errors\.tolerance|offset\.flush\.timeout\.ms|plugin\.(?:path|discovery)|(?:(?:config|offset|status)\.storage\.)?replication\.factor|task\.shutdown\.graceful\.timeout\.ms|default\.timestamp\.extractor|rest\.advertised\.host\.name|schemas\.enable|schema\.registry\.(?:url|ssl\.truststore\.location)|specific\.avro\.reader)$/;
+      // Files, features, a system property, and a Python module, and settings of a config provider, the admin client and Kafka 3.
+      expect(others.filter((name) => isUnknown(name) && !OF_OTHER_PROGRAMS.test(name)).sort()).toEqual([
+        "admin.properties",
+        "aiokafka.helpers",
+        "allowed.paths",
+        "bootstrap.controllers",
+        "inter.broker.protocol.version",
+        "kraft.version",
+        "message.format.version",
+        "meta.properties",
+        "metadata.version",
+        "org.apache.kafka.sasl.oauthbearer.allowed.urls",
+        "share.version",
+        "streams.version",
+        "transaction.version",
+      ]);
+    },
+  );
 });
 
 describe("commands", () => {

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { requests } from "../../../../src/core/messages/index.ts";
 import type { Finding } from "../../../../src/public/traffic.ts";
 import type { Run } from "../../../cli/run.ts";
+import { longTest } from "../../../sample.ts";
 import { ask } from "../../../troubleshoot/tap/sockets.ts";
 import { until } from "../../kafka/cluster.ts";
 import { startTools, type Tools } from "../advice/tools.ts";
@@ -241,7 +242,7 @@ describe("a broken cluster", () => {
     expect(textOf(withId(result, "storage-error"))).toContain(cluster.secondFolder);
   });
 
-  test("a broker that doesn't respond holds up no other, even as the first bootstrap address", async () => {
+  longTest("a broker that doesn't respond holds up no other, even as the first bootstrap address", async () => {
     cluster.freeze(3);
     const config = cluster.writeConfig("frozen-first", "admin", { nodes: [3, 1, 2] });
     const result = await diagnose("--config", config, "--for", "0");
@@ -264,7 +265,7 @@ describe("a broken cluster", () => {
     await expectCommandsToRun(...results);
   });
 
-  test("a quorum without a leader is a problem", async () => {
+  longTest("a quorum without a leader is a problem", async () => {
     await cluster.kill(1);
     expect(withId(await glance("admin"), "quorum-degraded")).toMatchObject([{ severity: "problem" }]);
   });

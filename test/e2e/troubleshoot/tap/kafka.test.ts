@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { requests } from "../../../../src/core/messages/index.ts";
 import { startTap, type TapOptions } from "../../../../src/public/live.ts";
-import { sample } from "../../../sample.ts";
+import { longTest, sample } from "../../../sample.ts";
 import { ask } from "../../../troubleshoot/tap/sockets.ts";
 import { Cluster } from "../../kafka/cluster.ts";
 import { makeCertificate } from "./certificate.ts";
@@ -121,7 +121,7 @@ test("the examples pass with the built package", async () => {
 describe("three brokers", () => {
   beforeAll(async () => void (await Promise.all([cluster.start(2), cluster.start(3)])));
 
-  test("no client leaves the tap when the leader moves", async () => {
+  longTest("no client leaves the tap when the leader moves", async () => {
     const runs = await produceDuring(cluster, clients, 400, (topics) =>
       Promise.all(topics.map((topic) => cluster.moveLeader(topic, [3, 2, 1]))),
     );

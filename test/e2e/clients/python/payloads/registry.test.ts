@@ -5,6 +5,7 @@ import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { kwire } from "../../../../cli/run.ts";
 import { batchOf } from "../../../../core/payload/helpers.ts";
 import { startRegistry } from "../../../../live/registry/stub-registry.ts";
+import { longTest } from "../../../../sample.ts";
 import { fetchApicurio, startApicurio } from "./apicurio.ts";
 import { installLibraries, jsonLinesOf } from "./python.ts";
 
@@ -62,7 +63,7 @@ test("kwire reads what Confluent's client registers and writes, with references,
   });
 });
 
-test("kwire reads the same from Apicurio Registry, and tells a wrong URL from a missing schema", async () => {
+longTest("kwire reads the same from Apicurio Registry, and tells a wrong URL from a missing schema", async () => {
   const root = await startApicurio();
   const url = `${root}/apis/ccompat/v6`;
   const written = write(url, "prefix");
