@@ -1,24 +1,21 @@
 // kwire starts a real Kafka 4.4, stops it with both signals, and reads its data back.
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { prepareKafka, SHORT_SESSION } from "../../../bench/durability/fresh-kafka.ts";
 import { DURABILITY_CHECKS } from "../../../src/conformance/broker/durability/checks.ts";
 import { kwire } from "../../cli/run.ts";
-import { longTest } from "../../sample.ts";
 
-longTest(
-  "keep-records, continue-offsets, keep-topics, keep-commits, keep-sequences, keep-producer-ids, keep-topics-deleted, keep-log-start, keep-transaction-results, keep-open-transactions, keep-fencing, concurrent-changes, read-whole-log: Kafka passes all durability checks, with four restarts",
-  async ({ task }) => {
-    const namedRules = task.name.split(":")[0]!.split(", ");
-    expect(new Set(namedRules)).toEqual(new Set(DURABILITY_CHECKS.map(({ rule }) => rule.ruleId)));
+test("keep-records, continue-offsets, keep-topics, keep-commits, keep-sequences, keep-producer-ids, keep-topics-deleted, keep-log-start, keep-transaction-results, keep-open-transactions, keep-fencing, concurrent-changes, read-whole-log: Kafka passes all durability checks, with four restarts", async ({
+  task,
+}) => {
+  const namedRules = task.name.split(":")[0]!.split(", ");
+  expect(new Set(namedRules)).toEqual(new Set(DURABILITY_CHECKS.map(({ rule }) => rule.ruleId)));
 
-    using kafka = await prepareKafka("4.4.0", SHORT_SESSION);
-    const flags = ["--allow-changes", "--only", "durability", "--json"];
-    const { code, stdout, stderr } = await kwire(["test", "broker", kafka.address, ...flags, "--", ...kafka.command]);
+  using kafka = await prepareKafka("4.4.0", SHORT_SESSION);
+  const flags = ["--allow-changes", "--only", "durability", "--json"];
+  const { code, stdout, stderr } = await kwire(["test", "broker", kafka.address, ...flags, "--", ...kafka.command]);
 
-    expect(stdout, stderr).not.toBe("");
-    const { checks, restarts } = JSON.parse(stdout);
-    expect(checks).toEqual(DURABILITY_CHECKS.map(({ id }) => ({ id, result: "pass" })));
-    expect({ code, restarts }).toEqual({ code: 0, restarts: 4 });
-  },
-  300_000,
-);
+  expect(stdout, stderr).not.toBe("");
+  const { checks, restarts } = JSON.parse(stdout);
+  expect(checks).toEqual(DURABILITY_CHECKS.map(({ id }) => ({ id, result: "pass" })));
+  expect({ code, restarts }).toEqual({ code: 0, restarts: 4 });
+}, 300_000);
