@@ -5,6 +5,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { requests } from "../../../../src/core/messages/index.ts";
+import { encodeBatch } from "../../../../src/core/records/index.ts";
 import { CLIENT_SETTINGS } from "../../../../src/troubleshoot/advice/client-settings.ts";
 import { COMMANDS, type CommandName, command } from "../../../../src/troubleshoot/advice/commands.ts";
 import { LIBRARIES } from "../../../../src/troubleshoot/advice/libraries.ts";
@@ -259,6 +260,8 @@ describe("commands", () => {
   });
 
   test.each(['it\'s $(a) `b`; c & "d" \\e', "--help"])("the tools get the group %j as it is", async (group) => {
+    // The tool moves no offset beyond the end of the log.
+    await writeRecord("settings");
     await commit(group);
     await succeed(
       command("moveOffset", { broker: cluster.address(), group, topic: "settings", partition: 0, offset: 1 }),
@@ -280,6 +283,13 @@ describe("commands", () => {
     await expect(succeed(line.replace(" ", ` --bootstrap-server ${cluster.address()} `))).rejects.toThrow("failed:");
   });
 });
+
+async function writeRecord(topic: string): Promise<void> {
+  const records = encodeBatch({ records: [{ key: null, value: Buffer.from("a") }] });
+  const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
+  const { responses } = await ask(cluster.address(), requests.Produce(9), { acks: -1, timeoutMs: 30_000, topicData });
+  expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(0);
+}
 
 /** Runs a command and returns its output. Some tools print an error and still exit with 0. */
 async function succeed(line: string): Promise<string> {
