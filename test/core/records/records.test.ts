@@ -175,7 +175,8 @@ describe("bad bytes", () => {
 
   test("changed anywhere, they end in batches or in an error with a place", { timeout: 60_000 }, () => {
     const random = randomOf(SEED);
-    for (let i = 0; i < chooseByTier({ all: 4_000, slow: 1_000 }); i++) {
+    const inputCount = chooseByTier({ all: 4_000, slow: 1_000 });
+    for (let i = 0; i < inputCount; i++) {
       const { id, hex } = samples[Math.floor(random() * samples.length)]!;
       const bytes = fromHex(hex)!;
       for (let n = 1 + random() * 4; n > 0; n--) bytes[Math.floor(random() * bytes.length)] = random() * 256;

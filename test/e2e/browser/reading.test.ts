@@ -43,7 +43,7 @@ const CROWDED_PAGES = [
   "LeaderAndIsr/v7/",
   "DescribeGroups/v6/",
 ];
-/** Every fifth pair makes a sample with both themes. */
+/** The sample takes every fifth pair, so that it has both themes. */
 const THEMED_PAGES = PAGES.flatMap((path) => (["light", "dark"] as const).map((theme) => [path, theme] as const));
 
 useSite();

@@ -112,7 +112,7 @@ describe.runIf(process.platform === "linux").concurrent("a service gets one SIGT
     LAYOUTS.map((layout) => [wrapper.name, layout.name, wrapper, layout] as const),
   );
 
-  // A third of the pairs has each wrapper and each layout.
+  // The sample takes every third pair, which still covers each wrapper and each layout.
   test.each(sample(cases, { slow: cases.length / 3 }))(
     "behind %s, %s",
     async (_wrapperName, _layoutName, wrapper, layout) => {

@@ -33,7 +33,7 @@ const KNOWN_DIFFERENCES: Readonly<Record<string, RegExp>> = {
 
 const FLAGS = ["--allow-changes", "--timeout", "30", "--json"];
 
-// Six of the tests only wait for a minute.
+// Six tests mostly wait, for a minute each. This lets the others run meanwhile.
 vi.setConfig({ maxConcurrency: 8 });
 
 const kafka = new Cluster();

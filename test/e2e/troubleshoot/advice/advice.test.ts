@@ -260,7 +260,7 @@ describe("commands", () => {
   });
 
   test.each(['it\'s $(a) `b`; c & "d" \\e', "--help"])("the tools get the group %j as it is", async (group) => {
-    // The tool moves no offset beyond the end of the log.
+    // The tool won't move an offset past the end of the log, so the log needs a record.
     await writeRecord("settings");
     await commit(group);
     await succeed(
