@@ -14,6 +14,7 @@ export const RELEASE_ORDER: string[] = [
   "0.8.0",
   "0.9.0",
   "0.10.0",
+  "1.0.0",
 ];
 
 export const CORRECTIONS: Correction[] = [

@@ -1,6 +1,6 @@
 // What `kwire conformance` promises: the checks of each suite, their case files, the vectors, and the adapters that users have copied.
 import { createHash } from "node:crypto";
-import { globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { listFolder } from "../../src/live/folders/index.ts";
@@ -21,6 +21,13 @@ async function readList(run: Run, flags: string): Promise<ListedCheck[]> {
 /** Lists the checks that some flags choose, as `ID: RULE`. */
 export async function listChecks(run: Run, flags: string): Promise<string[]> {
   return (await readList(run, flags)).map(({ id, ruleId }) => `${id}: ${ruleId}`);
+}
+
+/** Lists the IDs of the checks of `test cluster`. */
+export async function listClusterChecks(run: Run): Promise<string[]> {
+  const { stdout } = await run(["test", "cluster", "--list", "--json"], "");
+  const checks: { id: string }[] = JSON.parse(stdout);
+  return checks.map(({ id }) => id);
 }
 
 /** Returns the case file of each client check that has one. */
@@ -64,5 +71,7 @@ export async function recordSuites(root: string, run: Run): Promise<Suites> {
     readFileSync(join(root, path), "utf8"),
   ]);
   const [vectors, cases] = [await hashVectors(run), await listCases(run)];
-  return { checks, vectors, laterVectors, cases, adapters: Object.fromEntries(adapters) };
+  const hasCluster = existsSync(join(root, "docs/test-a-cluster.md"));
+  const clusterChecks = hasCluster ? await listClusterChecks(run) : [];
+  return { checks, vectors, laterVectors, cases, clusterChecks, adapters: Object.fromEntries(adapters) };
 }

@@ -46,6 +46,8 @@ export interface Suites {
   laterVectors?: Record<string, Suites["vectors"]>;
   /** By check: the text of its case file. Since 0.6.0. */
   cases?: Record<string, string>;
+  /** The IDs of the checks of `test cluster`. Since 0.10.0. */
+  clusterChecks?: string[];
   /** The text of each file in `adapters/`. */
   adapters: Record<string, string>;
 }

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { formatCase, listCaseLines, parseCase } from "../../src/conformance/client/fault-cases/case-file.ts";
 import { kwire } from "../cli/run.ts";
 import { sample } from "../sample.ts";
-import { hashVectors, listCases, listChecks } from "./record-suites.ts";
+import { hashVectors, listCases, listChecks, listClusterChecks } from "./record-suites.ts";
 import { dropRepeats, readSuites } from "./release.ts";
 
 const PARTS = 30;
@@ -25,6 +25,14 @@ const vectorParts = vectorSets.flatMap(({ release, flags, vectors }) =>
   })),
 );
 const caseSets = readSuites().flatMap(([release, { cases }]) => (cases ? { release, cases } : []));
+const clusterLists = readSuites().flatMap(([release, { clusterChecks }]) =>
+  clusterChecks?.length ? { release, clusterChecks } : [],
+);
+
+test.each(dropRepeats(clusterLists))("test cluster begins with the checks of $release", async ({ clusterChecks }) => {
+  const todaysChecks = await listClusterChecks(kwire);
+  expect(todaysChecks.slice(0, clusterChecks.length)).toEqual(clusterChecks);
+});
 
 test.each(dropRepeats(lists))("conformance $flags has the checks of $release", async ({ flags, released }) => {
   expect(await listChecks(kwire, flags)).toEqual(released);

@@ -1,0 +1,25 @@
+// Users run `kwire test cluster` in CI, so the rows of 0.10.0 must keep their faults.
+import { expect, test } from "vitest";
+import { FAILOVER_FAULTS, type FaultSteps } from "../../../../src/conformance/broker/failover/faults.ts";
+
+async function listSteps(faultId: string): Promise<string> {
+  const calls: string[] = [];
+  const noteCall = (step: string) => async (argument?: unknown) => {
+    calls.push(`${step}(${argument ?? ""})`);
+    return noteCall("sendLateRequests");
+  };
+  const nodes = { leader: "leader", follower: "follower", others: ["follower", "third"] };
+  const steps = new Proxy(nodes, { get: (target, key: string) => Reflect.get(target, key) ?? noteCall(key) });
+  await FAILOVER_FAULTS.find(({ id }) => id === faultId)!.play(steps as unknown as FaultSteps);
+  return calls.join(" ");
+}
+
+test.each([
+  ["no-fault", ""],
+  ["kill", "kill(leader) check()"],
+  ["pause", "prepareLateClients() pause(leader) check() sendLateRequests() wait(200) resume(leader)"],
+  ["behind", "pause(follower) awaitClients() wait(1000) kill(leader) resume(follower) check()"],
+  ["alone", "pause(follower,third) wait(1000) kill(leader) resume(follower,third) check()"],
+])("the row %s has the steps of its release", async (faultId, steps) => {
+  expect(await listSteps(faultId), "Put a new step into a new row.").toBe(steps);
+});
