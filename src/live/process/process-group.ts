@@ -30,8 +30,10 @@ export interface ProcessGroup {
   /** Stops all processes, also those outside the group, until `resume`. Windows can't do that. */
   pause(): void;
   resume(): void;
-  /** Sends SIGTERM, and SIGKILL after a time, by default 2 seconds. Returns whether SIGTERM was enough. */
+  /** Each process gets SIGTERM, and a time to close before SIGKILL, by default 2 seconds. Returns whether SIGTERM was enough. */
   end(graceMs?: number): Promise<boolean>;
+  /** Shortens that time to 2 seconds, also if `end` has begun. */
+  hurry(): void;
 }
 
 /**
@@ -61,6 +63,7 @@ export async function startGroup(
     pause: () => void tree.freeze(),
     resume: () => tree.thaw(),
     end: (graceMs = GRACE_MS) => tree.end(graceMs),
+    hurry: () => tree.limitGrace(GRACE_MS),
   };
 }
 

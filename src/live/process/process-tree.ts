@@ -8,6 +8,10 @@ import { StopOrder } from "./stop-order.ts";
 /** Windows has neither process groups nor signals. */
 export const IS_WINDOWS: boolean = process.platform === "win32";
 const POLL_MS = 50;
+/** Most wrappers exit at once, and the sooner kwire looks, the better it can tell whether they passed the signal on. */
+const FIRST_POLL_MS = 5;
+/** A program that keeps starting processes can't delay its end forever. */
+const STOP_ROUNDS = 3;
 const MAX_FREEZE_ROUNDS = 20;
 
 /** Ends a program with its descendants. */
@@ -20,6 +24,7 @@ export class ProcessTree {
   readonly #root: number;
   readonly #descendants: Descendants;
   #ending: Promise<boolean> | undefined;
+  #graceMs = Infinity;
   #sparesDaemons: boolean;
 
   /** @param sparesDaemons whether processes outside the group stay, if the program exits by itself */
@@ -40,7 +45,7 @@ export class ProcessTree {
     else send(-this.#root, signal);
   }
 
-  /** Sends SIGTERM to parents before their children, and SIGKILL after a time. Returns whether SIGTERM was enough. */
+  /** Sends SIGTERM to each process, and SIGKILL after a time. Returns whether SIGTERM was enough. */
   async end(graceMs: number): Promise<boolean> {
     this.#sparesDaemons = false;
     if (IS_WINDOWS) this.signal("SIGKILL");
@@ -50,8 +55,14 @@ export class ProcessTree {
   /** The same for a program that has exited. If `end` came first, its time counts. */
   async endLeftovers(graceMs: number): Promise<boolean> {
     if (IS_WINDOWS) return true;
-    this.#ending ??= this.#terminate(graceMs);
+    if (!this.#ending) this.limitGrace(graceMs);
+    this.#ending ??= this.#terminate();
     return this.#ending;
+  }
+
+  /** Shortens the time that each process has between SIGTERM and SIGKILL. */
+  limitGrace(graceMs: number): void {
+    this.#graceMs = Math.min(this.#graceMs, graceMs);
   }
 
   /** Sends SIGSTOP until no new process appears, and returns their IDs. */
@@ -74,28 +85,40 @@ export class ProcessTree {
     for (const { pid } of this.#list().reverse()) send(pid, "SIGCONT");
   }
 
-  async #terminate(graceMs: number): Promise<boolean> {
+  /** SIGKILL only goes to processes that have had SIGTERM and their time. The rest is then stopped in the same way. */
+  async #terminate(): Promise<boolean> {
     let running = this.#list();
     if (running.length === 0) {
       send(-this.#root, "SIGKILL");
       return true;
     }
-    const permitted = running.filter(({ pid }) => !isForbidden(pid));
-    const order = new StopOrder(permitted, graceMs, listPipes(permitted));
-    const startTime = performance.now();
-    let deadline = startTime;
-    while (running.length > 0) {
-      const now = performance.now();
-      const duePids = order.takeDue(running, now, this.#child.signalCode ? this.#root : undefined);
-      for (const pid of duePids) send(pid, "SIGTERM");
-      // The wait for its parent doesn't shorten a child's time.
-      if (duePids.length > 0) deadline = Math.min(now, startTime + graceMs) + graceMs;
-      if (now >= (order.hasWaiting() ? startTime + 2 * graceMs : deadline)) break;
-      await sleep(POLL_MS);
+    let hasKilled = false;
+    for (let round = 0; round < STOP_ROUNDS && running.length > 0; round++) {
+      const overdue = await this.#signalInOrder(running);
+      for (const { pid } of overdue) send(pid, "SIGKILL");
+      hasKilled ||= overdue.length > 0;
+      if (overdue.length > 0) await sleep(POLL_MS);
       running = this.#list();
     }
     this.#kill();
-    return running.length === 0;
+    return !hasKilled && running.length === 0;
+  }
+
+  /** Sends SIGTERM, and returns the processes that have got it, and still run after their time. */
+  async #signalInOrder(processes: RunningProcess[]): Promise<RunningProcess[]> {
+    const permitted = processes.filter(({ pid }) => !isForbidden(pid));
+    const order = new StopOrder(permitted, this.#graceMs, listPipes(permitted));
+    let pauseMs = FIRST_POLL_MS;
+    for (let running = processes; running.length > 0; running = this.#list()) {
+      const now = performance.now();
+      order.patienceMs = this.#graceMs;
+      const duePids = order.takeDue(running, now, this.#child.signalCode ? this.#root : undefined);
+      for (const pid of duePids) send(pid, "SIGTERM");
+      if (order.isOver(now)) return running.filter(({ pid }) => order.hasSignalled(pid));
+      await sleep(pauseMs);
+      pauseMs = Math.min(2 * pauseMs, POLL_MS);
+    }
+    return [];
   }
 
   /** Stops all processes first, so that none can start another one, or react to the end of its parent. */

@@ -13,43 +13,49 @@ import type { Pipe } from "./pipes.ts";
 
 /** A wrapper can signal its whole group. So an orphan may already be stopping, and gets this long to exit. */
 const DOUBT_MS = 3000;
-/** A reader such as `tee` gets this long to pass on the last lines of a writer that has exited. */
+/** A process that ends by itself after another one, as `tee` and `timeout` do, gets this long for that. */
 const DRAIN_MS = 500;
 
-/** `timeout` would signal its child twice, and kill the readers in its group. It needs no signal, because it exits with its child. */
-function isSpared({ name }: RunningProcess): boolean {
+/** `timeout` would signal its child twice, and kill the readers in its group. So its child takes its turn. */
+function isTimeout({ name }: RunningProcess): boolean {
   return name === "timeout" || name === "gtimeout";
 }
 
-/** Processes that start during the stop are a part of it, and get no signal. */
+/** Processes that start during the stop are a part of it, and get no signal from this order. */
 export class StopOrder {
+  /** How long a process has to stop its children, and to close. */
+  patienceMs: number;
   /** The processes as they were before the first signal. */
   readonly #processes: ReadonlyMap<number, RunningProcess>;
-  /** When each got its signal, or was gone without one. */
+  /** When each had its turn, or was gone without one. */
   readonly #turnTimes = new Map<number, number>();
   readonly #lastSeenTimes = new Map<number, number>();
+  /** Those that have got the signal, from kwire or from another process. */
+  readonly #signalledPids = new Set<number>();
+  #lastSignalTime = -Infinity;
   /** The pipes whose reader waits for the writer. */
   readonly #pipes: Pipe[] = [];
   /** The pipes whose reader must come first, such as a wrapper that copies its child's output. */
   readonly #reversedPipes: Pipe[] = [];
-  readonly #patienceMs: number;
 
-  /** @param patienceMs how long a parent has to stop its children */
   constructor(processes: readonly RunningProcess[], patienceMs: number, pipes: readonly Pipe[] = []) {
     this.#processes = new Map(processes.map((entry) => [entry.pid, entry]));
-    this.#patienceMs = patienceMs;
+    this.patienceMs = patienceMs;
     for (const pipe of pipes) {
       const isReversed = this.#listPredecessors(pipe.writer).has(pipe.reader);
       (isReversed ? this.#reversedPipes : this.#pipes).push(pipe);
     }
   }
 
-  /** Whether a process still waits for its turn. A reader such as `tee` doesn't count, or its writer would get more time. */
-  hasWaiting(): boolean {
-    const isDraining = (entry: RunningProcess): boolean =>
-      entry.sigterm !== "caught" &&
-      this.#pipes.some(({ writer, reader }) => reader === entry && this.#turnTimes.has(writer.pid));
-    return [...this.#processes.values()].some((entry) => !this.#turnTimes.has(entry.pid) && !isDraining(entry));
+  hasSignalled(pid: number): boolean {
+    return this.#signalledPids.has(pid);
+  }
+
+  /** Whether each signalled process has had its time. Any other then waits for one of those. Call `takeDue` first. */
+  isOver(now: number): boolean {
+    const waitsForParent = ({ pid, parent }: RunningProcess): boolean =>
+      !this.#turnTimes.has(pid) && now < (this.#turnTimes.get(parent) ?? -Infinity) + this.patienceMs;
+    return now >= this.#lastSignalTime + this.patienceMs && ![...this.#processes.values()].some(waitsForParent);
   }
 
   /**
@@ -59,43 +65,77 @@ export class StopOrder {
   takeDue(running: readonly RunningProcess[], now: number, killedPid?: number): number[] {
     const current = new Map(running.map((entry) => [entry.pid, entry]));
     for (const pid of current.keys()) this.#lastSeenTimes.set(pid, now);
-    const hasDiedOfSignal = ({ pid, sigterm }: RunningProcess): boolean =>
-      !current.has(pid) && (sigterm !== "caught" || pid === killedPid);
-    const isDue = (child: RunningProcess): boolean => {
-      const parent = this.#processes.get(child.parent);
-      if (!parent) return true;
-      const waitedMs = now - (this.#turnTimes.get(parent.pid) ?? Infinity);
-      if (waitedMs < 0) return false;
-      if (waitedMs >= this.#patienceMs || parent.sigterm === "ignored" || isSpared(parent)) return true;
-      if (current.has(parent.pid)) return false;
-      // Its next log line would kill a child that has lost its reader.
-      if (this.#reversedPipes.some(({ writer, reader }) => writer === child && hasDiedOfSignal(reader))) return true;
-      // A wrapper can pass the signal on, and exit without waiting. A child without a handler wouldn't have survived that.
-      // It still waits along with a reader that has one, so that the reader's input doesn't end early.
-      const readers = this.#pipes.filter(({ writer }) => writer === child).map(({ reader }) => reader);
-      const hasHandler = [child, ...readers].some(({ sigterm }) => sigterm === "caught");
-      if (!hasHandler || !this.#hasCatchingAncestor(child)) return true;
-      return hasDiedOfSignal(parent) && waitedMs >= DOUBT_MS;
-    };
     const duePids: number[] = [];
     for (const [pid, before] of this.#processes) {
-      if (this.#turnTimes.has(pid)) continue;
+      if (this.#signalledPids.has(pid)) continue;
       // A process that has removed its handler has got the signal, as with Node's `once`.
       const isUntouched = before.sigterm === "caught" ? current.get(pid)?.sigterm === "caught" : current.has(pid);
-      const isNeeded = this.#pipes.some((pipe) => pipe.reader === before && this.#needsReader(pipe, now));
-      if (isUntouched && (isNeeded || !isDue(before))) continue;
-      this.#turnTimes.set(pid, now);
-      if (isUntouched && !isSpared(before)) duePids.push(pid);
+      if (!this.#turnTimes.has(pid)) {
+        const isNeeded = this.#pipes.some((pipe) => pipe.reader === before && this.#needsReader(pipe, now));
+        if (isUntouched && (isNeeded || !this.#isDue(before, current, now, killedPid))) continue;
+        this.#turnTimes.set(pid, now);
+      }
+      if (isUntouched && isTimeout(before) && this.#runsCommand(before, now)) continue;
+      this.#signalledPids.add(pid);
+      if (isUntouched) duePids.push(pid);
     }
+    if (duePids.length > 0) this.#lastSignalTime = now;
     return duePids;
+  }
+
+  /** Whether a process no longer waits for its parent. */
+  #isDue(
+    child: RunningProcess,
+    current: ReadonlyMap<number, RunningProcess>,
+    now: number,
+    killedPid?: number,
+  ): boolean {
+    const hasDiedOfSignal = ({ pid, sigterm }: RunningProcess): boolean =>
+      !current.has(pid) && (sigterm !== "caught" || pid === killedPid);
+    const ancestors = this.#listAncestors(child);
+    const [parent] = ancestors;
+    if (!parent) return true;
+    const waitedMs = now - (this.#turnTimes.get(parent.pid) ?? Infinity);
+    if (waitedMs < 0) return false;
+    if (waitedMs >= this.patienceMs || parent.sigterm === "ignored" || isTimeout(parent)) return true;
+    if (current.has(parent.pid)) return false;
+    // Its next log line would kill a child that has lost its reader.
+    if (this.#reversedPipes.some(({ writer, reader }) => writer === child && hasDiedOfSignal(reader))) return true;
+    // A wrapper can pass the signal on, and exit without waiting. A child without a handler wouldn't have survived that.
+    // It still waits along with a reader that has one, so that the reader's input doesn't end early.
+    const handlers = [child, ...this.#listReaders(child)].filter(({ sigterm }) => sigterm === "caught");
+    const mayBePassedOn = ancestors.some((ancestor) => ancestor.sigterm === "caught" && !isTimeout(ancestor));
+    if (handlers.length === 0 || !mayBePassedOn) return true;
+    // The signal would have woken them, and no wrapper is left to send it.
+    const haveSlept = handlers.every(({ pid, sleepId }) => sleepId && sleepId === current.get(pid)?.sleepId);
+    if (haveSlept && !ancestors.some(({ pid }) => current.has(pid))) return true;
+    return hasDiedOfSignal(parent) && waitedMs >= DOUBT_MS;
   }
 
   /** A reader with a handler may be the service, and stops with its writer. Any other stays for the writer's last lines. */
   #needsReader({ writer, reader }: Pipe, now: number): boolean {
-    if (!this.#turnTimes.has(writer.pid)) return true;
+    const writerTime = this.#turnTimes.get(writer.pid);
+    if (writerTime === undefined) return true;
     // A writer that ignores the signal may only stop once its reader is gone.
     if (reader.sigterm === "caught" || writer.sigterm === "ignored") return false;
-    return now < this.#lastSeenTimes.get(writer.pid)! + DRAIN_MS;
+    // So may a script that waits for all its children.
+    if (now >= writerTime + this.patienceMs && this.#listAncestors(reader).includes(writer)) return false;
+    return this.#hasJustRun(writer, now);
+  }
+
+  /** Whether a process has a child, apart from the readers of its output. */
+  #runsCommand(wrapper: RunningProcess, now: number): boolean {
+    const children = [...this.#processes.values()].filter(({ parent }) => parent === wrapper.pid);
+    const readers = this.#listReaders(wrapper);
+    return children.some((child) => !readers.includes(child) && this.#hasJustRun(child, now));
+  }
+
+  #listReaders(source: RunningProcess): RunningProcess[] {
+    return this.#pipes.filter(({ writer }) => writer === source).map(({ reader }) => reader);
+  }
+
+  #hasJustRun({ pid }: RunningProcess, now: number): boolean {
+    return now < this.#lastSeenTimes.get(pid)! + DRAIN_MS;
   }
 
   /** Returns a process, and all that must come before it. */
@@ -110,9 +150,9 @@ export class StopOrder {
     return found;
   }
 
-  #hasCatchingAncestor(child: RunningProcess): boolean {
+  /** The parent comes first. */
+  #listAncestors(child: RunningProcess): RunningProcess[] {
     const parent = this.#processes.get(child.parent);
-    if (!parent) return false;
-    return (parent.sigterm === "caught" && !isSpared(parent)) || this.#hasCatchingAncestor(parent);
+    return parent ? [parent, ...this.#listAncestors(parent)] : [];
   }
 }

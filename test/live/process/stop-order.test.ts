@@ -25,7 +25,55 @@ test("`timeout` gets no signal, and its child takes its turn", () => {
   chain[1]!.name = "timeout";
   const order = new StopOrder(chain, PATIENCE_MS);
   expect([0, 99, 100, 900].map((now) => order.takeDue(chain, now))).toEqual([[1], [], [3], []]);
+  expect(chain.map(({ pid }) => order.hasSignalled(pid))).toEqual([true, false, true]);
 });
+
+test("a program that is only called `timeout` gets the signal once it has no child", () => {
+  const chain = makeChain("caught", "default");
+  chain[0]!.name = "timeout";
+  const alone = chain.slice(0, 1);
+  expect(new StopOrder(alone, PATIENCE_MS).takeDue(alone, 0)).toEqual([1]);
+  const order = new StopOrder(chain, 30_000);
+  expect(order.takeDue(chain, 0)).toEqual([2]);
+  expect([499, 500].map((now) => order.takeDue(alone, now))).toEqual([[], [1]]);
+});
+
+test("the last process of a long chain has as much time to close as the first", () => {
+  const chain = makeChain("caught", "caught", "caught", "caught");
+  const order = new StopOrder(chain, PATIENCE_MS);
+  const steps = [0, 100, 200, 300, 399, 400].map((now) => [order.takeDue(chain, now), order.isOver(now)]);
+  expect(steps.flat(2)).toEqual([1, false, 2, false, 3, false, 4, false, false, true]);
+});
+
+test("a child that exits doesn't give its parent more time, but its own child gets its turn", () => {
+  const chain = makeChain("caught", "caught", "caught");
+  const isOverAfter = (processes: RunningProcess[]): boolean => {
+    const order = new StopOrder(processes, PATIENCE_MS);
+    const others = processes.filter(({ pid }) => pid !== 2);
+    order.takeDue(processes, 0);
+    order.takeDue(others, 50);
+    order.takeDue(others, 100);
+    return order.isOver(100);
+  };
+  expect([chain.slice(0, 2), chain].map(isOverAfter)).toEqual([true, false]);
+});
+
+test.each([
+  { before: 7, after: 7, keptPids: [3], due: [3] },
+  { before: 7, after: 8, keptPids: [3], due: [] },
+  { before: undefined, after: undefined, keptPids: [3], due: [] },
+  { before: 7, after: 7, keptPids: [1, 3], due: [] },
+])(
+  "an orphan doesn't wait if it has slept through the end of all its wrappers: %j",
+  ({ before, after, keptPids, due }) => {
+    const chain = makeChain("caught", "caught", "caught");
+    chain[2]!.sleepId = before;
+    const order = new StopOrder(chain, PATIENCE_MS);
+    order.takeDue(chain, 0);
+    const running = chain.filter(({ pid }) => keptPids.includes(pid)).map((entry) => ({ ...entry, sleepId: after }));
+    expect(order.takeDue(running, 1)).toEqual(due);
+  },
+);
 
 test.each([
   { parent: "default", child: "caught", killedPid: undefined, due: [[2], [], []] },
@@ -73,9 +121,16 @@ test("a reader without a handler has time to pass on its writer's last lines", (
 
 test("a reader doesn't give its writer more time", () => {
   const { order, writer, reader } = makePipeline("caught", "default");
-  expect(order.hasWaiting()).toBe(true);
   expect([3000, 33_000].map((now) => order.takeDue([writer, reader], now))).toEqual([[3], []]);
-  expect(order.hasWaiting()).toBe(false);
+  expect([32_999, 33_000].map((now) => order.isOver(now))).toEqual([false, true]);
+  expect([writer, reader].map(({ pid }) => order.hasSignalled(pid))).toEqual([true, false]);
+});
+
+test("a reader doesn't wait longer for its parent than any other child", () => {
+  const chain = makeChain("caught", "default");
+  const order = new StopOrder(chain, PATIENCE_MS, [{ writer: chain[0]!, reader: chain[1]! }]);
+  expect([0, 99, 100].map((now) => order.takeDue(chain, now))).toEqual([[1], [], [2]]);
+  expect(order.isOver(100)).toBe(false);
 });
 
 test("a reader doesn't wait for a writer that ignores the signal", () => {

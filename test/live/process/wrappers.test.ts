@@ -18,6 +18,8 @@ process.on("SIGTERM", () => {
   note("signal");
   setTimeout(() => { note("saved"); process.exit(); }, 300);
 });
+if (process.env.TITLE) process.title = process.env.TITLE;
+if (process.env.WORKER) require("node:child_process").spawn("sleep", ["170"]);
 setInterval(log, 100, "waiting");
 setTimeout(process.exit, 170000);
 fs.writeSync(1, "ready\\n");`;
@@ -29,6 +31,8 @@ interface Wrapper {
   graceMs?: number;
   signalsGroup?: boolean;
 }
+
+const BUSY_TRAP = `trap true TERM; "$@"; true`;
 
 const NPM_START = "npm start --silent --no-update-notifier";
 const WRAPPERS: Wrapper[] = [
@@ -53,7 +57,29 @@ const WRAPPERS: Wrapper[] = [
   { name: "a script that passes it on", script: `trap 'sleep 0.1; kill $!; wait' TERM; "$@" & wait` },
   { name: "a script that passes it on, and exits", script: `trap 'kill $!' TERM; "$@" & wait` },
   { name: "a script that ignores it", script: `trap '' TERM; "$@"; true` },
-  { name: "a script that only handles it after the service", script: `trap true TERM; "$@"; true`, graceMs: 6000 },
+  { name: "a script that only handles it after the service", script: BUSY_TRAP, graceMs: 6000 },
+  {
+    name: "three such scripts",
+    script: `set -- sh -c '${BUSY_TRAP}' sh "$@"; set -- sh -c '${BUSY_TRAP}' sh "$@"; ${BUSY_TRAP}`,
+    graceMs: 4000,
+  },
+  {
+    name: "timeout and a script with a trap for EXIT",
+    script: `exec timeout 170 bash -c 'trap : EXIT; "$@"' bash "$@"`,
+    graceMs: 4000,
+  },
+  {
+    name: "timeout and a script that passes it on in a trap for EXIT",
+    script: `exec timeout 170 bash -c 'trap "kill \\$!" EXIT; "$@" & wait' bash "$@"`,
+    graceMs: 4000,
+  },
+  {
+    name: "a script that waits for its own tee",
+    script: `exec bash -c 'exec > >(tee own.log) 2>&1; TEE=$!; "$@" & trap "kill $!; wait $! $TEE" TERM; wait' bash "$@"`,
+    graceMs: 6000,
+  },
+  { name: "its own name timeout", script: 'TITLE=timeout exec "$@"' },
+  { name: "its own name timeout, with a worker", script: 'TITLE=timeout WORKER=1 exec "$@"' },
   {
     name: "a script that needs another child until then",
     script: `sleep 170 & A=$!; trap 'kill $!; wait $!; kill $A || echo early' TERM; "$@" & wait`,
@@ -134,5 +160,41 @@ describe.runIf(process.platform === "linux").concurrent("a service gets one SIGT
       false,
     );
     expect(result).toMatchObject({ wasEnough: true, events: "signal\nsaved\n" });
+  });
+});
+
+/** Runs a script that prints a line when it is ready, stops it, and returns the lines of its file `events`. */
+async function stopScript(script: string, graceMs: number) {
+  const folder = mkdtempSync(join(root, "script-"));
+  writeFileSync(join(folder, "events"), "");
+  const group = await startGroup(["bash", "-c", `cd "$0"; ${script}`, folder], {}, { stdio: "pipe" });
+  await once(group.pipes.stdout!, "data");
+  const wasEnough = await group.end(graceMs);
+  return { wasEnough, events: readFileSync(join(folder, "events"), "utf8") };
+}
+
+describe.runIf(process.platform === "linux").concurrent("SIGKILL only follows SIGTERM", () => {
+  const STUBBORN = `"${process.execPath}" -e 'process.on("SIGTERM", () => {}); setInterval(console.log, 50, "up")'`;
+  const HELPER = `sh -c 'trap "sleep 0.1; echo closed >events; exit" TERM; sleep 170 & wait'`;
+
+  test("a service that doesn't exit fails, although it would die without its reader", async () => {
+    expect(await stopScript(`${STUBBORN} | tee log`, 1000)).toMatchObject({ wasEnough: false });
+  });
+
+  test("a process that starts during the stop gets it too", async () => {
+    const script = `leave() { ${HELPER} & exit; }; trap leave TERM; echo up; sleep 170 & wait`;
+    expect(await stopScript(script, 2000)).toEqual({ wasEnough: true, events: "closed\n" });
+  });
+
+  test("such a process doesn't give its parent more time", async () => {
+    const script = `leave() { ${HELPER}; exit; }; trap leave TERM; echo up; sleep 170 & wait`;
+    expect(await stopScript(script, 2000)).toEqual({ wasEnough: false, events: "closed\n" });
+  });
+
+  test("a service that sleeps doesn't wait for wrappers that are gone", async () => {
+    const service = `trap "echo closed >events; exit" TERM; (sleep 0.5; echo up; exec sleep 170) & wait`;
+    // If it had to wait, the test would run out of time.
+    const result = await stopScript(`exec timeout 170 bash -c 'trap : EXIT; bash -c "$0"' '${service}'`, 3_600_000);
+    expect(result).toEqual({ wasEnough: true, events: "closed\n" });
   });
 });

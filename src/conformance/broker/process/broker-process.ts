@@ -25,8 +25,6 @@ const SHOWN_TRACE_LINES = 8;
 /** A process closes its sockets before its parent learns of its exit. */
 const EXIT_DELAY_MS = 1000;
 const PROBES_BEFORE_HANG = 2;
-/** After Ctrl-C, SIGKILL follows within this time. */
-const HURRIED_STOP_MS = 2000;
 /** An unfinished broker may only respond to one of these versions of ApiVersions. */
 const PROBE_VERSIONS = [0, 3, 4, 2];
 
@@ -113,7 +111,8 @@ export class BrokerProcess implements ManagedBroker {
   /** Stops the broker at the end of a run. */
   async end(): Promise<void> {
     if (!this.#launch) return;
-    await this.#terminate(this.ignoresSigterm ? "SIGKILL" : "SIGTERM");
+    if (this.ignoresSigterm) this.#launch.group.hurry();
+    await this.#terminate("SIGTERM");
     this.leavesAddressOpen ||= this.survivors.size === 0 && (await this.#staysOpen());
   }
 
@@ -130,18 +129,18 @@ export class BrokerProcess implements ManagedBroker {
     const { group, ended } = this.#launch!;
     const endWait = this.#showWait("stop");
     // A command that has never responded has nothing to save.
-    const hurry = setInterval(() => {
-      if (this.#signal.aborted || this.#probeVersion === undefined) group.signal("SIGKILL");
-    }, HURRIED_STOP_MS);
+    const isHurried = (): boolean => this.#signal.aborted || this.#probeVersion === undefined;
+    if (isHurried()) group.hurry();
+    this.#signal.addEventListener("abort", group.hurry);
     if (this.isRunning && signal === "SIGKILL") group.signal(signal);
     const needsSigterm = this.isRunning && signal === "SIGTERM";
     const wasEnough = !needsSigterm || (await group.end(PROCESS_TIMEOUTS.stop * this.#target.timeoutMs));
     await ended;
-    clearInterval(hurry);
+    this.#signal.removeEventListener("abort", group.hurry);
     endWait();
     for (const pid of group.listSurvivors()) this.survivors.add(pid);
-    // A process that got no signal hasn't ignored it.
-    const wasIgnored = !wasEnough && group.listSurvivors().length === 0;
+    // A process that got no signal hasn't ignored it, and neither has one that had little time.
+    const wasIgnored = !wasEnough && !isHurried() && group.listSurvivors().length === 0;
     this.ignoresSigterm ||= wasIgnored;
     return !wasIgnored;
   }
