@@ -3,5 +3,5 @@ import { isAddedByMacos } from "kafka-wire/internal/text";
 
 /** Lists a folder for the site's build, without the files that macOS adds. */
 export function listFolderEntries(folder: string | URL): Dirent[] {
-  return readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !isAddedByMacos(name));
+  return readdirSync(folder, { withFileTypes: true }).filter((entry) => !isAddedByMacos(entry.name, entry.isFile()));
 }

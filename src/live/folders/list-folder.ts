@@ -4,7 +4,7 @@ import { isAddedByMacos } from "../../core/text/index.ts";
 
 /** Lists the files, folders and links in a folder. */
 export function listFolderEntries(folder: string | URL): Dirent[] {
-  return readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !isAddedByMacos(name));
+  return readdirSync(folder, { withFileTypes: true }).filter((entry) => !isAddedByMacos(entry.name, entry.isFile()));
 }
 
 /** Lists the names in a folder. */

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { zipSync } from "fflate";
@@ -39,9 +39,12 @@ test.each([".DS_Store", "._a.json", "__MACOSX", "__MACOSX/a.json", "b/._a.json"]
   expect(isAddedByMacos(path)).toBe(true);
 });
 
-test.each([".env", "_a.json", "a._b-0", "__consumer_offsets-0", "__MACOSX-0"])("macOS doesn't add %s", (path) => {
-  expect(isAddedByMacos(path)).toBe(false);
-});
+test.each([".env", "_a.json", "a._b-0", "__consumer_offsets-0", "__MACOSX-0", "._a-0/b.log"])(
+  "macOS doesn't add %s",
+  (path) => {
+    expect(isAddedByMacos(path)).toBe(false);
+  },
+);
 
 describe("the files that macOS adds", () => {
   test("aren't listed", () => {
@@ -115,4 +118,14 @@ test("the source and the build list folders with `listFolder`, or skip the same 
     return LISTS_FOLDER.test(text) && !text.includes("isAddedByMacos(");
   });
   expect(unfiltered.sort()).toEqual(Object.keys(EXEMPT_FILES));
+});
+
+test("a topic may be called ._orders, and its damage is found", async () => {
+  const folder = copyFolder("examples/kafka-logs");
+  renameSync(join(folder, "java-txn-0"), join(folder, "._orders-0"));
+  const segment = join(folder, "._orders-0/00000000000000000000.log");
+  writeFileSync(segment, readFileSync(segment).fill(0xff, 70, 71));
+  const { code, stdout } = await kwire(["log", folder]);
+  expect(code).toBe(1);
+  expect(stdout).toMatch(/\._orders-0.*CRC/s);
 });
