@@ -13,6 +13,7 @@ import {
   type VersionChoice,
 } from "../../generate/index.ts";
 import { counted } from "../../inspect/render/index.ts";
+import { isGeneratedTs, refuseOtherFiles } from "../io/generated-files.ts";
 import { readPackagedRuntime } from "../io/packaged-runtime.ts";
 import type { Terminal } from "../io/terminal.ts";
 import { exportSite } from "../server/export-site.ts";
@@ -42,6 +43,7 @@ interface GenerateOptions extends CatalogFlags {
 const EXAMPLES = `
 Each message becomes a module with an interface and a codec for each version. index.ts exports them all. They import only
 kafka-wire/wire, and bundlers keep only the versions that you use.
+Older generated files are replaced. If a file of the same name has your own code, nothing is written.
 
 Examples:
   kwire generate ts --out src/kafka --messages ApiVersions:3,Metadata:12,Fetch:12
@@ -193,11 +195,14 @@ async function generateCodecs(terminal: Terminal, options: GenerateOptions): Pro
   if (messages.length === 0) throw usage("generate ts", `no message has versions ${options.versions}`);
   const versions = messages.reduce((sum, { versions }) => sum + versions.length, 0);
   const content = `${counted(messages.length, "message")} in ${counted(versions, "version")}`;
-  writeFiles(terminal, generateTs(catalog, { messages, int64, extension, wireModule }), content, options);
+  const files = [...generateTs(catalog, { messages, int64, extension, wireModule })];
+  const paths = files.map(({ path }) => join(out, path));
+  if (!options.check) refuseOtherFiles(paths, "code that kwire generated", isGeneratedTs);
+  writeFiles(terminal, files, content, options);
 }
 
 async function generateVectors(terminal: Terminal, options: GenerateOptions): Promise<void> {
-  const { chooseVectorSets, formatVectorFiles, LATEST_CODEC_SUITE } = await import(
+  const { chooseVectorSets, formatVectorFiles, hasOnlyVectors, LATEST_CODEC_SUITE, nameVectorFile } = await import(
     "../../conformance/vectors/index.ts"
   );
   const suite = options.suite === "latest" ? LATEST_CODEC_SUITE : Number(options.suite ?? 1);
@@ -208,7 +213,8 @@ async function generateVectors(terminal: Terminal, options: GenerateOptions): Pr
     );
   const sets = chooseVectorSets(await openCatalog(terminal, options), { ...options, suite });
   if (sets.length === 0) throw usage("generate vectors", `no message has versions ${options.versions}`);
-  if (!options.check) await refuseOtherFiles(options.out, new Set(sets.map(({ schema }) => schema)));
+  const paths = new Set(sets.map(({ schema }) => join(options.out, nameVectorFile(schema))));
+  if (!options.check) refuseOtherFiles([...paths], "kwire's vectors", hasOnlyVectors);
   await loadCodecs();
   const count = sets.reduce((sum, { vectors }) => sum + vectors.length, 0);
   writeFiles(
@@ -217,17 +223,6 @@ async function generateVectors(terminal: Terminal, options: GenerateOptions): Pr
     `${counted(count, "vector")} for ${counted(sets.length, "version")}`,
     options,
   );
-}
-
-/** Throws if the vectors of these messages would replace a file that has anything but vectors. */
-async function refuseOtherFiles(directory: string, schemas: Iterable<string>): Promise<void> {
-  const { hasOnlyVectors, nameVectorFile } = await import("../../conformance/vectors/index.ts");
-  for (const schema of schemas) {
-    const path = join(directory, nameVectorFile(schema));
-    if (!existsSync(path) || hasOnlyVectors(inFiles(path, () => readFileSync(path, "utf8")))) continue;
-    const reason = "expected kwire's vectors, got other content. Nothing was written.";
-    throw new KwireError(reason, { code: "file", location: path, hint: "Move the file, or choose another folder." });
-  }
 }
 
 function writeFiles(

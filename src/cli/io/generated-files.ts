@@ -1,0 +1,53 @@
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { KwireError } from "../../core/error/index.ts";
+import { counted } from "../../core/text/index.ts";
+import { fileError } from "./input.ts";
+
+/** The first comment of each generated module, in any style. A license may stand before it. */
+const BANNER = /^[\s/*!]*@generated[\s/*]+by[\s/*]+kwire(?:;|[\s/*]+from\b)/m;
+/** Each release has written such a function for each version. */
+const ENCODER = /\bfunction write\w+V\d+\(\s*w: FastWriter\b/;
+const COMMENTS = /\/\*.*?\*\/|\/\/[^\n]*/gs;
+const REEXPORTS = /export \* from ["']\.\/([\w-]+)\.[jt]s["'];?/g;
+
+/** Whether a file is from `generate ts`. Some tools put a license in the place of the first comment, so the code counts too. */
+export function isGeneratedTs(text: string, path: string): boolean {
+  if (isGeneratedModule(text)) return true;
+  const code = text.replace(COMMENTS, "");
+  const modules = Array.from(code.matchAll(REEXPORTS), ([, name]) => join(dirname(path), `${name}.ts`));
+  const hasOtherCode = code.replace(REEXPORTS, "").trim() !== "";
+  return !hasOtherCode && modules.length > 0 && modules.every((module) => isGeneratedModule(readIfPresent(module)));
+}
+
+function isGeneratedModule(text: string): boolean {
+  return BANNER.test(text) || ENCODER.test(text);
+}
+
+/**
+ * Checks that kwire may replace these files. It may replace an empty one.
+ * @param expected names what kwire writes there
+ * @throws KwireError `file` for the first one with other content
+ */
+export function refuseOtherFiles(
+  paths: readonly string[],
+  expected: string,
+  isGenerated: (text: string, path: string) => boolean,
+): void {
+  const [path, ...others] = paths.filter((candidate) => {
+    const text = readIfPresent(candidate);
+    return text.trim() !== "" && !isGenerated(text, candidate);
+  });
+  if (path === undefined) return;
+  const rest = others.length > 0 ? ` The same goes for ${counted(others.length, "more file")}.` : "";
+  const reason = `expected ${expected}, got other content.${rest} Nothing was written.`;
+  throw new KwireError(reason, { code: "file", location: path, hint: "Move the file, or choose another folder." });
+}
+
+function readIfPresent(path: string): string {
+  try {
+    return existsSync(path) ? readFileSync(path, "utf8") : "";
+  } catch (error) {
+    throw fileError(path, error as Error);
+  }
+}
