@@ -7,12 +7,14 @@ type Members = Record<string, number>;
  * `(0)` in a path is the first parameter, `()` the result, and `<0>` a type argument.
  *
  * Types must stay the same, because a program can derive its own from them. Only these additions are allowed:
- * - an optional argument, or an optional key of an argument
+ * - an optional key of an argument
+ * - an optional argument, unless the function has one parameter: as a callback of `map`, it would get the index
  * - any key of a result, and any argument that the library passes to a callback
  * - another choice in a list of choices, such as the name or the frame of a new API
+ * @param allowsSecondParameter for releases before 0.10.0, which some functions have outgrown
  */
-export function compareTypes(released: TypeGraph, current: TypeGraph): string[] {
-  const comparison = new TypeComparison(released.nodes, current.nodes);
+export function compareTypes(released: TypeGraph, current: TypeGraph, allowsSecondParameter = false): string[] {
+  const comparison = new TypeComparison(released.nodes, current.nodes, allowsSecondParameter);
   return Object.entries(released.exports).flatMap(([name, before]) => {
     const after = current.exports[name];
     const difference = after === undefined ? ": is gone" : comparison.findDifference(before, after, false);
@@ -23,9 +25,11 @@ export function compareTypes(released: TypeGraph, current: TypeGraph): string[] 
 class TypeComparison {
   readonly #released: readonly TypeNode[];
   readonly #current: readonly TypeNode[];
+  readonly #allowsSecondParameter: boolean;
   readonly #differences = new Map<string, string | undefined>();
 
-  constructor(released: readonly TypeNode[], current: readonly TypeNode[]) {
+  constructor(released: readonly TypeNode[], current: readonly TypeNode[], allowsSecondParameter: boolean) {
+    this.#allowsSecondParameter = allowsSecondParameter;
     this.#released = released;
     this.#current = current;
   }
@@ -46,6 +50,8 @@ class TypeComparison {
     const now = this.#current[after]!;
     if (old.union || now.union) return this.#compareUnions(old.union ?? [before], now.union ?? [after], isInput);
     if (getName(old) !== getName(now)) return `: was ${getName(old)}, is ${getName(now)}`;
+    if (!isInput && !this.#allowsSecondParameter && hasGainedSecondParameter(old, now))
+      return "(1): is new, and map would fill it with an index";
     const compare = (format: string, a: object = {}, b: object = {}, areInputs = isInput) =>
       this.#compareMembers(format, a as Members, b as Members, areInputs);
     return (
@@ -89,6 +95,12 @@ class TypeComparison {
     }
     return undefined;
   }
+}
+
+function hasGainedSecondParameter(old: TypeNode, now: TypeNode): boolean {
+  const countParameters = ({ call }: TypeNode): number => Object.keys(call?.parameters ?? {}).length;
+  const isClass = Object.hasOwn(old.members ?? {}, "prototype");
+  return !isClass && countParameters(old) === 1 && countParameters(now) > 1;
 }
 
 function getName({ name, call }: TypeNode): string {

@@ -36,7 +36,7 @@ slowTest("every export of the last release can be imported", () => {
   expect(runNode(project, "uses-exports.ts")).toBe("");
 });
 
-// `.ci/run` takes a sample of the same programs with the tarball, in `package/releases.test.ts`.
+// `.ci/run` runs the programs of the last two releases with the tarball, in `package/releases.test.ts`.
 describe.each(chooseByTier({ all: readReleases(), slow: [] }))("release %s", (name, release) => {
   const project = join(folder, name);
   beforeAll(() => createProject(project, release));

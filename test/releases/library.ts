@@ -18,7 +18,7 @@ export function listReleases(): [string, Release][] {
   return readReleases().sort(([a], [b]) => RELEASE_ORDER.indexOf(a) - RELEASE_ORDER.indexOf(b));
 }
 
-/** Returns all releases, or as a sample the newest one. `package/releases.test.ts` has a sample of the older ones. */
+/** Returns all releases, or as a sample the newest one. */
 export function sampleReleases(): [string, Release][] {
   const releases = listReleases();
   return chooseByTier({ all: releases, slow: releases.slice(-1) });

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { ENTRY_POINTS } from "../../scripts/lib/entry-points.ts";
 import { kwire } from "../cli/run.ts";
 import { chooseByTier } from "../sample.ts";
+import { RELEASE_ORDER } from "./changes.ts";
 import { compareTypes } from "./compare-types.ts";
 import { describeTypes, SAMPLE_CODECS } from "./describe-types.ts";
 import { DIFFERENCES } from "./differences.ts";
@@ -41,13 +42,24 @@ describe("the parameters and results of all functions and methods", () => {
   test.each(releases)("are those of release %s", (name, released) => {
     const sampled = Object.entries(released.exports).filter(([key]) => !OMITTED.includes(key.split(": ")[1]!));
     const exports = Object.fromEntries(sampled);
-    expect(compareTypes({ ...released, exports }, current)).toEqual(DIFFERENCES[name]?.types ?? []);
+    const allowsSecondParameter = RELEASE_ORDER.indexOf(name) < RELEASE_ORDER.indexOf("0.10.0");
+    expect(compareTypes({ ...released, exports }, current, allowsSecondParameter)).toEqual(
+      DIFFERENCES[name]?.types ?? [],
+    );
   });
 });
 
 test("the comparison finds the builder that 0.9.0 widened", () => {
-  const differences = compareTypes(readRecording("0.8.0/types"), readRecording("0.9.0/types"));
+  const differences = compareTypes(readRecording("0.8.0/types"), readRecording("0.9.0/types"), true);
   expect(differences).toEqual(["kafka-wire/records: createBatchBuilder().tryAppend(0).value: now also has string"]);
+});
+
+test("the comparison finds the parameter that 0.10.0 added to formatReleases", () => {
+  const differences = compareTypes(readRecording("0.9.0/types"), readRecording("0.10.0/types"));
+  expect(differences.filter((line) => line.includes("map would"))).toEqual([
+    "kafka-wire: formatReleases(1): is new, and map would fill it with an index",
+    "kafka-wire/render: formatReleases(1): is new, and map would fill it with an index",
+  ]);
 });
 
 /** The type of an export before and after a change, and the difference if the change can break a program. */
@@ -69,7 +81,9 @@ const CHANGES: [before: string, after: string, difference?: string][] = [
   ["(a: () => { b: 1 }) => void", "(a: () => { b: 1; c: 1 }) => void", "(0)().c: is new and required"],
   ["(a: number) => void", "{ (a: number): void; (a: string): void }", "(0): was number, is string"],
   ["(a: number) => void", "{ (a: string): void; (a: number): void }"],
-  ["(a: 1) => void", "(renamed: 1, b?: 1, ...c: 1[]) => void"],
+  ["(a: 1) => void", "(a: 1, b?: 1) => void", "(1): is new, and map would fill it with an index"],
+  ["(a?: 1) => void", "(a?: 1, ...b: 1[]) => void", "(1): is new, and map would fill it with an index"],
+  ["(a: 1, b: 1) => void", "(renamed: 1, b: 1, c?: 1, ...d: 1[]) => void"],
   ["(a: { b: 1 }) => void", "(a: { b: 1; c?: 1 }) => void"],
   ["() => { a: 1 }", "() => { a: 1; b: 1 }"],
   ["(a: (b: { c: 1 }) => void) => void", "(a: (b: { c: 1; d: 1 }, e: 1) => void) => void"],

@@ -91,7 +91,10 @@ function releaseFacts(catalog: Catalog, name: string, version: number): Fact[] {
   return releases ? [{ label: "Kafka releases", value: formatReleases(releases) }] : [];
 }
 
-/** `2.7 and later`, `0.8.0 to 3.9, removed in 4.0`, `3.9 and later, stable since 4.0`. */
+/**
+ * `2.7 and later`, `0.8.0 to 3.9, removed in 4.0`, `3.9 and later, stable since 4.0`.
+ * @param format formats the name of each release
+ */
 export function formatReleases(
   { first, last, removedIn, stableFrom }: VersionReleases,
   format: (release: string) => string = String,

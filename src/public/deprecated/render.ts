@@ -1,4 +1,4 @@
-import { type Catalog, defaultCatalog } from "../../core/catalog/index.ts";
+import { type Catalog, defaultCatalog, type VersionReleases } from "../../core/catalog/index.ts";
 import type { Node } from "../../core/trace/index.ts";
 import * as gotchas from "../../inspect/gotchas/index.ts";
 import * as today from "../../inspect/render/index.ts";
@@ -29,7 +29,6 @@ export {
   fieldsOf,
   foldText,
   formatOffset,
-  formatReleases,
   type GuessText,
   gridTitle,
   type LayoutDiff,
@@ -193,4 +192,13 @@ export function unusedApis(rows: readonly Negotiated[], words: today.ServerWords
 /** @deprecated See docs/upgrading.md. */
 export function openingParagraph(flexible: boolean, version: number, framed: boolean, isRealistic = false): string {
   return today.openingParagraph(flexible, version, framed, isRealistic ? "realistic" : "smallest");
+}
+
+/** @deprecated See docs/upgrading.md. */
+export function formatReleases(releases: VersionReleases): string;
+/** @deprecated See docs/upgrading.md. */
+export function formatReleases(releases: VersionReleases, format?: (release: string) => string): string;
+export function formatReleases(releases: VersionReleases, format?: unknown): string {
+  // As a callback of `map`, it gets an index here.
+  return today.formatReleases(releases, typeof format === "function" ? (release) => format(release) : String);
 }
