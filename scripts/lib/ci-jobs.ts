@@ -34,12 +34,15 @@ const INSTALLATIONS = {
 
 type Preparation = "package" | "site" | keyof typeof INSTALLATIONS;
 
+/** Only long tests need these, so a plain run doesn't download them. */
+const FOR_LONG_TESTS: Preparation[] = TIER === "all" ? ["registry"] : [];
+
 /** Each folder of `test/e2e/` is a part. `.ci/run` installs their programs. */
 export const FOLDERS: Record<string, Preparation[]> = {
   kafka: ["package", "kafka"],
   oracle: ["package", "kafka", "oracles"],
   troubleshoot: ["package", "kafka", "goClients", "tapClients", "adviceClients"],
-  clients: ["package", "kafka", "tapClients", "adviceClients", "serializers", "registry"],
+  clients: ["package", "kafka", "tapClients", "adviceClients", "serializers", ...FOR_LONG_TESTS],
   limits: ["package"],
   tools: ["package", "tshark", "engines"],
   browser: ["package", "site"],

@@ -4,13 +4,14 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, inject } from "vitest";
 import { listReleases, testPrograms, writePrograms } from "../../releases/library.ts";
 import { writeProject } from "../../releases/release.ts";
-import { sample } from "../../sample.ts";
+import { chooseByTier } from "../../sample.ts";
 import { outputOf } from "./packed.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "kwire-releases-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const releasesByPackage = Map.groupBy(sample(listReleases(), { slow: 2 }), ([, { packageName }]) => packageName);
+const sampledReleases = chooseByTier({ all: listReleases(), slow: listReleases().slice(-2) });
+const releasesByPackage = Map.groupBy(sampledReleases, ([, { packageName }]) => packageName);
 
 describe.each([...releasesByPackage])("the tarball, installed as %s", (packageName, releases) => {
   const project = join(folder, packageName);

@@ -26,6 +26,7 @@ export function fetchApicurio(): void {
 
 /** Starts Apicurio Registry on loopback, and returns its root URL. It ends with the test. */
 export async function startApicurio(): Promise<string> {
+  fetchApicurio();
   const folder = mkdtempSync(join(tmpdir(), "kwire-apicurio-"));
   execFileSync("tar", ["-xzf", jarPath(APP), "-C", folder]);
   const port = await freePort();

@@ -6,11 +6,10 @@ import { kwire } from "../../../../cli/run.ts";
 import { batchOf } from "../../../../core/payload/helpers.ts";
 import { startRegistry } from "../../../../live/registry/stub-registry.ts";
 import { longTest } from "../../../../sample.ts";
-import { fetchApicurio, startApicurio } from "./apicurio.ts";
+import { startApicurio } from "./apicurio.ts";
 import { installLibraries, jsonLinesOf } from "./python.ts";
 
 beforeAll(installLibraries);
-beforeAll(fetchApicurio);
 
 /** A record of Confluent's serializers, in hex. */
 interface Written {
