@@ -28,8 +28,9 @@ const MIN_INT64 = -0x8000_0000_0000_0000n;
 const NO_HEADERS: readonly RecordHeader[] = /* @__PURE__ */ Object.freeze([]);
 
 /**
- * Moves over records by the rules of {@link readPartition}, without making an object for each. Make one cursor, and open
- * each fetched partition with it. Its `bytes` are only valid until you call `next` or `open` again. You can keep all else.
+ * Moves over records by the rules of {@link readPartition}, without making an object for each. Reuse a cursor for one
+ * partition after another. Each running loop needs its own: loops that share one get each other's records, without an error.
+ * Its `bytes` are only valid until you call `next` or `open` again. You can keep all else.
  */
 export class RecordCursor {
   readonly #checksCrc: boolean;
