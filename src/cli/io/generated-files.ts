@@ -6,22 +6,24 @@ import { fileError } from "./input.ts";
 
 /** The first comment of each generated module, in any style. A license may stand before it. */
 const BANNER = /^[\s/*!]*@generated[\s/*]+by[\s/*]+kwire(?:;|[\s/*]+from\b)/m;
-/** Each release has written such a function for each version. */
-const ENCODER = /\bfunction write\w+V\d+\(\s*w: FastWriter\b/;
+/** Each release has written both for each version. */
+const CODEC_PARTS = [/\bfunction write\w+V\d+\(\s*w: FastWriter\b/, /\bmake\w*Codec<\w+>\(\s*["']\w+ v\d+["']/];
 const COMMENTS = /\/\*.*?\*\/|\/\/[^\n]*/gs;
 const REEXPORTS = /export \* from ["']\.\/([\w-]+)\.[jt]s["'];?/g;
 
 /** Whether a file is from `generate ts`. Some tools put a license in the place of the first comment, so the code counts too. */
 export function isGeneratedTs(text: string, path: string): boolean {
-  if (isGeneratedModule(text)) return true;
+  if (BANNER.test(text) || hasLostBanner(text)) return true;
   const code = text.replace(COMMENTS, "");
-  const modules = Array.from(code.matchAll(REEXPORTS), ([, name]) => join(dirname(path), `${name}.ts`));
-  const hasOtherCode = code.replace(REEXPORTS, "").trim() !== "";
-  return !hasOtherCode && modules.length > 0 && modules.every((module) => isGeneratedModule(readIfPresent(module)));
+  if (code.replace(REEXPORTS, "").trim() !== "") return false;
+  // Such a tool has changed the modules along with their index.
+  const paths = Array.from(code.matchAll(REEXPORTS), ([, name]) => join(dirname(path), `${name}.ts`));
+  const modules = paths.filter((module) => existsSync(module)).map(readIfPresent);
+  return modules.length > 0 && modules.every(hasLostBanner);
 }
 
-function isGeneratedModule(text: string): boolean {
-  return BANNER.test(text) || ENCODER.test(text);
+function hasLostBanner(module: string): boolean {
+  return !BANNER.test(module) && CODEC_PARTS.every((part) => part.test(module));
 }
 
 /**

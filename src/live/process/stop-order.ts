@@ -21,6 +21,11 @@ function isTimeout({ name }: RunningProcess): boolean {
   return name === "timeout" || name === "gtimeout";
 }
 
+/** A process that has removed its handler has got the signal, as with Node's `once`. But `exec` removes it too. */
+function hasUsedHandler(before: RunningProcess, after: RunningProcess): boolean {
+  return before.sigterm === "caught" && after.sigterm !== "caught" && before.name === after.name;
+}
+
 /** Processes that start during the stop are a part of it, and get no signal from this order. */
 export class StopOrder {
   /** How long a process has to stop its children, and to close. */
@@ -68,14 +73,15 @@ export class StopOrder {
     const duePids: number[] = [];
     for (const [pid, before] of this.#processes) {
       if (this.#signalledPids.has(pid)) continue;
-      // A process that has removed its handler has got the signal, as with Node's `once`.
-      const isUntouched = before.sigterm === "caught" ? current.get(pid)?.sigterm === "caught" : current.has(pid);
+      const after = current.get(pid);
+      const isUntouched = after !== undefined && !hasUsedHandler(before, after);
       if (!this.#turnTimes.has(pid)) {
         const isNeeded = this.#pipes.some((pipe) => pipe.reader === before && this.#needsReader(pipe, now));
         if (isUntouched && (isNeeded || !this.#isDue(before, current, now, killedPid))) continue;
         this.#turnTimes.set(pid, now);
       }
-      if (isUntouched && isTimeout(before) && this.#runsCommand(before, now)) continue;
+      const isSpared = isTimeout(before) && this.#listCommands(before).some((child) => this.#hasJustRun(child, now));
+      if (isUntouched && isSpared) continue;
       this.#signalledPids.add(pid);
       if (isUntouched) duePids.push(pid);
     }
@@ -103,13 +109,20 @@ export class StopOrder {
     if (this.#reversedPipes.some(({ writer, reader }) => writer === child && hasDiedOfSignal(reader))) return true;
     // A wrapper can pass the signal on, and exit without waiting. A child without a handler wouldn't have survived that.
     // It still waits along with a reader that has one, so that the reader's input doesn't end early.
-    const handlers = [child, ...this.#listReaders(child)].filter(({ sigterm }) => sigterm === "caught");
+    const hasHandler = [child, ...this.#listReaders(child)].some(({ sigterm }) => sigterm === "caught");
     const mayBePassedOn = ancestors.some((ancestor) => ancestor.sigterm === "caught" && !isTimeout(ancestor));
-    if (handlers.length === 0 || !mayBePassedOn) return true;
-    // The signal would have woken them, and no wrapper is left to send it.
-    const haveSlept = handlers.every(({ pid, sleepId }) => sleepId && sleepId === current.get(pid)?.sleepId);
-    if (haveSlept && !ancestors.some(({ pid }) => current.has(pid))) return true;
+    if (!hasHandler || !mayBePassedOn) return true;
+    // The signal would have woken a process, and no wrapper is left to send it.
+    const hasWrapper = ancestors.some(({ pid }) => current.has(pid));
+    if (!hasWrapper && [...current.values()].every((entry) => this.#isUndisturbed(entry))) return true;
     return hasDiedOfSignal(parent) && waitedMs >= DOUBT_MS;
+  }
+
+  /** Whether a process was there before the first signal and, if it has a handler, has slept since. */
+  #isUndisturbed({ pid, sleepId }: RunningProcess): boolean {
+    const before = this.#processes.get(pid);
+    if (!before) return false;
+    return before.sigterm !== "caught" || (sleepId !== undefined && sleepId === before.sleepId);
   }
 
   /** A reader with a handler may be the service, and stops with its writer. Any other stays for the writer's last lines. */
@@ -119,15 +132,15 @@ export class StopOrder {
     // A writer that ignores the signal may only stop once its reader is gone.
     if (reader.sigterm === "caught" || writer.sigterm === "ignored") return false;
     // So may a script that waits for all its children.
-    if (now >= writerTime + this.patienceMs && this.#listAncestors(reader).includes(writer)) return false;
+    const isScript = this.#listCommands(writer).length > 0 && this.#listAncestors(reader).includes(writer);
+    if (isScript && now >= writerTime + this.patienceMs) return false;
     return this.#hasJustRun(writer, now);
   }
 
-  /** Whether a process has a child, apart from the readers of its output. */
-  #runsCommand(wrapper: RunningProcess, now: number): boolean {
-    const children = [...this.#processes.values()].filter(({ parent }) => parent === wrapper.pid);
+  /** Lists the children of a process, apart from the readers of its output. */
+  #listCommands(wrapper: RunningProcess): RunningProcess[] {
     const readers = this.#listReaders(wrapper);
-    return children.some((child) => !readers.includes(child) && this.#hasJustRun(child, now));
+    return [...this.#processes.values()].filter((entry) => entry.parent === wrapper.pid && !readers.includes(entry));
   }
 
   #listReaders(source: RunningProcess): RunningProcess[] {

@@ -126,11 +126,33 @@ test("a reader doesn't give its writer more time", () => {
   expect([writer, reader].map(({ pid }) => order.hasSignalled(pid))).toEqual([true, false]);
 });
 
-test("a reader doesn't wait longer for its parent than any other child", () => {
-  const chain = makeChain("caught", "default");
-  const order = new StopOrder(chain, PATIENCE_MS, [{ writer: chain[0]!, reader: chain[1]! }]);
-  expect([0, 99, 100].map((now) => order.takeDue(chain, now))).toEqual([[1], [], [2]]);
-  expect(order.isOver(100)).toBe(false);
+test("a reader doesn't wait longer for its script than any other child, but does for a service", () => {
+  const [script, reader, service] = makeChain("caught", "default", "default");
+  service!.parent = script!.pid;
+  const takeTurns = (processes: RunningProcess[]) => {
+    const order = new StopOrder(processes, PATIENCE_MS, [{ writer: script!, reader: reader! }]);
+    return [0, 99, 100].map((now) => order.takeDue([script!, reader!], now));
+  };
+  expect(takeTurns([script!, reader!, service!])).toEqual([[1], [], [2]]);
+  expect(takeTurns([script!, reader!])).toEqual([[1], [], []]);
+});
+
+test("a process that loses its handler through exec still gets the signal", () => {
+  const chain = makeChain("caught", "caught");
+  const order = new StopOrder(chain, PATIENCE_MS);
+  const later = [chain[0]!, { ...chain[1]!, name: "sleep", sigterm: "default" as const }];
+  expect([0, 100].map((now) => order.takeDue(later, now))).toEqual([[1], [2]]);
+});
+
+test.each([
+  { other: "a sibling that has woken", pid: 3 },
+  { other: "a new process", pid: 9 },
+])("an orphan that sleeps still waits next to $other", ({ pid }) => {
+  const [wrapper, orphan, sibling] = makeChain("caught", "caught", "caught").map((entry) => ({ ...entry, sleepId: 7 }));
+  sibling!.parent = wrapper!.pid;
+  const order = new StopOrder([wrapper!, orphan!, sibling!], PATIENCE_MS);
+  order.takeDue([wrapper!, orphan!, sibling!], 0);
+  expect(order.takeDue([orphan!, { ...sibling!, pid, sleepId: 8 }], 1)).toEqual([]);
 });
 
 test("a reader doesn't wait for a writer that ignores the signal", () => {

@@ -177,9 +177,12 @@ describe.runIf(process.platform === "linux").concurrent("SIGKILL only follows SI
   const STUBBORN = `"${process.execPath}" -e 'process.on("SIGTERM", () => {}); setInterval(console.log, 50, "up")'`;
   const HELPER = `sh -c 'trap "sleep 0.1; echo closed >events; exit" TERM; sleep 170 & wait'`;
 
-  test("a service that doesn't exit fails, although it would die without its reader", async () => {
-    expect(await stopScript(`${STUBBORN} | tee log`, 1000)).toMatchObject({ wasEnough: false });
-  });
+  test.each([`${STUBBORN} | tee log`, `exec ${STUBBORN} > >(tee log)`])(
+    "a service that doesn't exit fails, although it would die without its reader: %#",
+    async (script) => {
+      expect(await stopScript(script, 1000)).toMatchObject({ wasEnough: false });
+    },
+  );
 
   test("a process that starts during the stop gets it too", async () => {
     const script = `leave() { ${HELPER} & exit; }; trap leave TERM; echo up; sleep 170 & wait`;
