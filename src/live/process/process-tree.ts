@@ -114,7 +114,7 @@ export class ProcessTree {
       order.patienceMs = this.#graceMs;
       const duePids = order.takeDue(running, now, this.#child.signalCode ? this.#root : undefined);
       for (const pid of duePids) send(pid, "SIGTERM");
-      if (order.isOver(now)) return running.filter(({ pid }) => order.hasSignalled(pid));
+      if (order.isOver(now)) return running.filter((entry) => order.hasSignalled(entry));
       await sleep(pauseMs);
       pauseMs = Math.min(2 * pauseMs, POLL_MS);
     }

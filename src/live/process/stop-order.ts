@@ -35,8 +35,8 @@ export class StopOrder {
   /** When each had its turn, or was gone without one. */
   readonly #turnTimes = new Map<number, number>();
   readonly #lastSeenTimes = new Map<number, number>();
-  /** Those that have got the signal, from kwire or from another process. */
-  readonly #signalledPids = new Set<number>();
+  /** Whether kwire has sent the signal, for each process that needs nothing more from this order. */
+  readonly #wasSent = new Map<number, boolean>();
   #lastSignalTime = -Infinity;
   /** The pipes whose reader waits for the writer. */
   readonly #pipes: Pipe[] = [];
@@ -52,8 +52,10 @@ export class StopOrder {
     }
   }
 
-  hasSignalled(pid: number): boolean {
-    return this.#signalledPids.has(pid);
+  /** Whether a process has got the signal, from kwire or from another process. */
+  hasSignalled(entry: RunningProcess): boolean {
+    const before = this.#processes.get(entry.pid);
+    return before !== undefined && (this.#wasSent.get(entry.pid) || hasUsedHandler(before, entry));
   }
 
   /** Whether each signalled process has had its time. Any other then waits for one of those. Call `takeDue` first. */
@@ -72,7 +74,7 @@ export class StopOrder {
     for (const pid of current.keys()) this.#lastSeenTimes.set(pid, now);
     const duePids: number[] = [];
     for (const [pid, before] of this.#processes) {
-      if (this.#signalledPids.has(pid)) continue;
+      if (this.#wasSent.has(pid)) continue;
       const after = current.get(pid);
       const isUntouched = after !== undefined && !hasUsedHandler(before, after);
       if (!this.#turnTimes.has(pid)) {
@@ -82,7 +84,7 @@ export class StopOrder {
       }
       const isSpared = isTimeout(before) && this.#listCommands(before).some((child) => this.#hasJustRun(child, now));
       if (isUntouched && isSpared) continue;
-      this.#signalledPids.add(pid);
+      this.#wasSent.set(pid, isUntouched);
       if (isUntouched) duePids.push(pid);
     }
     if (duePids.length > 0) this.#lastSignalTime = now;

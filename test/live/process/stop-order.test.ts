@@ -25,7 +25,7 @@ test("`timeout` gets no signal, and its child takes its turn", () => {
   chain[1]!.name = "timeout";
   const order = new StopOrder(chain, PATIENCE_MS);
   expect([0, 99, 100, 900].map((now) => order.takeDue(chain, now))).toEqual([[1], [], [3], []]);
-  expect(chain.map(({ pid }) => order.hasSignalled(pid))).toEqual([true, false, true]);
+  expect(chain.map((entry) => order.hasSignalled(entry))).toEqual([true, false, true]);
 });
 
 test("a program that is only called `timeout` gets the signal once it has no child", () => {
@@ -92,6 +92,9 @@ test("a child that has used up its handler gets no signal, and neither does a ne
   const order = new StopOrder(chain, PATIENCE_MS);
   order.takeDue(chain, 0);
   expect([500, 900].flatMap((now) => order.takeDue(makeChain("caught", "default", "default"), now))).toEqual([]);
+  const later = makeChain("caught", "default", "default");
+  expect(later.map((entry) => order.hasSignalled(entry))).toEqual([true, true, false]);
+  expect(order.hasSignalled({ ...later[1]!, name: "another program" })).toBe(false);
 });
 
 /** Returns a wrapper, a shell, and the shell's two children 3 and 4. The first of them writes into the second. */
@@ -123,7 +126,7 @@ test("a reader doesn't give its writer more time", () => {
   const { order, writer, reader } = makePipeline("caught", "default");
   expect([3000, 33_000].map((now) => order.takeDue([writer, reader], now))).toEqual([[3], []]);
   expect([32_999, 33_000].map((now) => order.isOver(now))).toEqual([false, true]);
-  expect([writer, reader].map(({ pid }) => order.hasSignalled(pid))).toEqual([true, false]);
+  expect([writer, reader].map((entry) => order.hasSignalled(entry))).toEqual([true, false]);
 });
 
 test("a reader doesn't wait longer for its script than any other child, but does for a service", () => {
