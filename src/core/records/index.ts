@@ -37,6 +37,6 @@ export { type ByteSlice, MAX_INFLATED_BYTES, type OpenedRecord, type RecordsOpti
 export { type Batches, readBatches } from "./read-batches.ts";
 export { type ConsumedRecords, readPartition } from "./read-partition.ts";
 export { RecordCursor } from "./record-cursor.ts";
-export type { RecordParts } from "./record-parts.ts";
+export { createParts, type RecordParts, readParts } from "./record-parts.ts";
 export { readSchemaEnvelope } from "./schema-envelope.ts";
 export type { NewRecord } from "./write-records.ts";

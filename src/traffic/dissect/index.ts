@@ -34,7 +34,15 @@ export { frameCodecOf } from "./frame-codec-of.ts";
 export { type JsonSink, JsonWriter, type WrittenTopic } from "./json-writer.ts";
 export { KafkaConnection } from "./kafka-connection.ts";
 export { type Literal, toLiteral } from "./literal.ts";
-export { type CapturedMessage, type DissectedMessage, hasSecret, isWhole, sizeOnWire, subjectOf } from "./message.ts";
+export {
+  type CapturedMessage,
+  type DissectedMessage,
+  hasSecret,
+  isDamaged,
+  isWhole,
+  sizeOnWire,
+  subjectOf,
+} from "./message.ts";
 export { MessageDecoder } from "./message-decoder.ts";
 export type { ProbeNote, RecordForms } from "./probe-note.ts";
 export { countRecords, offsetsIn } from "./record-count.ts";

@@ -5,7 +5,10 @@ import type { ShownFinding } from "./finding.ts";
 
 /** What a check or a cause says about violations. Lists can have entries that don't apply. */
 export interface Description
-  extends Pick<ShownFinding, "summary" | "fix" | "settings" | "knownProblem" | "evidence" | "picture" | "record"> {
+  extends Pick<
+    ShownFinding,
+    "summary" | "fix" | "settings" | "knownProblem" | "evidence" | "isEvidenceInRecords" | "picture" | "record"
+  > {
   /** A problem by default. */
   isNote?: boolean;
   isEarly?: boolean;

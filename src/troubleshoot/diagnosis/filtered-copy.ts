@@ -2,6 +2,7 @@ import type { Blindspot } from "../../traffic/analysis/index.ts";
 import type { FindingKind } from "./check.ts";
 import { throttled } from "./checks/delays/throttled.ts";
 import { authFailed } from "./checks/errors/auth-failed.ts";
+import { damagedBatch } from "./checks/errors/damaged-batch.ts";
 import { malformedMessage } from "./checks/errors/malformed-message.ts";
 import { memberFenced } from "./checks/errors/member-fenced.ts";
 import { notAuthorized } from "./checks/errors/not-authorized.ts";
@@ -27,6 +28,7 @@ const SELF_EVIDENT: readonly FindingKind[] = [
   wrongCorrelationId,
   wrongResponseVersion,
   lengthCountsItself,
+  damagedBatch,
   throttled,
   authFailed,
   notAuthorized,

@@ -30,6 +30,8 @@ export interface WrittenFinding extends Finding {
   page: string;
   /** What the command can show in addition. */
   hint?: string;
+  /** Whether you need the unchanged bytes of the records to see the evidence. */
+  isEvidenceInRecords?: boolean | undefined;
   /** The first record that it is about. */
   record?: RecordPlace | undefined;
 }

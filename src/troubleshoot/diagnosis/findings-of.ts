@@ -107,6 +107,7 @@ function toFinding({ root, related }: FindingGroup, { injected, start, end }: Le
     commands: present(commands),
     ...(root.knownProblem && { knownProblem: root.knownProblem }),
     evidence: present(evidence).slice(0, MAX_EVIDENCE),
+    ...(root.isEvidenceInRecords && { isEvidenceInRecords: true }),
     record: root.record,
     picture,
     fields: fields ?? picture.lines[0]?.fields ?? [],

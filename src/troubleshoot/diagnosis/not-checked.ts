@@ -1,7 +1,7 @@
 import { sumOf } from "../../core/collections/index.ts";
-import { amountOf, counted, listed, named } from "../../core/text/index.ts";
+import { amount, amountOf, counted, listed, named } from "../../core/text/index.ts";
 import type { Blindspot } from "../../traffic/analysis/index.ts";
-import { type Ledger, unseenBrokersOf } from "../ledger/index.ts";
+import { type Ledger, type Partition, unseenBrokersOf } from "../ledger/index.ts";
 import { undecidedWrites } from "./checks/writes/dropped-writes.ts";
 import { listUnseenLosses } from "./unseen-losses.ts";
 import { theClients } from "./words.ts";
@@ -55,7 +55,7 @@ function gapsText({ gaps, clients }: Ledger): string {
 }
 
 function* missingIn(ledger: Ledger, source: TrafficSource): Generator<string> {
-  const { start, end, readers, producers, groups, overflows, gaps, cluster } = ledger;
+  const { start, end, readers, producers, groups, overflows, gaps, cluster, damage } = ledger;
   const advise = (advice: string): string => (source === "capture" ? ` ${advice}` : "");
   const writers = [...producers.writes.all.values()];
   if (ledger.probe.exchanges > 0)
@@ -77,7 +77,12 @@ function* missingIn(ledger: Ledger, source: TrafficSource): Generator<string> {
   const acks0 = writers.filter((writer) => writer.acks0).map(({ client }) => client);
   if (acks0.length > 0)
     yield `Whether each record of ${theClients(acks0)} was stored: with acks=0, brokers don't respond.`;
-  const uncounted = [...writers, ...readers.all.values()].filter(({ isExact }) => !isExact);
+  const { unopenedCount } = damage.checker;
+  if (unopenedCount > 0)
+    yield `The records inside ${amount(unopenedCount)} compressed or old ${unopenedCount === 1 ? "batch" : "batches"} with a right CRC. To read them, ${source === "capture" ? "run kwire capture FILE --records" : "add --records"}.`;
+  const isDamaged = ({ partition }: { partition: Partition }): boolean =>
+    damage.sent.of(partition).length + damage.fetched.of(partition).length > 0;
+  const uncounted = [...writers, ...readers.all.values()].filter((entry) => !entry.isExact && !isDamaged(entry));
   if (uncounted.length > 0 && !gaps.has())
     yield `Some counts of ${counted(new Set(uncounted.map(({ partition }) => partition)).size, "partition")}: the ${source} may begin in the middle of a batch, or have the formats before Kafka 0.11.`;
   if (producers.all.size === 0)

@@ -9,6 +9,8 @@ export { statedLibraryOf } from "./connections/clients.ts";
 export type { Family } from "./connections/connections.ts";
 export { CLOSED, type ClientFailure } from "./connections/failures.ts";
 export type { Silence, Witness } from "./connections/silences.ts";
+export type { Damage } from "./damage/batch-checker.ts";
+export type { SeenDamage } from "./damage/damaged-batches.ts";
 export {
   countText,
   flowDelayText,

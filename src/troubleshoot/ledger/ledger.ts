@@ -7,6 +7,7 @@ import { Clients, type SeenClient } from "./connections/clients.ts";
 import { type OpenConnection, OpenConnections } from "./connections/connections.ts";
 import { Failures } from "./connections/failures.ts";
 import { Gaps } from "./connections/gaps.ts";
+import { DamagedBatches } from "./damage/damaged-batches.ts";
 import { Assignments } from "./groups/assignments.ts";
 import { Commits } from "./groups/commits.ts";
 import { noteClosedConnection } from "./groups/full-commits.ts";
@@ -29,6 +30,8 @@ interface LedgerOptions {
   seesBrokers?: boolean;
   /** Leaves `activities` empty, which saves time. `gaps` then finds fewer blackouts. */
   skipsActivities?: boolean;
+  /** Leaves `damage` empty, which saves time too. */
+  skipsDamage?: boolean;
 }
 
 /**
@@ -49,6 +52,7 @@ export class Ledger {
   readonly partitions: Partitions;
   readonly producers: Producers;
   readonly readers: Readers;
+  readonly damage: DamagedBatches;
   readonly commits: Commits;
   readonly probe: ProbeFacts;
   readonly activities: Activities;
@@ -66,15 +70,20 @@ export class Ledger {
   #twins: Map<Partition, Partition> | undefined;
   /** The same as `activities`, unless they are skipped. */
   readonly #followed: Activities | undefined;
+  /** The same as `damage`, unless it is skipped. */
+  readonly #checked: DamagedBatches | undefined;
 
   /** @param names those that the source of the events fills */
-  constructor(catalog: Catalog, names: TopicNames, { seesBrokers = false, skipsActivities }: LedgerOptions = {}) {
+  constructor(catalog: Catalog, names: TopicNames, options: LedgerOptions = {}) {
+    const { seesBrokers = false, skipsActivities, skipsDamage } = options;
     this.catalog = catalog;
     this.assignments = new Assignments(catalog, names);
     this.failures = new Failures(catalog, names);
     this.partitions = new Partitions(names);
     this.producers = new Producers(this.partitions, seesBrokers);
     this.readers = new Readers(this.partitions, this.producers.deliveries);
+    this.damage = new DamagedBatches(this.partitions);
+    if (!skipsDamage) this.#checked = this.damage;
     this.commits = new Commits(this.partitions, this.readers);
     this.probe = new ProbeFacts(catalog, this.cluster, this.partitions);
     this.activities = new Activities(this.producers, this.gaps);
@@ -110,6 +119,7 @@ export class Ledger {
       "group members": [groups.all, groups.members, assignments, assignments.handovers.all, this.probe.groups],
       errors: [failures.all],
       partitions: [partitions, cluster.topics, cluster.troubled, writes, writes.all, this.readers.all, this.commits],
+      "partitions with damaged batches": [this.damage.sent, this.damage.fetched],
       "batches with odd timestamps": [producers.timestamps.all],
       transactions: [transactions.all, transactions.starts],
       "unanswered batches": [deliveries],
@@ -150,8 +160,10 @@ export class Ledger {
     const connection = open ?? this.connections.begin(exchange, client);
     const due = Math.max(this.connections.request(exchange, connection), client.throttles?.until ?? 0);
     this.brokers.at(exchange.broker).silences.begin(exchange, due, connection.hasResponse);
-    if (apiName === "Produce") this.producers.request(exchange, client);
-    else if (apiName === "JoinGroup" || apiName === "SyncGroup") this.assignments.request(exchange);
+    if (apiName === "Produce") {
+      this.producers.request(exchange, client);
+      this.#checked?.addRequest(this.producers.lastSent, exchange);
+    } else if (apiName === "JoinGroup" || apiName === "SyncGroup") this.assignments.request(exchange);
     else if (apiName === "EndTxn" || apiName === "InitProducerId") this.producers.transactions.request(exchange);
     this.gaps.addRequest(startOf(exchange), !open && !exchange.connection.hasStart && this.activities.all.has(client));
     // A client beyond the limit would stay in memory with its activity, however long its ID is.
@@ -174,7 +186,7 @@ export class Ledger {
     this.failures.add(exchange, client, connection);
     if (exchange.errors.length > 0) this.producers.transactions.addFailure(exchange);
     const isFruitful = this.#addFetch(exchange, client, connection);
-    if (exchange.apiName === "Produce") this.producers.addProduce(exchange, client);
+    if (exchange.apiName === "Produce") this.#addProduce(exchange, client);
     // The names in a damaged message could be anything.
     else if (flaws.length === 0) this.#addOther(exchange, client);
     if (exchange.apiName === "JoinGroup" || exchange.apiName === "SyncGroup") this.assignments.forget(exchange);
@@ -185,9 +197,15 @@ export class Ledger {
     this.connections.add(exchange, connection);
   }
 
+  #addProduce(exchange: Exchange, client: SeenClient): void {
+    this.producers.addProduce(exchange, client);
+    this.#checked?.addProduce(this.producers.lastEnded, exchange);
+  }
+
   /** Returns whether it is a fetch that got records. */
   #addFetch(exchange: Exchange, client: SeenClient, connection: OpenConnection): boolean {
     const { apiName } = exchange;
+    if (apiName === "Fetch" || apiName === "ShareFetch") this.#checked?.addFetch(exchange, client);
     if (apiName === "Fetch") return this.readers.addFetch(exchange, client, connection);
     return (apiName === "ShareFetch" || apiName === "ShareAcknowledge") && this.readers.addShared(exchange, client);
   }

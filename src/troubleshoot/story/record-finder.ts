@@ -66,7 +66,7 @@ export class RecordFinder {
   /** @throws KwireError if a filter can't be read */
   constructor(catalog: Catalog, names: TopicNames, query: RecordQuery, options: FinderOptions = {}) {
     const { payloads, limit = 10_000, maxBytes = 32 << 20, showSecrets = false } = options;
-    const ledger = new Ledger(catalog, names, { skipsActivities: true });
+    const ledger = new Ledger(catalog, names, { skipsActivities: true, skipsDamage: true });
     const commits = new CommitLog();
     ledger.commits.onAccept = (entry, client) => commits.add(entry, client);
     this.#query = query;

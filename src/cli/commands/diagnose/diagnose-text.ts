@@ -60,10 +60,8 @@ export function recordFlags({ topic, partition, offset }: RecordPlace): string {
 }
 
 /** Writes a finding. With a command, the record and the evidence are lines that you can run. */
-export function findingText(
-  { severity, summary, details, fix, settings = [], commands, hint, record, evidence, page }: WrittenFinding,
-  command?: string,
-): string {
+export function findingText(finding: WrittenFinding, command?: string): string {
+  const { severity, summary, details, fix, settings = [], commands, hint, record, evidence, page } = finding;
   const lines = [
     severity === "problem" ? style("red", summary) : style("yellow", `Note: ${summary}`),
     ...details,
@@ -73,7 +71,9 @@ export function findingText(
   if (hint) lines.push(hint);
   else if (record && command) lines.push(`${UNBROKEN}Record: ${command} ${recordFlags(record)}`);
   const [first, ...others] = evidence;
-  if (first !== undefined) lines.push(`${UNBROKEN}Evidence: ${command ? `${command} --tree` : "exchange"} ${first}`);
+  const treeFlags = `--tree ${first}${finding.isEvidenceInRecords ? " --records" : ""}`;
+  if (first !== undefined)
+    lines.push(`${UNBROKEN}Evidence: ${command ? `${command} ${treeFlags}` : `exchange ${first}`}`);
   if (others.length > 0) lines.push(`  Also ${others.length > 1 ? "exchanges" : "exchange"} ${others.join(", ")}`);
   lines.push(style("gray", formatSiteLink("More", page)));
   return lines.map(oneLine).join("\n  ");

@@ -30,8 +30,6 @@ With --config or --to, kwire asks the cluster. It changes nothing there. --topic
 
 FILE    pcap or pcapng, also in gzip or zstd; - is standard input. From a pipe, findings are printed as they appear. Record a minute or more while the problem occurs. Filters select findings: those about that name or time, or with such an exchange as evidence.
 
-kwire diagnose doesn't check the CRCs of record batches. For those, use kwire capture FILE --tree N --records.
-
 The exit code is 3 if there is a problem. Otherwise it is 1 if kwire couldn't check all that you asked for: traffic is missing or malformed, a filter matches nothing, or a part of the cluster didn't respond.
 
 Examples:

@@ -8,6 +8,7 @@ import { lingerDelay, producerDelay } from "./delays/producer-delay.ts";
 import { slowAcks, slowResponses } from "./delays/slow-responses.ts";
 import { throttled } from "./delays/throttled.ts";
 import { authFailed } from "./errors/auth-failed.ts";
+import { damagedBatch } from "./errors/damaged-batch.ts";
 import { failedAssignment } from "./errors/failed-assignment.ts";
 import { malformedMessage } from "./errors/malformed-message.ts";
 import { memberFenced } from "./errors/member-fenced.ts";
@@ -34,6 +35,7 @@ import { repeatedRecords } from "./reading/repeated-records.ts";
 import { skippedRecords } from "./reading/skipped-records.ts";
 import { stuckConsumer } from "./reading/stuck-consumer.ts";
 import { unclaimedPartitions } from "./reading/unclaimed-partitions.ts";
+import { uncommittedRecords } from "./reading/uncommitted-records.ts";
 import { unreadRecords } from "./reading/unread-records.ts";
 import { advertisedAddress } from "./requests/advertised-address.ts";
 import { blockedConnecting, blockedRequests } from "./requests/broker-blocked.ts";
@@ -79,6 +81,7 @@ export const CHECKS: readonly ExplainedCheck[] = [
   explained(wrongCorrelationId),
   explained(wrongResponseVersion),
   explained(lengthCountsItself),
+  explained(damagedBatch),
   explained(strayBytes, [responseToAcks0]),
   explained(persistentError, [
     authFailed,
@@ -123,6 +126,7 @@ export const CHECKS: readonly ExplainedCheck[] = [
   explained(redeliveredRecords),
   explained(consumerLag),
   explained(unreadRecords, [mixedSubscriptions]),
+  explained(uncommittedRecords),
   explained(unclaimedPartitions),
   explained(repeatedRecords),
   explained(abortedRecords),

@@ -26,6 +26,8 @@ export interface SeenClient extends FrameworkUse {
   hasWorked: boolean;
   /** When it last got some work done. */
   lastWork: number;
+  /** When it last asked for records, or 0. */
+  lastFetch: number;
   /** When it last closed a connection. Infinite if one was still open when the capture ended. */
   lastClose: number;
   /** Its latest commit that took in all the records that it had fetched from a partition. */
@@ -96,6 +98,7 @@ export class Clients {
       last: time,
       hasWorked: false,
       lastWork: 0,
+      lastFetch: 0,
       lastClose: 0,
       fullCommit: undefined,
       closingCommit: undefined,

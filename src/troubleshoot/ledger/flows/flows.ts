@@ -1,6 +1,7 @@
 import { groupsByKey, groupsOf, highest, type Some, sumOf } from "../../../core/collections/index.ts";
 import type { Blindspot } from "../../../traffic/analysis/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
+import type { SeenDamage } from "../damage/damaged-batches.ts";
 import { type PartitionReading, positionOf } from "../groups/group-readings.ts";
 import type { Ledger } from "../ledger.ts";
 import { percentileOf, type Sample } from "../measures/sample.ts";
@@ -79,13 +80,16 @@ export function flowsOf(ledger: Ledger, notRead: readonly Blindspot[] = []): Par
     const isWhole = trust.isWhole && !all.some(unseen.hasPartition);
     const written = writers.length > 0 ? writers.map(({ partition }) => partition) : logs;
     const isExact = isWhole && writers.every((writer) => writer.isExact) && !written.some(mayHaveAlias);
+    // Nothing shows how many records a damaged batch has.
+    const mayHaveDamage = logs.some((log) => ledger.damage.sent.of(log).some(mayBeStored));
     // Records that no producer in the capture wrote were confirmed to others.
-    const isSeen = writers.length > 0 || all.every(hasNotGrown);
+    const isSeen = !mayHaveDamage && (writers.length > 0 || all.every(hasNotGrown));
     const total = (value: number, isSure = true): Amount =>
       isSeen ? { value, isExact: isExact && isSure } : undefined;
-    const end = isOneLog
-      ? endOf(all, writers, all.some(unseen.hasPartition) ? Number.POSITIVE_INFINITY : trust.since)
-      : undefined;
+    const end =
+      isOneLog && !mayHaveDamage
+        ? endOf(all, writers, all.some(unseen.hasPartition) ? Number.POSITIVE_INFINITY : trust.since)
+        : undefined;
     return {
       topic,
       partition: index,
@@ -103,7 +107,7 @@ export function flowsOf(ledger: Ledger, notRead: readonly Blindspot[] = []): Par
       bytes: sumOf(writers, ({ bytes }) => bytes),
       end,
       readers: groupsOf(own, ({ group, readers }) => group ?? readers[0]!.client).map((same) =>
-        readerFlowOf(same, end, { ...trust, isWhole }),
+        readerFlowOf(same, end, { ...trust, isWhole }, hasFetchedDamage(same, ledger)),
       ),
       followers: Array.from(logs.at(-1)!.followers ?? [], ([nodeId, { offset }]) => ({ nodeId, offset })),
     };
@@ -146,6 +150,14 @@ function isCounted({ fate, isExact, isAdjacent, successor }: OffsetReuse & { fat
   return fate === "deleted" || (fate === "lost" && isExact && (isAdjacent || successor.start === 0));
 }
 
+function mayBeStored({ isAccepted, errorCode }: SeenDamage): boolean {
+  return isAccepted || errorCode === 0;
+}
+
+function hasFetchedDamage(readings: readonly PartitionReading[], { damage }: Ledger): boolean {
+  return readings.some(({ readers }) => readers.some(({ partition, client }) => damage.fetched.get(partition, client)));
+}
+
 function hasNotGrown({ end: { points } }: Partition): boolean {
   return points.every(([, offset]) => offset === points[0]![1]);
 }
@@ -169,7 +181,12 @@ function endOf(logs: readonly Partition[], writers: readonly PartitionWriter[], 
   };
 }
 
-function readerFlowOf(readings: Some<PartitionReading>, end: Amount, { isWhole, since }: Trust): ReaderFlow {
+function readerFlowOf(
+  readings: Some<PartitionReading>,
+  end: Amount,
+  { isWhole, since }: Trust,
+  hasDamage: boolean,
+): ReaderFlow {
   const [{ group }] = readings;
   const readers = readings.flatMap((reading) => reading.readers);
   const current = readings.filter(({ named }) => !named.isFormer);
@@ -184,7 +201,7 @@ function readerFlowOf(readings: Some<PartitionReading>, end: Amount, { isWhole, 
   const isOnlyOne = !readings.some(({ isGuessed }) => isGuessed);
   const isExact =
     isWhole && (group === undefined || isOnlyOne) && readers.every((reader) => reader.isExact && !reader.isRedirected);
-  const position = current.map(positionOf).findLast((offset) => offset !== undefined);
+  const position = hasDamage ? undefined : current.map(positionOf).findLast((offset) => offset !== undefined);
   const shares = readers.flatMap(({ share }) => share ?? []);
   // The lag of a consumer group is that of its commit. Its fetches only show a part of that.
   const isPositionEnough = isExact && isOnlyOne && (group === undefined || shares.length > 0);
@@ -201,7 +218,8 @@ function readerFlowOf(readings: Some<PartitionReading>, end: Amount, { isWhole, 
         ...readings.flatMap((own) => [...(own.commit?.clients ?? [])]),
       ]),
     ],
-    fetched: readers.length > 0 ? { value: sumOf(readers, ({ records }) => records), isExact } : undefined,
+    fetched:
+      readers.length > 0 && !hasDamage ? { value: sumOf(readers, ({ records }) => records), isExact } : undefined,
     committed,
     lag: end &&
       progress && {

@@ -23,6 +23,8 @@ type FetchListener = (
 
 const MAX_READERS = 20_000;
 const MAX_UNNAMED = 8;
+/** @source KIP-227 */
+const FINAL_EPOCH = -1;
 /** @source KIP-932 */
 const ACCEPT = 1;
 const REJECT = 3;
@@ -53,6 +55,8 @@ export class Readers {
     const { request, response } = bodiesOf(exchange, "Fetch");
     if (!request) return false;
     const follower = followerIdOf(exchange);
+    const closesSession = request.sessionEpoch === FINAL_EPOCH && request.topics.length === 0;
+    if (!closesSession) client.lastFetch = Math.max(client.lastFetch, timeOf(exchange));
     for (const topic of request.topics)
       for (const { partition, fetchOffset } of topic.partitions)
         if (follower < 0) this.#at(topic, partition, client).ask(Number(fetchOffset), exchange, connection);

@@ -81,7 +81,7 @@ function explanationOf(repeat: Repeat, { producers }: Ledger): [text: string, fi
     `${who(earlier.reader.client)} stopped without a last commit. So the group went on at offset ${amount(run.start)} of ${partition}.`,
     isWithoutTransaction
       ? "If the application writes its results in transactions, commit its offsets in the same transactions. Otherwise it writes those results twice."
-      : "Close the consumer when the application stops, and commit more often. Expect to get a record twice after a crash.",
+      : "Close the consumer when the application stops. The traffic doesn't show which records were processed. If you commit after processing, a crash repeats records. If you commit before, as automatic commits can, a crash loses records, and committing more often loses more.",
   ];
 }
 

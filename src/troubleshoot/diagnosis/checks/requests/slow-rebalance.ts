@@ -1,7 +1,7 @@
 import { highest } from "../../../../core/collections/index.ts";
 import { duration, named } from "../../../../core/text/index.ts";
 import { command } from "../../../advice/index.ts";
-import type { Call, Ledger, SeenClient } from "../../../ledger/index.ts";
+import type { Assignment, Call, Ledger, SeenClient } from "../../../ledger/index.ts";
 import type { Cause, Check } from "../../check.ts";
 import { callsOfClient } from "../../lookups.ts";
 import { theClient, who } from "../../words.ts";
@@ -11,6 +11,9 @@ import { deadMemberOf, describeRejoin, factsOf, type LongJoin } from "./long-joi
 const MIN_SECONDS = 10;
 /** A group soon makes up for a shorter pause. */
 const PROBLEM_SECONDS = 30;
+
+/** A rebalance ends this soon after the last member that it waits for has left. */
+const END_SECONDS = 1;
 
 /** JoinGroup takes long. Meanwhile, the member reads nothing. */
 export const slowRebalance: Check<LongJoin> = {
@@ -34,7 +37,8 @@ export const slowRebalance: Check<LongJoin> = {
   describe(joins, ledger) {
     const join = highest(joins, ({ seconds }) => seconds);
     const { client, group, seconds, isInVain } = join;
-    const busy = isInVain ? busyMemberOf(join, ledger) : join.latecomer;
+    const leaver = isInVain || join.latecomer ? undefined : findLeaver(join, ledger);
+    const busy = isInVain ? busyMemberOf(join, ledger) : (join.latecomer ?? leaver?.client);
     return {
       ...factsOf(join),
       isNote: seconds < PROBLEM_SECONDS,
@@ -43,7 +47,7 @@ export const slowRebalance: Check<LongJoin> = {
       details: [
         `${who(client)} waited that long for JoinGroup${isInVain ? ", and got no response" : ""}.`,
         busy
-          ? `The group waited for ${theClient(busy)}. A member only joins again when it polls.`
+          ? `The group waited for ${theClient(busy)}${leaver ? `, until ${leaver.ending === "left" ? "it left" : "the broker removed it"}` : ""}. A member only joins again when it polls.`
           : "The capture doesn't show the member that the group waited for.",
       ],
       fix: busy
@@ -74,4 +78,19 @@ function busyMemberOf({ group, time }: LongJoin, ledger: Ledger): SeenClient | u
     const calls = callsOfClient(client, ledger);
     return calls.some(beats) && !calls.some(waits);
   })?.client;
+}
+
+/** Finds a member that never joined this rebalance: it ended the wait by leaving, or it kept up its heartbeats until it was removed. */
+function findLeaver({ group, time, seconds }: LongJoin, ledger: Ledger): Assignment | undefined {
+  const hasBeats = (client: SeenClient): boolean =>
+    callsOfClient(client, ledger).some(
+      ({ api, requests }) => api === "Heartbeat" && requests.last > time + seconds / 2,
+    );
+  const former = ledger.assignments.of(group).filter((assignment) => assignment.time < time);
+  return (
+    former.find(({ ending, last }) => ending === "left" && Math.abs(last.time - time - seconds) < END_SECONDS) ??
+    former.find(
+      ({ ending, last, client }) => ending === "removed" && last.time > time - MIN_SECONDS && hasBeats(client),
+    )
+  );
 }
