@@ -1,4 +1,4 @@
-import { type InflateStream, inflateStream } from "../../core/compression/index.ts";
+import { damagedFileError, type InflateStream, inflateStream } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import type { ConnectionInfo, ConnectionReader } from "./connection-reader.ts";
 import { TcpConnections } from "./connections.ts";
@@ -40,6 +40,8 @@ export class CaptureReader {
   #head: Uint8Array = new Uint8Array(0);
   #cutter: RecordCutter | undefined;
   #inflater: InflateStream | undefined;
+  /** The inflater whose content is dropped. */
+  #skipped: InflateStream | undefined;
   #isInflated = false;
   #fileBytes = 0;
 
@@ -59,20 +61,33 @@ export class CaptureReader {
   }
 
   /**
+   * Stops reading the packets of a compressed file, so that its rest only goes into its checksum.
+   * @returns whether that file is still open. False if the file isn't compressed
+   */
+  skipToChecksum(): boolean {
+    this.#skipped ??= this.#inflater;
+    if (!this.#inflater || this.#inflater !== this.#skipped) return false;
+    this.#cutter = undefined;
+    return true;
+  }
+
+  /**
    * Ends a file. Connections go on in the next one, because tcpdump can start a new file at any packet.
-   * @returns why the rest of the file couldn't be read
+   * @returns why the file is damaged, or why its rest couldn't be read
    */
   endFile(): KwireError | undefined {
+    const hasUnreadRest = this.#error !== undefined;
+    let mismatch: string | undefined;
     this.#attempt(() => {
       if (!this.#inflater && !this.#cutter) throw unknownFormat(this.#head);
-      this.#inflater?.end();
+      mismatch = this.#inflater?.end();
     });
     this.#attempt(() => {
       const missing = this.#cutter?.end();
       if (missing !== undefined)
         throw new KwireError(`the file ends inside a packet: ${missing} bytes are missing`, { code: "truncated" });
     });
-    const error = this.#error && this.#located(this.#error);
+    const error = mismatch ? damagedFileError(mismatch) : this.#error && this.#located(this.#error, hasUnreadRest);
     this.#head = new Uint8Array(0);
     this.#fileBytes = 0;
     this.#error = undefined;
@@ -109,7 +124,7 @@ export class CaptureReader {
   }
 
   /** Adds where reading stopped, and how much is left. */
-  #located(error: KwireError): KwireError {
+  #located(error: KwireError, hasUnreadRest: boolean): KwireError {
     const { reason, code, hint } = error;
     const at = this.#cutter?.byteOffset;
     if (at === undefined) return new KwireError(reason, { code, hint, cause: error });
@@ -117,7 +132,12 @@ export class CaptureReader {
       ? "the rest of the file wasn't read"
       : `the last ${this.#fileBytes - at} bytes of the file weren't read`;
     const location = `byte 0x${at.toString(16)}`;
-    return new KwireError(reason, { code, hint: code === "truncated" ? hint : rest, location, cause: error });
+    return new KwireError(reason, {
+      code,
+      hint: hasUnreadRest && code !== "truncated" ? rest : hint,
+      location,
+      cause: error,
+    });
   }
 
   /** Finds out the format of the file, or of what is compressed in it. */
@@ -143,6 +163,7 @@ export class CaptureReader {
   }
 
   #pushInflated(bytes: Uint8Array): void {
+    if (this.#inflater === this.#skipped) return;
     if (this.#cutter) this.#cutter.push(bytes);
     else this.#begin(bytes);
   }

@@ -3,7 +3,7 @@ import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { matchedIdsIn, profilesOf, reportOf } from "kafka-wire/internal/diagnosis";
 import { CaptureFiles, type DissectedMessage, messagesOf, subjectOf, TopicNames } from "kafka-wire/internal/dissect";
 import { flowOverviewOf, Ledger, seenBrokersOf } from "kafka-wire/internal/ledger";
-import { amountOf, delay } from "kafka-wire/internal/text";
+import { amountOf, capital, delay } from "kafka-wire/internal/text";
 import { entryOf } from "./exchange-entry.ts";
 import type { Entry, EntryMessage, Source } from "./listing.ts";
 
@@ -21,7 +21,8 @@ export const captureSource: Source = async (reading) => {
     names,
     findsNames: true,
     namesOwnTopics: true,
-    onError: ({ message }) => warnings.push(`Reading stopped at ${message}.`),
+    onError: ({ message, location }) =>
+      warnings.push(location ? `Reading stopped at ${message}.` : `${capital(message)}.`),
     onEvent(event) {
       if (event.kind === "exchange")
         reading.found(

@@ -91,10 +91,11 @@ export async function runCapture(
   });
   const isLive = terminal.columns !== undefined || files.some(({ isPipe }) => isPipe);
   for await (const _ of traffic.read()) {
-    if (output.isDone) return await output.end([]);
+    if (output.isDone && !traffic.dissection.capture.skipToChecksum()) break;
     held?.releaseIfNamed();
     if (isLive) output.flush?.();
   }
+  if (output.isDone) return await output.end([]);
   held?.release();
   // An empty result would look like an answer.
   if (!traffic.hasPackets && terminal.exitCode !== 0) return;

@@ -62,7 +62,7 @@ Examples:
   kwire explain --json dump.bin | jq -r '.verdicts[0].title'
   kwire explain --lines < questions.jsonl      {"hex":"…"} or {"text":"…"} per line; "as" is optional
 
-Exit codes: 0 something was identified, 1 nothing was. With --corrected,
+Exit codes: 0 something was identified, 1 nothing was, or a compressed file is damaged. With --corrected,
 1 also means that there is no fix.`;
 
 /** Adds `kwire explain`. */

@@ -1,5 +1,5 @@
 import { createReadStream } from "node:fs";
-import { inflateStream } from "../../../core/compression/index.ts";
+import { damagedFileError, inflateStream } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { grouped } from "../../../core/text/index.ts";
 import { joinBytes } from "../../../core/wire/index.ts";
@@ -17,6 +17,8 @@ export class PastedInput {
   isKept = true;
   /** Says where a compressed file broke off. */
   damage: string | undefined;
+  /** Says that a compressed file was read to its end, and has a wrong checksum or length. */
+  checksumError: KwireError | undefined;
   readonly #chunks: AsyncIterator<Uint8Array>;
   readonly #location: string;
   #kept: Uint8Array[] = [];
@@ -56,6 +58,11 @@ export class PastedInput {
     return new KwireError(`expected ${expected}`, { code: "limit", location: this.#location });
   }
 
+  /** Returns the error for a compressed file that broke off. */
+  incomplete(): KwireError {
+    return new KwireError("the file is truncated or damaged", { code: "malformed", location: this.#location });
+  }
+
   async #read(): Promise<Uint8Array | undefined> {
     const { value: chunk } = await this.#chunks.next();
     if (!chunk) return undefined;
@@ -80,7 +87,8 @@ export class PastedInput {
           inflater.push(chunk.subarray(at, at + COMPRESSED_PIECE));
           yield* output.splice(0);
         }
-      inflater.end();
+      const mismatch = inflater.end();
+      if (mismatch) this.checksumError = damagedFileError(mismatch, this.#location);
     } catch (error) {
       if (!(error instanceof KwireError) || error.code === "file") throw error;
       this.damage = `The file is truncated or damaged within its first ${grouped(this.length)} bytes (${error.reason}). The rest of the log is missing.`;

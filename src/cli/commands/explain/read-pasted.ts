@@ -10,6 +10,7 @@ import {
   LONG_TEXT,
   MAX_LOG_WITH_BYTES,
 } from "../../../troubleshoot/error-texts/index.ts";
+import { report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { PastedInput } from "./pasted-input.ts";
 
@@ -26,6 +27,17 @@ export async function readPasted(
   const size = file === undefined ? 0 : (statSync(file, { throwIfNoEntry: false })?.size ?? 0);
   const input = new PastedInput(terminal, file);
   if (!mayBeLog) return input.whole();
+  const result = await readLogOrBytes(terminal, catalog, input, size);
+  if (input.checksumError) report(terminal, input.checksumError);
+  return result;
+}
+
+async function readLogOrBytes(
+  terminal: Terminal,
+  catalog: Catalog,
+  input: PastedInput,
+  size: number,
+): Promise<Uint8Array | string | Explanation> {
   const content = input.content();
   const head: Uint8Array[] = [];
   for (let length = 0; length <= LONG_TEXT; length += head.at(-1)!.length) {
@@ -60,5 +72,7 @@ export async function readPasted(
   const isOther = input.isCompressed ? !isKnown && !hasStamps(start) : !(isKnown && seemsLog);
   if (isOther && input.isKept) return input.whole();
   if (!isKnown && !seemsLog) throw input.tooLong(`a log, or at most ${MAX_TEXT_LENGTH} characters`);
-  return input.damage ? { ...explanation, notes: [...explanation.notes, input.damage] } : explanation;
+  if (!input.damage) return explanation;
+  report(terminal, input.incomplete());
+  return { ...explanation, notes: [...explanation.notes, input.damage] };
 }

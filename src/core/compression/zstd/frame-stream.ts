@@ -1,11 +1,13 @@
 import { joinBytes } from "../../wire/index.ts";
 import { corrupt, Output } from "../output.ts";
+import { readUint32LE } from "../words.ts";
 import { readBlock } from "./frame.ts";
 import type { FrameState } from "./frame-state.ts";
 import { LARGEST_HEADER, MAX_BLOCK, readFrameHeader, SKIPPABLE_MAGIC } from "./header.ts";
 import { newHuffmanTable } from "./huffman.ts";
 import { inputOf } from "./input.ts";
 import { newDescribedTables } from "./sequences.ts";
+import { Xxhash64 } from "./xxhash64.ts";
 
 const NOTHING: Uint8Array = new Uint8Array(0);
 
@@ -13,20 +15,22 @@ const NOTHING: Uint8Array = new Uint8Array(0);
 interface OpenFrame {
   state: FrameState;
   window: number;
-  hasChecksum: boolean;
+  /** Undefined if the frame has no checksum. */
+  checksum: Xxhash64 | undefined;
+  /** How much content is still to come, if the header says so. */
+  bytesLeft: number | undefined;
   /** Whether only the checksum is missing. */
   isLast: boolean;
 }
 
-/**
- * Inflates zstd frames piece by piece. It holds a block and the window, however long a frame is. Checksums aren't checked.
- */
+/** Inflates zstd frames piece by piece. It holds a block and the window, however long a frame is. */
 export class FrameStream {
   readonly #onData: (bytes: Uint8Array) => void;
   #rest: Uint8Array = NOTHING;
   /** How many bytes of a skippable frame are still to come. */
   #skip = 0;
   #frame: OpenFrame | undefined;
+  #mismatch: string | undefined;
 
   /** @param onData gets the content. The bytes are valid until it returns */
   constructor(onData: (bytes: Uint8Array) => void) {
@@ -41,10 +45,14 @@ export class FrameStream {
     this.#rest = this.#rest.slice();
   }
 
-  /** @throws WireError `malformed` if the last frame isn't complete */
-  end(): void {
+  /**
+   * @returns the first wrong checksum or length, as a phrase about the file
+   * @throws WireError `malformed` if the last frame isn't complete
+   */
+  end(): string | undefined {
     this.#read(true);
     if (this.#frame || this.#skip > 0 || this.#rest.length > 0) throw corrupt("zstd: unexpected end of input");
+    return this.#mismatch;
   }
 
   #read(isEnd: boolean): void {
@@ -69,7 +77,7 @@ export class FrameStream {
       this.#skip = view.getUint32(4, true);
       return 8;
     }
-    const { end, window, hasChecksum } = readFrameHeader(bytes, 0);
+    const { end, window, hasChecksum, contentSize } = readFrameHeader(bytes, 0);
     const state: FrameState = {
       input: inputOf(NOTHING),
       output: new Output(Number.POSITIVE_INFINITY, 2 * MAX_BLOCK),
@@ -80,7 +88,8 @@ export class FrameStream {
       tables: [],
       offsets: [1, 4, 8],
     };
-    this.#frame = { state, window, hasChecksum, isLast: false };
+    const checksum = hasChecksum ? new Xxhash64() : undefined;
+    this.#frame = { state, window, checksum, bytesLeft: contentSize, isLast: false };
     return end;
   }
 
@@ -89,6 +98,8 @@ export class FrameStream {
     const bytes = this.#rest;
     if (frame.isLast) {
       if (bytes.length < 4) return 0;
+      const stored = readUint32LE(bytes, 0);
+      if (stored !== frame.checksum!.finish()) this.#mismatch ??= "its zstd checksum doesn't match its content";
       this.#frame = undefined;
       return 4;
     }
@@ -100,11 +111,13 @@ export class FrameStream {
     if (bytes.length < size) return 0;
     this.#inflate(frame, bytes.subarray(3, size), type, content);
     frame.isLast = (word & 1) === 1;
-    if (frame.isLast && !frame.hasChecksum) this.#frame = undefined;
+    if (frame.isLast && frame.bytesLeft) this.#mismatch ??= "its zstd length doesn't match its content";
+    if (frame.isLast && !frame.checksum) this.#frame = undefined;
     return size;
   }
 
-  #inflate({ state, window }: OpenFrame, block: Uint8Array, type: number, size: number): void {
+  #inflate(frame: OpenFrame, block: Uint8Array, type: number, size: number): void {
+    const { state, window } = frame;
     const { output } = state;
     // Keep the window only. Moving it when there is as much again makes each byte move once.
     if (output.length > 2 * Math.max(window, MAX_BLOCK)) {
@@ -115,6 +128,9 @@ export class FrameStream {
     state.input = inputOf(block);
     // zstd passes over a compressed block without content.
     if (type !== 2 || size > 0) readBlock(state, 0, type, size);
-    if (output.length > before) this.#onData(output.bytes.subarray(before, output.length));
+    const content = output.bytes.subarray(before, output.length);
+    frame.checksum?.add(content);
+    if (frame.bytesLeft !== undefined) frame.bytesLeft -= content.length;
+    if (content.length > 0) this.#onData(content);
   }
 }

@@ -6,7 +6,7 @@ import { newHuffmanTable } from "./huffman.ts";
 import type { ZstdInput } from "./input.ts";
 import { readLiterals } from "./literals.ts";
 import { newDescribedTables, readSequences } from "./sequences.ts";
-import { xxhash64 } from "./xxhash64.ts";
+import { Xxhash64 } from "./xxhash64.ts";
 
 const huffman = newHuffmanTable();
 const described = newDescribedTables();
@@ -37,7 +37,7 @@ export function readFrame(input: ZstdInput, header: ZstdFrameHeader, output: Out
     throw corrupt(`zstd: expected a content of ${contentSize} bytes, got ${size}`, at);
   if (!hasChecksum) return at;
   expectBytes(input, at, 4);
-  const computed = xxhash64(output.bytes.subarray(start, output.length));
+  const computed = new Xxhash64().add(output.bytes.subarray(start, output.length)).finish();
   const stored = input.view.getUint32(at, true);
   if (stored !== computed) throw corrupt(`zstd: expected checksum ${hex32(computed)}, got ${hex32(stored)}`, at);
   return at + 4;

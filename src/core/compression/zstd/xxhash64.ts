@@ -1,3 +1,5 @@
+import { joinBytes } from "../../wire/index.ts";
+
 /** An unsigned number of 64 bits: its upper half, then its lower half. BigInt takes ten times as long. */
 type Uint64 = Int32Array;
 
@@ -9,33 +11,58 @@ const P3 = uint64(0x165667b1, 0x9e3779f9);
 const P4 = uint64(0x85ebca77, 0xc2b2ae63);
 const P5 = uint64(0x27d4eb2f, 0x165667c5);
 
-/** Returns the lower half of xxHash64 with seed 0, which is the checksum of a zstd frame. */
-export function xxhash64(bytes: Uint8Array): number {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const word = uint64(0, 0);
-  const load = (place: number): Uint64 => {
-    word[0] = view.getInt32(place + 4, true);
-    word[1] = view.getInt32(place, true);
-    return word;
-  };
-  const hash = uint64(0, 0);
-  let at = 0;
-  if (bytes.length >= 32) {
-    const lanes = [add(P1.slice(), P2), P2.slice(), uint64(0, 0), uint64(~P1[0]!, -P1[1]!)];
-    for (; at + 32 <= bytes.length; at += 32) for (let i = 0; i < 4; i++) mix(lanes[i]!, load(at + 8 * i));
-    for (const [i, lane] of lanes.entries()) add(hash, rotate(lane.slice(), [1, 7, 12, 18][i]!));
-    for (const lane of lanes) add(multiply(xor(hash, mix(uint64(0, 0), lane)), P1), P4);
-  } else add(hash, P5);
-  add(hash, uint64(0, bytes.length));
-  for (; at + 8 <= bytes.length; at += 8) add(multiply(rotate(xor(hash, mix(uint64(0, 0), load(at))), 27), P1), P4);
-  if (at + 4 <= bytes.length) {
-    add(multiply(rotate(xor(hash, multiply(uint64(0, view.getInt32(at, true)), P1)), 23), P2), P3);
-    at += 4;
+const STRIPE_SIZE = 32;
+const loaded = uint64(0, 0);
+
+/** Computes the lower half of xxHash64 with seed 0, which is the checksum of a zstd frame, piece by piece. */
+export class Xxhash64 {
+  readonly #lanes = [add(P1.slice(), P2), P2.slice(), uint64(0, 0), uint64(~P1[0]!, -P1[1]!)];
+  /** The bytes after the last whole stripe. */
+  #rest: Uint8Array = new Uint8Array(0);
+  #length = 0;
+
+  /** Takes the next bytes. Their memory can be used again afterwards. */
+  add(piece: Uint8Array): this {
+    const bytes = this.#rest.length === 0 ? piece : joinBytes([this.#rest, piece]);
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    const lanes = this.#lanes;
+    let at = 0;
+    for (; at + STRIPE_SIZE <= bytes.length; at += STRIPE_SIZE)
+      for (let i = 0; i < 4; i++) mix(lanes[i]!, load(view, at + 8 * i));
+    this.#rest = new Uint8Array(bytes.subarray(at));
+    this.#length += piece.length;
+    return this;
   }
-  for (; at < bytes.length; at++) multiply(rotate(xor(hash, multiply(uint64(0, bytes[at]!), P5)), 11), P1);
-  multiply(xor(hash, uint64(0, hash[0]! >>> 1)), P2);
-  multiply(xor(hash, uint64(hash[0]! >>> 29, (hash[0]! << 3) | (hash[1]! >>> 29))), P3);
-  return (hash[0]! ^ hash[1]!) >>> 0;
+
+  /** Returns the checksum. Call it only once. */
+  finish(): number {
+    const hash = uint64(0, 0);
+    if (this.#length >= STRIPE_SIZE) {
+      for (const [i, lane] of this.#lanes.entries()) add(hash, rotate(lane.slice(), [1, 7, 12, 18][i]!));
+      for (const lane of this.#lanes) add(multiply(xor(hash, mix(uint64(0, 0), lane)), P1), P4);
+    } else add(hash, P5);
+    add(hash, uint64(Math.floor(this.#length / 2 ** 32), this.#length));
+    const bytes = this.#rest;
+    const view = new DataView(bytes.buffer);
+    let at = 0;
+    for (; at + 8 <= bytes.length; at += 8)
+      add(multiply(rotate(xor(hash, mix(uint64(0, 0), load(view, at))), 27), P1), P4);
+    if (at + 4 <= bytes.length) {
+      add(multiply(rotate(xor(hash, multiply(uint64(0, view.getInt32(at, true)), P1)), 23), P2), P3);
+      at += 4;
+    }
+    for (; at < bytes.length; at++) multiply(rotate(xor(hash, multiply(uint64(0, bytes[at]!), P5)), 11), P1);
+    multiply(xor(hash, uint64(0, hash[0]! >>> 1)), P2);
+    multiply(xor(hash, uint64(hash[0]! >>> 29, (hash[0]! << 3) | (hash[1]! >>> 29))), P3);
+    return (hash[0]! ^ hash[1]!) >>> 0;
+  }
+}
+
+/** Reads a word. It's valid until the next call. */
+function load(view: DataView, at: number): Uint64 {
+  loaded[0] = view.getInt32(at + 4, true);
+  loaded[1] = view.getInt32(at, true);
+  return loaded;
 }
 
 /** Takes a word into a lane. It changes both. */
