@@ -1,7 +1,8 @@
 import type { Catalog } from "../../core/catalog/index.ts";
+import type { KwireError } from "../../core/error/index.ts";
 import { type AnyRecord, readRecords } from "../../core/protocol/index.ts";
 import { BATCH } from "../../core/records/index.ts";
-import { wholeView } from "../../core/wire/index.ts";
+import { crc32c } from "../../core/wire/index.ts";
 import type { BatchScreen } from "../../traffic/analysis/index.ts";
 import { type BatchHead, batchHeadAt, isOldFormatAt } from "../ledger/index.ts";
 
@@ -48,14 +49,21 @@ export class BatchScanner {
     this.#screen = screen;
   }
 
-  /** Passes each record that matches to a function, with its position in the batch. */
-  scan({ bytes, head }: ScannedBatch, topic: string, found: (record: AnyRecord, index: number) => void): void {
-    if (head?.isControl) return;
-    // A batch without a CRC can't be told from others.
-    const crc = head ? wholeView(bytes.buffer).getInt32(bytes.byteOffset + BATCH.crc.at) >> 1 : 0;
+  /**
+   * Passes each record that matches to a function, with its position in the batch.
+   * @returns why the remaining records can't be read
+   */
+  scan(
+    { bytes, head }: ScannedBatch,
+    topic: string,
+    found: (record: AnyRecord, index: number) => void,
+  ): KwireError | undefined {
+    if (head?.isControl) return undefined;
+    // The CRC is computed, because a damaged copy of a batch still stores that of the sound one.
+    const crc = head ? crc32c(bytes.subarray(BATCH.attributes.at)) >> 1 : 0;
     const check = head ? (head.baseTimestamp + head.size) % 2 ** 30 : 0;
-    if (crc !== 0 && (this.#misses.get(crc) ?? this.#olderMisses.get(crc)) === check) return;
-    if (head && this.#screen?.(bytes) === false) return this.#addMiss(crc, check);
+    if (crc !== 0 && (this.#misses.get(crc) ?? this.#olderMisses.get(crc)) === check) return undefined;
+    if (head && this.#screen?.(bytes) === false) return void this.#addMiss(crc, check);
     const matches = this.#matches;
     let index = 0;
     let hasMatch = false;
@@ -68,6 +76,7 @@ export class BatchScanner {
     });
     if (error) this.unreadCount++;
     else if (!hasMatch) this.#addMiss(crc, check);
+    return error;
   }
 
   #addMiss(crc: number, check: number): void {

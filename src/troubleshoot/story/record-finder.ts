@@ -97,6 +97,11 @@ export class RecordFinder {
     return this.#unreadMessages + this.#watch.scanner.unreadCount;
   }
 
+  /** Whether a batch couldn't be searched, although the capture has all of its message. */
+  get hasUnreadBatch(): boolean {
+    return this.#watch.scanner.unreadCount > 0;
+  }
+
   /** The brokers and the names of the query that the traffic lacks so far. */
   get unsearched(): Unsearched {
     return this.#limits.unsearchedIn(this.#watch.ledger);

@@ -18,6 +18,7 @@ import type { Terminal } from "../../io/terminal.ts";
 import { openCatalog } from "../arguments.ts";
 import { openPayloads, type Payloads, UNDECODED_NOTE } from "../payloads/payload-options.ts";
 import { captureFile } from "./capture-input.ts";
+import type { OnDamage } from "./capture-output.ts";
 import { HeldRows } from "./held-rows.ts";
 import { readKeyLog } from "./key-log-option.ts";
 import { type CaptureCommandOptions, openOutput, tellsStories } from "./open-output.ts";
@@ -31,7 +32,8 @@ export async function runCapture(
   const catalog = await openCatalog(terminal, options);
   const names = new TopicNames();
   const payloads = await openPayloads(terminal, "capture", options, names);
-  const search = await searchOf(catalog, names, options, payloads);
+  const onDamage: OnDamage = (row, reason) => traffic.coverage.addDamage(row, reason);
+  const search = await searchOf(catalog, names, options, payloads, onDamage);
   if (options.records || options.parquet !== undefined || search || options.offset) await loadCodecs();
   // The number of an exchange doesn't depend on the filters.
   const filter = options.tree === undefined ? options : {};
@@ -43,7 +45,7 @@ export async function runCapture(
     names,
     payloads,
     matches: search?.matches,
-    onDamage: (row, reason) => traffic.coverage.addDamage(row, reason),
+    onDamage,
   });
   // A story searches by itself, and needs the exchanges around a record too.
   const hasRecord = tellsStories(options) ? undefined : search?.isCarrier;
@@ -128,13 +130,14 @@ async function searchOf(
   names: TopicNames,
   options: RecordSearch,
   { named }: Payloads,
+  onDamage: OnDamage,
 ): Promise<Search | undefined> {
   if (options.key === undefined && options.contains === undefined) return undefined;
   const { carrierMatcher } = await import("../../../troubleshoot/story/index.ts");
   const matches = recordMatcher(options, named, () => {
     search.hasUndecoded = true;
   })!;
-  const isCarrier = carrierMatcher(catalog, names, matches, createBatchScreen(options, named));
+  const isCarrier = carrierMatcher(catalog, names, matches, createBatchScreen(options, named), onDamage);
   const search: Search = { matches, isCarrier, hasUndecoded: false };
   return search;
 }

@@ -6,6 +6,7 @@ import type { RecordFinder, RecordStory, StoryStep } from "../../../troubleshoot
 import { fill } from "../../io/fill.ts";
 import type { OutputBuffer } from "../../io/output-buffer.ts";
 import { writeContent } from "../../io/record-json.ts";
+import { BAD_INPUT } from "../../io/report.ts";
 import { oneLine, style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { UNDECODED_NOTE } from "../payloads/payload-options.ts";
@@ -57,6 +58,8 @@ export class StoryOutput implements CaptureOutput {
     terminal.note([result, ...reasons, ...(stories.length === 0 && span ? [span] : [])].map(oneLine).join(" "));
     if (hasUndecoded) terminal.note(UNDECODED_NOTE);
     if (unreadCount > 0) terminal.note(`Couldn't search ${counted(unreadCount, "truncated or damaged message")}.`);
+    // Other unread messages are faults of the capture already, or its normal edges.
+    if (this.#finder.hasUnreadBatch) terminal.exitCode = BAD_INPUT;
   }
 
   #textOf(story: RecordStory): string {
