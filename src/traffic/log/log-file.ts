@@ -58,6 +58,9 @@ const KINDS: readonly [name: RegExp, kind: LogKind][] = [
 /** A broker adds these endings to files that aren't part of the log any longer, or not yet. */
 export const TRANSIENT: RegExp = /\.(?:deleted|cleaned|swap|part|tmp)$/;
 
+const COMPRESSED_BATCHES =
+  /^(\d{20}(?:\.log|-\d{10}\.checkpoint))(?:\.tar)?\.(?:t?gz|gzip|zstd?|bz2|xz|lz[4o]?|lzma|sz|snappy|br|zip|7z|z)$/i;
+
 /** Tiered storage keeps indexes here, without their segments. */
 export const REMOTE_CACHE = "remote-log-index-cache";
 
@@ -88,9 +91,19 @@ function topicOf(folder: string): string | undefined {
   return Number(number) < 2 ** 31 ? topic : undefined;
 }
 
+/** Whether a folder with this name holds a partition. */
+export function isPartitionName(folder: string): boolean {
+  return topicOf(folder) !== undefined;
+}
+
+/** Returns the name that a compressed segment or KRaft snapshot had before; undefined for any other file. */
+export function findUncompressedName({ base }: LogName): string | undefined {
+  return COMPRESSED_BATCHES.exec(base)?.[1];
+}
+
 /** Returns the error for a folder next to `meta.properties` that stops a broker. */
 export function checkFolderName(folder: string): KwireError | undefined {
-  if (folder === REMOTE_CACHE || topicOf(folder) !== undefined) return undefined;
+  if (folder === REMOTE_CACHE || isPartitionName(folder)) return undefined;
   return new KwireError("expected only folders named TOPIC-PARTITION next to meta.properties", {
     code: "malformed",
     hint: "a broker doesn't start with this folder. Move it, or point log.dirs to a folder below this one",

@@ -1,6 +1,6 @@
 import { readEntries } from "./log-entries.ts";
 import type { LogEvent } from "./log-event.ts";
-import { asDamage, damageAt, type LogFile, REMOTE_CACHE, readWhole } from "./log-file.ts";
+import { asDamage, damageAt, findUncompressedName, type LogFile, REMOTE_CACHE, readWhole } from "./log-file.ts";
 import { isFiltering } from "./log-filter.ts";
 import { type LogOptions, readPartition } from "./read-partition.ts";
 
@@ -12,9 +12,12 @@ export async function* readFolder(files: readonly LogFile[], options: LogOptions
   const isChecking = !isFiltering(options.filter ?? {});
   const segments = files.filter(({ kind, baseOffset }) => kind === "segment" && baseOffset !== undefined);
   const numbers = new Set(segments.map(({ baseOffset }) => baseOffset));
+  const names = new Set(files.map(({ base }) => base));
   for (const file of files) {
+    const uncompressedName = findUncompressedName(file);
     if (file === segments[0]) yield* readPartition(segments, { ...options, isFolder: true });
     else if (file.kind === "snapshot") yield* readPartition([file], { ...options, isFolder: true });
+    else if (uncompressedName && !names.has(uncompressedName)) yield [refuseCompressed(file)];
     // The indexes of a segment are checked with it.
     else if (numbers.has(file.baseOffset) && /^\d{20}\.(?:log|\w*index)$/.test(file.base)) continue;
     // A segment with a wrong name could have records that match the filter.
@@ -45,6 +48,12 @@ export async function* readFile(
     events.push({ kind: "damage", file, error: asDamage(error) });
   }
   yield events;
+}
+
+function refuseCompressed(file: LogFile): LogEvent {
+  if (file.stamp() === undefined) return { kind: "note", file, note: { kind: "gone" } };
+  const hint = "its records weren't read. Decompress it, or move it if it's only a backup";
+  return { kind: "damage", file, error: damageAt(undefined, "expected a segment, got a compressed file", hint) };
 }
 
 async function checkFile(file: LogFile, hasSegments: boolean): Promise<LogEvent[]> {

@@ -1,8 +1,8 @@
 import { type Dirent, lstatSync, realpathSync, type Stats, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import type { KwireError } from "../../../core/error/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
 import { listFolderEntries } from "../../../live/folders/index.ts";
-import { checkFolderName, type LogFile, parseLogName, TRANSIENT } from "../../../traffic/log/index.ts";
+import { checkFolderName, isPartitionName, type LogFile, parseLogName, TRANSIENT } from "../../../traffic/log/index.ts";
 import { expectKind } from "../../io/file-kind.ts";
 import { fileError } from "../../io/input.ts";
 import { readChunks } from "../../io/read-chunks.ts";
@@ -34,6 +34,7 @@ export function* walk(terminal: Terminal, path: string, seen: Set<string> = new 
   yield { path, files };
   for (const entry of entries) {
     const folder = join(path, entry.name);
+    if (isLostPartition(path, entry)) yield { path: folder, error: brokenLinkError(folder) };
     if (!targetOf(path, entry)?.isDirectory()) continue;
     const error = files.some(({ kind }) => kind === "node") ? checkFolderName(entry.name) : undefined;
     if (error) yield { path: folder, error };
@@ -92,11 +93,27 @@ function entriesIn(path: string): Dirent[] {
 /** Leaves out pipes and devices, which may never end, and the broker's own temporary files. */
 function filesOf(terminal: Terminal, path: string, entries: readonly Dirent[]): LogFile[] {
   return entries.flatMap((entry) => {
+    if (isLostPartition(path, entry)) return [];
     const target = targetOf(path, entry);
     const isFile = !target || target.isFile() || target.isSymbolicLink();
     return isFile && entry.name !== ".lock" && !TRANSIENT.test(entry.name)
       ? [logFile(terminal, join(path, entry.name))]
       : [];
+  });
+}
+
+/** Whether an entry has the name of a partition, and is a link that can't be followed. */
+function isLostPartition(folder: string, entry: Dirent): boolean {
+  if (!isPartitionName(entry.name)) return false;
+  const target = targetOf(folder, entry);
+  return target === null || target?.isSymbolicLink() === true;
+}
+
+function brokenLinkError(path: string): KwireError {
+  return new KwireError("expected the folder of a partition, got a link that can't be followed", {
+    code: "file",
+    location: path,
+    hint: "its records weren't read. Check that the link's target is mounted, and that you may read it",
   });
 }
 
