@@ -19,6 +19,18 @@ export const RELEASE_ORDER: string[] = [
 
 export const CORRECTIONS: Correction[] = [
   {
+    since: "1.0.0",
+    now: "name a damaged batch",
+    example: "diagnose IN/damaged-batch-java.pcap.gz | exit: .code: 0 → 3",
+    covers: [/^diagnose IN\/damaged-batch-java\.pcap\.gz \| exit: \.code: 0 → 3$/],
+  },
+  {
+    since: "1.0.0",
+    now: "with a wrong checksum or length",
+    example: "diagnose IN/wrong-checksum.pcap.gz | exit: .code: 0 → 1",
+    covers: [/^diagnose IN\/wrong-checksum\.pcap\.gz \| exit: \.code: 0 → 1$/],
+  },
+  {
     since: "0.10.0",
     now: "The JSON of a recording has its records",
     example:

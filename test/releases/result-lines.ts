@@ -165,6 +165,8 @@ const DIAGNOSES = [
   "diagnose IN/kafkajs-group.pcap.gz --schemas IN/fork --json",
   "diagnose IN/probe-partition-error.pcapng.gz | exit",
   "diagnose IN/probe-stuck-group.pcap.gz --json",
+  "diagnose IN/damaged-batch-java.pcap.gz | exit",
+  "diagnose IN/wrong-checksum.pcap.gz | exit",
   "diagnose IN/probe-scenes.pcapng.gz --json",
   "diagnose IN/probe-scenes.pcapng.gz --group slow-classic --json",
 ];

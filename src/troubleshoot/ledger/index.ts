@@ -9,7 +9,7 @@ export { statedLibraryOf } from "./connections/clients.ts";
 export type { Family } from "./connections/connections.ts";
 export { CLOSED, type ClientFailure } from "./connections/failures.ts";
 export type { Silence, Witness } from "./connections/silences.ts";
-export type { Damage } from "./damage/batch-checker.ts";
+export { BatchChecker, type Damage } from "./damage/batch-checker.ts";
 export type { SeenDamage } from "./damage/damaged-batches.ts";
 export {
   countText,

@@ -2,6 +2,7 @@
 
 export { type CarriedRecords, carriedRecordsOf, isSecretTopic, takenIn, topicOf } from "./carried-records.ts";
 export { carrierMatcher } from "./carrier-matcher.ts";
+export { DamageCount } from "./damage-count.ts";
 export { type ListedRecord, listRecords } from "./list-records.ts";
 export { type FinderOptions, RecordFinder, type RecordQuery } from "./record-finder.ts";
 export type { Unsearched } from "./search-limits.ts";

@@ -11,7 +11,7 @@ async function notCheckedWith(play: (app: Peer, script: Script) => unknown): Pro
 
 const inCluster = (app: Peer, clusterId: string) =>
   app.ask(2, "Metadata", {}, { clusterId, topics: [{ name: "orders" }] });
-const OLD_FORMAT = Buffer.from("00000000000000000000000e000000000000ffffffffffffffff", "hex");
+const OLD_FORMAT = Buffer.from("00000000000000000000000ea7ec68030000ffffffffffffffff", "hex");
 
 test.each<[string, (app: Peer, script: Script) => unknown, string[]]>([
   ["nothing else", () => {}, []],
@@ -51,6 +51,7 @@ test.each<[string, (app: Peer, script: Script) => unknown, string[]]>([
     (app) =>
       app.ask(2, "Produce", { acks: 1, topicData: [{ name: "old", partitionData: [{ records: OLD_FORMAT }] }] }, {}),
     [
+      "The records inside 1 compressed or old batch with a right CRC. To read them, run kwire capture FILE --records.",
       "Some counts of 1 partition: the capture may begin in the middle of a batch, or have the formats before Kafka 0.11.",
     ],
   ],

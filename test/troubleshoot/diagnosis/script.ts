@@ -1,4 +1,6 @@
+import { gzipSync } from "node:zlib";
 import { requests, responses } from "../../../src/core/messages/index.ts";
+import { crc32c } from "../../../src/core/wire/index.ts";
 import { openSource } from "../../../src/traffic/analysis/index.ts";
 import {
   type DiagnosisReport,
@@ -15,6 +17,9 @@ type Codecs = Record<string, (version: number) => { encodeFrame(header: object, 
 export const START = 1_700_000_000;
 
 const MAX_SEGMENT = 65_000;
+/** What gzip adds to a block that it only stores. */
+const GZIP_OVERHEAD = 23;
+const EMPTY_RECORD = Buffer.from([12, 0, 0, 0, 1, 1, 0]);
 /** In place of TCP's flags, it sends the last packet again. */
 const AGAIN = -1;
 
@@ -152,7 +157,6 @@ export interface Write {
   /** How much later the last record was made. */
   spanMs?: number;
   transactionalId?: string;
-  /** Only its header says so. */
   isCompressed?: boolean;
   acks?: number;
   errorCode?: number;
@@ -160,6 +164,8 @@ export interface Write {
   offset?: number;
   /** One for each record. They replace `count` and `size`. */
   keys?: (string | null)[];
+  /** Changes the bytes of the batch. */
+  spoil?: (bytes: Buffer) => Buffer;
   /** Null means that there is no response. */
   latency?: number | null;
 }
@@ -182,19 +188,14 @@ export interface Read {
   latency?: number;
 }
 
-/** Writes the header of a record batch, with one record that fills it. @source DefaultRecordBatch */
+/** Writes a valid record batch. It is larger than `size` if its records don't fit. @source DefaultRecordBatch */
 export function batch(write: Write = {}): Buffer {
-  const records = write.keys && Buffer.concat(write.keys.map(recordWith));
-  const {
-    count = write.keys?.length ?? 1,
-    size = records ? 61 + records.length : 80,
-    content,
-    timestamp = 1,
-    offset = 0,
-  } = write;
-  const bytes = Buffer.alloc(size);
+  const { keys, count = keys?.length ?? 1, size = 80, content, timestamp = 1, offset = 0, isCompressed } = write;
+  const recordsSize = size - 61 - (isCompressed ? GZIP_OVERHEAD : 0);
+  const records = keys ? Buffer.concat(keys.map(recordWith)) : fillRecords(count, recordsSize, content);
+  const bytes = Buffer.concat([Buffer.alloc(61), isCompressed ? gzipSync(records, { level: 0 }) : records]);
   bytes.writeBigInt64BE(BigInt(offset), 0);
-  bytes.writeInt32BE(size - 12, 8);
+  bytes.writeInt32BE(bytes.length - 12, 8);
   bytes[16] = 2;
   bytes[22] = (write.transactionalId ? 16 : 0) + (write.isCompressed ? 1 : 0);
   bytes.writeInt32BE(count - 1, 23);
@@ -204,12 +205,35 @@ export function batch(write: Write = {}): Buffer {
   bytes.writeInt16BE(write.epoch ?? 0, 51);
   bytes.writeInt32BE(write.sequence ?? 0, 53);
   bytes.writeInt32BE(count, 57);
-  if (records) records.copy(bytes, 61);
-  else {
-    bytes[61] = 2 * 18;
-    bytes.writeInt32BE(content ?? 0, 70);
-  }
+  return write.spoil?.(seal(bytes)) ?? seal(bytes);
+}
+
+/** Gives a batch its right CRC. */
+export function seal(bytes: Buffer): Buffer {
+  bytes.writeUInt32BE(crc32c(bytes.subarray(21)), 17);
   return bytes;
+}
+
+/** Writes records that have a size together. The first one has `content` in its value, and fills the rest. */
+function fillRecords(count: number, size: number, content = 0): Buffer {
+  if (count <= 0) return Buffer.alloc(0);
+  const others = Buffer.concat(range(count - 1).map(() => EMPTY_RECORD));
+  const makeFirst = (valueSize: number): Buffer => {
+    const value = Buffer.alloc(valueSize);
+    value.writeInt32BE(content);
+    const body = Buffer.concat([Buffer.from([0, 0, 0, 1, ...varint(valueSize)]), value, Buffer.alloc(1)]);
+    return Buffer.concat([Buffer.from(varint(body.length)), body]);
+  };
+  let valueSize = Math.max(size - others.length - 13, 4);
+  while (makeFirst(valueSize).length + others.length < size) valueSize++;
+  return Buffer.concat([makeFirst(valueSize), others]);
+}
+
+function varint(value: number): number[] {
+  const bytes: number[] = [];
+  let rest = 2 * value;
+  for (; rest > 0x7f; rest >>= 7) bytes.push((rest & 0x7f) | 0x80);
+  return [...bytes, rest];
 }
 
 /** Writes a record without a value. Its key must be short. */

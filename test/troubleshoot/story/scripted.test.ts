@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { errorCodes } from "../../../src/core/messages/index.ts";
 import { encodeUtf8, fromHex } from "../../../src/core/wire/index.ts";
 import { recordMatcher } from "../../../src/traffic/analysis/index.ts";
-import { batch, range, Script, type Write } from "../diagnosis/script.ts";
+import { batch, range, Script, seal, type Write } from "../diagnosis/script.ts";
 import { acknowledge, acquire } from "../ledger/reads/share-member.ts";
 import { search } from "./find-stories.ts";
 
@@ -103,7 +103,7 @@ test.each([
 
 test("records that can't be read are counted", async () => {
   const script = new Script();
-  script.connect("p").produce(1, { count: 3, content: 1 });
+  script.connect("p").produce(1, { count: 3, content: 1, spoil: (bytes) => seal(bytes.fill(2, 61, 62)) });
   const { stories, finder } = await search(script.bytes(), { key: ["a"] });
   expect([stories.length, finder.unreadCount]).toEqual([0, 1]);
 });

@@ -35,6 +35,8 @@ export async function runCapture(
   const onDamage: OnDamage = (row, reason) => traffic.coverage.addDamage(row, reason);
   const search = await searchOf(catalog, names, options, payloads, onDamage);
   if (options.records || options.parquet !== undefined || search || options.offset) await loadCodecs();
+  const showsRecords = search !== undefined || options.records || tellsStories(options);
+  const damage = showsRecords ? new (await import("../../../troubleshoot/story/index.ts")).DamageCount() : undefined;
   // The number of an exchange doesn't depend on the filters.
   const filter = options.tree === undefined ? options : {};
   const isWanted = matcherOf(filter, catalog, (exchange: Exchange) => placesOf(catalog, names, exchange));
@@ -57,6 +59,7 @@ export async function runCapture(
     if (!hasMatch) nearNames.add(exchange);
     if (!isWanted(exchange)) return;
     hasMatch = true;
+    damage?.add(exchange);
     if (hasRecord?.(exchange) === false) return;
     hasFound = true;
     output.add(exchange);
@@ -109,6 +112,8 @@ export async function runCapture(
     terminal.note(["No exchange matches the filters.", ...nearNames.questions()].join(" "));
   else if (hasMatch && !hasFound)
     terminal.note(search!.hasUndecoded ? `No record matches. ${UNDECODED_NOTE}` : "No record matches.");
+  const damageText = damage?.describe();
+  if (damageText) terminal.warn(damageText);
   terminal.note(coverage.sum(traffic.dissection));
   for (const { text, details } of notRead) terminal.note([text, ...details].join("\n  "));
   if (coverage.exchanges === 0) terminal.hintAtUnknownMessage();

@@ -37,7 +37,7 @@ export class SummaryOutput implements CaptureOutput {
   readonly #isInTime: (time: number) => boolean;
 
   constructor(terminal: Terminal, catalog: Catalog, names: TopicNames, options: Filter & { json?: boolean }) {
-    this.#ledger = new Ledger(catalog, names);
+    this.#ledger = new Ledger(catalog, names, { skipsDamage: true });
     this.#terminal = terminal;
     this.#options = options;
     this.#isInTime = (options.since ?? options.until) === undefined ? () => true : timeMatcher(options);

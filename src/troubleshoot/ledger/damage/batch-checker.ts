@@ -36,8 +36,13 @@ const COMPRESSION_BITS = 7;
 export class BatchChecker {
   /** The batches whose records weren't checked. They are compressed, or have a format before magic 2. */
   unopenedCount = 0;
-  #inflationBudget = INFLATION_BUDGET;
+  #inflationBudget: number;
   readonly #parts = createParts();
+
+  /** @param inflationBudget how many bytes it may decompress */
+  constructor(inflationBudget: number = INFLATION_BUDGET) {
+    this.#inflationBudget = inflationBudget;
+  }
 
   /**
    * @param needsWholeBatch whether the first batch must have its end, as in a Produce request. Kafka ignores a later one without

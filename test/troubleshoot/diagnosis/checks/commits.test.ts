@@ -9,6 +9,7 @@ describe("no-commits", () => {
     { seconds: 70.1, commits: false, restartsAt: 0, from: 0, gapOf: "", clientId: "app" },
     (script, { seconds, commits, restartsAt, from, gapOf, clientId }) => {
       const app = beMember(script.connect(clientId), { until: seconds }).read(1, 0, 10);
+      if (!restartsAt) app.fetch(seconds, { offset: 10, end: 10 });
       if (commits) app.commit(2, 10);
       if (restartsAt) script.connect(clientId, { at: restartsAt }).read(restartsAt, from, 10);
       if (gapOf) script.lose(5, gapOf);

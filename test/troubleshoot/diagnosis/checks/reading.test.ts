@@ -1,7 +1,7 @@
 // The checks in checks/reading, just below and just above their thresholds.
 import { describe } from "vitest";
 import { beMember, type Membership } from "../member.ts";
-import { batch, range, spread } from "../script.ts";
+import { batch, range, seal, spread } from "../script.ts";
 import { verdicts } from "../verdicts.ts";
 
 describe("open-transaction", () => {
@@ -320,7 +320,7 @@ describe("aborted-records", () => {
     (script, { type, isolationLevel, isMember }) => {
       const app = script.connect("app");
       const marker = batch({ offset: 1, keys: [String.fromCharCode(0, 0, 0, type)] });
-      marker[22] = 0x30;
+      seal(marker.fill(0x30, 22, 23));
       if (isMember) beMember(app, { until: 1 });
       app.fetch(1, { offset: 0, end: 2, isolationLevel, records: Buffer.concat([batch(), marker]) });
     },
@@ -337,6 +337,40 @@ describe("aborted-records", () => {
       [{ type: 1 }, "nothing"],
       [{ isolationLevel: 1 }, "nothing"],
       [{ isMember: false }, "nothing"],
+    ],
+  );
+});
+
+describe("unread-records: a member only sends heartbeats", () => {
+  verdicts(
+    { until: 32.1, committed: 4, fetchesAt: 0, closesAt: 0, gapOf: "", firstAt: 0.5 },
+    (script, { until, committed, fetchesAt, closesAt, gapOf, firstAt }) => {
+      const app = beMember(script.connect("app"), { from: -20, until });
+      app.read(firstAt, 0, 2).read(1, 2, 8).commit(2, committed);
+      if (fetchesAt) app.fetch(fetchesAt, { offset: 10, end: 10 });
+      if (closesAt) app.ask(closesAt, "Fetch", { sessionId: 7, sessionEpoch: -1 }, {});
+      if (gapOf) script.lose(15, gapOf);
+    },
+    [
+      [
+        {},
+        "note unread-records",
+        [
+          "A member of group `g` only sent heartbeats for 30 s",
+          "Client `app` (10.0.0.100) had fetched 6 records that it didn't commit, from offset 4 of partition `orders-0` on. It fetched no more.",
+          "The traffic doesn't show why. A slow handler looks the same as one that hangs, or fails on a record.",
+          "Read the log of client `app`, or take a thread dump.",
+        ],
+      ],
+      [{ until: 31.9 }, "nothing"],
+      [{ committed: 10 }, "nothing"],
+      [{ committed: 9 }, "note unread-records"],
+      [{ fetchesAt: 20 }, "nothing"],
+      [{ closesAt: 32 }, "note unread-records"],
+      [{ gapOf: "app" }, "nothing"],
+      [{ gapOf: "other" }, "note unread-records"],
+      [{ firstAt: -8.9 }, "note unread-records"],
+      [{ firstAt: -9.1 }, "nothing"],
     ],
   );
 });

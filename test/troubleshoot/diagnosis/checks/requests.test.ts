@@ -470,3 +470,45 @@ describe("a connection from before the capture gets no response", () => {
     ],
   );
 });
+
+describe("slow-rebalance: the member that the group waits for never joins", () => {
+  const text = (line: string): string[] => [
+    "A rebalance of group `g` took 40 s",
+    "Client `app` (10.0.0.100) waited that long for JoinGroup.",
+    line,
+  ];
+  const UNKNOWN = text("The capture doesn't show the member that the group waited for.");
+  verdicts(
+    { clientId: "slow", beatsUntil: 48, endsAt: 49.9, leaves: true },
+    (script, { clientId, beatsUntil, endsAt, leaves }) => {
+      const slow = beMember(script.connect(clientId), { id: "s", until: 9 });
+      const beat = (at: number, errorCode: number) =>
+        slow.ask(at, "Heartbeat", { groupId: "g", memberId: "s", generationId: 1 }, { errorCode });
+      for (const at of every(3, beatsUntil, 12)) beat(at, errorCodes.REBALANCE_IN_PROGRESS);
+      if (leaves) slow.leave(endsAt, "s");
+      else beat(endsAt, errorCodes.UNKNOWN_MEMBER_ID).join(52, "t", 3);
+      beMember(script.connect("app"), { generation: 2, from: 50, until: 52, waited: 40 });
+    },
+    [
+      [
+        {},
+        "problem slow-rebalance",
+        text("The group waited for client `slow`, until it left. A member only joins again when it polls."),
+      ],
+      [
+        { clientId: "app" },
+        "problem slow-rebalance",
+        text("The group waited for client `app`, until it left. A member only joins again when it polls."),
+      ],
+      [
+        { leaves: false, endsAt: 51 },
+        "problem slow-rebalance",
+        text(
+          "The group waited for client `slow`, until the broker removed it. A member only joins again when it polls.",
+        ),
+      ],
+      [{ beatsUntil: 45, endsAt: 48.9 }, "problem slow-rebalance", UNKNOWN],
+      [{ leaves: false, beatsUntil: 15, endsAt: 18 }, "problem slow-rebalance", UNKNOWN],
+    ],
+  );
+});

@@ -49,7 +49,7 @@ describe("the counts of a partition", () => {
         unconfirmed: 2,
         lost: 0,
         end: 5,
-        bytes: 160,
+        bytes: 80 + 100,
         readers: [],
         followers: [],
       },

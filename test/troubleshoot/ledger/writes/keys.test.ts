@@ -40,8 +40,10 @@ test("after 128 KiB, one byte in 500 is opened", async () => {
 });
 
 test("a batch with bytes after its records uses up the start", async () => {
-  const { records } = await sampleOf((peer) =>
-    peer.produce(1, { keys: ["a"], size: 1000 }).produce(2, { keys: ["b"] }),
-  );
+  const spoil = (bytes: Buffer): Buffer => {
+    bytes.writeInt32BE(1000 - 12, 8);
+    return Buffer.concat([bytes], 1000);
+  };
+  const { records } = await sampleOf((peer) => peer.produce(1, { keys: ["a"], spoil }).produce(2, { keys: ["b"] }));
   expect(records).toBe(1);
 });

@@ -31,7 +31,7 @@ describe("a producer", () => {
         client: "p",
         requests: [1, 2],
         records: 5,
-        bytes: 160,
+        bytes: 86 + 80,
         acks: -1,
         timeoutMs: 30_000,
         topic: "clicks",
@@ -187,7 +187,16 @@ describe("a writer", () => {
     [
       "counts each try as sent, and a retry as confirmed once",
       (peer) => peer.produce(1, { count: 3 }).produce(2, { count: 3, offset: 0 }),
-      { partition: "orders-0", sent: 6, bytes: 160, confirmed: 3, first: 1, last: 2, isExact: true, acks0: undefined },
+      {
+        partition: "orders-0",
+        sent: 6,
+        bytes: 2 * 86,
+        confirmed: 3,
+        first: 1,
+        last: 2,
+        isExact: true,
+        acks0: undefined,
+      },
     ],
     [
       "adds up what it sends with acks=0",
