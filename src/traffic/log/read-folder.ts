@@ -77,7 +77,7 @@ async function checkFile(file: LogFile, hasSegments: boolean): Promise<LogEvent[
     throw damageAt(
       segment.base,
       "no such file",
-      "the records of this segment are lost, unless another broker has them",
+      "the records of this segment are lost, unless a copy or another broker has them",
     );
   } catch (thrown) {
     const error = asDamage(thrown);

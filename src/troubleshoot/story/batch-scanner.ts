@@ -23,7 +23,7 @@ export function batchesIn(records: Uint8Array): ScannedBatch[] {
     batches.push({ bytes: records.subarray(at, at + head.size), head });
   const sizeEnd = at + BATCH.partitionLeaderEpoch.at;
   const size = sizeEnd <= records.length ? new DataView(records.buffer, records.byteOffset).getInt32(sizeEnd - 4) : 0;
-  const isDamaged = size !== 0 && sizeEnd + size <= records.length;
+  const isDamaged = (size !== 0 || records[at + BATCH.magic.at] === 2) && sizeEnd + size <= records.length;
   if (isOldFormatAt(records, at) || isDamaged) batches.push({ bytes: records.subarray(at), head: undefined });
   return batches;
 }

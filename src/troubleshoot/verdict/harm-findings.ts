@@ -93,6 +93,19 @@ export function contradictsFix({ id, subjects }: WrittenFinding, harms: readonly
   return id === "tiny-batches" && waiting.some((harm) => harm.subjects.includes(subjects[0]!));
 }
 
+/** Whether a client gave up records that the broker refused for their damage. That finding then has the fix. */
+export function followsFromDamage(
+  { id, subjects }: WrittenFinding,
+  findings: readonly WrittenFinding[],
+  { ledger }: Evidence,
+): boolean {
+  if (id !== "dropped-writes" || !findings.some((finding) => finding.id === "damaged-batch")) return false;
+  return [...ledger.damage.sent.values()].some(
+    ({ errorCode, partition, client }) =>
+      errorCode !== 0 && subjects.includes(partition.topic) && subjects.includes(client.name),
+  );
+}
+
 function findingOf(
   { kind, count, example }: CaseGroup,
   { ledger, criteria, replays }: Evidence,

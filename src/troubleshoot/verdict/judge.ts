@@ -6,7 +6,7 @@ import { findSubstitutes } from "./expectations/given-up.ts";
 import { groupRemarks } from "./groups/group-remarks.ts";
 import { groupWorkOf } from "./groups/group-work.ts";
 import { Replays } from "./groups/replays.ts";
-import { contradictsFix, harmFindingsOf } from "./harm-findings.ts";
+import { contradictsFix, followsFromDamage, harmFindingsOf } from "./harm-findings.ts";
 import type { LogComparison } from "./log/log-comparison.ts";
 import { logRemarks, restsOnLog } from "./log-remarks.ts";
 import { unusedName } from "./plan/name-patterns.ts";
@@ -69,7 +69,7 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
     checked,
     expectations,
     records,
-    findings: [...harms, ...findings],
+    findings: [...harms.filter((harm) => !followsFromDamage(harm, findings, evidence)), ...findings],
     limits,
     hasCommittedLoss: results.some(({ proof }) => proof === "lost"),
     notChecked: [...limits, ...diagnosis.notChecked],

@@ -1,3 +1,4 @@
+import { crc32c } from "../../../src/core/wire/index.ts";
 /** What a record batch has. */
 export interface BatchContent {
   /** The number of offsets. */
@@ -38,5 +39,6 @@ export function batchBytes(offset: number, content: BatchContent): Buffer {
     bytes.writeInt32BE(content.marker ? Number(content.marker === "commit") : value, at + 5);
     bytes[at + 9] = 1;
   }
+  bytes.writeUInt32BE(crc32c(bytes.subarray(21)), 17);
   return bytes;
 }

@@ -64,3 +64,8 @@ test.each([
   expect(findings).toMatchObject([{ id: "duplicates", severity: "problem" }]);
   expect(findings[0]!.summary).toContain(`wrote ${records} to`);
 });
+
+// A mock that checks no CRC stored the batch of `Produce wrong-crc times=1`, and kcat then fetched it.
+test("a batch that the tap has spoiled is no damage when a broker returns it", async () => {
+  expect((await diagnose(recorded("spoiled-write-stored"))).findings).toEqual([]);
+});

@@ -1,5 +1,6 @@
-import { beforeAll, describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test, vi } from "vitest";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
+import { errorCodes, responses } from "../../../src/core/messages/index.ts";
 import { inTransaction, numbered, resultOf, scene } from "./scene.ts";
 
 beforeAll(() => loadCodecs());
@@ -485,4 +486,19 @@ test.each([
   const { connect, report } = scene([rule]);
   connect().send(["a"]);
   expect(report()).toMatchObject({ verdict: "failed", reasons: [`The rule \`${rule}\` never hit: ${cause}`] });
+});
+
+test.each([
+  ["damaged-batch", (batch: Buffer) => batch.fill(0, 17, 21)],
+  ["dropped-writes", (batch: Buffer) => batch],
+])("a write that the broker refuses as corrupt fails the test with the one finding %s", (id, change) => {
+  const { connect, report, broker } = scene();
+  vi.spyOn(broker, "respond").mockImplementation((frame) => {
+    const partitionResponses = [{ index: 0, errorCode: errorCodes.CORRUPT_MESSAGE, baseOffset: -1n }];
+    const body = { responses: [{ name: "orders", partitionResponses }] };
+    return responses.Produce(9).encodeFrame({ correlationId: frame.readInt32BE(8) }, body);
+  });
+  connect().send(["a"], { change });
+  const { verdict, findings } = report();
+  expect([verdict, findings.filter(({ severity }) => severity === "problem")]).toMatchObject(["failed", [{ id }]]);
 });

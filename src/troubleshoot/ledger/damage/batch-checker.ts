@@ -16,6 +16,7 @@ import { crc32, crc32cFrom, wholeView } from "../../../core/wire/index.ts";
 /** What is wrong with a batch, with the wrong value. */
 export type Damage =
   | { kind: "magic" | "length" | "compression" | "crc"; value: number }
+  | { kind: "truncated" }
   | { kind: "count"; value: number; offsetCount: number }
   | { kind: "records"; value: number; isCompressed: boolean };
 
@@ -45,33 +46,36 @@ export class BatchChecker {
   }
 
   /**
-   * @param needsWholeBatch whether the first batch must have its end, as in a Produce request. Kafka ignores a later one without
-   * @source Kafka 4.4.0, `ByteBufferLogInputStream`
+   * @param isWrite whether the records are from a Produce request, which needs a whole batch that isn't compacted
+   * @source Kafka 4.4.0, `ByteBufferLogInputStream` and `LogValidator.validateBatch`
    */
-  findDamage(records: Uint8Array, needsWholeBatch: boolean): DamagedBatch | undefined {
+  findDamage(records: Uint8Array, isWrite: boolean): DamagedBatch | undefined {
     const { buffer, byteOffset, length } = records;
     const view = wholeView(buffer);
     const end = byteOffset + length;
-    for (let at = byteOffset; at + BATCH.magic.at < end; ) {
+    let at = byteOffset;
+    while (at + BATCH.magic.at < end) {
       const magic = view.getUint8(at + BATCH.magic.at);
       const size = batchEnd(view, at) - at;
       const crc = at + BATCH.attributes.at <= end ? view.getUint32(at + BATCH.crc.at) : 0;
       if (magic > 2) return { damage: { kind: "magic", value: magic }, crc };
       const isTooShort = size < (magic === 2 ? BATCH_HEADER_SIZE : LOG_OVERHEAD + SMALLEST_MESSAGE);
       const isTruncated = at + size > end;
-      if (isTooShort || (isTruncated && needsWholeBatch && at === byteOffset))
-        return { damage: { kind: "length", value: size - LOG_OVERHEAD }, crc };
+      const batch = new Uint8Array(buffer, at, isTooShort ? 0 : Math.min(size, end - at));
+      // A right CRC shows that no byte is missing.
+      const isTooLong =
+        isTruncated && batch.length >= BATCH_HEADER_SIZE && crc === crc32cFrom(batch, BATCH.attributes.at);
+      if (isTooShort || isTooLong) return { damage: { kind: "length", value: size - LOG_OVERHEAD }, crc };
       if (isTruncated) break;
-      const batch = new Uint8Array(buffer, at, size);
-      const damage = magic === 2 ? this.#checkBatch(batch, view, at) : this.#checkMessage(batch, view, at);
+      const damage = magic === 2 ? this.#checkBatch(batch, view, at, isWrite) : this.#checkMessage(batch, view, at);
       if (damage) return { damage, crc };
       at += size;
     }
-    return undefined;
+    return isWrite && at === byteOffset ? { damage: { kind: "truncated" }, crc: 0 } : undefined;
   }
 
   /** The CRC comes first, because any other field can be wrong by accident if that is. */
-  #checkBatch(batch: Uint8Array, view: DataView, at: number): Damage | undefined {
+  #checkBatch(batch: Uint8Array, view: DataView, at: number, isWrite: boolean): Damage | undefined {
     const crc = view.getUint32(at + BATCH.crc.at);
     if (crc !== crc32cFrom(batch, BATCH.attributes.at)) return { kind: "crc", value: crc };
     const compression = view.getInt16(at + BATCH.attributes.at) & COMPRESSION_BITS;
@@ -79,7 +83,8 @@ export class BatchChecker {
     const count = view.getInt32(at + BATCH.recordsCount.at);
     const offsetCount = view.getInt32(at + BATCH.lastOffsetDelta.at) + 1;
     // Compaction leaves fewer records than offsets, or none.
-    if (count < 0 || count > Math.max(offsetCount, 0)) return { kind: "count", value: count, offsetCount };
+    const fewest = isWrite ? Math.max(offsetCount, 1) : 0;
+    if (count < fewest || count > Math.max(offsetCount, 0)) return { kind: "count", value: count, offsetCount };
     const isCompressed = compression !== 0;
     const hasRecords = isCompressed ? this.#mayInflateToRecords(batch) : this.#hasRecords(batch, count);
     return hasRecords ? undefined : { kind: "records", value: count, isCompressed };
@@ -88,6 +93,8 @@ export class BatchChecker {
   #checkMessage(message: Uint8Array, view: DataView, at: number): Damage | undefined {
     const crc = view.getUint32(at + MESSAGE.crc.at);
     if (crc !== crc32(message.subarray(MESSAGE.magic.at))) return { kind: "crc", value: crc };
+    const compression = view.getUint8(at + MESSAGE.attributes.at) & COMPRESSION_BITS;
+    if (compression >= COMPRESSION_TYPES.length) return { kind: "compression", value: compression };
     this.unopenedCount++;
     return undefined;
   }

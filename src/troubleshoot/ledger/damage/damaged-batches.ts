@@ -1,4 +1,5 @@
 import { PairMap } from "../../../core/collections/index.ts";
+import { errorCodes } from "../../../core/messages/index.ts";
 import { bodiesOf, type Exchange, isDamaged } from "../../../traffic/dissect/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import { Occurrences } from "../measures/occurrences.ts";
@@ -15,7 +16,7 @@ export interface SeenDamage extends DamagedBatch {
   client: SeenClient;
   broker: string;
   messages: Occurrences;
-  /** The first error code with which a broker refused such a write, or 0. */
+  /** The first error code with which a broker refused such a write for its damage, or 0. */
   errorCode: number;
   /** Whether a broker has confirmed such a write. */
   isAccepted: boolean;
@@ -24,6 +25,15 @@ export interface SeenDamage extends DamagedBatch {
 type Direction = SeenDamage["direction"];
 
 const MAX_ENTRIES = 5000;
+/** Any other error has another cause. */
+const REFUSALS: readonly number[] = [
+  errorCodes.CORRUPT_MESSAGE,
+  errorCodes.INVALID_RECORD,
+  errorCodes.INVALID_REQUEST,
+  errorCodes.UNKNOWN_SERVER_ERROR,
+  errorCodes.UNSUPPORTED_COMPRESSION_TYPE,
+  errorCodes.UNSUPPORTED_FOR_MESSAGE_FORMAT,
+];
 
 /** Finds the damaged batches in Produce requests, and in the responses to Fetch and ShareFetch. */
 export class DamagedBatches {
@@ -31,6 +41,8 @@ export class DamagedBatches {
   readonly fetched: PairMap<Partition, SeenClient, SeenDamage> = new PairMap(MAX_ENTRIES);
   readonly checker: BatchChecker = new BatchChecker();
   readonly #waiting = new WeakMap<WriteTry, DamagedBatch>();
+  /** A broker that doesn't check CRCs may have stored a batch that the tap has spoiled. */
+  readonly #spoiled = new WeakSet<Partition>();
   readonly #partitions: Partitions;
 
   constructor(partitions: Partitions) {
@@ -49,10 +61,11 @@ export class DamagedBatches {
   /** Takes the same tries when their exchange has ended. */
   addProduce(writes: readonly WriteTry[], exchange: Exchange): void {
     for (const write of writes) {
+      if (isSpoiledByTap(exchange) && write.errorCode === 0) this.#spoiled.add(write.partition);
       const batch = this.#waiting.get(write);
       if (!batch || hasOtherFault(exchange, "request")) continue;
       const seen = this.#add(batch, "request", write.partition, write.client, exchange);
-      seen.errorCode ||= write.errorCode;
+      if (REFUSALS.includes(write.errorCode) && !write.injected) seen.errorCode ||= write.errorCode;
       seen.isAccepted ||= write.heard === "success";
     }
   }
@@ -63,8 +76,18 @@ export class DamagedBatches {
     for (const topic of response.responses)
       for (const { partitionIndex, records } of topic.partitions) {
         const batch = records?.length ? this.checker.findDamage(records, false) : undefined;
-        if (batch) this.#add(batch, "response", this.#partitions.at(topic, partitionIndex), client, exchange);
+        if (!batch) continue;
+        const partition = this.#partitions.at(topic, partitionIndex);
+        const isInjected = batch.damage.kind === "crc" && this.#spoiled.has(partition);
+        if (!isInjected) this.#add(batch, "response", partition, client, exchange);
       }
+  }
+
+  /** Whether a broker has confirmed a batch whose header doesn't say how many offsets it took. */
+  hasWrongCount(partition: Partition): boolean {
+    return this.sent
+      .of(partition)
+      .some(({ damage, isAccepted }) => isAccepted && (damage.kind === "count" || damage.kind === "records"));
   }
 
   #add(
@@ -92,8 +115,13 @@ export class DamagedBatches {
 }
 
 /** Whether the tap has spoiled the batches, or a fault of the whole message explains them. */
-function hasOtherFault({ injected, mistakes, sent, received }: Exchange, direction: Direction): boolean {
-  if (injected?.split(" ").includes("wrong-crc")) return true;
+function hasOtherFault(exchange: Exchange, direction: Direction): boolean {
+  const { mistakes, sent, received } = exchange;
+  if (isSpoiledByTap(exchange)) return true;
   if (isDamaged(direction === "request" ? sent : received!)) return true;
   return mistakes.some((mistake) => mistake.direction === direction && mistake.kind === "length-counts-itself");
+}
+
+function isSpoiledByTap({ injected }: Exchange): boolean {
+  return injected?.split(" ").includes("wrong-crc") ?? false;
 }

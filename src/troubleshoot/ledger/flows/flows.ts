@@ -83,23 +83,21 @@ export function flowsOf(ledger: Ledger, notRead: readonly Blindspot[] = []): Par
     // Nothing shows how many records a damaged batch has.
     const mayHaveDamage = logs.some((log) => ledger.damage.sent.of(log).some(mayBeStored));
     // Records that no producer in the capture wrote were confirmed to others.
-    const isSeen = !mayHaveDamage && (writers.length > 0 || all.every(hasNotGrown));
+    const isSeen = writers.length > 0 || all.every(hasNotGrown);
     const total = (value: number, isSure = true): Amount =>
       isSeen ? { value, isExact: isExact && isSure } : undefined;
     const end =
       isOneLog && !mayHaveDamage
         ? endOf(all, writers, all.some(unseen.hasPartition) ? Number.POSITIVE_INFINITY : trust.since)
         : undefined;
+    const confirmedCount = sumOf(writers, ({ confirmed }) => confirmed);
     return {
       topic,
       partition: index,
       hasUnseenPeers: unseen.hasTopic(topic),
       writers: [...new Set(writers.map(({ client }) => client))],
-      confirmed: total(
-        sumOf(writers, ({ confirmed }) => confirmed),
-        isOneLog,
-      ),
-      unconfirmed: total(sumOf(writers, ({ acks0 }) => acks0?.last ?? 0)),
+      confirmed: mayHaveDamage ? undefined : total(confirmedCount, isOneLog),
+      unconfirmed: mayHaveDamage ? undefined : total(sumOf(writers, ({ acks0 }) => acks0?.last ?? 0)),
       lost: total(
         sumOf(losses, ({ records }) => records),
         isOneLog && !all.some((log) => log.hasUnsureRecords || hasUnreadableEnd(log)) && cuts.every(isCounted),

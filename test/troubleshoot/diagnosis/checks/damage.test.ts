@@ -24,8 +24,9 @@ const sealed =
 const WRONG_CRC = setInt32(17, 0);
 
 /** Writes a message of magic 0 with a null key and value. */
-function writeOldMessage(crcError = 0): Buffer {
+function writeOldMessage(crcError = 0, attributes = 0): Buffer {
   const message = Buffer.from("00000000000000000000000e000000000000ffffffffffffffff", "hex");
+  message[17] = attributes;
   message.writeUInt32BE((crc32(message.subarray(16)) ^ crcError) >>> 0, 12);
   return message;
 }
@@ -44,10 +45,16 @@ const DAMAGES: [text: string, field: string, spoil: Spoil][] = [
   ["has the impossible length 48", "batchLength", setInt32(8, 48)],
   ["has the impossible length -1", "batchLength", setInt32(8, -1)],
   ["has a count of 4 records, but 3 offsets", "recordsCount", sealed(setInt32(57, 4))],
+  ["has the impossible length 4096", "batchLength", setInt32(8, 4096)],
+  ["has the unknown compression type 7", "attributes", () => writeOldMessage(0, 7)],
   ["has a count of -1 records, but 3 offsets", "recordsCount", sealed(setInt32(57, -1))],
-  ["doesn't have the 2 valid records that its header counts", "records", sealed(setInt32(57, 2))],
-  ["doesn't have the 3 valid records that its header counts", "records", sealed(setByte(61, 2))],
-  ["doesn't decompress to the 3 valid records that its header counts", "records", sealed(setByte(22, 1))],
+  [
+    "doesn't have exactly the 2 valid records that its header counts",
+    "records",
+    sealed((bytes) => setInt32(23, 1)(setInt32(57, 2)(bytes))),
+  ],
+  ["doesn't have exactly the 3 valid records that its header counts", "records", sealed(setByte(61, 2))],
+  ["doesn't decompress to exactly the 3 valid records that its header counts", "records", sealed(setByte(22, 1))],
 ];
 
 describe.each(DAMAGES)("a batch that %s (%#)", (text, field, spoil) => {
@@ -91,6 +98,9 @@ test.each<[string, Uint8Array]>([
 describe("a write", () => {
   const SPOILS: Record<string, Spoil> = {
     crc: WRONG_CRC,
+    short: (bytes) => bytes.subarray(0, 16),
+    compacted: sealed(setInt32(23, 1)),
+    empty: (bytes) => sealed(setInt32(8, 49))(setInt32(57, 0)(setInt32(23, -1)(bytes.subarray(0, 61)))),
     truncated: (bytes) => bytes.subarray(0, 70),
     "truncated after a whole one": (bytes) => Buffer.concat([bytes, bytes.subarray(0, 70)]),
   };
@@ -116,7 +126,11 @@ describe("a write", () => {
       [{ errorCode: errorCodes.INVALID_RECORD }, "problem damaged-batch"],
       [{ isFetched: true }, "problem damaged-batch", ["Client `app` sent damaged batches for topic `orders`"]],
       [{ isFetched: true, errorCode: errorCodes.CORRUPT_MESSAGE }, "problem damaged-batch, problem damaged-batch"],
-      [{ spoil: "truncated" }, "problem damaged-batch"],
+      [{ errorCode: errorCodes.NOT_ENOUGH_REPLICAS }, "problem damaged-batch, problem not-enough-replicas"],
+      ...["truncated", "short", "compacted", "empty"].map((spoil): [object, string] => [
+        { spoil },
+        "problem damaged-batch",
+      ]),
       [{ spoil: "truncated after a whole one" }, "nothing"],
     ],
   );
@@ -140,4 +154,12 @@ test("a batch that is too large to decompress is no damage", async () => {
   const bytes = Buffer.concat([batch({ isCompressed: true }).subarray(0, 61), gzipSync(Buffer.alloc(9 << 20))]);
   const { findings, notChecked } = await fetchRecords(sealed(setInt32(8, bytes.length - 12))(bytes)).report();
   expect([findings, notChecked.join()]).toEqual([[], expect.stringContaining("inside 1 compressed or old batch with")]);
+});
+
+test("a count that is too high doesn't make records look lost", async () => {
+  const script = new Script();
+  const app = script.connect("app");
+  for (const at of range(3)) app.produce(at, { content: at, spoil: sealed(setInt32(57, 2)) });
+  for (const at of [4, 20]) app.fetch(at, { offset: 3, end: 3 });
+  expect(await script.verdict()).toBe("problem damaged-batch");
 });

@@ -1,5 +1,6 @@
 // The checks in checks/reading, just below and just above their thresholds.
 import { describe } from "vitest";
+import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { beMember, type Membership } from "../member.ts";
 import { batch, range, seal, spread } from "../script.ts";
 import { verdicts } from "../verdicts.ts";
@@ -343,10 +344,11 @@ describe("aborted-records", () => {
 
 describe("unread-records: a member only sends heartbeats", () => {
   verdicts(
-    { until: 32.1, committed: 4, fetchesAt: 0, closesAt: 0, gapOf: "", firstAt: 0.5 },
-    (script, { until, committed, fetchesAt, closesAt, gapOf, firstAt }) => {
+    { until: 32.1, committed: 4, fetchesAt: 0, closesAt: 0, gapOf: "", firstAt: 0.5, failsAt: 0 },
+    (script, { until, committed, fetchesAt, closesAt, gapOf, firstAt, failsAt }) => {
       const app = beMember(script.connect("app"), { from: -20, until });
       app.read(firstAt, 0, 2).read(1, 2, 8).commit(2, committed);
+      if (failsAt) app.commit(failsAt, 10, { errorCode: errorCodes.COORDINATOR_LOAD_IN_PROGRESS });
       if (fetchesAt) app.fetch(fetchesAt, { offset: 10, end: 10 });
       if (closesAt) app.ask(closesAt, "Fetch", { sessionId: 7, sessionEpoch: -1 }, {});
       if (gapOf) script.lose(15, gapOf);
@@ -356,8 +358,8 @@ describe("unread-records: a member only sends heartbeats", () => {
         {},
         "note unread-records",
         [
-          "A member of group `g` only sent heartbeats for 30 s",
-          "Client `app` (10.0.0.100) had fetched 6 records that it didn't commit, from offset 4 of partition `orders-0` on. It fetched no more.",
+          "A member of group `g` fetched nothing and committed nothing new for 30 s",
+          "Client `app` (10.0.0.100) had fetched 6 records that it didn't commit, from offset 4 of partition `orders-0` on. It stayed in the group.",
           "The traffic doesn't show why. A slow handler looks the same as one that hangs, or fails on a record.",
           "Read the log of client `app`, or take a thread dump.",
         ],
@@ -366,6 +368,7 @@ describe("unread-records: a member only sends heartbeats", () => {
       [{ committed: 10 }, "nothing"],
       [{ committed: 9 }, "note unread-records"],
       [{ fetchesAt: 20 }, "nothing"],
+      [{ failsAt: 31 }, "nothing"],
       [{ closesAt: 32 }, "note unread-records"],
       [{ gapOf: "app" }, "nothing"],
       [{ gapOf: "other" }, "note unread-records"],

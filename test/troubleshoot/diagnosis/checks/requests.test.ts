@@ -479,9 +479,10 @@ describe("slow-rebalance: the member that the group waits for never joins", () =
   ];
   const UNKNOWN = text("The capture doesn't show the member that the group waited for.");
   verdicts(
-    { clientId: "slow", beatsUntil: 48, endsAt: 49.9, leaves: true },
-    (script, { clientId, beatsUntil, endsAt, leaves }) => {
-      const slow = beMember(script.connect(clientId), { id: "s", until: 9 });
+    { clientId: "slow", beatsUntil: 48, endsAt: 49.9, leaves: true, hasStart: true },
+    (script, { clientId, beatsUntil, endsAt, leaves, hasStart }) => {
+      const slow = script.connect(clientId);
+      if (hasStart) beMember(slow, { id: "s", until: 9 });
       const beat = (at: number, errorCode: number) =>
         slow.ask(at, "Heartbeat", { groupId: "g", memberId: "s", generationId: 1 }, { errorCode });
       for (const at of every(3, beatsUntil, 12)) beat(at, errorCodes.REBALANCE_IN_PROGRESS);
@@ -506,6 +507,11 @@ describe("slow-rebalance: the member that the group waits for never joins", () =
         text(
           "The group waited for client `slow`, until the broker removed it. A member only joins again when it polls.",
         ),
+      ],
+      [
+        { hasStart: false },
+        "problem slow-rebalance",
+        text("The group waited for client `slow`, until it left. A member only joins again when it polls."),
       ],
       [{ beatsUntil: 45, endsAt: 48.9 }, "problem slow-rebalance", UNKNOWN],
       [{ leaves: false, beatsUntil: 15, endsAt: 18 }, "problem slow-rebalance", UNKNOWN],

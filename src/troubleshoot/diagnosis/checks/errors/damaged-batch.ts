@@ -15,6 +15,7 @@ interface TracedDamage extends SeenDamage {
 const FIELDS: Readonly<Record<Damage["kind"], string>> = {
   magic: "magic",
   length: "batchLength",
+  truncated: "batchLength",
   compression: "attributes",
   crc: "crc",
   count: "recordsCount",
@@ -75,6 +76,8 @@ function describeDamage(damage: Damage): string {
       return `has the unknown magic ${damage.value}`;
     case "length":
       return `has the impossible length ${damage.value}`;
+    case "truncated":
+      return "is shorter than its length says";
     case "compression":
       return `has the unknown compression type ${damage.value}`;
     case "crc":
@@ -82,7 +85,7 @@ function describeDamage(damage: Damage): string {
     case "count":
       return `has a count of ${amountOf(damage.value, "record")}, but ${amountOf(damage.offsetCount, "offset")}`;
     case "records":
-      return `doesn't ${damage.isCompressed ? "decompress to" : "have"} the ${amountOf(damage.value, "valid record")} that its header counts`;
+      return `doesn't ${damage.isCompressed ? "decompress to" : "have"} exactly the ${amountOf(damage.value, "valid record")} that its header counts`;
   }
 }
 

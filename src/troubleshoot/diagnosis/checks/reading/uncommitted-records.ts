@@ -2,11 +2,12 @@ import { sumOf } from "../../../../core/collections/index.ts";
 import { amount, amountOf, duration, named } from "../../../../core/text/index.ts";
 import type { Assignment, Ledger, PartitionReading } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
+import { failuresOfClient } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
 import { readingsOfMember } from "./busy-member.ts";
 
-/** A member has records that it hasn't committed, and only sends heartbeats. */
+/** A member has records that it hasn't committed, and stays in its group without fetching. */
 interface Standstill {
   assignment: Assignment;
   reading: PartitionReading;
@@ -38,9 +39,9 @@ export const uncommittedRecords: Check<Standstill> = {
       isNote: true,
       subjects: [group, client.name, ...all.map((standstill) => standstill.reading.named.topic)],
       during: [since, last.time],
-      summary: `A member of ${named("group", group)} only sent heartbeats for ${duration(last.time - since)}`,
+      summary: `A member of ${named("group", group)} fetched nothing and committed nothing new for ${duration(last.time - since)}`,
       details: [
-        `${who(client)} had fetched ${amountOf(count, "record")} that it didn't commit, from offset ${amount(offset)} of ${named("partition", reading.named.name)} on. It fetched no more.`,
+        `${who(client)} had fetched ${amountOf(count, "record")} that it didn't commit, from offset ${amount(offset)} of ${named("partition", reading.named.name)} on. It stayed in the group.`,
         "The traffic doesn't show why. A slow handler looks the same as one that hangs, or fails on a record.",
       ],
       fix: `Read the log of ${theClient(client)}, or take a thread dump.`,
@@ -58,7 +59,11 @@ function* listStandstills(assignment: Assignment, ledger: Ledger): Generator<Sta
   const since = paces.reduce((latest, pace) => Math.max(latest, pace.last), client.lastFetch);
   const usualPause = paces.reduce((longest, pace) => Math.max(longest, pace.longestPause), 0);
   if (last.time - since < Math.max(MIN_SECONDS, MIN_FACTOR * usualPause)) return;
-  if (ledger.gaps.has({ client, from: since, to: last.time })) return;
+  // Failed commits show that it got through its records, and have their own finding.
+  const hasFailedCommit = failuresOfClient(client, ledger).some(
+    ({ api, responses }) => api.endsWith("OffsetCommit") && responses.last > since,
+  );
+  if (hasFailedCommit || ledger.gaps.has({ client, from: since, to: last.time })) return;
   for (const reading of readings) {
     const { dataEnd, runs, pace, isExact } = reading.readers[0]!;
     // At a rebalance, a member drops the records that it has fetched.

@@ -81,16 +81,24 @@ function busyMemberOf({ group, time }: LongJoin, ledger: Ledger): SeenClient | u
 }
 
 /** Finds a member that never joined this rebalance: it ended the wait by leaving, or it kept up its heartbeats until it was removed. */
-function findLeaver({ group, time, seconds }: LongJoin, ledger: Ledger): Assignment | undefined {
+function findLeaver(
+  { group, time, seconds, client: waiting }: LongJoin,
+  ledger: Ledger,
+): Pick<Assignment, "client" | "ending"> | undefined {
+  const isAtEnd = (leaveTime: number): boolean => Math.abs(leaveTime - time - seconds) < END_SECONDS;
   const hasBeats = (client: SeenClient): boolean =>
     callsOfClient(client, ledger).some(
       ({ api, requests }) => api === "Heartbeat" && requests.last > time + seconds / 2,
     );
   const former = ledger.assignments.of(group).filter((assignment) => assignment.time < time);
-  return (
-    former.find(({ ending, last }) => ending === "left" && Math.abs(last.time - time - seconds) < END_SECONDS) ??
-    former.find(
-      ({ ending, last, client }) => ending === "removed" && last.time > time - MIN_SECONDS && hasBeats(client),
-    )
+  const leaver = former.find(({ ending, last }) => ending === "left" && isAtEnd(last.time));
+  if (leaver) return leaver;
+  // A capture that begins in the rebalance lacks the member's assignment.
+  const hasLeft = (client: SeenClient): boolean =>
+    callsOfClient(client, ledger).some(({ api, requests }) => api === "LeaveGroup" && isAtEnd(requests.last));
+  const member = ledger.groups.all.get(group)?.members.find(({ client }) => hasBeats(client) && hasLeft(client));
+  if (member && member.client !== waiting) return { client: member.client, ending: "left" };
+  return former.find(
+    ({ ending, last, client }) => ending === "removed" && last.time > time - MIN_SECONDS && hasBeats(client),
   );
 }

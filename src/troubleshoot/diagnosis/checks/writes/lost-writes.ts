@@ -16,7 +16,8 @@ export const lostWrites: Check<Reuse> = {
   find: (ledger) =>
     ledger.producers.writes.reuses.flatMap((reuse) => {
       const fate = meaningOfReuse(reuse, ledger);
-      return fate === "deleted" ? [] : { ...reuse, isCertain: fate === "lost" };
+      const isMiscounted = !ledger.producers.seesBrokers && ledger.damage.hasWrongCount(reuse.partition);
+      return fate === "deleted" || isMiscounted ? [] : { ...reuse, isCertain: fate === "lost" };
     }),
   keyOf: ({ partition, isCertain }) => `${isCertain} ${partition.topic}`,
   describe(reuses, ledger) {

@@ -13,13 +13,14 @@ const MIN_SECONDS = 5;
 export const unreadableWrites: Check<Partition> = {
   id: "lost-writes",
   role: "harm",
-  find: ({ partitions, cluster }) =>
+  find: ({ partitions, cluster, producers, damage }) =>
     partitions.all.filter(
       (own) =>
         !own.isFormer &&
         !cluster.topics.get(own.topic)?.isShared &&
         secondsHidden(own) >= MIN_SECONDS &&
-        !isAnotherLog(own),
+        !isAnotherLog(own) &&
+        (producers.seesBrokers || !damage.hasWrongCount(own)),
     ),
   keyOf: ({ topic }) => topic,
   describe([partition], ledger) {
