@@ -155,6 +155,12 @@ test.each(DAMAGED_BATCHES.slice(2))("a search fails if it can't read a batch wit
   expect(await runEach(["capture --contains x"], input)).toMatchObject([{ code: 1 }]);
 });
 
+test.each([5, 16, 17, 70])("a search passes if Fetch has only %i bytes of its last batch", async (size) => {
+  const fetched = Buffer.concat([SOUND_BATCH, batch({ offset: 3 }).subarray(0, size)]);
+  const input = toInput("truncated", () => writeTraffic(SOUND_BATCH, fetched));
+  expect(await runEach(["capture --contains absent"], input)).toMatchObject([{ code: 0 }]);
+});
+
 test("the evidence of a damaged batch is a command that shows its fault", async () => {
   const [run] = await runEach(["diagnose"], DAMAGED_BATCHES[0]!);
   const evidence = /Evidence: kwire (.*)/.exec(run!.output)![1]!.split(" ");

@@ -69,3 +69,8 @@ test.each([
 test("a batch that the tap has spoiled is no damage when a broker returns it", async () => {
   expect((await diagnose(recorded("spoiled-write-stored"))).findings).toEqual([]);
 });
+
+// kcat read one record from the guide's mock, under `Fetch wrong-crc times=1`.
+test("a response that the tap has spoiled is no damage", async () => {
+  expect((await diagnose(recorded("spoiled-fetch"))).findings).toEqual([]);
+});

@@ -71,12 +71,13 @@ describe.each(DAMAGES)("a batch that %s (%#)", (text, field, spoil) => {
   });
 
   test("is the broker's problem, also after a sound batch", async () => {
-    const { findings, flows } = await fetchRecords(
+    const { findings, flows, notChecked } = await fetchRecords(
       Buffer.concat([batch(), spoil(batch({ offset: 1, count: 3 }))]),
     ).report();
     expect(findings).toMatchObject([{ summary: "Broker 10.0.0.1:9092 sent a damaged batch for topic `orders`" }]);
     expect(findings[0]!.details[0]).toBe(firstLine);
     expect(flows.filter(({ read }) => read !== null)).toEqual([]);
+    expect(notChecked.join()).not.toContain("may begin in the middle of a batch");
   });
 });
 
