@@ -11,7 +11,8 @@ export class DamageCount {
 
   /** It needs the bytes of the request. */
   add(exchange: Exchange): void {
-    const isDamaged = carriedRecordsOf(exchange)?.some(({ bytes, isSent }) => this.#checker.findDamage(bytes, isSent));
+    const carried = carriedRecordsOf(exchange) ?? [];
+    const isDamaged = carried.some(({ bytes, isSent = false }) => this.#checker.findDamage(bytes, isSent));
     if (isDamaged && this.#count++ === 0) this.#firstNumber = exchange.number;
   }
 
