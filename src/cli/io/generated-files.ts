@@ -5,7 +5,7 @@ import { counted } from "../../core/text/index.ts";
 import { fileError } from "./input.ts";
 
 /** The first comment of each generated module, in any style. A license may stand before it. */
-const BANNER = /^[\s/*!]*@generated[\s/*]+by[\s/*]+kwire(?:;|[\s/*]+from\b)/m;
+const BANNER = /^[ \t\ufeff/*!]*@generated[\s/*]+by[\s/*]+kwire(?:;|[\s/*]+from\b)/m;
 /** Each release has written both for each version. */
 const CODEC_PARTS = [/\bfunction write\w+V\d+\(\s*w: FastWriter\b/, /\bmake\w*Codec<\w+>\(\s*["']\w+ v\d+["']/];
 const COMMENTS = /\/\*.*?\*\/|\/\/[^\n]*/gs;

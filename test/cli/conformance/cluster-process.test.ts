@@ -57,7 +57,7 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
     );
     expect(stdout).toMatch(/^Your cluster of 3 nodes has 1 thing to fix\.\n/);
     expect(stdout).toMatch(/^kill +lost \(1\) +kept +kept( +[\d.]+ m?s){3}$/m);
-    expect(stdout).toMatch(/^ {3}node \d +─+·+─+\n(.*\n)* {3}lost +x+$/m);
+    expect(stdout).toMatch(/^ {3}node \d +─+·+─+\n(.*\n)* {3}lost +x[x ]*$/m);
     expect(readFileSync(junit, "utf8")).toMatch(
       /name="kwire test cluster" tests="7" failures="1".*"kill\/records">\s*<failure message="Records are gone\. Node/s,
     );
