@@ -206,6 +206,9 @@ const ruleAreas = Object.entries<object>(read("rule-areas.json")).map(([id, area
 writeModule("../rules/rule-data", "The protocol's rules, as JSON.", [
   ["ruleData", "The areas with their rules.", JSON.stringify(ruleAreas)],
 ]);
+writeModule("../rules/protection-data", "What the rules protect, as JSON.", [
+  ["protectionData", "The decision for each rule.", JSON.stringify(read("protections.json"))],
+]);
 writeModule("../rules/evidence-data", "The evidence for the rules, as JSON.", [
   ["evidenceData", "Their sources' places, and the proven rules.", JSON.stringify(packEvidence(read("evidence.json")))],
 ]);

@@ -20,6 +20,7 @@ const GENERATED = [
   "src/troubleshoot/situations/finding-data.ts",
   "src/troubleshoot/situations/situation-data.ts",
   "src/core/rules/evidence-data.ts",
+  "src/core/rules/protection-data.ts",
   "src/core/rules/rule-data.ts",
   "src/inspect/formats/format-data.ts",
   "src/inspect/samples/exchange-data.ts",

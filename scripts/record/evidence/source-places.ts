@@ -11,6 +11,7 @@ export const SOURCE_RELEASE = "4.3.1";
 
 /** The folder of each jar in Kafka's repository. */
 const MODULES: Readonly<Record<string, string>> = {
+  "connect-runtime": "connect/runtime",
   "kafka_2.13": "core",
   "kafka-clients": "clients",
   "kafka-coordinator-common": "coordinator-common",
@@ -21,6 +22,8 @@ const MODULES: Readonly<Record<string, string>> = {
   "kafka-server-common": "server-common",
   "kafka-share-coordinator": "share-coordinator",
   "kafka-storage": "storage",
+  "kafka-streams": "streams",
+  "kafka-tools": "tools",
   "kafka-transaction-coordinator": "transaction-coordinator",
 };
 
@@ -28,6 +31,7 @@ const MODULES: Readonly<Record<string, string>> = {
 const CHOSEN_PACKAGES: Readonly<Record<string, string>> = {
   CurrentAssignmentBuilder: "org/apache/kafka/coordinator/group/modern/consumer/",
   RangeAssignor: "org/apache/kafka/clients/consumer/",
+  RecordMetadata: "org/apache/kafka/clients/producer/",
 };
 
 /** A file of a source jar. */

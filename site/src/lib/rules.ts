@@ -1,8 +1,10 @@
 import { allGotchas } from "kafka-wire/internal/gotchas";
 import {
   describeProof,
+  describeProtection,
   findSourceUrl,
   formatApis,
+  getProtections,
   groupByReader,
   groupByRole,
   type ProtocolRule,
@@ -39,6 +41,18 @@ export function formatEvidence(rule: Pick<ProtocolRule, "id" | "sources">): stri
   return `Source: ${links.join(", ")}. ${describeProof(rule.id)}`;
 }
 
+/** Links the place in a client or a tool that needs a broker to follow a rule. */
+export function linkDependent(ruleId: string): RuleLink | undefined {
+  const source = getProtections()[ruleId]?.source;
+  return source === undefined ? undefined : { text: source, href: findSourceUrl(source) };
+}
+
+function formatProtection(ruleId: string): string | undefined {
+  const dependent = linkDependent(ruleId);
+  const protection = describeProtection(ruleId);
+  return dependent ? `${protection} See [${dependent.text}](<${dependent.href}>).` : protection;
+}
+
 /** Links the gotcha and the guide that explain a rule. */
 export function linkExplanations({ id, guide }: ProtocolRule): RuleLink[] {
   const hasGotcha = allGotchas().some((gotcha) => gotcha.id === id);
@@ -61,7 +75,7 @@ export function formatApiRules(api: string, rules: readonly ProtocolRule[]): str
 /** Writes the page of an area as Markdown. */
 export function formatRuleArea({ title, about, rules }: RuleArea): string {
   const formatRule = ({ id, text, effect, apis, sources }: ProtocolRule): string =>
-    `- **${id}** (${formatApis(apis)}). ${[text, effect].filter(Boolean).join(" ")} ${formatEvidence({ id, sources })}`;
+    `- **${id}** (${formatApis(apis)}). ${[text, effect, formatProtection(id)].filter(Boolean).join(" ")} ${formatEvidence({ id, sources })}`;
   const groups = groupByRole(rules).map((group) => `## ${group.label}\n\n${group.rules.map(formatRule).join("\n")}`);
   return `${[`# Rules: ${title}`, about, ...groups].join("\n\n")}\n`;
 }

@@ -2,6 +2,7 @@
 
 export { getRule, listApiRules, listRuleAreas, listRules } from "./all-rules.ts";
 export { describeProof, findSourceUrl, getSourceRelease, isProvenOnKafka } from "./evidence.ts";
+export { describeProtection, getProtections } from "./protections.ts";
 export { formatApis, groupByRole, type ProtocolRule, type RuleArea } from "./rule.ts";
 export { groupByArea, groupByReader } from "./rule-groups.ts";
 export { findRuleNotes, type RuleNote } from "./rule-notes.ts";

@@ -55,6 +55,11 @@ export class Channel {
     return this.#heldBytes > 0;
   }
 
+  /** Whether a read would find bytes at once. */
+  get hasArrivedBytes(): boolean {
+    return this.hasUnreadBytes || this.#socket.readableLength > 0;
+  }
+
   /** Adds the bytes that came after a response. If no other response is due, they belong to it, and its size is too low. */
   withUnreadBytes(response: Uint8Array): Uint8Array {
     return this.hasUnreadBytes ? Buffer.concat([response, this.#joined()]) : response;

@@ -286,3 +286,36 @@ test("the manual shows a real entry for an advertised version", async () => {
   const { stdout } = await run(`${ADMIN} --verbose`, closeAt("DeleteRecords", 2));
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(shown!.replaceAll(/\s+/g, " "));
 });
+
+const flatten = (text: string) => text.replaceAll(/\s+/g, " ");
+const USES = `${COMMAND} --only uses`;
+
+test("one --skip declines transactions, and keeps idempotence", async () => {
+  const skip = "--skip 'uses/*/transaction,uses/*/read-process-write'";
+  const noTransactions = hide("AddPartitionsToTxn", "AddOffsetsToTxn", "EndTxn", "TxnOffsetCommit");
+  const { stdout } = await run(USES, noTransactions, hide("InitProducerId"));
+  expect(flatten(stdout)).toContain(
+    `To do without transactions, add ${skip}. To do without idempotence too, add --skip 'uses/*/idempotent-write'`,
+  );
+  expect((await run(`${USES} ${skip}`, noTransactions)).code).toBe(0);
+});
+
+test("an entry about a group names the difference that blocks the checks of groups", async () => {
+  const hideRebalance = edit("Heartbeat", set({ errorCode: 0 }));
+  const { stdout } = await run(`${COMMAND} --only uses/java/two-members,behaviour/rebalance`, hideRebalance);
+  expect(flatten(stdout)).toContain(
+    "Fix this first, because it blocks 1 check of groups: Heartbeat succeeds, where Kafka returns REBALANCE_IN_PROGRESS",
+  );
+});
+
+test("an entry shows assignments decoded", async () => {
+  const dropAssignment = edit("SyncGroup", set({ assignment: Buffer.alloc(0) }));
+  const { stdout } = await run(`${COMMAND} --only uses/java/read-in-group`, dropAssignment);
+  expect(flatten(stdout)).toMatch(/assignment: \{assignedPartitions: \[\{topic: "[\w-]+", partitions: \[0/);
+});
+
+test("an optional API that breaks a rule can be left out", async () => {
+  const neverEmpty = edit("DescribeGroups", ({ groups }) => set({ groupState: "Stable" })(groups[0]));
+  const { stdout } = await run(`${COMMAND} --only behaviour/classic-group/describe-empty`, neverEmpty);
+  expect(flatten(stdout)).toContain("To do without it, stop advertising DescribeGroups.");
+});

@@ -44,6 +44,7 @@ function fail(name: string, api: ApiName, [row, expected, got]: WrongRow, detail
     hasDoneItsWork: row !== "errorCode",
     earlierSteps: [],
     series: { id: `behaviour/${name.split("/")[0]}` },
+    rule: { ruleId: details.step?.rule ?? name },
     ...details,
     step: { api, rule: name, ...details.step },
   };
@@ -85,9 +86,9 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^open-access: .* Anyone/, "Metadata", [SERVED, "false", "true"]],
   [/^unreadable: .*bytes that don't decode/, "Produce", WRONG_OFFSET, { ...INVALID, fault: "layout" }],
   [/^unreadable: Fetch returns null for `records`/, "Fetch", ["records", "empty records", "null"], NOT_NULL],
-  [/^refused: Produce returns CORRUPT_MESSAGE, in \S+ $/, "Produce", REFUSED],
+  [/^refused: Produce returns CORRUPT_MESSAGE, in \S+ Programs that send it fail or stall\.$/, "Produce", REFUSED],
   [/^refused: Produce gets no response/, "Produce", [OUTCOME, RESPONDED, "silence"]],
-  [/^wrong-data: .*`offset`.*may start at the wrong offset/, "ListOffsets", WRONG_OFFSET],
+  [/^wrong-data: .*`offset`.*misses records or never finishes/, "ListOffsets", WRONG_OFFSET],
   [/^wrong-data: .* late\./, "Fetch", ["(has waited)", "false", "true"]],
   [/^wrong-data: Fetch responds without waiting/, "Fetch", ["a.records.length", "3", "2"], AWAITED],
   [/^wrong-data: .*more requests/, "Fetch", ["(has waited)", "true", "false"]],
@@ -107,7 +108,7 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^wrong-data: /, "Fetch", WRONG_OFFSET, { ...INVALID, relation: { suite: 1, text: "" } }],
   [/^crash: .* takes the broker away from all clients\.$/, "Fetch", [OUTCOME, RESPONDED, CRASHED]],
   [/^open-access: Fetch is served without a valid login,/, "Fetch", [SERVED, "false", "true"]],
-  [/^unreadable: Fetch returns records that don't decode, in \S+ $/, "Fetch", WRONG_OFFSET, { fault: "content" }],
+  [/^unreadable: Fetch returns records that don't decode, in \S+ Programs that get this response fail\.$/, "Fetch", WRONG_OFFSET, { fault: "content" }],
   [/^unreadable: One of several requests on a connection gets the wrong correlation ID,/, "Fetch", WRONG_OFFSET, { fault: "order", sent: "two requests", step: { connection: sendFrames() } }],
   [/^refused: Fetch closes the connection,/, "Fetch", [OUTCOME, RESPONDED, CLOSED], { kafka: undefined }],
   [/^refused: Fetch closes the connection,/, "Fetch", [OUTCOME, RESPONDED, CLOSED], AWAITED],
@@ -127,9 +128,9 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^wrong-data: Fetch returns the wrong number of `topics`,/, "Fetch", ["a[10].topics.length", "3", "2"], AWAITED],
   [/^wrong-data: Fetch returns the wrong `errorCode`,/, "Fetch", REFUSED, { kafka: undefined }],
   [/^wrong-data: Fetch returns the wrong `sessionId`, in \S+ $/, "Fetch", ["(session)", "false", "true"]],
-  [/^wrong-data: .*still open after its timeout.* A dead producer blocks/, "Fetch", WRONG_OFFSET, { isOverdue: true, step: { rule: "abort-after-timeout" } }],
-  [/^wrong-data: .*stays after the rebalance timeout.* A dead member may keep/, "Heartbeat", ACCEPTED, { isOverdue: true, step: { rule: "expire-rebalance" } }],
-  [/^wrong-data: .*a reassignment hasn't finished.* Operators can't move/, "Metadata", ACCEPTED, { isOverdue: true, step: { rule: "move-leader" } }],
+  [/^wrong-data: .*still open after its timeout.* If a producer dies/, "Fetch", WRONG_OFFSET, { isOverdue: true, step: { rule: "abort-after-timeout" } }],
+  [/^wrong-data: .*stays after the rebalance timeout.* its whole group stalls/, "Heartbeat", ACCEPTED, { isOverdue: true, step: { rule: "expire-rebalance" } }],
+  [/^wrong-data: .*a reassignment hasn't finished.* An operator can't move/, "Metadata", ACCEPTED, { isOverdue: true, step: { rule: "move-leader" } }],
 ])("a failure reads %s", (pattern, api, row, details = {}) => {
   const { harm, summary, effect } = findCauses(fail("a/b", api, row, details))[0]!;
   expect(`${harm}: ${summary} ${effect}`).toMatch(pattern);
@@ -186,8 +187,10 @@ test.each<[ApiName, fields: string, effect: string]>([
   ["ConsumerGroupHeartbeat", "topicPartitions partitions", "Members may read the wrong partitions."],
   ["OffsetFetch", "partitions offset timestamp", ""],
   ["ShareFetch", "records key responses firstOffset", ""],
-])("in %s, a wrong %s has the effect %j", (api, fields, effect) => {
-  const effects = fields.split(" ").map((field) => findCauses(fail("a", api, [`a[0].${field}`, "1", "2"]))[0]!.effect);
+])("in %s, a wrong %s that stops a use has the effect %j", (api, fields, effect) => {
+  const effects = fields
+    .split(" ")
+    .map((field) => describeEffect(api, findObstacleSymptom(api, { kind: "value", field })));
   expect(new Set(effects)).toEqual(new Set([effect]));
 });
 
@@ -201,14 +204,33 @@ test.each<[string, WrongRow, Details, Details, number]>([
   expect(listGroups(fail("a", "Fetch", row, first), fail("b", "Produce", row, second))).toHaveLength(count);
 });
 
+const UNCHANGED: Details = { step: { rule: "null-is-unchanged" }, rows: { [OUTCOME]: RESPONDED } };
+
+// biome-ignore format: a table
+test.each<[string | undefined, ApiName, WrongRow, Details?]>([
+  ["client-member-id", "ConsumerGroupHeartbeat", ["memberId", "<our ID>", "<another ID>"]],
+  [undefined, "ConsumerGroupHeartbeat", ["memberId", "<our ID>", "null"]],
+  ["coordinator-assigns", "ConsumerGroupHeartbeat", ["assignment.topicPartitions.length", "0", "1"]],
+  [undefined, "ConsumerGroupHeartbeat", ["assignment", "null", ""], UNCHANGED],
+  ["null-is-unchanged", "ConsumerGroupHeartbeat", ["assignment.topicPartitions.length", "0", ""], UNCHANGED],
+  ["unstable-offsets", "OffsetFetch", ["errorCode", "UNSTABLE_OFFSET_COMMIT (88)", "NONE (0)"]],
+  ["last-stable-offset", "Fetch", ["a.records.length", "0", "2"], { step: { rule: "last-stable-offset" } }],
+  [undefined, "Fetch", ["a.records.length", "2", "1"], { step: { rule: "last-stable-offset" } }],
+  [undefined, "Fetch", ["a.records.length", "5", "3"], { step: { rule: "whole-batches" } }],
+  [undefined, "OffsetFetch", ["topics[0].partitions.length", "2", "1"]],
+  ["new-generation", "JoinGroup", [OUTCOME, RESPONDED, "silence"], { step: { ...AWAITED.step, rule: "new-generation" } }],
+])("the rule %s is broken if %s has the row %j", (ruleId, api, row, details) => {
+  expect(findCauses(fail("a", api, row, details))[0]!.brokenRule?.id).toBe(ruleId);
+});
+
 test("causes are ordered by harm, then by a known effect, then by how many clients use the API", () => {
   const checks = [
     fail("crash", "Fetch", [OUTCOME, RESPONDED, CRASHED]),
     fail("open", "Metadata", [SERVED, "false", "true"]),
     fail("bytes", "Fetch", WRONG_OFFSET, { fault: "layout" }),
     fail("common-api", "Produce", REFUSED),
-    fail("rare-api", "ElectLeaders", REFUSED),
     fail("known-effect", "ListOffsets", WRONG_OFFSET),
+    fail("rare-api", "ElectLeaders", REFUSED),
     fail("other-value", "ListOffsets", ["timestamp", "1", "2"]),
     fail("accepted", "Produce", ACCEPTED),
     fail("other-error", "Produce", OTHER_ERROR),

@@ -26,17 +26,7 @@ const listCells = (row: string, count: number, result = "fail") =>
 const after = (api: string, ...earlierSteps: object[]) => ({
   checks: [{ api, version: 9, failure: { earlierSteps } }],
 });
-const returning = (api: string, got: string, expected: string) => ({
-  example: {
-    api,
-    failure: {
-      row: "errorCode",
-      rows: { errorCode: got },
-      kafka: { rows: { errorCode: expected } },
-      step: { api, rule: "made-up" },
-    },
-  },
-});
+const breaking = (api: string) => ({ brokenRule: { id: "made-up" }, example: { api } });
 
 test.each<[string, CauseClass, object]>([
   ["a crash", "must-fix", { harm: "crash" }],
@@ -46,17 +36,9 @@ test.each<[string, CauseClass, object]>([
   ["a failed cell", "must-fix", { uses: listCells("topics", 1) }],
   ["a single connection", "must-fix", ONE_CONNECTION],
   ["a failed durability check", "must-fix", { checks: [{ story: { key: "other" } }] }],
-  ["a fenced producer's write", "must-fix", returning("Produce", "NONE", "INVALID_PRODUCER_EPOCH")],
-  ["an unstable offset", "must-fix", returning("OffsetFetch", "NONE", "UNSTABLE_OFFSET_COMMIT")],
-  [
-    "another error for a fenced producer",
-    "difference",
-    returning("Produce", "PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH"),
-  ],
-  ["another missing refusal", "difference", returning("Produce", "NONE", "INVALID_REQUIRED_ACKS")],
   ["an ignored SIGTERM", "difference", { checks: [{ story: { key: IGNORES_SIGTERM } }] }],
   ["an unclear cell", "difference", { uses: listCells("write", 4, "note"), checks: [REMOVED] }],
-  ["a valid request that isn't served", "must-fix", { harm: "unreadable", isUnserved: true, checks: [CURRENT] }],
+  ["a broken rule", "must-fix", { ...breaking("Fetch"), checks: [CURRENT] }],
   ["an unreadable response to an invalid request", "difference", { harm: "unreadable", checks: [CURRENT] }],
   ["a cause that only blocks checks", "difference", { blocked: [{}] }],
   ["a removed version", "removed-version", { checks: [REMOVED] }],
@@ -86,7 +68,8 @@ const ORDER: [string, ...object[]][] = [
   ["a missing API for a row", { harm: "missing-api", uses: listCells("two-members", 4) }],
   ["a missing API for a cell", { harm: "missing-api", uses: listCells("topics", 1) }],
   ["a loss in a removed version", { losesData: true, checks: [REMOVED] }],
-  ["a valid request that isn't served", { harm: "refused", isUnserved: true, blocked: [{}, {}, {}, {}] }],
+  ["a broken rule for consumers", breaking("Heartbeat")],
+  ["a refused admin call", { harm: "refused", ...breaking("DeleteTopics"), blocked: [{}, {}, {}, {}] }],
   ["an unclear cell", { uses: listCells("write", 1, "note") }],
   ["two blocked checks", { blocked: [{}, {}] }],
   ["one blocked check", { blocked: [{}] }],

@@ -61,8 +61,8 @@ describe("the text", () => {
       check
 
        1. unreadable: ListGroups returns bytes that don't decode, in
-          bytes/ListGroups/v1. That happens in v1 and v2, but not in v0. (fails 2
-          checks)
+          bytes/ListGroups/v1. That happens in v1 and v2, but not in v0. Programs that
+          get this response fail. (fails 2 checks)
 
       FAIL bytes/ListGroups/v1
         Sent ListGroups v1. Kafka responds to each version that it advertises, with
@@ -101,7 +101,8 @@ describe("the text", () => {
       "127.0.0.1:1: 2 checks failed, 0 passed
 
        1. refused: ListOffsets closes the connection, in
-          behaviour/lookups/time-in-empty-log. (fails 1 check)
+          behaviour/lookups/time-in-empty-log. Programs that send
+          it fail or stall. (fails 1 check)
        2. wrong-data: Produce returns the wrong logStartOffset, in
           behaviour/lookups/produce. (fails 1 check)
 
@@ -155,7 +156,7 @@ describe("the text", () => {
     const only = "behaviour/compression-none/produce,behaviour/compression-gzip/produce";
     const { stdout } = await check(only, ["--allow-changes"], { columns: 100 });
     expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-      "That happens with gzip, but not with uncompressed batches. Senders include sarama. (fails 1 check)",
+      "That happens with gzip, but not with uncompressed batches. Programs that send it fail or stall. Senders include sarama. (fails 1 check)",
     );
   });
 
@@ -246,7 +247,7 @@ test("--json has the evidence of a failure", async () => {
           "clients": [],
           "command": "kwire conformance 127.0.0.1:1 --only bytes/ListGroups/v1",
           "compression": null,
-          "effect": "",
+          "effect": "Programs that get this response fail.",
           "harm": "unreadable",
           "losesData": false,
           "otherFields": [],

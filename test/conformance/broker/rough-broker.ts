@@ -54,10 +54,18 @@ function openChannel(cluster: ScriptedCluster, faults: readonly RoughFault[], ad
       const { responseBytes } = await client.sendBytes(Buffer.from(bytes), Number(address.split(":")[1]));
       return responseBytes ?? "closed";
     });
-  const channel: Pick<Channel, "address" | "write" | "read" | "close"> = {
+  const arrived = new Set<Promise<Reply>>();
+  const noteArrival = (reply: Promise<Reply>): Promise<Reply> => {
+    void reply.then(() => arrived.add(reply));
+    return reply;
+  };
+  const channel: Pick<Channel, "address" | "hasArrivedBytes" | "write" | "read" | "close"> = {
     address,
+    get hasArrivedBytes() {
+      return arrived.has(unread[0]!);
+    },
     // It also responds to Produce with acks=0.
-    write: async (bytes) => void unread.push(...splitRequests(bytes).map(respond)),
+    write: async (bytes) => void unread.push(...splitRequests(bytes).map(respond).map(noteArrival)),
     read: async (timeoutMs = 10_000) => {
       const silence = sleep(timeoutMs).then((): Reply => "silent");
       const reply = await Promise.race([unread.shift()!.then((sent) => (sent === "silent" ? silence : sent)), silence]);

@@ -1,10 +1,11 @@
 import type { CompressionType } from "../../../core/compression/index.ts";
 import type { CheckResult } from "../results/judge.ts";
 import type { BrokerHarm } from "../results/symptom.ts";
+import type { BrokenRule } from "./broken-rules.ts";
 import type { CauseSplit } from "./splits.ts";
 
 /**
- * `must-fix` means that the run has shown harm, or that a valid request isn't served.
+ * `must-fix` means that the run has shown harm, or that a broken rule protects a program.
  * `removed-version` is a difference in versions that Kafka 4 has removed.
  */
 export type CauseClass = "must-fix" | "difference" | "removed-version";
@@ -25,8 +26,8 @@ export interface BrokerCause<Check extends CheckResult = CheckResult> {
   /** The real applications that need a step which it fails. */
   applications: string[];
   losesData: boolean;
-  /** Whether it fails a valid request, in a version that Kafka 4 serves. */
-  isUnserved: boolean;
+  /** The rule that it breaks, if that protects a program. */
+  brokenRule: BrokenRule | undefined;
   /** Whether it covers all requests of some kind. Then its example is only one of many symptoms. */
   hasTrait: boolean;
   /** The fields that are only ever wrong together with the one in the title. */

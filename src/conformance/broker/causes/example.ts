@@ -1,8 +1,8 @@
 import { suiteHas } from "../model/suites.ts";
 import type { CheckResult } from "../results/judge.ts";
 import { USE_CHECKS } from "../uses/uses.ts";
+import { findBrokenRule } from "./broken-rules.ts";
 import type { BrokerFinding, CheckFinding } from "./findings.ts";
-import { isUnserved } from "./unserved.ts";
 
 /**
  * Returns the finding that shows a cause best. It prefers a compared response in the API and version that stop a use.
@@ -27,7 +27,7 @@ export function chooseExample<Check extends CheckResult>(
   // The same error in another version may come from another bug.
   if (stop?.symptom.errors) return stop;
   const weigh = (finding: CheckFinding): number =>
-    Number(isUnserved(finding)) + Number(failedVersions.includes(finding.check.version!));
+    Number(findBrokenRule(finding) !== undefined) + Number(failedVersions.includes(finding.check.version!));
   return worst.toSorted((a, b) => weigh(b) - weigh(a))[0] ?? stop ?? obstacles[0]!;
 }
 

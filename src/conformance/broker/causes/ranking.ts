@@ -2,12 +2,11 @@
 
 import { CLIENT_PROFILES } from "../imitation/profiles.ts";
 import { IGNORES_SIGTERM } from "../results/durability-fault.ts";
+import { isAdminApi } from "../results/effects.ts";
 import type { CheckResult } from "../results/judge.ts";
-import { lacksGuard } from "../results/lost-data.ts";
-import { findSymptom } from "../results/symptom.ts";
 import { USE_CHECKS, type UseCheck } from "../uses/uses.ts";
 import type { BrokerCause, CauseClass, CauseFacts } from "./cause.ts";
-import { needsRemovedVersion } from "./unserved.ts";
+import { needsRemovedVersion } from "./removed-versions.ts";
 
 const CLASSES: readonly CauseClass[] = ["removed-version", "difference", "must-fix"];
 
@@ -28,6 +27,7 @@ const RANKS: readonly ((cause: BrokerCause, stoppedRows: readonly string[]) => n
   losesCurrentData,
   weighFailedUses,
   ({ uses }) => uses.length > 0,
+  ({ brokenRule, example }) => brokenRule !== undefined && !isAdminApi(example.api!),
   ({ blocked }) => blocked.length,
 ];
 
@@ -40,7 +40,7 @@ export function rankCauses<Check extends CheckResult>(causes: readonly CauseFact
 }
 
 function classify(cause: CauseFacts): CauseClass {
-  if (hasShownHarm(cause) || cause.isUnserved) return "must-fix";
+  if (hasShownHarm(cause) || cause.brokenRule) return "must-fix";
   return isInRemovedVersions(cause) ? "removed-version" : "difference";
 }
 
@@ -51,7 +51,6 @@ export function hasShownHarm(cause: CauseFacts): boolean {
     harm === "crash" ||
     harm === "open-access" ||
     losesData ||
-    (example.failure !== undefined && lacksGuard(example.api!, findSymptom(example).errors)) ||
     listFailedUses(cause).length > 0 ||
     example.obstacle?.symptom.kind === "one-connection" ||
     // In a story, a client has lost its data, or can't get at it.

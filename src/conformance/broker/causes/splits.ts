@@ -9,8 +9,8 @@ import { isReading } from "../model/state-parts.ts";
 import { listSuspects } from "../process/crash.ts";
 import type { CheckResult } from "../results/judge.ts";
 import type { BrokerFinding } from "./findings.ts";
+import { needsRemovedVersion } from "./removed-versions.ts";
 import { listHandled } from "./suspects.ts";
-import { needsRemovedVersion } from "./unserved.ts";
 
 /** The values with which a request shows a symptom, and those with which it doesn't. */
 export interface CauseSplit<Value> {

@@ -21,7 +21,7 @@ const formatBytes = (bytes: Uint8Array | undefined): string | null =>
 export function causesToJson(causes: readonly BrokerCause<BrokerEntry>[], suite: number): object[] {
   return causes
     .filter(({ checks }) => suiteHas(suite, "independentUses") || checks.length > 0)
-    .map(({ example, checks, uses, blocked, hasTrait: _hasTrait, isUnserved: _isUnserved, ...cause }) => {
+    .map(({ example, checks, uses, blocked, hasTrait: _hasTrait, brokenRule: _brokenRule, ...cause }) => {
       const exchange = example.failure ?? example.obstacle?.exchange;
       return {
         ...cause,

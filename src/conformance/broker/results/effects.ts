@@ -1,13 +1,12 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { hasTrait } from "../../../core/error-traits/index.ts";
 import { nameField } from "./judge.ts";
-import { lacksGuard } from "./lost-data.ts";
 import { type FailureSymptom, ONE_CONNECTION } from "./symptom.ts";
 
 type Meanings = readonly (readonly [RegExp, string])[];
 
-/** What clients do with each API. The first match counts. */
-const ACTIVITIES: Meanings = [
+/** What producers and consumers do with each API. The first match counts. */
+const CLIENT_ACTIVITIES: Meanings = [
   [/^Produce$/, "write records"],
   [/^Fetch$/, "read records"],
   [/^ListOffsets$/, "look up offsets"],
@@ -21,6 +20,9 @@ const ACTIVITIES: Meanings = [
   [/^OffsetCommit$/, "commit offsets"],
   [/^OffsetFetch$/, "read committed offsets"],
   [/^(?:Join|Sync|Leave)Group$|^(?:\w+Group)?Heartbeat$/, "take part in a group"],
+];
+const ACTIVITIES: Meanings = [
+  ...CLIENT_ACTIVITIES,
   [/Group|^OffsetDelete$/, "manage groups"],
   [/^DescribeProducers$|Transactions$/, "inspect producers"],
   [/Acls$/, "manage ACLs"],
@@ -52,17 +54,14 @@ const FIELD_EFFECTS: Meanings = [
     /^OffsetFetch committedOffset$/,
     "Consumers may start at the wrong offset. The fault can also be in the request that stored it.",
   ],
-  [/ expire-/, "A dead member may keep its partitions."],
-  [/ abort-after-timeout$/, "A dead producer blocks its partitions for consumers with read_committed."],
-  [/ move-leader$/, "Operators can't move a partition."],
   [
     /^(?:SyncGroup|ConsumerGroupHeartbeat) (?:assignment|topicPartitions|partitions)$/,
     "Members may read the wrong partitions.",
   ],
 ];
 
-/** Says in one sentence what a fault breaks. If that isn't known, it says nothing. */
-export function describeEffect(api: string, symptom: FailureSymptom): string {
+/** Says what a fault breaks. If that isn't known, it says nothing. */
+export function describeEffect(api: string, symptom: FailureSymptom, brokenRule?: { failure: string }): string {
   const { harm, errors } = symptom;
   const activity = findMeaning(ACTIVITIES, api) ?? `use ${api}`;
   if (symptom.key === ONE_CONNECTION)
@@ -71,7 +70,6 @@ export function describeEffect(api: string, symptom: FailureSymptom): string {
   if (harm === "missing-api") return `Clients need it to ${activity}. See \`kwire show ${api}\`.`;
   if (harm === "unclear") return "kwire doesn't know whether the real library accepts that, so try it.";
   if (harm === "open-access") return "Anyone who reaches the port can use it.";
-  if (lacksGuard(api, errors)) return "After a retry or a takeover, records can be lost or repeated.";
   if (harm === "invalid-request")
     return api === "Produce" && errors?.got === "NONE"
       ? "Consumers may get records that Kafka would have refused."
@@ -82,12 +80,20 @@ export function describeEffect(api: string, symptom: FailureSymptom): string {
     return "Clients have to join the group again.";
   if (api === "ListOffsets" && symptom.losesData)
     return "The latest offset leaves out acknowledged records, so a program that reads up to it misses them.";
-  if (harm === "wrong-data") return findFieldEffect(api, symptom) ?? "";
+  const fieldEffect = harm === "wrong-data" ? findFieldEffect(api, symptom) : undefined;
+  // What the run has shown says more than the rule.
+  const effect = symptom.losesData ? (fieldEffect ?? brokenRule?.failure) : (brokenRule?.failure ?? fieldEffect);
+  if (effect) return effect;
   if (harm !== "wrong-error" || errors?.got === "NONE") return "";
   if (!errors) return "Without the closed connection, clients don't learn that the request has failed.";
   const [wouldRetry, retries] = [errors.expected, errors.got].map(isRetriable);
   if (wouldRetry === retries) return "";
   return retries ? "Clients may retry what can't succeed." : "Clients may give up where they should retry.";
+}
+
+/** Whether only tools use an API, and no producer or consumer does. */
+export function isAdminApi(api: string): boolean {
+  return findMeaning(CLIENT_ACTIVITIES, api) === undefined;
 }
 
 /** Says what a wrong value breaks, if clients are known to depend on it. */

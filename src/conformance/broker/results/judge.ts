@@ -43,6 +43,8 @@ interface Verdict extends MistakeEvidence {
   needsConsent?: true;
   /** The failed check that it is skipped for. */
   blockedBy?: string;
+  /** The earlier failures of its series that weren't asked for. */
+  unreportedFailures?: readonly CheckResult[];
   /** The request whose response was judged, if kwire can decode it. */
   request?: DecodedFrame | undefined;
 }
@@ -109,6 +111,8 @@ export interface CheckFailure extends Difference, UseExchange {
   hidesRecords?: boolean;
   /** Whether the step waited in vain for what Kafka does later. */
   isOverdue?: boolean;
+  /** Whether the request has a transactional ID, and the broker advertises no transactions. */
+  needsMissingTransactions?: boolean;
   series: Pick<CheckSeries, "id" | "hasPlainWrites">;
   step: CheckStep;
   /** The steps before it that can have changed what it reads. */

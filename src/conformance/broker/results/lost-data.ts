@@ -1,27 +1,11 @@
 /** Decides whether a difference from Kafka loses, repeats or changes data. @module */
 
-import { errorCodes } from "../../../core/messages/index.ts";
 import { readBatches } from "../../../core/records/index.ts";
 import { decodeResponse, outgoingOf } from "../../../live/client/index.ts";
 import type { Body, Rows } from "../model/check.ts";
-import { isErrorIn } from "../model/error-names.ts";
 import { type CheckFailure, nameField } from "./judge.ts";
 
 const READ_COMMITTED = 1;
-const FENCING = [errorCodes.INVALID_PRODUCER_EPOCH, errorCodes.PRODUCER_FENCED];
-/** The refusals that exactly-once delivery rests on (KIP-98 and KIP-447). */
-const GUARDS: Readonly<Record<string, readonly number[]>> = {
-  Produce: [...FENCING, errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER],
-  InitProducerId: FENCING,
-  EndTxn: FENCING,
-  TxnOffsetCommit: [...FENCING, errorCodes.ILLEGAL_GENERATION, errorCodes.UNKNOWN_MEMBER_ID],
-  OffsetFetch: [errorCodes.UNSTABLE_OFFSET_COMMIT],
-};
-
-/** Whether the broker accepts a request that Kafka refuses to prevent lost or repeated records. */
-export function lacksGuard(api: string, errors: { expected: string; got: string } | undefined): boolean {
-  return errors?.got === "NONE" && isErrorIn(errors.expected, GUARDS[api] ?? []);
-}
 
 /** Whether a wrong value shows that something which the broker has confirmed is gone, repeated or changed. */
 export function showsLoss(api: string, failure: CheckFailure, request: Body | undefined): boolean {

@@ -149,6 +149,7 @@ export class ChosenChecks {
     });
     const steps = series.steps.map((step) => (this.#isBanned(`${series.id}/${step.name}`) ? ban(step) : step));
     let hasFailedStep = false;
+    const unreportedFailures: CheckResult[] = [];
     const onResult = (outcome: NamedOutcome, index: number, isBlocking: boolean): void => {
       const { id } = outcome;
       // After an interruption, kwire no longer waits for a broker that isn't ready.
@@ -161,7 +162,11 @@ export class ChosenChecks {
       // An invalid request that the broker has accepted can explain the failures after it.
       const failsInRerun = isNewFailure && earlierResult !== undefined && !hasFailedStep;
       hasFailedStep ||= result.result === "fail";
-      if (!reported.has(series.steps[index]!) && !blocksOthers && !failsInRerun && !result.crashes) return;
+      if (!reported.has(series.steps[index]!) && !blocksOthers && !failsInRerun && !result.crashes) {
+        if (isNewFailure) unreportedFailures.push({ ...result, kind: series.kind });
+        return;
+      }
+      if (result.failure) result.unreportedFailures = [...unreportedFailures];
       if (isNewFailure && earlierResult && hasPassed({ result: earlierResult }) && !result.crashes)
         result.reason += PASSED_AT_FIRST;
       this.#report(series.kind, result);

@@ -85,7 +85,15 @@ export async function judgeAttempt(
   const contradictions = await checkRelations(context, attempt, seen, isTolerant ? differences : [], rightRows);
   if (differences.length + contradictions.length > 0) {
     const faults = [...differences, ...contradictions];
-    const evidence = { rows, kafka, hidesRecords: logEnds.hidesRecords(attempt), ...progress };
+    const needsMissingTransactions =
+      Boolean(attempt.body.transactionalId) && context.links.versionsOf("EndTxn").length === 0;
+    const evidence = {
+      rows,
+      kafka,
+      hidesRecords: logEnds.hidesRecords(attempt),
+      needsMissingTransactions,
+      ...progress,
+    };
     return describeFailures(attempt, isTolerant ? faults : faults.slice(0, 1), evidence);
   }
   if (context.relations.isFull) return { result: "skipped", reason: "the broker sent too many values to compare" };
@@ -198,7 +206,8 @@ async function hasKilledBroker(context: RunContext, { id, endpoint, reply }: Che
   return true;
 }
 
-type FailureEvidence = Pick<CheckFailure, "rows" | "kafka" | "hidesRecords"> & StepProgress;
+type FailureEvidence = Pick<CheckFailure, "rows" | "kafka" | "hidesRecords" | "needsMissingTransactions"> &
+  StepProgress;
 
 function describeFailures(
   attempt: CheckAttempt,

@@ -26,6 +26,7 @@ import type { CheckAttempt } from "./attempt.ts";
 import { findSecondMember, isAskingForId, isAskingForSecondId } from "./direct-joins.ts";
 import { judgeAttempt } from "./judge-attempt.ts";
 import { LogEnds } from "./log-end.ts";
+import { MissingIds } from "./other-requests.ts";
 import { sentText } from "./sent-text.ts";
 
 /** At the level `bytes`, any error code is fine. A run only waits for these APIs, which should succeed. */
@@ -41,7 +42,7 @@ export class SeriesRun {
   readonly #shared: RunContext;
   readonly series: CheckSeries;
   readonly #state: SeriesState;
-  readonly #waiting: { channel: Channel; requests: readonly Outgoing[] }[] = [];
+  readonly #waiting: { channel: Channel; requests: readonly Outgoing[]; reply?: BrokerReply }[] = [];
   readonly #changingSteps: EarlierStep[] = [];
   /** The result of all remaining steps. */
   #rest: CheckOutcome | undefined;
@@ -50,6 +51,7 @@ export class SeriesRun {
   /** The result of the steps that need a part of the state, if that part differs from Kafka's. */
   readonly #lacks = new Map<StatePart, CheckOutcome>();
   readonly #logEnds = new LogEnds();
+  readonly #missingIds = new MissingIds();
   #hasIds = true;
   /** Whether its second member joins without an ID. */
   #joinsDirectly = false;
@@ -217,9 +219,27 @@ export class SeriesRun {
     if (response) noteChanges(this.traces, step.api, body, response);
     const declined = this.#declineIn(attempt);
     if (declined) return declined;
+    const idOrigin = this.#missingIds.findOrigin(step, this.#state);
     this.#learnFrom(attempt);
     const exemption = response && step.findExemption?.(response, this.#state);
-    return exemption ? { result: "absent", reason: exemption } : judgeAttempt(this.#shared, attempt, this.#logEnds);
+    if (exemption) return { result: "absent", reason: exemption };
+    const outcome = await judgeAttempt(this.#shared, attempt, this.#logEnds);
+    // No request excuses a crash, or a response that doesn't decode.
+    const isOtherResponse = outcome.failure && reply.frame && !reply.fault && !reply.flaws?.length;
+    const origin = isOtherResponse && (idOrigin ?? (await this.#findRefusedDirectJoin(attempt)));
+    if (origin) return skipFor(origin);
+    this.#missingIds.note(id, step, outcome);
+    return outcome;
+  }
+
+  /** A second member that joins without an ID may still be asked for one, as on Kafka. Returns why kwire sent that join. */
+  async #findRefusedDirectJoin({ step, reply }: CheckAttempt): Promise<string | undefined> {
+    const { directJoin, links } = this.#shared;
+    if (!this.#joinsDirectly || !directJoin) return undefined;
+    const join = this.#waiting.at(-1);
+    if (join?.channel.hasArrivedBytes) join.reply ??= await links.read(join.channel, join.requests);
+    const joinReply = step.connection?.kind === "awaited" ? reply : join?.reply;
+    return joinReply?.frame?.body.errorCode === errorCodes.MEMBER_ID_REQUIRED ? directJoin : undefined;
   }
 
   /** Only the steps of a behaviour depend on each other. A request that is refused as a whole changes nothing. */
@@ -317,8 +337,8 @@ export class SeriesRun {
     const { api, connection } = step;
     if (!connection) return links.send(endpoint, requests);
     if (connection.kind === "awaited") {
-      const { channel } = this.#waiting.pop()!;
-      return links.read(channel, requests).finally(() => channel.close());
+      const { channel, reply } = this.#waiting.pop()!;
+      return Promise.resolve(reply ?? links.read(channel, requests)).finally(() => channel.close());
     }
     // After a login, SaslHandshake would start another one.
     const skipsLogin = connection.kind === "login" || api === "SaslHandshake";

@@ -3,7 +3,6 @@ import {
   type BrokerEntry,
   type BrokerReport,
   findSymptom,
-  hasShownHarm,
   listSymptomKeys,
 } from "../../../../conformance/broker/index.ts";
 import { capital, counted } from "../../../../core/text/index.ts";
@@ -13,7 +12,7 @@ import type { ConformanceFlags } from "../flags.ts";
 import type { FailureNews, Overview, OverviewEntry, PlacedCheck } from "../overview/overview.ts";
 import { joinMistakes } from "../report-parts.ts";
 import { CONTROLLER, formatNotes } from "./broker-text.ts";
-import { listHints } from "./cause-text.ts";
+import { describeBlocker, listHints } from "./cause-text.ts";
 import { describeLeftOut } from "./consent.ts";
 import { describeDeclining } from "./declining.ts";
 import { failureText } from "./failure-text.ts";
@@ -37,7 +36,7 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
   const toFix = causes.filter((cause) => cause.class === "must-fix");
   const differences = causes.slice(toFix.length).map((cause) => toEntry(cause, columns));
   const entries = toFix.map((cause) => ({
-    ...toEntry(cause, columns),
+    ...toEntry(cause, columns, describeBlocker(cause, causes)),
     declining: describeDeclining(cause, checks, flags),
   }));
   const visible = toFix.length > 0 && !flags.verbose && !flags.only ? toFix : causes;
@@ -82,12 +81,14 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
   };
 }
 
-function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined): OverviewEntry {
+function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined, blocker?: string): OverviewEntry {
   const { title, example, checks, uses, blocked } = cause;
   const sentences = [listHints(cause).join(" "), explainCause(cause)];
   return {
     title,
-    explanation: (cause.applications.length > 0 ? sentences.reverse() : sentences).filter(Boolean).join(" "),
+    explanation: [...(cause.applications.length > 0 ? sentences.reverse() : sentences), blocker]
+      .filter(Boolean)
+      .join(" "),
     example: { id: example.id, command: example.checkCommand },
     checks: [...checks, ...uses],
     blockedCount: blocked.length,
@@ -110,7 +111,7 @@ function explainCause(cause: BrokerCause): string {
   if (!failure.relation && findSymptom(example).isPlainValue)
     return `${consequence} ${capital(failure.reason)}.`.trim();
   const rule = failure.relation ? failure.rule.text : `Expected: ${failure.rule.text}`;
-  return hasShownHarm(cause) ? `${consequence} ${rule}`.trim() : rule;
+  return cause.class === "must-fix" ? `${consequence} ${rule}`.trim() : rule;
 }
 
 /** A cause is new if this check is its example, and no use has shown it before. */

@@ -1,5 +1,6 @@
-import { type BrokerCause, isInRemovedVersions } from "../../../../conformance/broker/index.ts";
+import { type BrokerCause, findSubject, isInRemovedVersions } from "../../../../conformance/broker/index.ts";
 import type { CompressionType } from "../../../../core/compression/index.ts";
+import type { ApiName } from "../../../../core/messages/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 
 /** Returns the sentences that narrow down where a fault is. */
@@ -13,6 +14,20 @@ export function listHints(cause: BrokerCause): string[] {
     isInRemovedVersions(cause) && "It only shows with versions that Kafka 4 has removed, which you needn't serve.",
     shapes.length > 0 && compression === null && `Only the failed requests have this: ${shapes.join(", and ")}.`,
   ].filter((hint) => hint !== false);
+}
+
+/** A cell only shows the last error of a group. A check that blocks the other checks of groups shows the first. */
+export function describeBlocker({ example, harm }: BrokerCause, causes: readonly BrokerCause[]): string | undefined {
+  const isOfMembers = (api: string | undefined): boolean => findSubject({ api: api as ApiName }) === "members";
+  if (!example.obstacle || harm === "missing-api" || !isOfMembers(example.api)) return undefined;
+  const blockers = causes.filter(
+    (cause) => cause.example.failure && cause.blocked.length > 0 && isOfMembers(cause.example.api),
+  );
+  const [blocker] = blockers.sort((a, b) => b.blocked.length - a.blocked.length);
+  return (
+    blocker &&
+    `Fix this first, because it blocks ${counted(blocker.blocked.length, "check")} of groups: ${blocker.summary}`
+  );
 }
 
 function describeVersions({ versions, example, checks }: BrokerCause): string {

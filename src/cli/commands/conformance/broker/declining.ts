@@ -5,6 +5,7 @@ import {
   type CheckResult,
   findSymptom,
   hasShownHarm,
+  isAdminApi,
   listFailedUses,
   USE_CHECKS,
 } from "../../../../conformance/broker/index.ts";
@@ -24,9 +25,11 @@ export function describeDeclining(
   checks: readonly CheckResult[],
   { only, verbose }: ConformanceFlags,
 ): string | undefined {
-  if (hasShownHarm(cause)) {
-    const cells = listCellsToSkip(cause).join();
-    return cells ? `To do without it, add --skip '${cells}'` : undefined;
+  if (hasShownHarm(cause)) return describeSkippedCells(listCellsToSkip(cause));
+  const { example, brokenRule } = cause;
+  if (!brokenRule?.isUnserved) {
+    const isOptional = example.api === "ConsumerGroupHeartbeat" || isAdminApi(example.api!);
+    return isOptional ? `To do without it, stop advertising ${example.api}.` : undefined;
   }
   const failedIds = listChecksOfFeature(cause).map(({ id }) => id);
   // A few checks don't show what else works.
@@ -35,6 +38,18 @@ export function describeDeclining(
   const fits = verbose || skip.length <= LONGEST_SKIP;
   const skipping = fits ? `add --skip '${skip}'` : "skip its checks: --verbose prints the --skip for them.";
   return `Kafka serves this request. To do without it, ${offer ? `stop advertising ${offer}, or ` : ""}${skipping}`;
+}
+
+/** InitProducerId serves two features, and a broker may only want one. */
+function describeSkippedCells(patterns: readonly string[]): string | undefined {
+  const [transactional, others] = [patterns.filter(isTransactional), patterns.filter((id) => !isTransactional(id))];
+  if (transactional.length > 0 && others.includes("uses/*/idempotent-write"))
+    return `To do without transactions, add --skip '${transactional}'. To do without idempotence too, add --skip '${others}'`;
+  return patterns.length > 0 ? `To do without it, add --skip '${patterns}'` : undefined;
+}
+
+function isTransactional(pattern: string): boolean {
+  return /\/(?:transaction|read-process-write)$/.test(pattern);
 }
 
 /** Returns the patterns for the cells that a missing feature fails. */

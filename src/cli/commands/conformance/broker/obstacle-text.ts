@@ -1,4 +1,6 @@
 import type { BrokerEntry } from "../../../../conformance/broker/index.ts";
+import { defaultCatalog } from "../../../../core/catalog/index.ts";
+import { readConsumerMember } from "../../../../core/protocol/index.ts";
 import { counted } from "../../../../core/text/index.ts";
 import { decodeResponse, outgoingOf, requestName } from "../../../../live/client/index.ts";
 import { formatMistakes } from "../../../io/mistakes-text.ts";
@@ -12,6 +14,13 @@ const SHOWN_ENTRIES = 3;
 const LONGEST_MESSAGE = 600;
 /** A longer `kwire send` command is only in the JSON and in the JUnit file. */
 export const LONGEST_COMMAND = 160;
+/** The fields that hold the consumer protocol. */
+const MEMBER_ROLES: Readonly<Record<string, "Assignment" | "Subscription">> = {
+  assignment: "Assignment",
+  memberAssignment: "Assignment",
+  metadata: "Subscription",
+  memberMetadata: "Subscription",
+};
 const HEADINGS: Partial<Record<BrokerEntry["result"], string>> = { fail: "FAIL", note: "UNCLEAR", skipped: "SKIPPED" };
 
 /** Returns the evidence for a use that didn't pass, or for a check that got no topic. */
@@ -65,16 +74,20 @@ export function formatBody(body: unknown): string {
   return oneLine(text.length > LONGEST_MESSAGE ? `${text.slice(0, LONGEST_MESSAGE)}…` : text);
 }
 
-function formatValue(value: unknown): string {
-  if (value instanceof Uint8Array) return `<${counted(value.length, "byte")}>`;
+function formatValue(value: unknown, key = ""): string {
+  if (value instanceof Uint8Array) {
+    const role = MEMBER_ROLES[key];
+    const member = role && readConsumerMember(defaultCatalog(), role, value)?.value;
+    return member ? formatValue(member) : `<${counted(value.length, "byte")}>`;
+  }
   if (typeof value === "string") return JSON.stringify(value);
   if (typeof value !== "object" || value === null) return String(value);
   if (!Array.isArray(value))
     return `{${Object.entries(value)
-      .map(([key, field]) => `${key}: ${formatValue(field)}`)
+      .map(([name, field]) => `${name}: ${formatValue(field, name)}`)
       .join(", ")}}`;
   // A single further entry may be the one that matters.
   const shown = value.length > SHOWN_ENTRIES + 1 ? value.slice(0, SHOWN_ENTRIES) : value;
   const more = value.length > shown.length ? [`${value.length - shown.length} more`] : [];
-  return `[${[...shown.map(formatValue), ...more].join(", ")}]`;
+  return `[${[...shown.map((entry) => formatValue(entry)), ...more].join(", ")}]`;
 }

@@ -1,0 +1,34 @@
+/** After a difference, a step can send another request than it did to Kafka. Then Kafka's response is no measure. @module */
+
+import { isDeepStrictEqual } from "node:util";
+import type { CheckStep, SeriesState } from "../model/check.ts";
+import type { CheckOutcome } from "../results/judge.ts";
+
+const OTHER_MEMBERS = { memberId: "other", secondMemberId: "other", generation: -2 };
+/** For each API that gives out IDs, values that show whether a request has them. */
+const OTHER_IDS: Readonly<Record<string, Partial<SeriesState>>> = {
+  JoinGroup: OTHER_MEMBERS,
+  ConsumerGroupHeartbeat: OTHER_MEMBERS,
+  InitProducerId: { producerId: -2n, producerEpoch: -2 },
+};
+
+/** Remembers the steps of a series that didn't get the IDs or the role that they get from Kafka. */
+export class MissingIds {
+  /** The failed check of each API. */
+  readonly #failedIds = new Map<string, string>();
+
+  /** A later step that gets its IDs makes up for an earlier one. */
+  note(id: string, { api, keep }: CheckStep, { result, failure }: CheckOutcome): void {
+    if (!keep || !OTHER_IDS[api]) return;
+    const isMissing = failure !== undefined && (!failure.canGoOn || failure.differingRows?.includes("leader"));
+    if (isMissing) this.#failedIds.set(api, id);
+    else if (result === "pass" || failure) this.#failedIds.delete(api);
+  }
+
+  /** Returns the failed check whose IDs a step sends. */
+  findOrigin(step: CheckStep, state: SeriesState): string | undefined {
+    const sendsIdsOf = (api: string): boolean =>
+      !isDeepStrictEqual(step.body(state), step.body({ ...state, ...OTHER_IDS[api] }));
+    return [...this.#failedIds].find(([api]) => sendsIdsOf(api))?.[1];
+  }
+}
