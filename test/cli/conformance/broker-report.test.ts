@@ -295,7 +295,7 @@ test("one --skip declines transactions, and keeps idempotence", async () => {
   const noTransactions = hide("AddPartitionsToTxn", "AddOffsetsToTxn", "EndTxn", "TxnOffsetCommit");
   const { stdout } = await run(USES, noTransactions, hide("InitProducerId"));
   expect(flatten(stdout)).toContain(
-    `To do without transactions, add ${skip}. To do without idempotence too, add --skip 'uses/*/idempotent-write'`,
+    `To do without transactions, add ${skip}. To do without idempotence too, add --skip 'uses/java/idempotent-write,`,
   );
   expect((await run(`${USES} ${skip}`, noTransactions)).code).toBe(0);
 });
