@@ -28,5 +28,5 @@ export function getProtections(): Readonly<Record<string, RuleProtection>> {
 export function describeProtection(ruleId: string): string | undefined {
   const failure = getProtections()[ruleId]?.failure;
   if (failure === null) return "No ordinary program is known to need this rule.";
-  return failure && `If a broker breaks it: ${failure}`;
+  return failure && `Without this rule: ${failure}`;
 }

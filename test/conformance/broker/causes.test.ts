@@ -204,6 +204,7 @@ test.each<[string, WrongRow, Details, Details, number]>([
   expect(listGroups(fail("a", "Fetch", row, first), fail("b", "Produce", row, second))).toHaveLength(count);
 });
 
+const AFTER_TRANSACTION: Details = { earlierSteps: [{ name: "add", api: "AddPartitionsToTxn", sent: "" }] };
 const UNCHANGED: Details = { step: { rule: "null-is-unchanged" }, rows: { [OUTCOME]: RESPONDED } };
 
 // biome-ignore format: a table
@@ -218,6 +219,17 @@ test.each<[string | undefined, ApiName, WrongRow, Details?]>([
   [undefined, "Fetch", ["a.records.length", "2", "1"], { step: { rule: "last-stable-offset" } }],
   [undefined, "Fetch", ["a.records.length", "5", "3"], { step: { rule: "whole-batches" } }],
   [undefined, "OffsetFetch", ["topics[0].partitions.length", "2", "1"]],
+  ["write-markers", "Fetch", ["a.records[2].control", "ABORT", "COMMIT"]],
+  ["list-aborted", "Fetch", ["a.abortedTransactions[0].firstOffset", "0", "1"], AFTER_TRANSACTION],
+  [undefined, "Fetch", ["a.highWatermark", "3", "4"], { ...AFTER_TRANSACTION, differingRows: ["a.highWatermark"] }],
+  [undefined, "Produce", ["a.baseOffset", "0", "1"], AFTER_TRANSACTION],
+  ["assign-offsets", "Produce", ["a.baseOffset", "0", "2"], AFTER_TRANSACTION],
+  ["assign-offsets", "Produce", ["a.baseOffset", "1", "0"], AFTER_TRANSACTION],
+  ["assign-offsets", "Produce", ["a.baseOffset", "0", "1"]],
+  ["change-named-settings", "DescribeConfigs", ["results[0].configs[0].value", '"1"', '"2"'], { step: { rule: "change-named-settings" } }],
+  ["remember-session", "Fetch", ["responses.length", "1", "0"], { step: { rule: "remember-session" } }],
+  ["listener-address", "FindCoordinator", ["host", "a", "b"], { relation: { suite: 1, text: "" } }],
+  [undefined, "FindCoordinator", ["host", "a", "b"], { relation: { suite: 1, text: "", isCosmetic: true } }],
   ["new-generation", "JoinGroup", [OUTCOME, RESPONDED, "silence"], { step: { ...AWAITED.step, rule: "new-generation" } }],
 ])("the rule %s is broken if %s has the row %j", (ruleId, api, row, details) => {
   expect(findCauses(fail("a", api, row, details))[0]!.brokenRule?.id).toBe(ruleId);

@@ -87,6 +87,7 @@ test.each<[string, string, string, ...RoughFault[]]>([
   ["a Fetch without its partition", "each-entry", "records/fetch-empty", edit("Fetch", ({ responses }) => responses[0].partitions.pop())],
   ["a wrong assignment", "pass-assignment", "classic-group/sync", edit("SyncGroup", (body) => { body.assignment = Buffer.of(1); })],
   ["a leader without members", "new-generation", "classic-group/join", edit("JoinGroup", (body) => { body.members = []; })],
+  ["another leader in a group of one", "new-generation", "classic-group/join", edit("JoinGroup", (body) => { body.leader &&= "other"; })],
   ["a group that is never empty", "describe-groups", "classic-group/describe-empty", edit("DescribeGroups", ({ groups }) => { groups[0].groupState = "Stable"; })],
   ["a refusal that its rule is about", "commit-without-member", "offsets/commit", replaceError("OffsetCommit", 0, 25)],
   ["disabled deletion", "difference", "topics/delete", refuseDeletion(73)],
@@ -136,17 +137,20 @@ test.each(["rebalance-timeout", "rebalance"])("%s doesn't demand a second join w
   expect(checks.at(-1)).toMatchObject({ result: "skipped", blockedBy: `behaviour/${ids}/member-id-required` });
 });
 
-test("a member that isn't the leader here doesn't have to get what a leader gets", async () => {
-  const electOther = edit("JoinGroup", (body) => {
-    const other = body.members.find(({ memberId }: Body) => memberId !== body.memberId);
-    if (other) Object.assign(body, { leader: other.memberId, members: [] });
-  });
-  const forgetFollower = edit("SyncGroup", (body, { generationId }) => {
-    if (generationId > 1) body.errorCode = 25;
-  });
-  const { failed, causes } = await testRoughBroker("rebalance-follower", [electOther, forgetFollower], SUITE_7);
-  expect([failed, causes.map((cause) => cause.class)]).toEqual([["rebalance-follower/rejoin"], ["difference"]]);
-});
+test.each(["rebalance-follower", "rebalance-follower/*sync*"])(
+  "in %s, a follower needn't get what a leader gets",
+  async (ids) => {
+    const electOther = edit("JoinGroup", (body) => {
+      const other = body.members.find(({ memberId }: Body) => memberId !== body.memberId);
+      if (other) Object.assign(body, { leader: other.memberId, members: [] });
+    });
+    const forgetFollower = edit("SyncGroup", (body, { generationId }) => {
+      if (generationId > 1) body.errorCode = 25;
+    });
+    const { failed, causes } = await testRoughBroker(ids, [electOther, forgetFollower], SUITE_7);
+    expect([failed, causes.map((cause) => cause.class)]).toEqual([["rebalance-follower/rejoin"], ["difference"]]);
+  },
+);
 
 test("a request without the missing ID still fails", async () => {
   const ids = "clients-start/init";

@@ -82,7 +82,8 @@ test.each([
   ["dark", 390],
 ] as const)("findings are accessible in the %s theme at %i px, and names stay text", async (colorScheme, width) => {
   const capture = gunzipSync(readFileSync(incident("throttled-java"))).toString("latin1");
-  const buffer = Buffer.from(capture.replaceAll("importer", "<img x=>"), "latin1");
+  // Only the client ID changes. Inside a record, another name would spoil the CRC.
+  const buffer = Buffer.from(capture.replaceAll("\x08importer", "\x08<img x=>"), "latin1");
   const page = await opened(
     { name: "a.pcap", mimeType: "", buffer },
     { colorScheme, viewport: { width, height: 900 }, bypassCSP: true },

@@ -20,7 +20,8 @@ export function listSigns(finding: CheckFinding): string[] {
 function listNames({ api, failure, symptom }: CheckFinding): string[] {
   if (symptom.harm === "refused" || symptom.harm === "unreadable") return [UNSERVED];
   if (symptom.errors) return nameWrongError(symptom.errors);
-  if (failure.culprit || hasOtherMeaning(failure)) return [];
+  if (failure.culprit || failure.relation?.isCosmetic) return [];
+  if (isNextToOtherError(failure) || hasOtherLeader(failure) || countsOtherControlBatches(failure)) return [];
   // Clients can do without a result for a topic or an offset that they only ask about.
   const needsResults = !isReading(api) || api === "Fetch" || api === "ListOffsets";
   const isResultCount = needsResults && RESULT_COUNT.test(failure.row ?? "");
@@ -47,9 +48,24 @@ function nameWrongValue(field: string, failure: CheckFailure): string[] {
   return forms.filter((form) => typeof form === "string").map((form) => field + form);
 }
 
-/** Next to another error, or for a member that isn't the leader here, Kafka's values aren't the right ones. */
-function hasOtherMeaning({ row = "", rows, differingRows = [] }: CheckFailure): boolean {
+/** An entry with another error has other values too. */
+function isNextToOtherError({ row = "", rows, differingRows = [] }: CheckFailure): boolean {
   const errorRows = differingRows.filter((differingRow) => isErrorRow(differingRow) && differingRow in rows);
   const isInEntryOf = (errorRow: string): boolean => row.startsWith(errorRow.slice(0, errorRow.lastIndexOf(".") + 1));
-  return differingRows.includes("leader") || errorRows.some(isInEntryOf);
+  return errorRows.some(isInEntryOf);
+}
+
+/** A coordinator may choose any member as the leader, which then gets the list of members. */
+function hasOtherLeader({ rows, kafka, differingRows = [] }: CheckFailure): boolean {
+  const isOnlyMember = kafka?.rows.leader === "<our ID>" && kafka.rows["members.length"] === "1";
+  return differingRows.includes("leader") && !isOnlyMember && rows.leader!.startsWith("<");
+}
+
+/** A broker may give an offset to the start of a transaction too, as Redpanda does. */
+function countsOtherControlBatches({ row = "", rows, kafka, earlierSteps, differingRows = [] }: CheckFailure): boolean {
+  const surplus = Number(rows[row]) - Number(kafka?.rows[row]);
+  const transactionStepCount = earlierSteps.filter(({ api }) => api.endsWith("Txn")).length;
+  const isLogLonger =
+    /(?:\.baseOffset|\]\.offset)$/.test(row) || differingRows.some((key) => key.endsWith(".highWatermark"));
+  return isLogLonger && surplus > 0 && surplus <= transactionStepCount;
 }

@@ -12,6 +12,7 @@ const ADDRESS: Relation = {
   text: "Kafka gives a node the same address in every response. A proxy must rewrite each one.",
 };
 const EXACT_ADDRESS: Relation = { ...ADDRESS, suite: 2 };
+const SAME_SPELLING: Relation = { ...EXACT_ADDRESS, isCosmetic: true };
 const USABLE: Relation = {
   suite: 2,
   ruleId: "listener-address",
@@ -79,7 +80,7 @@ function relateNode(claims: Claims, node: MessageField): void {
   // Behind a load balancer, each connection may get its own Metadata.
   const address = claims.api === "Metadata" ? EXACT_ADDRESS : ADDRESS;
   claims.compare(address, findAddressPart(claims, id.value, "host"), node.get("host"), SAME_HOST);
-  claims.compare(EXACT_ADDRESS, findAddressPart(claims, id.value, "host"), node.get("host"));
+  claims.compare(SAME_SPELLING, findAddressPart(claims, id.value, "host"), node.get("host"));
   claims.compare(address, findAddressPart(claims, id.value, "port"), node.get("port"));
   claims.compare(BROKERS, claims.seen.node(id.value, "rack"), node.get("rack"));
   claims.require(USABLE, node.get("host"), "a host", (host) => host !== "" && host !== "0.0.0.0");

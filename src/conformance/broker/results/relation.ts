@@ -14,6 +14,8 @@ export interface Relation {
   ruleId?: string;
   /** Whether a client rejects the whole response for it. */
   isUnreadable?: boolean;
+  /** Whether a client works with either value. */
+  isCosmetic?: boolean;
   /** Whether the cluster may change the value. Then a new Metadata response decides. */
   mayChange?: boolean;
   /** Whether each response may have another value. Once Metadata has given two, any value is right. */

@@ -166,6 +166,8 @@ export class ChosenChecks {
         if (isNewFailure) unreportedFailures.push({ ...result, kind: series.kind });
         return;
       }
+      const hiddenBlocker = unreportedFailures.find((failed) => failed.id === result.blockedBy);
+      if (hiddenBlocker && !this.#results.has(hiddenBlocker.id)) this.#report(series.kind, hiddenBlocker);
       if (result.failure) result.unreportedFailures = [...unreportedFailures];
       if (isNewFailure && earlierResult && hasPassed({ result: earlierResult }) && !result.crashes)
         result.reason += PASSED_AT_FIRST;

@@ -1,4 +1,4 @@
-/** After a difference, a step can send another request than it did to Kafka. Then Kafka's response is no measure. @module */
+/** After a difference, a step can send another request than it did to Kafka. Then Kafka's response doesn't apply. @module */
 
 import { isDeepStrictEqual } from "node:util";
 import type { CheckStep, SeriesState } from "../model/check.ts";
