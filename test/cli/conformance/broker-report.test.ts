@@ -319,3 +319,9 @@ test("an optional API that breaks a rule can be left out", async () => {
   const { stdout } = await run(`${COMMAND} --only behaviour/classic-group/describe-empty`, neverEmpty);
   expect(flatten(stdout)).toContain("To do without it, stop advertising DescribeGroups.");
 });
+
+test("an API that consumers need can't be left out", async () => {
+  const closeAll: RoughFault = { intercept: ({ api }) => api.name === "LeaveGroup" && "closed" };
+  const { stdout } = await run(`${COMMAND} --skip uses,manners,behaviour`, closeAll);
+  expect(flatten(stdout)).toContain("To do without it, add --skip 'bytes/LeaveGroup'");
+});

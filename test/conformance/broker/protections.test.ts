@@ -81,7 +81,7 @@ test.each<[string, string, string, ...RoughFault[]]>([
   ["another error for an existing topic", "create-topic-once", "topics/create-again", replaceError("CreateTopics", 36, 42)],
   ["no error for an existing topic", "difference", "topics/create-again", replaceError("CreateTopics", 36, 0)],
   ["a wrong offset in its own check", "earliest-offset", "records/earliest-offset", setInPartitions("ListOffsets", { offset: 1n })],
-  ["a wrong offset that no program asks for", "difference", "records/offset-of-max-timestamp", setInPartitions("ListOffsets", { offset: 9n })],
+  ["a wrong offset that only a tool asks for", "offset-of-max-timestamp", "records/offset-of-max-timestamp", setInPartitions("ListOffsets", { offset: 9n })],
   ["a field of another rule", "latest-offset", "records/fetch-all", setInPartitions("Fetch", { highWatermark: 9n })],
   ["a field of no rule", "difference", "records/earliest-offset", setInPartitions("ListOffsets", { timestamp: -2n })],
   ["a Fetch without its partition", "each-entry", "records/fetch-empty", edit("Fetch", ({ responses }) => responses[0].partitions.pop())],
@@ -155,4 +155,12 @@ test.each(["rebalance-follower", "rebalance-follower/*sync*"])(
 test("a request without the missing ID still fails", async () => {
   const ids = "clients-start/init";
   expect((await testRoughBroker(ids, [replaceError("InitProducerId", 0, 42)], SUITE_7)).failed).toHaveLength(2);
+});
+
+test("a missing append time isn't looked up, because -1 would ask for the latest offset", async () => {
+  // The scripted cluster refuses the setting, and has no append times.
+  const dropSettings = editRequest("CreateTopics", ({ topics }) => Object.assign(topics[0], { configs: [] }));
+  const { checks } = await testRoughBroker("append-time", [dropSettings], SUITE_7);
+  const lookup = checks.find(({ id }) => id === "behaviour/append-time/offset-at-time");
+  expect(lookup).toMatchObject({ result: "skipped", blockedBy: "behaviour/append-time/produce" });
 });

@@ -5,12 +5,15 @@ import type { CheckStep, SeriesState } from "../model/check.ts";
 import type { CheckOutcome } from "../results/judge.ts";
 
 const OTHER_MEMBERS = { memberId: "other", secondMemberId: "other", generation: -2 };
-/** For each API that gives out IDs, values that show whether a request has them. */
+/** For each API that gives out IDs or a time, values that show whether a request has them. */
 const OTHER_IDS: Readonly<Record<string, Partial<SeriesState>>> = {
   JoinGroup: OTHER_MEMBERS,
   ConsumerGroupHeartbeat: OTHER_MEMBERS,
   InitProducerId: { producerId: -2n, producerEpoch: -2 },
+  Produce: { appendTime: -2 },
 };
+/** If one of these rows differs, the step has done its work, but later requests mean something else. */
+const DECISIVE_ROWS = ["leader", "(has an append time)"];
 
 /** Remembers the steps of a series that didn't get the IDs or the role that they get from Kafka. */
 export class MissingIds {
@@ -20,7 +23,8 @@ export class MissingIds {
   /** A later step that gets its IDs makes up for an earlier one. */
   note(id: string, { api, keep }: CheckStep, { result, failure }: CheckOutcome): void {
     if (!keep || !OTHER_IDS[api]) return;
-    const isMissing = failure !== undefined && (!failure.canGoOn || failure.differingRows?.includes("leader"));
+    const hasOtherMeaning = failure?.differingRows?.some((row) => DECISIVE_ROWS.includes(row));
+    const isMissing = failure !== undefined && (!failure.canGoOn || hasOtherMeaning);
     if (isMissing) this.#failedIds.set(api, id);
     else if (result === "pass" || failure) this.#failedIds.delete(api);
   }

@@ -16,6 +16,8 @@ import { formatVersions } from "./cause-text.ts";
 
 /** You can't decline connecting, writing or reading. */
 const BASIC_APIS = ["ApiVersions", "Metadata", "Produce", "Fetch"];
+/** Consumers need each of these, so leaving out one repairs nothing. */
+const CONSUMER_APIS = /^(?:ListOffsets|FindCoordinator|(?:Join|Sync|Leave)Group|Heartbeat|Offset(?:Commit|Fetch))$/;
 /** A longer value of `--skip` would push other entries off the screen. */
 const LONGEST_SKIP = 200;
 
@@ -110,7 +112,8 @@ function nameFailingOffer(cause: BrokerCause, checks: readonly CheckResult[]): s
   if (cause.checks.some(({ api }) => api !== example.api)) return undefined;
   // The level `bytes` often gets an error response, so a successful one may still decode.
   const showsWholeApi = cause.harm === "refused" || cause.checks.some(({ kind }) => kind === "behaviour");
-  const canDropApi = showsWholeApi && working.length === 0 && !BASIC_APIS.includes(example.api!);
+  const isNeeded = BASIC_APIS.includes(example.api!) || CONSUMER_APIS.test(example.api!);
+  const canDropApi = showsWholeApi && working.length === 0 && !isNeeded;
   if (!versions) return canDropApi ? example.api : undefined;
   // A broker advertises a range. It can't drop the lowest versions, because librdkafka detects features by v0.
   const firstFailed = versions.failed[0]!;
