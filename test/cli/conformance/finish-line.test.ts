@@ -34,6 +34,7 @@ test.each<[string, object]>([
     { ...withFirstCell("stops", { isKnown: true }), checks: [{ result: "fail", isKnown: true }] },
   ],
   ["nothing that you must fix in the checks that ran", { checks: [{ kind: "durability", result: "skipped" }] }],
+  ["nothing that you must fix in the checks that ran", { checks: [{ result: "skipped", blockedBy: "a" }] }],
 ])("a broker with only differences has %s", (text, facts) => {
   expect(finish([OTHER], facts)).toEqual({
     answer: `has ${text}, and 1 difference from Kafka`,

@@ -89,6 +89,8 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^refused: Produce returns CORRUPT_MESSAGE, in \S+ Programs that send it fail or stall\.$/, "Produce", REFUSED],
   [/^refused: Produce gets no response/, "Produce", [OUTCOME, RESPONDED, "silence"]],
   [/^wrong-data: .*`offset`.*misses records or never finishes/, "ListOffsets", WRONG_OFFSET],
+  [/the wrong `memberEpoch`/, "ConsumerGroupHeartbeat", ["(has a higher epoch)", "true", "false"]],
+  [/the wrong `producerEpoch`/, "InitProducerId", ["(has a higher epoch)", "true", "false"]],
   [/^wrong-data: .* late\./, "Fetch", ["(has waited)", "false", "true"]],
   [/^wrong-data: Fetch responds without waiting/, "Fetch", ["a.records.length", "3", "2"], AWAITED],
   [/^wrong-data: .*more requests/, "Fetch", ["(has waited)", "true", "false"]],

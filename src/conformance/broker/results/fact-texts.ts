@@ -25,3 +25,9 @@ export const FACT_TEXTS: Readonly<Record<string, string>> = {
   "(handshake)": "follows a valid handshake that was refused",
   "(login)": "follows a wrong password that wasn't refused as on Kafka",
 };
+
+/** Says what an API does wrong if a fact differs. Members and producers share the fact about a higher epoch. */
+export function describeFact(api: string, fact: string): string {
+  const isMemberEpoch = api === "ConsumerGroupHeartbeat" && fact === "(has a higher epoch)";
+  return FACT_TEXTS[isMemberEpoch ? "(epochs later)" : fact] ?? "responds unlike Kafka";
+}

@@ -5,7 +5,7 @@ import type { ReplyFault } from "../connections/exchange.ts";
 import type { Body, Rows } from "../model/check.ts";
 import { nameErrorKind } from "../model/error-names.ts";
 import { isInvalidRequest } from "../model/plan.ts";
-import { FACT_TEXTS } from "./fact-texts.ts";
+import { describeFact } from "./fact-texts.ts";
 import {
   type CheckFailure,
   type CheckResult,
@@ -187,7 +187,7 @@ function describeDifference(api: string, failure: CheckFailure, request: Body | 
   if (row.startsWith("(")) {
     if (row === HAS_WAITED)
       return { ...ofApi("wrong-data", "waits where Kafka responds at once"), field: "lateResponse" };
-    return { ...ofApi("wrong-data", FACT_TEXTS[row] ?? "responds unlike Kafka"), field: "fact" };
+    return { ...ofApi("wrong-data", describeFact(api, row)), field: "fact" };
   }
   if (field === "baseOffset" && step.rule === "store-once" && failure.surplusRecords! > 0)
     return { ...ofApi("wrong-data", "stores a repeated batch again"), field: step.rule, losesData: true };

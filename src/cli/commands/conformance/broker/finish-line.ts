@@ -32,8 +32,7 @@ export function describeFinishLine(
   const blockedCount = new Set(causes.flatMap(({ blocked }) => blocked.map(({ id }) => id))).size;
   const blocking = blockedCount > 0 ? ` The differences also kept ${counted(blockedCount, "check")} from running.` : "";
   const hasKnown = report.checks.some(({ isKnown, result }) => isKnown && result === "fail");
-  const isUnchecked = ({ result, isIntended, blockedBy }: BrokerEntry): boolean =>
-    result === "skipped" && !isIntended && !blockedBy;
+  const isUnchecked = ({ result, isIntended }: BrokerEntry): boolean => result === "skipped" && !isIntended;
   const scope = flags.skip?.length || report.checks.some(isUnchecked) ? " in the checks that ran" : "";
   return {
     answer: `has nothing ${hasKnown ? "new " : ""}that you must fix${scope}, and ${differences}`,
