@@ -325,3 +325,10 @@ test("an API that consumers need can't be left out", async () => {
   const { stdout } = await run(`${COMMAND} --skip uses,manners,behaviour`, closeAll);
   expect(flatten(stdout)).toContain("To do without it, add --skip 'bytes/LeaveGroup'");
 });
+
+test("a broken rule of consumers says what goes wrong, and can't be declined", async () => {
+  const hideRebalance = edit("Heartbeat", set({ errorCode: 0 }));
+  const { stdout } = await run(`${COMMAND} --only behaviour/rebalance`, hideRebalance);
+  expect(flatten(stdout)).toContain("If a consumer joins or leaves, the others don't join again");
+  expect(stdout).not.toContain("To do without");
+});

@@ -225,6 +225,7 @@ test.each<[string | undefined, ApiName, WrongRow, Details?]>([
   ["keep-compression", "Fetch", ["a.records[0].compression", '"none"', '"snappy"']],
   [undefined, "Fetch", ["a.records[0].compression", '"snappy"', '"none"']],
   [undefined, "Fetch", ["a.highWatermark", "3", "2"], { ...AWAITED, rows: { "a.highWatermark": "2", "a.records.length": "0" }, kafka: { release: "4.4", rows: { "a.highWatermark": "3", "a.records.length": "1" } } }],
+  ["null-is-unchanged", "ConsumerGroupHeartbeat", ["assignment.other", "0", ""], UNCHANGED],
   ["write-markers", "Fetch", ["a.records[2].control", "ABORT", "COMMIT"]],
   ["list-aborted", "Fetch", ["a.abortedTransactions[0].firstOffset", "0", "1"], AFTER_TRANSACTION],
   [undefined, "Fetch", ["a.highWatermark", "3", "4"], { ...AFTER_TRANSACTION, differingRows: ["a.highWatermark"] }],

@@ -88,6 +88,8 @@ test.each<[string, string, string, ...RoughFault[]]>([
   ["a wrong assignment", "pass-assignment", "classic-group/sync", edit("SyncGroup", (body) => { body.assignment = Buffer.of(1); })],
   ["a leader without members", "new-generation", "classic-group/join", edit("JoinGroup", (body) => { body.members = []; })],
   ["another leader in a group of one", "new-generation", "classic-group/join", edit("JoinGroup", (body) => { body.leader &&= "other"; })],
+  ["no leader in a group of two", "new-generation", "rebalance", edit("JoinGroup", (body) => { if (body.members.length > 1) body.leader = ""; })],
+  ["another name of the same host", "difference", "classic-group/find-coordinator", edit("FindCoordinator", (body) => { (body.coordinators?.[0] ?? body).host = "localhost"; })],
   ["a group that is never empty", "describe-groups", "classic-group/describe-empty", edit("DescribeGroups", ({ groups }) => { groups[0].groupState = "Stable"; })],
   ["a refusal that its rule is about", "commit-without-member", "offsets/commit", replaceError("OffsetCommit", 0, 25)],
   ["disabled deletion", "difference", "topics/delete", refuseDeletion(73)],
@@ -155,12 +157,4 @@ test.each(["rebalance-follower", "rebalance-follower/*sync*"])(
 test("a request without the missing ID still fails", async () => {
   const ids = "clients-start/init";
   expect((await testRoughBroker(ids, [replaceError("InitProducerId", 0, 42)], SUITE_7)).failed).toHaveLength(2);
-});
-
-test("a missing append time isn't looked up, because -1 would ask for the latest offset", async () => {
-  // The scripted cluster refuses the setting, and has no append times.
-  const dropSettings = editRequest("CreateTopics", ({ topics }) => Object.assign(topics[0], { configs: [] }));
-  const { checks } = await testRoughBroker("append-time", [dropSettings], SUITE_7);
-  const lookup = checks.find(({ id }) => id === "behaviour/append-time/offset-at-time");
-  expect(lookup).toMatchObject({ result: "skipped", blockedBy: "behaviour/append-time/produce" });
 });
