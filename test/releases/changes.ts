@@ -20,6 +20,15 @@ export const RELEASE_ORDER: string[] = [
 export const CORRECTIONS: Correction[] = [
   {
     since: "1.0.0",
+    now: "and says what goes wrong",
+    example:
+      'conformance TAP --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].causes[0].effect: "" → "Programs that send it fail or stall."',
+    covers: [
+      /^(?:conformance|test broker) TAP .*\.effect: "(?:Clients can't .* in this case\.)?" → "Programs that send it fail or stall\."$/,
+    ],
+  },
+  {
+    since: "1.0.0",
     now: "name a damaged batch",
     example: "diagnose IN/damaged-batch-java.pcap.gz | exit: .code: 0 → 3",
     covers: [/^diagnose IN\/damaged-batch-java\.pcap\.gz \| exit: \.code: 0 → 3$/],
@@ -103,13 +112,6 @@ export const CORRECTIONS: Correction[] = [
     example:
       'explain 000000160003000100000007000464656d6f7fffffff7fff7fff --json: .output[0].verdicts[0].certainty: "certain" → "likely"',
     covers: [/^explain \w+7fff7fff --json: .*\.certainty: "certain" → "likely"$/],
-  },
-  {
-    since: "0.9.0",
-    now: "`effect` is empty if kwire doesn't know one",
-    example:
-      'conformance TAP --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].causes[0].effect: "Clients can\'t find topics and their leaders in this case." → ""',
-    covers: [/^(?:conformance|test broker) TAP .*\.effect: "Clients can't .* in this case\." → ""$/],
   },
   {
     since: "0.6.0",

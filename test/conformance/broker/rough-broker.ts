@@ -56,7 +56,8 @@ function openChannel(cluster: ScriptedCluster, faults: readonly RoughFault[], ad
     });
   const arrived = new Set<Promise<Reply>>();
   const noteArrival = (reply: Promise<Reply>): Promise<Reply> => {
-    void reply.then(() => arrived.add(reply));
+    const arrive = () => arrived.add(reply);
+    void reply.then(arrive, arrive);
     return reply;
   };
   const channel: Pick<Channel, "address" | "hasArrivedBytes" | "write" | "read" | "close"> = {
