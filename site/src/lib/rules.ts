@@ -44,7 +44,7 @@ export function formatEvidence(rule: Pick<ProtocolRule, "id" | "sources">): stri
 /** Links the place in a client or a tool that needs a broker to follow a rule. */
 export function linkDependent(ruleId: string): RuleLink | undefined {
   const source = getProtections()[ruleId]?.source;
-  return source === undefined ? undefined : { text: source, href: findSourceUrl(source) };
+  return source === undefined ? undefined : linkSources({ sources: [source] })[0];
 }
 
 function formatProtection(ruleId: string): string | undefined {

@@ -4,7 +4,7 @@ import { KwireError } from "../../core/error/index.ts";
 import { counted } from "../../core/text/index.ts";
 import { fileError } from "./input.ts";
 
-/** The first comment of each generated module, in any style. A license may stand before it. */
+/** Matches the comment that starts a generated module, even if a formatter changed it or a license comes first. */
 const BANNER = /^[ \t\ufeff/*!]*@generated[\s/*]+by[\s/*]+kwire(?:;|[\s/*]+from\b)/m;
 /** Each release has written both for each version. */
 const CODEC_PARTS = [/\bfunction write\w+V\d+\(\s*w: FastWriter\b/, /\bmake\w*Codec<\w+>\(\s*["']\w+ v\d+["']/];

@@ -2,7 +2,7 @@
 
 import { protectionData } from "./protection-data.ts";
 
-/** An entry of `catalog/protections.json`. `catalog/README.md` has the form of a sign. */
+/** An entry of `catalog/protections.json`. `catalog/README.md` explains the signs. */
 export interface RuleProtection {
   /** What an ordinary program's user sees without the rule. It is null if no such program is known. */
   failure: string | null;

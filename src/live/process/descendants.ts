@@ -11,7 +11,7 @@ export interface RunningProcess {
   group: number;
   /** What it does with SIGTERM. Only Linux tells, so elsewhere it counts as caught. */
   sigterm: "caught" | "ignored" | "default";
-  /** For a process with a handler that sleeps: a number that stays until it wakes, as SIGTERM would make it. Only on Linux. */
+  /** Changes when a sleeping process wakes, as it would for SIGTERM. Only processes with a handler have it, and only on Linux. */
   sleepId?: number | undefined;
   /** When it started, in the system's own unit. It tells the process from a later one with the same ID. */
   start: number;

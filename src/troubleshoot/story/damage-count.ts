@@ -16,7 +16,7 @@ export class DamageCount {
     if (isDamaged && this.#count++ === 0) this.#firstNumber = exchange.number;
   }
 
-  /** Returns undefined if there is none. */
+  /** Returns the warning, or undefined if no batch was damaged. */
   describe(): string | undefined {
     if (this.#count === 0) return undefined;
     const subject = `${counted(this.#count, "exchange")} ${this.#count === 1 ? "has" : "have"}`;

@@ -18,7 +18,7 @@ export interface BrokenRule {
   isUnserved: boolean;
 }
 
-/** Returns undefined if a finding is only a difference. */
+/** Returns the rule that a finding breaks. A mere difference has none. */
 export function findBrokenRule(finding: CheckFinding): BrokenRule | undefined {
   const origin = findUnreportedOrigin(finding) ?? finding;
   if (isInvalidRequest(origin.failure.step) || needsRemovedVersion(origin.check) || mayRefuse(origin)) return undefined;
@@ -38,7 +38,7 @@ function chooseRule(finding: CheckFinding, signs: readonly string[]): string | u
   return Object.keys(protections).find((id) => hasSign(protections[id]!.owns));
 }
 
-/** Whether the very thing that a check waits or looks for isn't there. */
+/** Whether the check waited or looked for something that never came. */
 function isOmission({ failure: { step, kafka, row = "" }, symptom: { field } }: CheckFinding): boolean {
   if (field === MISSING_ENTRY) return kafka?.rows[row] !== "null";
   return field === step.rule || field === "lateResponse";
@@ -47,5 +47,6 @@ function isOmission({ failure: { step, kafka, row = "" }, symptom: { field } }: 
 /** With `--only`, a failure can follow from a step that isn't reported. A whole run would list it under that step. */
 function findUnreportedOrigin(finding: CheckFinding): CheckFinding | undefined {
   const earlierFindings = (finding.check.unreportedFailures ?? []).flatMap(listCheckFindings);
+  if (earlierFindings.length === 0) return undefined;
   return findOrigins([...earlierFindings, finding]).get(finding);
 }

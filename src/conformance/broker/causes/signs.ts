@@ -20,7 +20,7 @@ export function listSigns(finding: CheckFinding): string[] {
 function listNames({ api, failure, symptom }: CheckFinding): string[] {
   if (symptom.harm === "refused" || symptom.harm === "unreadable") return [UNSERVED];
   if (symptom.errors) return nameWrongError(symptom.errors);
-  // A response that comes early has the positions of an earlier moment.
+  // An early response has lower offsets because it came before the write.
   if (symptom.field === "earlyResponse" || failure.culprit || failure.relation?.isCosmetic) return [];
   if (isNextToOtherError(failure) || hasOtherLeader(failure) || countsOtherControlBatches(failure)) return [];
   // Clients can do without a result for a topic or an offset that they only ask about.

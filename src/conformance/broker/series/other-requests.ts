@@ -5,7 +5,7 @@ import type { CheckStep, SeriesState } from "../model/check.ts";
 import type { CheckOutcome } from "../results/judge.ts";
 
 const OTHER_MEMBERS = { memberId: "other", secondMemberId: "other", generation: -2 };
-/** For each API that gives out IDs or a time, values that show whether a request has them. */
+/** Made-up values for what each API gives out. If a request changes with them, it depends on that API. */
 const OTHER_IDS: Readonly<Record<string, Partial<SeriesState>>> = {
   JoinGroup: OTHER_MEMBERS,
   ConsumerGroupHeartbeat: OTHER_MEMBERS,

@@ -232,7 +232,7 @@ export class SeriesRun {
     return outcome;
   }
 
-  /** A second member that joins without an ID may still be asked for one, as on Kafka. Returns why kwire sent that join. */
+  /** If the broker asks a second member for an ID, as Kafka does, this returns the check that made kwire join without one. */
   async #findRefusedDirectJoin({ step, reply }: CheckAttempt): Promise<string | undefined> {
     const { directJoin, links } = this.#shared;
     if (!this.#joinsDirectly || !directJoin) return undefined;

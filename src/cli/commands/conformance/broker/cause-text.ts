@@ -16,7 +16,7 @@ export function listHints(cause: BrokerCause): string[] {
   ].filter((hint) => hint !== false);
 }
 
-/** A cell only shows the last error of a group. A check that blocks the other checks of groups shows the first. */
+/** A cell only shows a group's last error, so this names the failure that blocks the most group checks. */
 export function describeBlocker({ example, harm }: BrokerCause, causes: readonly BrokerCause[]): string | undefined {
   const isOfMembers = (api: string | undefined): boolean => findSubject({ api: api as ApiName }) === "members";
   if (!example.obstacle || harm === "missing-api" || !isOfMembers(example.api)) return undefined;

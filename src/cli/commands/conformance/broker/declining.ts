@@ -44,7 +44,8 @@ export function describeDeclining(
 
 /** InitProducerId serves two features, and a broker may only want one. */
 function describeSkippedCells(patterns: readonly string[]): string | undefined {
-  const [transactional, others] = [patterns.filter(isTransactional), patterns.filter((id) => !isTransactional(id))];
+  const transactional = patterns.filter(isTransactional);
+  const others = patterns.filter((pattern) => !isTransactional(pattern));
   if (transactional.length > 0 && others.some((pattern) => pattern.endsWith("/idempotent-write")))
     return `To do without transactions, add --skip '${transactional}'. To do without idempotence too, add --skip '${others}'`;
   return patterns.length > 0 ? `To do without it, add --skip '${patterns}'` : undefined;

@@ -6,7 +6,7 @@ import type { Check } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { theBroker, theClient, theClients } from "../../words.ts";
 
-/** Damage, with the write from which its batch comes. For a write, or if no write has that batch, that is itself. */
+/** Damage with its origin: the write that stored a fetched batch, or else the damage itself. */
 interface TracedDamage extends SeenDamage {
   origin: SeenDamage;
 }
@@ -39,11 +39,11 @@ export const damagedBatch: Check<TracedDamage> = {
     const [first] = all;
     const { direction, client, broker, partition, damage, messages } = first;
     const isWrite = direction === "request";
-    const ownDamage = all.filter((entry) => entry.direction === direction);
+    const senderDamage = all.filter((entry) => entry.direction === direction);
     const fetches = all.filter((entry) => entry.direction === "response");
     const topics = all.map((entry) => (ledger.twins.get(entry.partition) ?? entry.partition).topic);
     const clients = all.map((entry) => entry.client.name);
-    const count = sumOf(ownDamage, (entry) => entry.messages.count);
+    const count = sumOf(senderDamage, (entry) => entry.messages.count);
     const sender = isWrite ? theClient(client) : theBroker(broker, ledger);
     const isRefused = all.some(({ errorCode }) => errorCode !== 0);
     return {
