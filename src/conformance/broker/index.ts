@@ -23,7 +23,7 @@ export type { BrokerEntry, UseEntry } from "./report/entries.ts";
 export { BrokerReport } from "./report/report.ts";
 export { IGNORES_SIGTERM } from "./results/durability-fault.ts";
 export { isAdminApi } from "./results/effects.ts";
-export type { CheckFailure, CheckResult } from "./results/judge.ts";
+export { type CheckFailure, type CheckResult, OUTCOME, SILENT } from "./results/judge.ts";
 export { findSymptom } from "./results/symptom.ts";
 export { describeUncheckedRules, type ListedCheck, listChecks } from "./run/list-checks.ts";
 export type { ConformanceReport } from "./run/options.ts";

@@ -332,3 +332,13 @@ test("a broken rule of consumers says what goes wrong, and can't be declined", a
   expect(flatten(stdout)).toContain("If a consumer joins or leaves, the others don't join again");
   expect(stdout).not.toContain("To do without");
 });
+
+test.each([
+  ["3", true],
+  ["5", false],
+])("with --timeout %s, a silent JoinGroup names Kafka's own delay: %s", async (seconds, namesDelay) => {
+  const ignoreJoin: RoughFault = { intercept: ({ api }) => api.name === "JoinGroup" && "silent" };
+  const { stdout } = await run(`${COMMAND} --timeout ${seconds} --only behaviour/classic-group/join`, ignoreJoin);
+  expect(stdout).toContain("JoinGroup gets no response");
+  expect(flatten(stdout).includes("Kafka delays a group's first JoinGroup by 3 s")).toBe(namesDelay);
+});

@@ -316,9 +316,24 @@ describe("a later failure", () => {
 
   test("joins the same symptom elsewhere, unless it reads back the write", () => {
     const elsewhere = fail("b/read", "ListOffsets", WRONG_OFFSET);
-    expect(listGroups(fail("a/write", "Produce", ACCEPTED), read, elsewhere)).toEqual(["b/read a/read", "a/write"]);
-    const write = fail("a/write", "Produce", ACCEPTED, { step: { rule: "a/read" } });
-    expect(listGroups(write, read, elsewhere)).toEqual(["b/read", "a/write a/read"]);
+    expect(listGroups(fail("a/write", "Produce", REFUSED), read, elsewhere)).toEqual(["a/write", "b/read a/read"]);
+    const write = fail("a/write", "Produce", REFUSED, { step: { rule: "a/read" } });
+    expect(listGroups(write, read, elsewhere)).toEqual(["a/write a/read", "b/read"]);
+  });
+
+  test("stays a difference, although another series has its symptom and must be fixed", () => {
+    const elsewhere = fail("b/read", "ListOffsets", WRONG_OFFSET);
+    const causes = findCauses(fail("a/write", "Produce", ACCEPTED), read, elsewhere);
+    expect(causes.map((cause) => [cause.class, cause.checks.length])).toEqual([
+      ["must-fix", 1],
+      ["difference", 2],
+    ]);
+  });
+
+  test("of a member joins the deletion of its group", () => {
+    const deletion = fail("a/delete", "DeleteGroups", ["errorCode", "NON_EMPTY_GROUP (68)", "NONE (0)"]);
+    const leave = fail("a/leave", "LeaveGroup", ["errorCode", "NONE (0)", "UNKNOWN_MEMBER_ID (25)"]);
+    expect(listGroups(deletion, leave)).toEqual(["a/delete a/leave"]);
   });
 });
 

@@ -363,6 +363,7 @@ test("each relation has its first suite, its rule and its text", async () => {
     1 records-not-null (unreadable): librdkafka rejects null records, also with an error. Send empty records, as Kafka does here.
     2 -: A group with a member has a heartbeat interval and an assignor.
     2 -: A leader is in sync, each node in sync is a replica, and each replica is a listed broker or offline.
+    2 -: A member keeps the ID with which it joined.
     2 -: A member's epoch is positive, only rises, and never passes that of its group's assignment.
     2 -: A throttle time is never negative.
     2 -: Kafka gives a partition the same leader and leader epoch everywhere, until the leader changes.
@@ -376,6 +377,7 @@ test("each relation has its first suite, its rule and its text", async () => {
     2 -: Kafka only starts a fetch session if the request has epoch 0, and keeps its ID.
     2 -: Kafka reports a member as it joined. An instance ID or a rack that was null stays null.
     2 -: Kafka reports a new topic as it was created, with its settings.
+    2 -: Kafka reports the host from which a member joined.
     2 -: Kafka responds about the topics, partitions and groups that the request names.
     2 -: Kafka returns a record as it was produced. If Produce returned an append time, that is its timestamp.
     2 -: Until you change it, a topic has the retention.ms that CreateTopics returned.

@@ -23,8 +23,15 @@ const LEADER_LOOKUPS = ["Metadata brokers", "Metadata leaderId"];
 const COORDINATOR_LOOKUPS = ["Metadata brokers", "FindCoordinator coordinators", "FindCoordinator nodeId"];
 const COMPARED_SPARE_BYTES = 32;
 
-/** Returns the origin of each finding that is only a consequence. The findings are in the order of their steps. */
-export function findOrigins<Found extends CheckFinding>(findings: readonly Found[]): Map<Found, Found> {
+/**
+ * Returns the origin of each finding that is only a consequence.
+ * @param findings in the order of their steps
+ * @param breaksRule tells the two classes apart. Another series never changes the class of a consequence.
+ */
+export function findOrigins<Found extends CheckFinding>(
+  findings: readonly Found[],
+  breaksRule: (finding: Found) => boolean = () => false,
+): Map<Found, Found> {
   const origins = findMisreadValues(findings);
   const sequels = findSequels(findings.filter((finding) => !origins.has(finding)));
   const independent = findings.filter((finding) => !origins.has(finding) && !sequels.has(finding));
@@ -32,7 +39,9 @@ export function findOrigins<Found extends CheckFinding>(findings: readonly Found
   for (const [sequel, origin] of sequels) {
     // A symptom that also shows by itself is the better explanation, unless the step reads back what the origin did.
     const readsBack = haveSameRule(origin, sequel) && !isReading(origin.api);
-    origins.set(sequel, (!readsBack && byKey.get(sequel.symptom.key)?.[0]) || (origins.get(origin) ?? origin));
+    const root = origins.get(origin) ?? origin;
+    const alike = byKey.get(sequel.symptom.key)?.[0];
+    origins.set(sequel, alike && !readsBack && breaksRule(alike) === breaksRule(root) ? alike : root);
   }
   for (const finding of independent) {
     const origin = findOriginElsewhere(finding, independent);
@@ -120,7 +129,8 @@ function leadsTo(earlier: CheckFinding, later: CheckFinding): boolean {
   if (later.failure.hidesRecords && !earlier.symptom.losesData) return false;
   // A reading request only shows that something hasn't happened. Another such request may show it again.
   if (haveSameRule(earlier, later) && (!isReading(earlier.api) || isReading(later.api))) return true;
-  const hasLeftOtherState = !isReading(earlier.api) && listNeeds(later.failure.step).includes(findSubject(step));
+  const changedPart = isErrorIn(errors?.expected, [errorCodes.NON_EMPTY_GROUP]) ? "members" : findSubject(step);
+  const hasLeftOtherState = !isReading(earlier.api) && listNeeds(later.failure.step).includes(changedPart);
   return hasLeftOtherState && (later.symptom.field !== undefined || later.symptom.harm === "refused");
 }
 

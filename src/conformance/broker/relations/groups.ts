@@ -8,6 +8,8 @@ const MEMBER: Relation = {
   suite: 2,
   text: "Kafka reports a member as it joined. An instance ID or a rack that was null stays null.",
 };
+const MEMBER_ID: Relation = { suite: 2, text: "A member keeps the ID with which it joined." };
+const HOST: Relation = { suite: 2, text: "Kafka reports the host from which a member joined." };
 const EPOCH: Relation = {
   suite: 2,
   text: "A member's epoch is positive, only rises, and never passes that of its group's assignment.",
@@ -56,7 +58,7 @@ function relateMember(claims: Claims, groupId: string, member: MessageField): vo
 function relateJoin(claims: Claims): void {
   const { request, response, exchange, seen } = claims;
   const { groupId, memberId } = request.value;
-  if (memberId) claims.match(MEMBER, response.get("memberId"), request.get("memberId"));
+  if (memberId) claims.match(MEMBER_ID, response.get("memberId"), request.get("memberId"));
   claims.note(seen.memberId(groupId), response.get("memberId"));
   noteMember(claims, response.value.memberId);
   const requiresId = exchange.response.version >= FIRST_WITH_REQUIRED_ID;
@@ -65,7 +67,7 @@ function relateJoin(claims: Claims): void {
   for (const member of response.list("members")) {
     relateMember(claims, groupId, member);
     if (requiresId && !seen.hasDirectJoins && !member.value.groupInstanceId)
-      claims.compare(MEMBER, seen.memberId(groupId), member.get("memberId"));
+      claims.compare(MEMBER_ID, seen.memberId(groupId), member.get("memberId"));
   }
 }
 
@@ -74,7 +76,7 @@ function relateHeartbeat(claims: Claims): void {
   const memberId = response.value.memberId ?? request.value.memberId;
   const epoch = response.get("memberEpoch");
   claims.replace(seen.member(request.value.groupId, memberId, "epoch"), epoch);
-  if (request.value.memberId) claims.match(MEMBER, response.get("memberId").as(memberId), request.get("memberId"));
+  if (request.value.memberId) claims.match(MEMBER_ID, response.get("memberId").as(memberId), request.get("memberId"));
   if (request.value.memberEpoch < 0) return;
   if (request.value.memberEpoch === 0) noteMember(claims, memberId);
   claims.require(EPOCH, epoch, "1 or more", (value) => value > 0);
@@ -88,7 +90,7 @@ function relateDescription(claims: Claims, group: MessageField): void {
   const comparison = groupState === "Stable" ? undefined : AT_MOST;
   for (const member of group.list("members")) {
     relateMember(claims, groupId, member);
-    claims.require(MEMBER, member.get("clientHost"), "a host", Boolean);
+    claims.require(HOST, member.get("clientHost"), "a host", Boolean);
     claims.match(EPOCH, member.get("memberEpoch"), group.get("assignmentEpoch"), comparison);
     claims.match(EPOCH, group.get("assignmentEpoch"), group.get("groupEpoch"), comparison);
     claims.require(SETTINGS, group.get("assignorName"), "a name", Boolean);

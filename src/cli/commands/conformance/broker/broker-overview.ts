@@ -12,7 +12,7 @@ import type { ConformanceFlags } from "../flags.ts";
 import type { FailureNews, Overview, OverviewEntry, PlacedCheck } from "../overview/overview.ts";
 import { joinMistakes } from "../report-parts.ts";
 import { CONTROLLER, formatNotes } from "./broker-text.ts";
-import { describeBlocker, listHints } from "./cause-text.ts";
+import { describeBlocker, describeShortTimeout, listHints } from "./cause-text.ts";
 import { describeLeftOut } from "./consent.ts";
 import { describeDeclining } from "./declining.ts";
 import { failureText } from "./failure-text.ts";
@@ -37,7 +37,7 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
   const differences = causes.slice(toFix.length).map((cause) => toEntry(cause, columns));
   const entries = toFix.map((cause) => ({
     ...toEntry(cause, columns, describeBlocker(cause, causes)),
-    declining: describeDeclining(cause, checks, flags),
+    declining: describeShortTimeout(cause, flags.timeout) ?? describeDeclining(cause, checks, flags),
   }));
   const visible = toFix.length > 0 && !flags.verbose && !flags.only ? toFix : causes;
   const hasEntry = (id: string): boolean => visible.some((cause) => cause.uses.some((use) => use.id === id));

@@ -1,7 +1,16 @@
-import { type BrokerCause, findSubject, isInRemovedVersions } from "../../../../conformance/broker/index.ts";
+import {
+  type BrokerCause,
+  findSubject,
+  isInRemovedVersions,
+  OUTCOME,
+  SILENT,
+} from "../../../../conformance/broker/index.ts";
 import type { CompressionType } from "../../../../core/compression/index.ts";
 import type { ApiName } from "../../../../core/messages/index.ts";
 import { counted } from "../../../../core/text/index.ts";
+
+/** The default of `group.initial.rebalance.delay.ms`. */
+const INITIAL_REBALANCE_DELAY_SECONDS = 3;
 
 /** Returns the sentences that narrow down where a fault is. */
 export function listHints(cause: BrokerCause): string[] {
@@ -28,6 +37,13 @@ export function describeBlocker({ example, harm }: BrokerCause, causes: readonly
     blocker &&
     `Fix this first, because it blocks ${counted(blocker.blocked.length, "check")} of groups: ${blocker.summary}`
   );
+}
+
+/** A short `--timeout` makes Kafka itself fail. */
+export function describeShortTimeout({ example }: BrokerCause, timeout = Infinity): string | undefined {
+  const isSilentJoin = example.api === "JoinGroup" && example.failure?.rows[OUTCOME] === SILENT;
+  if (!isSilentJoin || timeout > INITIAL_REBALANCE_DELAY_SECONDS + 1) return undefined;
+  return `By default, Kafka delays a group's first JoinGroup by ${INITIAL_REBALANCE_DELAY_SECONDS} s. If your broker does that too, raise --timeout.`;
 }
 
 function describeVersions({ versions, example, checks }: BrokerCause): string {

@@ -39,7 +39,7 @@ export function describeDeclining(
   const offer = only ? undefined : nameFailingOffer(cause, checks);
   const fits = verbose || skip.length <= LONGEST_SKIP;
   const skipping = fits ? `add --skip '${skip}'` : "skip its checks: --verbose prints the --skip for them.";
-  return `Kafka serves this request. To do without it, ${offer ? `stop advertising ${offer}, or ` : ""}${skipping}`;
+  return `Kafka handles this request. To do without it, ${offer ? `stop advertising ${offer}, or ` : ""}${skipping}`;
 }
 
 /** InitProducerId serves two features, and a broker may only want one. */
