@@ -1,6 +1,7 @@
-// `npm run bench -- failover VERSION COUNT [--busy] [-- FLAGS]`: `kwire test cluster` on three nodes of real Kafka.
+// `npm run bench -- failover VERSION COUNT [--busy] [--controller] [--short-sessions] [-- FLAGS]`: `kwire test cluster` on three nodes of real Kafka.
 // You need Java 17 and Maven. --busy adds two busy threads per core. FLAGS go to kwire, such as `--acks 1 --only alone`.
-// Without FLAGS, any result other than a pass is a false alarm.
+// --controller runs the controller as a fourth process. --short-sessions also makes it drop a broker within a second.
+// Without FLAGS, any failure is a false alarm.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -13,6 +14,7 @@ import { prepareThreeNodes } from "../test/e2e/kafka/three-nodes.ts";
 
 const KWIRE = join(import.meta.dirname, "../dist/bin/kwire.cjs");
 const START_NODE = join(import.meta.dirname, "../examples/start-kafka-node");
+const START_ROLE = join(import.meta.dirname, "start-kafka-role");
 const PRINT_PEAK = `data:text/javascript,process.on("exit",()=>console.error("peak",process.resourceUsage().maxRSS))`;
 
 /** The parts of the JSON report that the benchmark reads. */
@@ -23,12 +25,24 @@ interface ClusterReport {
   error: string | null;
 }
 
-async function measure(folder: string, version: string, flags: readonly string[]): Promise<void> {
+/** How Kafka is set up. */
+interface KafkaLayout {
+  version: string;
+  hasSeparateController: boolean;
+  hasShortSessions: boolean;
+}
+
+async function measure(folder: string, layout: KafkaLayout, flags: readonly string[]): Promise<void> {
+  const { version, hasSeparateController, hasShortSessions } = layout;
   const variables = await prepareThreeNodes(folder, version);
   const addresses = [0, 1, 2].map((index) => `127.0.0.1:${Number(variables.FIRST_PORT) + index}`).join(",");
-  const words = ["test", "cluster", addresses, "--allow-changes", "--json", ...flags, "--", START_NODE, "{n}"];
+  const startScript = hasSeparateController ? START_ROLE : START_NODE;
+  const words = ["test", "cluster", addresses, "--allow-changes", "--json", ...flags, "--", startScript, "{n}"];
   const startTime = performance.now();
-  const env = { ...process.env, ...variables };
+  const env = { ...process.env, ...variables, SHORT_SESSIONS: hasShortSessions ? "1" : "" };
+  const controller = hasSeparateController
+    ? spawn(START_ROLE, ["0"], { cwd: folder, env, stdio: "ignore" })
+    : undefined;
   const child = spawn(process.execPath, ["--import", PRINT_PEAK, KWIRE, ...words], { cwd: folder, env });
   const [stdout, stderr, [exitCode]] = await Promise.all([
     text(child.stdout),
@@ -36,6 +50,7 @@ async function measure(folder: string, version: string, flags: readonly string[]
     once(child, "close"),
   ]);
   const seconds = Math.round((performance.now() - startTime) / 1000);
+  if (controller?.kill("SIGKILL")) await once(controller, "exit");
   const megabytes = Math.round(Number(/^peak (\d+)$/m.exec(stderr)?.[1]) / 1024);
   const { counts, checks, faults, error }: ClusterReport = JSON.parse(stdout);
   const stops = faults.map(({ id, stoppedMs }) => `${id} ${Math.round(Math.max(...Object.values(stoppedMs)) / 1000)}`);
@@ -43,18 +58,23 @@ async function measure(folder: string, version: string, flags: readonly string[]
   console.log(
     `Kafka ${version}: exit code ${exitCode}, ${counts.pass} passed, ${costs}. Longest stops in s: ${stops.join(", ")}`,
   );
-  for (const { id, result, reason, findings } of checks.filter((check) => ["fail", "skipped"].includes(check.result)))
+  for (const { id, result, reason, findings } of checks.filter((check) => check.result !== "pass"))
     console.log(
       `  ${result} ${id} (${findings.map(({ count, symptom }) => `${count} ${symptom}`).join(", ")}): ${reason}`,
     );
   if (error) console.log(`  error: ${error}`);
 }
 
-const { values, positionals } = parseArgs({ options: { busy: { type: "boolean" } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { busy: { type: "boolean" }, controller: { type: "boolean" }, "short-sessions": { type: "boolean" } },
+  allowPositionals: true,
+});
 const [version = "4.4.0", runCount = "1", ...flags] = positionals;
+const hasShortSessions = values["short-sessions"] === true;
+const layout = { version, hasShortSessions, hasSeparateController: hasShortSessions || values.controller === true };
 if (values.busy)
   for (let count = 0; count < 2 * availableParallelism(); count++) new Worker("for (;;);", { eval: true }).unref();
 for (let run = 0; run < Number(runCount); run++) {
   const folder = mkdtempSync(join(tmpdir(), "kwire-failover-"));
-  await measure(folder, version, flags).finally(() => rmSync(folder, { recursive: true, force: true }));
+  await measure(folder, layout, flags).finally(() => rmSync(folder, { recursive: true, force: true }));
 }

@@ -62,12 +62,13 @@ test.each([
   expect(settings.topicConfigs).toEqual(topicConfigs);
 });
 
-/** Makes the run of each fault. `symptoms` and `gaps` are by its ID. */
+/** Makes the run of each fault. `symptoms`, `gaps` and `fields` are by its ID. A consequence follows its loss: `lost+skipped`. */
 function formatReport(
   symptoms: Record<string, string[]>,
   gaps: Record<string, object> = {},
   flags = {},
   ending = {},
+  fields: Record<string, object> = {},
 ): string {
   const runs = FAILOVER_FAULTS.map((fault) => {
     const makeTimes = (symptom: string) =>
@@ -75,9 +76,11 @@ function formatReport(
         ["r1", symptom.endsWith("-stop") ? undefined : 3000],
         ["r2", symptom.endsWith("-stop") ? undefined : 3800],
       ]);
-    const findings = (symptoms[fault.id] ?? []).map(
-      (symptom) => [symptom, { symptom, story: `The story of ${fault.id}.`, times: makeTimes(symptom) }] as const,
-    );
+    const findings = (symptoms[fault.id] ?? []).map((words) => {
+      const [symptom, ...consequences] = words.split("+");
+      const story = `The story of ${fault.id}.`;
+      return [symptom, { symptom, story, times: makeTimes(symptom!), consequences: new Set(consequences) }] as const;
+    });
     return {
       fault,
       findings: new Map(findings),
@@ -85,12 +88,14 @@ function formatReport(
       stoppedMs: { writes: 1200, transactions: 9300, reads: 2500, commits: 10_400 },
       counts: { records: 1000, transactions: 20, commits: 1 },
       startTime: 1000,
+      laggingNodes: [],
       events: [
         { action: "paused", nodes: [3], time: 2000 },
         { action: "killed", nodes: [1], time: 4000 },
         { action: "resumed", nodes: [3], time: 4000 },
         { action: "started", nodes: [1], time: 11_000 },
       ],
+      ...fields[fault.id],
     };
   });
   const checks = FAILOVER_CHECKS.map((check) => {
@@ -98,13 +103,15 @@ function formatReport(
     return { ...result, isProblem: result.result === "fail" };
   });
   const topicConfigs = { "min.insync.replicas": "2" };
-  const options = { settings: { target: { bootstrap: [1, 2, 3] }, replicas: 3, acks: -1, topicConfigs } };
+  const options = {
+    settings: { target: { bootstrap: [1, 2, 3] }, replicas: 3, acks: -1, topicConfigs, limitMs: 60_000 },
+  };
   return toPrintable(formatClusterReport({ runs, checks, options, ...ending } as never, flags, 80), false);
 }
 
 test("a pass says what it doesn't prove", () => {
   expect(formatReport({})).toMatchInlineSnapshot(`
-    "Your cluster of 3 nodes loses nothing in 19 checks.
+    "Your cluster of 3 nodes loses nothing in 23 checks.
 
                                                      stopped for
     fault     records      transactions  commits     writes     reads      commits
@@ -113,9 +120,10 @@ test("a pass says what it doesn't prove", () => {
     pause     kept         kept          kept        9.3 s      2.5 s      10 s
     behind    kept         kept          kept        9.3 s      2.5 s      10 s
     alone     kept         kept          kept        9.3 s      2.5 s      10 s
+    returned  kept         kept          kept        9.3 s      2.5 s      10 s
 
     Settings: 3 replicas, min.insync.replicas=2, acks=all.
-    The load had 5000 records, 100 transactions and 5 commits. This doesn't test
+    The load had 6000 records, 120 transactions and 6 commits. This doesn't test
     fsync, because SIGKILL leaves the page cache whole. It doesn't test network
     partitions either.
     "
@@ -135,6 +143,7 @@ test("a symptom of several faults is one entry, and only the first has a timelin
     pause     kept         kept          unclear     9.3 s      2.5 s      10 s
     behind    lost (1)     torn (2)      kept        9.3 s      2.5 s      10 s
     alone     lost (1)     kept          kept        9.3 s      2.5 s      10 s
+    returned  kept         kept          kept        9.3 s      2.5 s      10 s
 
     1. Records are gone: 2 records in the row behind, 2 in alone.
        The story of behind.
@@ -186,10 +195,37 @@ test("the row of a crash points to its entry", () => {
 
 test("a run that ends early doesn't begin like a pass", () => {
   const error = new Error("interrupted");
-  expect(formatReport({}, {}, {}, { error })).toMatch(/^The run is incomplete\. 19 checks passed\.\n/);
+  expect(formatReport({}, {}, {}, { error })).toMatch(/^The run is incomplete\. 23 checks passed\.\n/);
   expect(formatReport({}, {}, {}, { error, runs: [] })).toMatch(/^.* passed, but kwire finished no fault\.\n/);
 });
 
 test("clients that don't resume have no timeline, because they were told nothing", () => {
   expect(formatReport({ kill: ["writes-stop"] })).toMatch(/^1\. Writes don't resume.*\n.*\n\nSettings: /m);
+});
+
+test("an entry says what a real client does, also if it follows from a loss", () => {
+  const text = formatReport({ kill: ["stale"], alone: ["lost+out-of-range"] }).replace(/\s+/g, " ");
+  expect(text).toContain(
+    "The story of alone. This follows from it: A leader refuses a consumer's valid offset. A real consumer then follows auto.offset.reset,",
+  );
+  expect(text).toContain("The story of kill. A real consumer that starts then repeats records.");
+});
+
+test("a node that doesn't catch up fails the row returned, and gets a line in the others", () => {
+  const absent = { result: "absent", reason: "node 1 didn't catch up" };
+  const gaps = { returned: { records: absent, transactions: absent, commits: absent, failover: absent } };
+  const fields = { kill: { laggingNodes: [2] }, alone: { laggingNodes: [3] }, returned: { laggingNodes: [1] } };
+  const text = formatReport({ returned: ["lagging"] }, gaps, {}, {}, fields);
+  expect(text).toMatch(/^returned +- +- +- +lags \(1\) /m);
+  expect(text.replace(/\s+/g, " ")).toContain(
+    "Not every node was in sync again within 60 s: node 2 in kill and node 3 in alone. Not checked: records, transactions and commits in returned, because node 1 didn't catch up.",
+  );
+});
+
+test("a row that isn't applicable has no times, and a lookup without a response gets a line", () => {
+  const gaps = { returned: { failover: { result: "absent", reason: "it didn't lead" } } };
+  const failedLookup = { subject: "the end of a-0", lastProblem: "the broker doesn't advertise ListOffsets" };
+  const text = formatReport({}, gaps, {}, {}, { kill: { failedLookup } });
+  expect(text).toMatch(/^returned( +kept){3}( +-){3}$/m);
+  expect(text).toContain("Not checked: the end of a-0, because the broker doesn't advertise ListOffsets.");
 });

@@ -4,14 +4,12 @@ import { groupsByKey } from "../../../core/collections/index.ts";
 import type { Endpoint } from "../../../traffic/capture/index.ts";
 import { UseProblem } from "../imitation/problem.ts";
 import { FailoverClient } from "./client.ts";
-import type { FailoverContext } from "./context.ts";
-import { type ClusterContent, type HistoryDifference, listDifferences, namePartition } from "./differences.ts";
-import type { ClientHistory } from "./history.ts";
+import { type FailoverContext, LASTING_TIMEOUTS } from "./context.ts";
+import { type ClusterContent, listDifferences, namePartition } from "./differences.ts";
+import type { ClientHistory, HistoryDifference } from "./history.ts";
 import type { LoadPlan } from "./load-plan.ts";
 import { readLog } from "./readers.ts";
 
-/** How long a difference must last, in multiples of `--timeout`. A node that was away may be out of date for a moment. */
-const LASTING_TIMEOUTS = 2;
 /** On a busy machine, time alone doesn't show that the cluster had a chance to catch up. */
 const LEAST_READINGS = 3;
 const READING_PAUSE_MS = 500;

@@ -4,24 +4,27 @@ import { errorCodes } from "../../../core/messages/index.ts";
 import { encodeBatch, type NewBatch } from "../../../core/records/index.ts";
 import type { PartitionAddress } from "../durability/client.ts";
 import { findErrorCodeOf, isRefusal } from "../durability/patience.ts";
+import { UseProblem } from "../imitation/problem.ts";
 import type { ProducerIdentity } from "../imitation/produce.ts";
 import type { Body } from "../model/check.ts";
 import { type FailoverClient, LOAD_PROFILE } from "./client.ts";
-import type { FailoverContext } from "./context.ts";
+import { namePartition } from "./differences.ts";
 import type { ClientHistory, ToldTransaction } from "./history.ts";
+import { type ClientScene, noteLeaderIncident } from "./incidents.ts";
+
+/** With one record, a count of batches would pass for a count of records. */
+export const BATCH_RECORDS = 2;
+const SEQUENCE_ERRORS = ["OUT_OF_ORDER_SEQUENCE_NUMBER", "UNKNOWN_PRODUCER_ID"] as const;
 
 /** What one client of the load works with. */
-export interface ActorScene {
-  context: FailoverContext;
-  history: ClientHistory;
-  client: FailoverClient;
+export interface ActorScene extends ClientScene {
   /** Counts up at each fault, and before each accounting. */
   getStep(): number;
 }
 
-/** A batch with one record. */
 interface LoadBatch {
-  name: string;
+  /** Those of its records. */
+  names: string[];
   bytes: Uint8Array;
 }
 
@@ -32,30 +35,51 @@ interface IdempotentProducer extends ProducerIdentity {
   pending?: LoadBatch;
 }
 
-/** Makes a batch with a new record. */
+/** Makes a batch with new records. */
 export function makeBatch(history: ClientHistory, producer: Omit<NewBatch, "records"> = {}): LoadBatch {
-  const name = history.makeName("r");
-  const records = [{ key: name, value: name, timestamp: Date.now() }];
-  return { name, bytes: encodeBatch({ ...LOAD_PROFILE.batch, ...producer, records }) };
+  const names = Array.from({ length: BATCH_RECORDS }, () => history.makeName("r"));
+  const records = names.map((name) => ({ key: name, value: name, timestamp: Date.now() }));
+  return { names, bytes: encodeBatch({ ...LOAD_PROFILE.batch, ...producer, records }) };
 }
 
 /** Sends a batch once, and notes its acknowledgement. */
 export async function sendBatch(
   { context, history, client }: ActorScene,
   partition: PartitionAddress,
-  { name, bytes }: LoadBatch,
+  { names, bytes }: LoadBatch,
   transactionalId: string | null = null,
 ): Promise<void> {
-  const offset = await client.produce(partition, bytes, transactionalId).catch((error) => {
+  const baseOffset = await client.produce(partition, bytes, transactionalId).catch((error) => {
     if (findErrorCodeOf(error) !== errorCodes.DUPLICATE_SEQUENCE_NUMBER) throw error;
     return -1;
   });
-  history.noteRecord("acknowledged", { name, partition, offset }, context.tell(client.lastLeader!));
+  const telling = context.tell(client.lastLeader!);
+  for (const [index, name] of names.entries())
+    history.noteRecord("acknowledged", { name, partition, offset: baseOffset < 0 ? -1 : baseOffset + index }, telling);
+}
+
+/** Sends a producer's oldest unacknowledged batch once. The leader must know that producer, and accept the sequence number. */
+export async function sendNextBatch(...call: Parameters<typeof sendBatch>): Promise<void> {
+  const [scene, partition] = call;
+  await sendBatch(...call).catch(async (error) => {
+    const errorName = SEQUENCE_ERRORS.find((name) => errorCodes[name] === findErrorCodeOf(error));
+    if (!errorName) throw error;
+    const text = `returned ${errorName} for a batch of ${namePartition(partition)}`;
+    const found = "that was its producer's oldest unacknowledged batch";
+    const isBlamed = await noteLeaderIncident(scene, partition, { symptom: "out-of-order", text, found });
+    throw isBlamed ? error : new UseProblem("stops", error.message, { ...error.details, retry: "later" });
+  });
+}
+
+/** For `catch`, if a node may refuse the request. */
+export function ignoreRefusal(error: unknown): undefined {
+  if (!isRefusal(error)) throw error;
 }
 
 /**
  * Writes with a producer ID, and sends a batch until it is acknowledged.
  * After each failure and step, it first sends its last acknowledged batch again, as if the response were lost.
+ * A leader may refuse that repeat.
  */
 export function writeWithRetries(scene: ActorScene, partition: PartitionAddress): () => Promise<void> {
   let producer: IdempotentProducer | undefined;
@@ -64,17 +88,17 @@ export function writeWithRetries(scene: ActorScene, partition: PartitionAddress)
     const request = { transactionalId: null, transactionTimeoutMs: LOAD_PROFILE.transactionTimeoutsMs.idempotent };
     producer ??= { ...readIdentity(await scene.client.callAny("InitProducerId", request)), baseSequence: 0 };
     const step = scene.getStep();
-    if (producer.last && step !== repeatedStep) await sendBatch(scene, partition, producer.last);
+    if (producer.last && step !== repeatedStep) await sendBatch(scene, partition, producer.last).catch(ignoreRefusal);
     repeatedStep = step;
     const { producerId, producerEpoch, baseSequence } = producer;
     producer.pending ??= makeBatch(scene.history, { producerId, producerEpoch, baseSequence });
-    await sendBatch(scene, partition, producer.pending);
-    producer = { producerId, producerEpoch, baseSequence: baseSequence + 1, last: producer.pending };
+    await sendNextBatch(scene, partition, producer.pending);
+    producer = { producerId, producerEpoch, baseSequence: baseSequence + BATCH_RECORDS, last: producer.pending };
   }
   return () =>
     write().catch((error) => {
       repeatedStep = -1;
-      // An application gives up the record, and makes a new producer.
+      // An application gives up the records, and makes a new producer.
       if (isRefusal(error)) producer = undefined;
       throw error;
     });

@@ -16,16 +16,10 @@ export interface FaultAim {
 }
 
 /**
- * Chooses the leader that also coordinates the most.
+ * Returns what a fault would hit on each node.
  * @param client it asks the nodes, because a proxy may hide them
- * @param turn among equal nodes, each fault takes another one
  */
-export async function aimFault(
-  context: FailoverContext,
-  client: FailoverClient,
-  plan: LoadPlan,
-  turn: number,
-): Promise<FaultAim> {
+export async function listAims(context: FailoverContext, client: FailoverClient, plan: LoadPlan): Promise<FaultAim[]> {
   const { nodes } = context;
   const findCoordinators = (type: "group" | "transaction", keys: readonly string[]) =>
     Promise.all(
@@ -37,8 +31,7 @@ export async function aimFault(
   const { partitions } = await context.persist(client, () => client.listPartitions(plan.topics[0]!));
   const groupCoordinators = await findCoordinators("group", plan.groups);
   const transactionCoordinators = await findCoordinators("transaction", plan.transactionalIds);
-  const aims = nodes.all.map((_, index): FaultAim => {
-    const leader = nodes.all[(index + turn) % nodes.all.length]!;
+  return nodes.all.map((leader): FaultAim => {
     const led = partitions.filter((partition) => partition.leader && nodes.find(partition.leader.endpoint) === leader);
     const replicas = led.flatMap(({ replicas }) => replicas).flatMap(({ endpoint }) => nodes.find(endpoint) ?? []);
     return {
@@ -49,6 +42,20 @@ export async function aimFault(
       coordinatesTransactions: transactionCoordinators.includes(leader),
     };
   });
+}
+
+/**
+ * Chooses the leader that also coordinates the most.
+ * @param turn among equal nodes, each fault takes another one
+ */
+export async function aimFault(
+  context: FailoverContext,
+  client: FailoverClient,
+  plan: LoadPlan,
+  turn: number,
+): Promise<FaultAim> {
+  const allAims = await listAims(context, client, plan);
+  const aims = allAims.map((_, index) => allAims[(index + turn) % allAims.length]!);
   // If no node coordinates both, the faults take turns.
   const [groupWeight, transactionWeight] = turn % 2 === 1 ? [2, 1] : [1, 2];
   const rate = ({ leads, coordinatesGroup, coordinatesTransactions }: FaultAim): number =>

@@ -8,8 +8,13 @@ import { CLIENT_PROFILES } from "../imitation/profiles.ts";
 import type { UseStage } from "../imitation/stage.ts";
 import type { Body } from "../model/check.ts";
 
+const LIBRDKAFKA = CLIENT_PROFILES.find(({ id }) => id === "librdkafka")!;
 /** The load imitates the library with which you can confirm a loss in any language. */
-export const LOAD_PROFILE: WireProfile = fitProfile(CLIENT_PROFILES.find(({ id }) => id === "librdkafka")!);
+export const LOAD_PROFILE: WireProfile = fitProfile({
+  ...LIBRDKAFKA,
+  versions: { ...LIBRDKAFKA.versions, ElectLeaders: [0, 2] },
+});
+const FIRST_WITH_REQUIRE_STABLE = 7;
 
 /** Metadata gives these for a partition with a node that is down. They don't concern the other partitions. */
 const PARTITION_ERRORS = [
@@ -23,12 +28,12 @@ export interface PartitionNodes {
   index: number;
   leader: BrokerNode | undefined;
   replicas: BrokerNode[];
-  inSyncCount: number;
+  inSyncIds: number[];
 }
 
 /** A client for a cluster in which some partitions have no leader. Its methods throw `UseProblem`. */
 export class FailoverClient extends DurabilityClient {
-  /** Where its last Produce or Fetch went. */
+  /** Where its last request for a partition went. */
   lastLeader: Endpoint | undefined;
   readonly #leaders = new Map<PartitionAddress, BrokerNode>();
 
@@ -57,9 +62,29 @@ export class FailoverClient extends DurabilityClient {
     return this.findClient(key).findCoordinator(type);
   }
 
-  async listPartitions(name: string): Promise<{ metadata: CallResult; partitions: PartitionNodes[] }> {
+  /** Asks with RequireStable, if the cluster has it. The offsets are by partition, and lack those that aren't stable. */
+  async fetchCommits(
+    groupId: string,
+    partitions: readonly PartitionAddress[],
+  ): Promise<{ offsets: Map<number, number>; areStable: boolean; endpoint: Endpoint }> {
+    const coordinator = await this.findCoordinator("group", groupId);
+    const topics = [{ name: partitions[0]!.topic, partitionIndexes: partitions.map(({ index }) => index) }];
+    const request = { groupId, topics, groups: [{ groupId, topics }], requireStable: true };
+    const options = { expectedErrors: [errorCodes.UNSTABLE_OFFSET_COMMIT] };
+    const { body, call } = await this.findClient(groupId).call(coordinator, "OffsetFetch", request, options);
+    const entries: Body[] = (body.groups?.[0] ?? body).topics?.[0]?.partitions ?? [];
+    const stableEntries = entries.filter(({ errorCode }) => !errorCode);
+    const offsets = new Map(stableEntries.map((entry) => [entry.partitionIndex, Number(entry.committedOffset)]));
+    return { offsets, areStable: call.version >= FIRST_WITH_REQUIRE_STABLE, endpoint: coordinator.endpoint };
+  }
+
+  /** @param endpoint the node to ask, instead of the bootstrap server */
+  async listPartitions(
+    name: string,
+    endpoint?: Endpoint,
+  ): Promise<{ metadata: CallResult; partitions: PartitionNodes[] }> {
     const client = this.findClient(name);
-    const metadata = await client.askMetadata([name], { expectedErrors: PARTITION_ERRORS });
+    const metadata = await client.askMetadata([name], { expectedErrors: PARTITION_ERRORS }, endpoint && { endpoint });
     const [topic] = metadata.body.topics;
     if (!topic?.partitions.length) throw metadata.lacks("topics", "the topic", "later");
     client.topicId = topic.topicId ?? ZERO_UUID;
@@ -71,7 +96,7 @@ export class FailoverClient extends DurabilityClient {
       index: partitionIndex,
       leader: findNodes(leaderId)[0],
       replicas: replicaNodes.flatMap(findNodes),
-      inSyncCount: isrNodes.length,
+      inSyncIds: isrNodes,
     }));
     return { metadata, partitions };
   }

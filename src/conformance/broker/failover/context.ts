@@ -1,3 +1,4 @@
+import { setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../../core/error/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
@@ -15,6 +16,8 @@ import type { ManagedNodes } from "./nodes.ts";
 
 /** An imitated client waits half as long again. It must give up on a paused node soon, or kwire would measure its own wait. */
 const REQUEST_SHARE = 0.2;
+/** How long a difference must last, in multiples of `--timeout`. A node that was away may be out of date for a moment. */
+export const LASTING_TIMEOUTS = 2;
 
 /** What the user has chosen for the load. */
 export interface FailoverSettings {
@@ -41,6 +44,7 @@ export class FailoverContext {
     this.settings = settings;
     this.nodes = nodes;
     this.signal = signal;
+    setMaxListeners(0, signal);
     const { target, proxy } = settings;
     this.links = new Links({ ...target, endpoint: proxy ?? target.endpoint, bootstrap: [] });
     this.guard = new ClusterGuard(this.links);
@@ -76,8 +80,12 @@ export class FailoverContext {
    * Repeats a client's step after any problem, up to the limit.
    * @throws UseProblem of the last attempt
    */
-  async persist<Result>(client: FailoverClient, step: () => Promise<Result>): Promise<Result> {
-    for (const deadline = Date.now() + this.settings.limitMs; ; await this.wait(PAUSE_MS)) {
+  async persist<Result>(
+    client: FailoverClient,
+    step: () => Promise<Result>,
+    limitMs: number = this.settings.limitMs,
+  ): Promise<Result> {
+    for (const deadline = Date.now() + limitMs; ; await this.wait(PAUSE_MS)) {
       try {
         return await step();
       } catch (error) {

@@ -1,8 +1,14 @@
 /** Compares what clients were told with what the cluster returns now. It sends nothing. @module */
 
 import type { PartitionAddress } from "../durability/client.ts";
-import type { ClientHistory, CommitSeries, SentCommit, Telling, ToldRecord, ToldTransaction } from "./history.ts";
-import type { FailoverSymptom } from "./symptoms.ts";
+import type {
+  ClientHistory,
+  CommitSeries,
+  HistoryDifference,
+  SentCommit,
+  ToldRecord,
+  ToldTransaction,
+} from "./history.ts";
 
 /** A partition, as a consumer has read it from its start. */
 export interface ReadLog {
@@ -20,30 +26,29 @@ export interface ClusterContent {
   committedOffsets: Map<CommitSeries, number>;
 }
 
-/** One thing that isn't as a client was told. */
-export interface HistoryDifference {
-  symptom: FailoverSymptom;
-  /** The record, transaction or commit. With the symptom, it identifies the difference. */
-  subject: string;
-  /** What a client was told. The text follows the name of the node. */
-  told?: (Telling & { text: string }) | undefined;
-  /** What the cluster does instead, without a full stop. */
-  found: string;
-  /** Whether the record may only be hidden, because consumers can't get that far. */
-  isBeyondEnd?: boolean;
-}
-
 /** Lists everything that differs. While the load runs, the newest requests can cause differences that don't last. */
 export function listDifferences(history: ClientHistory, content: ClusterContent): HistoryDifference[] {
   const committed = findCommitted(history, content);
   const firstRecords = new Map(history.records.reverse().map((record) => [record.name, record]));
+  const deliveredNames = new Set(history.records.filter(({ delivered }) => delivered).map(({ name }) => name));
+  const addPlace = (place: string, found: HistoryDifference | HistoryDifference[] = []): HistoryDifference[] =>
+    [found].flat().map((difference) => ({ ...difference, place }));
   return [
-    ...history.records.flatMap((record) => compareRecord(record, history, content, committed) ?? []),
-    ...[...content.logs].flatMap(([partition, log]) => listSurplus(partition, log, history, firstRecords)),
-    ...[...content.committedOffsets].flatMap(([series, offset]) => compareCommits(series, offset, committed) ?? []),
+    ...history.records.flatMap((record) =>
+      addPlace(namePartition(record.partition), compareRecord(record, history, content, committed)),
+    ),
+    ...[...content.logs].flatMap(([partition, log]) =>
+      addPlace(namePartition(partition), [
+        ...listSurplus(partition, log, history, firstRecords),
+        ...listSkipped(partition, log, history, deliveredNames),
+      ]),
+    ),
+    ...[...content.committedOffsets].flatMap(([series, offset]) =>
+      addPlace(series.groupId, compareCommits(series, offset, committed)),
+    ),
     ...Array.from(history.unfenced, ([id, telling]): HistoryDifference => {
-      const found = "the cluster has accepted it, although a newer producer had taken over";
-      return { symptom: "unfenced", subject: id, told: { ...telling, text: `got a commit of producer ${id}` }, found };
+      const told = { ...telling, text: `accepted a commit of producer ${id}` };
+      return { symptom: "unfenced", subject: id, told, found: "a newer producer had taken over", wasWrongAtOnce: true };
     }),
   ];
 }
@@ -72,7 +77,8 @@ function compareRecord(
   const transaction = history.transactions.get(name);
   if (delivered && isAborted(transaction)) {
     const told = { ...delivered, text: `delivered ${describeRecord(record)} to a consumer with read_committed` };
-    return { symptom: "leaked", subject: transaction.name, told, found: "its transaction was never committed" };
+    const found = "its transaction was never committed";
+    return { symptom: "leaked", subject: transaction.name, told, found, wasWrongAtOnce: true };
   }
   const log = logs.get(partition);
   if (!log || (transaction && !committed.has(transaction))) return undefined;
@@ -137,23 +143,49 @@ function listSurplus(
   });
 }
 
+/** Finds the records that the running consumer has passed without getting them. */
+function listSkipped(
+  partition: PartitionAddress,
+  log: ReadLog,
+  history: ClientHistory,
+  deliveredNames: ReadonlySet<string>,
+): HistoryDifference[] {
+  const position = history.positions.get(partition) ?? 0;
+  return [...log.offsets].flatMap(([name, [offset]]): HistoryDifference[] => {
+    const state = history.transactions.get(name)?.state ?? "committed";
+    if (offset! >= position || state !== "committed" || !history.hasMade(name) || deliveredNames.has(name)) return [];
+    const found = `a new consumer gets ${describeRecord({ name, partition, offset: offset! })}, which the running one has passed without getting it`;
+    return [{ symptom: "skipped", subject: name, found }];
+  });
+}
+
+/** Whether OffsetFetch has gone back from a commit. One without a response may still arrive after a later one. */
+export function isOlderThan(commit: SentCommit, returnedOffset: number, { commits }: CommitSeries): boolean {
+  const returned = commits.find(({ offset }) => offset === returnedOffset);
+  const mayBeLate = returned && !returned.transaction && !returned.acknowledged;
+  return !mayBeLate && (returned?.offset ?? -1) < commit.offset;
+}
+
+/** Names a group's partition. */
+export function describeSeries({ groupId, partition }: CommitSeries): string {
+  return `group ${groupId}, for partition ${partition.index}`;
+}
+
 function compareCommits(
-  { groupId, partition, commits }: CommitSeries,
+  series: CommitSeries,
   returnedOffset: number,
   committed: ReadonlySet<ToldTransaction>,
 ): HistoryDifference | undefined {
   const isCertain = ({ acknowledged, transaction }: SentCommit): boolean =>
     transaction ? committed.has(transaction) : acknowledged !== undefined;
-  const last = commits.findLast(isCertain);
-  const returned = commits.find(({ offset }) => offset === returnedOffset);
-  const owner = `group ${groupId}, for partition ${partition.index}`;
+  const last = series.commits.findLast(isCertain);
+  const returned = series.commits.find(({ offset }) => offset === returnedOffset);
+  const owner = describeSeries(series);
   if (isAborted(returned?.transaction)) {
     const found = `OffsetFetch returns offset ${returnedOffset} of ${owner}, whose transaction was never committed`;
     return { symptom: "leaked", subject: returned.transaction.name, found };
   }
-  // A commit without a response may still arrive after a later one.
-  const mayBeLate = returned && !returned.transaction && !returned.acknowledged;
-  if (!last || mayBeLate || (returned && returned.offset >= last.offset)) return undefined;
+  if (!last || !isOlderThan(last, returnedOffset, series)) return undefined;
   const { transaction, acknowledged, offset } = last;
   const text = `accepted offset ${offset} of ${owner}${transaction ? ", in a committed transaction" : ""}`;
   return {

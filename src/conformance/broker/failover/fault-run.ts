@@ -1,18 +1,20 @@
-import { delay } from "../../../core/text/index.ts";
+import { delay, listed } from "../../../core/text/index.ts";
 import { PAUSE_MS } from "../imitation/clock.ts";
 import { ignoreProblem, UseProblem } from "../imitation/problem.ts";
 import { account } from "./accounting.ts";
-import { aimFault, type FaultAim } from "./aim.ts";
+import { aimFault, type FaultAim, listAims } from "./aim.ts";
 import { FailoverClient } from "./client.ts";
 import type { FailoverContext } from "./context.ts";
-import type { HistoryDifference } from "./differences.ts";
+import { namePartition } from "./differences.ts";
+import { electLeaders, giveLeadershipBack, listFormerPartitions } from "./election.ts";
 import { DWELL_MS, FAILOVER_FAULTS, type FailoverFault, type FaultSteps, NO_FAULT } from "./faults.ts";
 import { addFindings, type FaultFinding } from "./findings.ts";
-import { skipMissedColumns, skipUnreadColumns } from "./gaps.ts";
-import type { LoadCounts } from "./history.ts";
+import { ruleOutRow, ruleOutUnreadCopies, skipMissedColumns, skipUnreadColumns } from "./gaps.ts";
+import type { HistoryDifference, LoadCounts } from "./history.ts";
 import { FailoverLoad, type LoadActor } from "./load.ts";
 import { type LoadPlan, planLoad } from "./load-plan.ts";
-import type { NodeEvent } from "./nodes.ts";
+import type { ManagedNode, NodeEvent } from "./nodes.ts";
+import { listLaggingNodes, ReplicaWatch } from "./replicas.ts";
 import { type ColumnGaps, type FailoverSymptom, type LoadActivity, skipColumn } from "./symptoms.ts";
 
 const ACTIVITY_SUBJECTS = {
@@ -36,6 +38,10 @@ export class FaultRun {
   /** The longest time in which a client got nowhere. */
   readonly stoppedMs: Partial<Record<LoadActivity, number>> = {};
   counts: LoadCounts = { records: 0, transactions: 0, commits: 0 };
+  /** The numbers of the nodes that weren't in sync again within the limit. */
+  laggingNodes: number[] = [];
+  /** A client that has asked for offsets in vain since the failure. */
+  failedLookup: LoadActor<"lookups"> | undefined;
   topics: readonly string[] = [];
   startTime = 0;
   endTime = 0;
@@ -43,6 +49,9 @@ export class FaultRun {
   readonly #listener: FaultListener;
   #plan!: LoadPlan;
   #load!: FailoverLoad;
+  /** It asks the nodes, even if the load uses a proxy. */
+  #observer!: FailoverClient;
+  #replicas!: ReplicaWatch;
   /** The clients that work while all nodes are up. */
   #actors: LoadActor[] = [];
 
@@ -63,17 +72,20 @@ export class FaultRun {
     const context = this.#context;
     const stage = context.makeStage(context.signal, context.settings.target.timeoutMs);
     const admin = new FailoverClient(stage);
-    const observer = new FailoverClient({ ...stage, findBootstrap: context.nodes.pickAddress });
+    this.#observer = new FailoverClient({ ...stage, findBootstrap: context.nodes.pickAddress });
     try {
       this.#listener.onStatus("creating topics");
+      // A node only gets the groups back whose preferred coordinator it is.
+      if (this.fault.readsReturnedCopy) await electLeaders(context, this.#observer, null);
       this.#plan = await planLoad(context, admin, `${prefix}-${this.fault.id}`, this.gaps);
       this.topics = this.#plan.topics;
       this.#load = new FailoverLoad(context, this.#plan);
+      this.#replicas = new ReplicaWatch(context, this.#observer, this.topics);
       await this.#startLoad();
-      await this.#playFault(observer);
+      await this.#playFault();
     } finally {
       admin.close();
-      observer.close();
+      this.#observer.close();
       await this.#load?.stop();
     }
     this.counts = this.#load.history.countAcknowledged();
@@ -90,6 +102,7 @@ export class FaultRun {
     load.startWriters();
     this.#actors = load.actors;
     this.#leaveOut(await this.#listStuck(this.#actors));
+    load.startLookups();
     await this.#context.wait(DWELL_MS);
     for (const actor of this.#actors) actor.longestStopMs = 0;
   }
@@ -104,28 +117,52 @@ export class FaultRun {
     }
   }
 
-  async #playFault(observer: FailoverClient): Promise<void> {
+  async #playFault(): Promise<void> {
     const context = this.#context;
-    const countInSync = async (): Promise<number> => {
-      const { partitions } = await observer.listPartitions(this.topics[0]!);
-      return partitions.reduce((sum, { inSyncCount }) => sum + inSyncCount, 0);
-    };
-    const inSyncCount = await context.persist(observer, countInSync);
-    const aim = await aimFault(context, observer, this.#plan, FAILOVER_FAULTS.indexOf(this.fault));
+    await context.persist(this.#observer, () => this.#replicas.list());
+    const aim = await aimFault(context, this.#observer, this.#plan, FAILOVER_FAULTS.indexOf(this.fault));
     await this.fault.play(this.#makeSteps(aim));
-    this.#listener.onStatus("waiting for all nodes to return");
-    await context.nodes.start(context.nodes.all.filter(({ state }) => state === "down"));
-    // A cluster that doesn't restore its replicas gets the next fault anyway.
-    const awaitReplicas = async (): Promise<void> => {
-      for (const _ of context.nodes.all)
-        if ((await countInSync()) < inSyncCount) throw new UseProblem("stops", "not in sync");
-    };
-    await context.persist(observer, awaitReplicas).catch(ignoreProblem);
+    if (this.laggingNodes.length === 0) await this.#restoreNodes();
     if (this.fault === NO_FAULT) this.#load.beginStep();
     await this.#check(true);
     if (this.fault !== NO_FAULT) skipMissedColumns(this.gaps, aim);
     for (const { activity, longestStopMs } of this.#actors)
       this.stoppedMs[activity] = Math.max(this.stoppedMs[activity] ?? 0, longestStopMs);
+    const failure = this.events.findLast(({ action }) => action === "killed" || action === "paused");
+    this.failedLookup = this.#load.lookups.find(({ lastStart }) => lastStart < (failure?.time ?? this.startTime));
+  }
+
+  /** A cluster that doesn't restore its replicas gets the next fault anyway. */
+  async #restoreNodes(): Promise<void> {
+    const { nodes, settings } = this.#context;
+    this.#listener.onStatus("waiting for all nodes to return");
+    await nodes.start(nodes.all.filter(({ state }) => state === "down"));
+    const partitions = await this.#replicas.awaitInSync(() => this.#restartExited());
+    this.laggingNodes = listLaggingNodes(partitions);
+    if (!this.fault.readsReturnedCopy) return;
+    this.#report(
+      partitions.map((partition) => {
+        const subject = namePartition(partition);
+        const names = listed(listLaggingNodes([partition]).map((number) => `node ${number}`));
+        const found = `${names} has been out of the in-sync replicas of ${subject} for ${delay(settings.limitMs)}`;
+        return { symptom: "lagging", subject, found };
+      }),
+    );
+  }
+
+  /** Without an election, it kills the successor. That is one failure again, because the node is in sync. */
+  async #restoreLeader(leader: ManagedNode): Promise<void> {
+    const context = this.#context;
+    await this.#restoreNodes();
+    if (this.laggingNodes.length > 0) return ruleOutRow(this.gaps, `node ${this.laggingNodes[0]} didn't catch up`);
+    this.#listener.onStatus(`letting node ${leader.number} lead again`);
+    this.#load.beginStep();
+    const successor = await giveLeadershipBack(context, this.#observer, this.#replicas, leader);
+    if (successor) await context.nodes.kill(successor);
+    await (successor ? this.#check(false) : this.#awaitClients());
+    const aims = await listAims(context, this.#observer, this.#plan).catch(ignoreProblem);
+    const aim = aims?.find((other) => other.leader === leader) ?? { leader, coordinatesGroup: false };
+    ruleOutUnreadCopies(this.gaps, this.#plan, aim, await listFormerPartitions(this.#replicas, leader));
   }
 
   #makeSteps({ leader, follower }: FaultAim): FaultSteps {
@@ -148,6 +185,8 @@ export class FaultRun {
       awaitClients: () => this.#awaitClients(),
       check: () => this.#check(false),
       prepareLateClients: () => load.prepareLateClients(),
+      writeUnsafely: () => load.writeUnsafely(),
+      restoreLeader: () => this.#restoreLeader(leader),
     };
   }
 
@@ -177,8 +216,8 @@ export class FaultRun {
     }
   }
 
-  /** Returns the clients that didn't resume. */
-  async #awaitClients(): Promise<LoadActor[]> {
+  /** Returns the clients that didn't resume, or undefined if the cluster may wait for the killed node. */
+  async #awaitClients(): Promise<LoadActor[] | undefined> {
     this.#listener.onStatus("waiting for the clients to resume");
     const stuckAtFirst = await this.#listStuck(this.#actors);
     // A reader has only resumed when it gets what the writers have written since.
@@ -187,6 +226,14 @@ export class FaultRun {
     if (this.fault === NO_FAULT) {
       this.#leaveOut(stuck);
       return stuck;
+    }
+    if (stuck.length > 0 && (await this.#replicas.hasLostLastReplica(this.events))) {
+      skipColumn(
+        this.gaps,
+        "failover",
+        "the cluster dropped the paused followers, so kwire killed the last in-sync replica",
+      );
+      return undefined;
     }
     const limit = delay(this.#context.settings.limitMs);
     this.#report(
@@ -201,6 +248,7 @@ export class FaultRun {
 
   async #check(areAllBack: boolean): Promise<void> {
     const stuck = await this.#awaitClients();
+    if (!stuck) return;
     this.#listener.onStatus(areAllBack ? "reading everything back" : "reading everything back, without a node");
     this.#load.beginStep();
     const unreadable = new Set(stuck.filter(({ activity }) => activity !== "writes").map(({ subject }) => subject));
@@ -208,8 +256,11 @@ export class FaultRun {
     const hasStuckTransactions = this.gaps.transactions || stuck.some(({ activity }) => activity === "transactions");
     const isUndecided = ({ symptom, isBeyondEnd }: HistoryDifference): boolean =>
       isBeyondEnd === true && (!areAllBack || (symptom === "hidden" && Boolean(hasStuckTransactions)));
+    // What running clients have met waits for the last reading, which may show the loss that explains it.
+    const isDeferred = ({ symptom }: HistoryDifference): boolean => symptom === "skipped" && !areAllBack;
     const isSettled = (difference: HistoryDifference): boolean =>
-      this.findings.get(difference.symptom)?.times.has(difference.subject) || (areAllBack && isUndecided(difference));
+      this.findings.get(difference.symptom)?.times.has(difference.subject) ||
+      (areAllBack ? isUndecided(difference) : isDeferred(difference));
     const differences = await account(this.#context, {
       history: this.#load.history,
       plan: this.#plan,
@@ -218,9 +269,10 @@ export class FaultRun {
     });
     const unread = differences.find(({ symptom }) => symptom === "reads-stop");
     if (unread && this.fault === NO_FAULT) throw new UseProblem("stops", unread.found);
-    this.#report(differences.filter((difference) => !isUndecided(difference)));
+    this.#report(differences.filter((difference) => !isUndecided(difference) && !isDeferred(difference)));
     await this.#restartExited();
     if (!areAllBack) return;
+    this.#report([...this.#load.history.incidents.values()]);
     this.endTime = Date.now();
     skipUnreadColumns(this.gaps, this.#plan, unreadable);
     const isHeldBack = differences.some(({ symptom }) => symptom === "hidden");

@@ -18,6 +18,9 @@ export interface FaultSteps extends Pick<FaultAim, "leader" | "follower"> {
   /** Waits for the clients, and accounts for everything that they were told. */
   check(): Promise<void>;
   prepareLateClients(): Promise<() => Promise<unknown>>;
+  writeUnsafely(): void;
+  /** Starts the leader again, waits until it's in sync, and tries to make it lead. */
+  restoreLeader(): Promise<void>;
 }
 
 /** A row of the report. */
@@ -25,13 +28,15 @@ export interface FailoverFault {
   id: string;
   description: string;
   needsPause?: true;
+  /** Whether its checks are about the leader's own copy, so that they only apply if it leads again. */
+  readsReturnedCopy?: true;
   play(steps: FaultSteps): Promise<void>;
 }
 
 /** The first row, whose failures aren't blamed on a fault. */
 export const NO_FAULT: FailoverFault = { id: "no-fault", description: "All nodes stay up.", async play() {} };
 
-/** No fault takes the data of more than one node away. */
+/** No fault takes the data of more than one node away at a time. */
 export const FAILOVER_FAULTS: readonly FailoverFault[] = [
   NO_FAULT,
   {
@@ -75,6 +80,22 @@ export const FAILOVER_FAULTS: readonly FailoverFault[] = [
       await kill(leader);
       resume(others);
       await check();
+    },
+  },
+  {
+    id: "returned",
+    description: "kwire kills a leader that has records that no follower has, and lets it return and lead again.",
+    needsPause: true,
+    readsReturnedCopy: true,
+    async play({ leader, others, kill, pause, resume, wait, awaitClients, writeUnsafely, restoreLeader }) {
+      const pausing = pause(others);
+      writeUnsafely();
+      await Promise.all([pausing, wait(DWELL_MS)]);
+      await kill(leader);
+      resume(others);
+      await awaitClients();
+      await wait(DWELL_MS);
+      await restoreLeader();
     },
   },
 ];

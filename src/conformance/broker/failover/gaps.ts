@@ -4,7 +4,8 @@ import type { FaultAim } from "./aim.ts";
 import type { FailoverContext } from "./context.ts";
 import { namePartition } from "./differences.ts";
 import type { LoadPlan } from "./load-plan.ts";
-import { type ColumnGaps, type FailoverColumn, skipColumn } from "./symptoms.ts";
+import type { WatchedPartition } from "./replicas.ts";
+import { type ColumnGaps, FAILOVER_COLUMNS, type FailoverColumn, skipColumn } from "./symptoms.ts";
 
 const NEEDED_APIS = {
   transactions: ["FindCoordinator", "InitProducerId", "AddPartitionsToTxn", "EndTxn"],
@@ -30,6 +31,32 @@ export function skipMissedColumns(gaps: ColumnGaps, aim: FaultAim): void {
   if (!aim.leads) skip("failover", "led a partition");
   if (!aim.coordinatesTransactions) skip("transactions", "coordinated a transaction");
   if (!aim.coordinatesGroup) skip("commits", "coordinated a group");
+}
+
+/** Makes a whole row not applicable. Its failures still count. */
+export function ruleOutRow(gaps: ColumnGaps, reason: string): void {
+  for (const column of Object.keys(FAILOVER_COLUMNS) as FailoverColumn[])
+    if (gaps[column]?.result !== "absent") gaps[column] = { result: "absent", reason };
+}
+
+/**
+ * A column says nothing about a node's copy, unless that node serves it again.
+ * @param formerPartitions those that the node led before the fault
+ */
+export function ruleOutUnreadCopies(
+  gaps: ColumnGaps,
+  plan: LoadPlan,
+  { leader, coordinatesGroup }: Pick<FaultAim, "leader" | "coordinatesGroup">,
+  formerPartitions: readonly WatchedPartition[],
+): void {
+  const [leadsRecords, leadsTransactions] = plan.topics.map((topic) =>
+    formerPartitions.some((partition) => partition.topic === topic && partition.leader === leader),
+  );
+  const explain = (task: string): string => `the cluster didn't let node ${leader.number} ${task} again`;
+  if (!leadsRecords) ruleOutRow(gaps, explain("lead its partitions"));
+  if (!leadsTransactions)
+    gaps.transactions ??= { result: "absent", reason: explain("lead a partition with transactions") };
+  if (!coordinatesGroup) gaps.commits ??= { result: "absent", reason: explain("coordinate a group") };
 }
 
 /** What kwire couldn't read back hasn't passed. */

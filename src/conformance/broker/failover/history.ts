@@ -1,4 +1,5 @@
 import type { PartitionAddress } from "../durability/client.ts";
+import type { FailoverSymptom } from "./symptoms.ts";
 
 /** Who told a client something, and when. */
 export interface Telling {
@@ -43,6 +44,23 @@ export interface CommitSeries {
   commits: SentCommit[];
 }
 
+/** One thing that isn't as a client was told. */
+export interface HistoryDifference {
+  symptom: FailoverSymptom;
+  /** The record, transaction or commit. With the symptom, it identifies the difference. */
+  subject: string;
+  /** The name of its partition or group. */
+  place?: string;
+  /** What a client was told. The text follows the name of the node. */
+  told?: (Telling & { text: string }) | undefined;
+  /** What the cluster does instead, without a full stop. */
+  found: string;
+  /** Whether `told` was already wrong, whatever has happened since. `found` then says why. */
+  wasWrongAtOnce?: true;
+  /** Whether the record may only be hidden, because consumers can't get that far. */
+  isBeyondEnd?: boolean;
+}
+
 /** How much of the load the cluster has acknowledged. */
 export type LoadCounts = Record<"records" | "transactions" | "commits", number>;
 
@@ -52,6 +70,10 @@ export class ClientHistory {
   readonly transactions: Map<string, ToldTransaction> = new Map();
   /** The commits that were accepted from replaced producers, by their transactional IDs. */
   readonly unfenced: Map<string, Telling> = new Map();
+  /** The first wrong response of each kind that a running client got, for each partition and group. */
+  readonly incidents: Map<string, HistoryDifference> = new Map();
+  /** The next offset of each running consumer. */
+  readonly positions: Map<PartitionAddress, number> = new Map();
   readonly #records = new Map<string, ToldRecord>();
   readonly #series = new Map<string, CommitSeries>();
   readonly #lastOffsets = new Map<PartitionAddress, number>();
@@ -94,6 +116,12 @@ export class ClientHistory {
   /** Returns the offset in a partition's latest acknowledgement, or -1. */
   findLastOffset(partition: PartitionAddress): number {
     return this.#lastOffsets.get(partition) ?? -1;
+  }
+
+  /** Returns the offset of a partition's last record in a committed transaction, or -1. */
+  findLastCommittedOffset(partition: PartitionAddress): number {
+    const isCommitted = ({ name }: ToldRecord): boolean => this.transactions.get(name)?.state === "committed";
+    return this.records.findLast((record) => record.partition === partition && isCommitted(record))?.offset ?? -1;
   }
 
   /** Adds a commit with a higher offset than all before. */

@@ -9,16 +9,19 @@ import type { FailoverContext } from "./context.ts";
 import { namePartition } from "./differences.ts";
 import { ClientHistory } from "./history.ts";
 import type { LoadPlan } from "./load-plan.ts";
+import { lookUpCommits, lookUpEnd } from "./lookups.ts";
 import { followPartition } from "./readers.ts";
 import type { LoadActivity } from "./symptoms.ts";
 import { Transactor } from "./transactor.ts";
 
 /** The pause after each turn of a client. */
-const PACES_MS = { writes: 100, reads: 150, transactions: 200, commits: 200 };
+const PACES_MS = { writes: 100, reads: 150, transactions: 200, commits: 200, lookups: 200 };
+/** A follower whose Fetch is waiting still gets the first batch after its pause. */
+const UNSAFE_BATCHES = 2;
 
 /** One client of the load. Times are as `Date.now()` counts. */
-export interface LoadActor {
-  activity: LoadActivity;
+export interface LoadActor<Activity = LoadActivity> {
+  activity: Activity;
   /** Its partition, group or transactional ID. */
   subject: string;
   /** When its last successful turn began, and when it ended. */
@@ -33,6 +36,8 @@ export interface LoadActor {
 export class FailoverLoad {
   readonly history: ClientHistory = new ClientHistory();
   readonly actors: LoadActor[] = [];
+  /** The clients that only ask for offsets. Nobody waits for them. */
+  readonly lookups: LoadActor<"lookups">[] = [];
   /** A bug of kwire that has ended a client. */
   error: unknown;
   readonly #context: FailoverContext;
@@ -68,6 +73,26 @@ export class FailoverLoad {
     for (const groupId of groups)
       this.#start("commits", groupId, (scene) => () => prepareCommit(scene, groupId, this.#findCommitPartition())());
     for (const [index, transactionalId] of transactionalIds.entries()) this.#startTransactor(transactionalId, index);
+  }
+
+  /** They ask all the time, so that they get the first responses of a new leader or coordinator. */
+  startLookups(): void {
+    const { partitions, groups, transactionalIds, hasTransactionalOffsets } = this.#plan;
+    for (const partition of this.#context.settings.acks === -1 ? partitions : [])
+      this.#start("lookups", `the end of ${namePartition(partition)}`, (scene) => () => lookUpEnd(scene, partition));
+    for (const groupId of hasTransactionalOffsets ? [...groups, ...transactionalIds] : groups)
+      this.#start("lookups", `the offsets of group ${groupId}`, (scene) => () => lookUpCommits(scene, groupId));
+  }
+
+  /** Writes to each partition with acks=1, without waiting. The cluster may keep or lose these records. */
+  writeUnsafely(): void {
+    const writeTo = async (partition: PartitionAddress): Promise<void> => {
+      const client = new FailoverClient(this.#context.makeStage(this.#stopper.signal), 1);
+      for (let count = 0; count < UNSAFE_BATCHES; count++)
+        await client.produce(partition, makeBatch(this.history).bytes, null).catch(ignoreProblem);
+      client.close();
+    };
+    for (const partition of this.#plan.partitions) this.#keep(writeTo(partition));
   }
 
   /** Begins a step. Its commits go to another partition, so that they can't hide a lost one. */
@@ -130,9 +155,9 @@ export class FailoverLoad {
   }
 
   #start(
-    activity: LoadActivity,
+    activity: keyof typeof PACES_MS,
     subject: string,
-    prepare: (scene: ActorScene, actor: LoadActor) => () => Promise<void>,
+    prepare: (scene: ActorScene, actor: LoadActor<unknown>) => () => Promise<void>,
   ): void {
     const actor = {
       activity,
@@ -143,14 +168,22 @@ export class FailoverLoad {
       lastProblem: "no response",
     };
     const scene = this.#makeScene();
-    const run = this.#repeat(actor, scene.client, prepare(scene, actor)).catch((error) => {
-      this.error ??= error;
-    });
-    this.actors.push(actor);
-    this.#runs.push(run);
+    this.#keep(this.#repeat(actor, scene.client, prepare(scene, actor)));
+    (activity === "lookups" ? this.lookups : this.actors).push(actor as never);
   }
 
-  async #repeat(actor: LoadActor, client: FailoverClient, takeTurn: () => Promise<void>): Promise<void> {
+  #keep(run: Promise<void>): void {
+    const noteError = (error: unknown): void => {
+      this.error ??= error;
+    };
+    this.#runs.push(run.catch(noteError));
+  }
+
+  async #repeat(
+    actor: LoadActor<keyof typeof PACES_MS>,
+    client: FailoverClient,
+    takeTurn: () => Promise<void>,
+  ): Promise<void> {
     while (!this.#stopper.signal.aborted) {
       const startTime = Date.now();
       try {

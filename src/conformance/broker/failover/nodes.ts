@@ -18,9 +18,9 @@ export interface ManagedNode {
   process: BrokerProcess;
 }
 
-/** Something that has happened to some nodes. `started` begins when they respond. */
+/** Something that has happened to some nodes. `started` begins when they respond, and `led` when one leads again. */
 export interface NodeEvent {
-  action: "killed" | "paused" | "resumed" | "started" | "exited";
+  action: "killed" | "paused" | "resumed" | "started" | "exited" | "led";
   nodes: number[];
   /** As `Date.now()` counts. */
   time: number;
@@ -90,6 +90,10 @@ export class ManagedNodes {
   resume(nodes: readonly ManagedNode[]): void {
     this.#note("resumed", nodes, "up");
     for (const { process } of nodes) process.resume();
+  }
+
+  noteLeader(node: ManagedNode): void {
+    this.#note("led", [node], node.state);
   }
 
   /** Returns the nodes that have exited by themselves since the last call. */

@@ -5,9 +5,9 @@ import { delay } from "../../../core/text/index.ts";
 import type { PartitionAddress } from "../durability/client.ts";
 import { findErrorCodeOf } from "../durability/patience.ts";
 import { UseProblem } from "../imitation/problem.ts";
-import type { ActorScene } from "./actors.ts";
 import type { FailoverClient } from "./client.ts";
-import type { ReadLog } from "./differences.ts";
+import { namePartition, type ReadLog } from "./differences.ts";
+import { type ClientScene, noteLeaderIncident } from "./incidents.ts";
 
 const FETCH_BYTES = 1 << 15;
 /** kwire's own names are shorter. */
@@ -16,8 +16,6 @@ const MAX_NAME_BYTES = 16;
 const MAX_RECORDS = 100_000;
 /** After an empty response, although the partition has more. That is legal, as for a first read from object storage. */
 const EMPTY_PAUSE_MS = 50;
-
-type ReaderScene = Omit<ActorScene, "getStep">;
 
 /** What one Fetch has returned. */
 interface FetchedNames {
@@ -28,30 +26,37 @@ interface FetchedNames {
   isHeldBack: boolean;
 }
 
-/** Returns the turn of a consumer that notes each record. Without transactions, a turn must get to what is acknowledged. */
+/** Returns the turn of a consumer that notes each record. A turn must get to what is acknowledged, and committed if it asks for that. */
 export function followPartition(
-  scene: ReaderScene,
+  scene: ClientScene,
   partition: PartitionAddress,
   isCommitted: boolean,
 ): () => Promise<void> {
   const { context, history, client } = scene;
-  let position = 0;
-  async function advance(): Promise<boolean> {
-    const { records, nextOffset } = await fetchNames(client, partition, position, isCommitted).catch((error) => {
-      if (findErrorCodeOf(error) === errorCodes.OFFSET_OUT_OF_RANGE) position = 0;
-      throw error;
-    });
+  const getPosition = (): number => history.positions.get(partition) ?? 0;
+  async function resetIfOutOfRange(error: unknown): Promise<never> {
+    if (findErrorCodeOf(error) !== errorCodes.OFFSET_OUT_OF_RANGE || getPosition() === 0) throw error;
+    const text = `returned OFFSET_OUT_OF_RANGE for offset ${getPosition()} of ${namePartition(partition)}`;
+    const found = "the consumer had read up to that offset";
+    const isBlamed = await noteLeaderIncident(scene, partition, { symptom: "out-of-range", text, found });
+    if (isBlamed) history.positions.set(partition, 0);
+    throw error;
+  }
+  /** Returns whether the consumer has what it can expect. */
+  async function advance(dueOffset: number): Promise<boolean> {
+    const position = getPosition();
+    const fetched = await fetchNames(client, partition, position, isCommitted).catch(resetIfOutOfRange);
+    const { records, nextOffset, visibleEnd, isHeldBack } = fetched;
     const telling = context.tell(client.lastLeader!);
     for (const { name, offset } of records)
       if (history.hasMade(name)) history.noteRecord("delivered", { name, partition, offset }, telling);
-    const hasAdvanced = nextOffset > position;
-    position = nextOffset;
-    return hasAdvanced;
+    history.positions.set(partition, nextOffset);
+    return nextOffset > Math.min(position, dueOffset) || (isHeldBack && nextOffset >= visibleEnd);
   }
   return async () => {
-    const dueOffset = isCommitted ? -1 : history.findLastOffset(partition);
+    const dueOffset = isCommitted ? history.findLastCommittedOffset(partition) : history.findLastOffset(partition);
     const deadline = Date.now() + context.settings.target.timeoutMs;
-    while (!(await advance()) && position <= dueOffset) {
+    while (!(await advance(dueOffset))) {
       if (Date.now() > deadline)
         throw new UseProblem("stops", `Fetch returns no record, although offset ${dueOffset} is acknowledged`);
       await context.wait(EMPTY_PAUSE_MS);
@@ -60,7 +65,7 @@ export function followPartition(
 }
 
 /** Reads what a partition had at the start. A high watermark can be too low, so it also gets to the last acknowledged offset. */
-export async function readLog(scene: ReaderScene, partition: PartitionAddress, isCommitted: boolean): Promise<ReadLog> {
+export async function readLog(scene: ClientScene, partition: PartitionAddress, isCommitted: boolean): Promise<ReadLog> {
   const { context, history, client } = scene;
   const { limitMs, target } = context.settings;
   const log: ReadLog = { offsets: new Map(), endOffset: 0, isHeldBack: false };

@@ -82,13 +82,19 @@ export class FailoverReport extends SuiteReport<FailoverResult, FailoverOptions>
         result,
         reason,
         known: isKnown,
-        findings: findings.map(({ symptom, story, times }) => ({ symptom, count: times.size, story })),
+        findings: findings.map(({ symptom, story, times, consequences }) => ({
+          symptom,
+          count: times.size,
+          story,
+          consequences: [...consequences],
+        })),
       })),
-      faults: this.runs.map(({ fault, topics, counts, stoppedMs, events, startTime }) => ({
+      faults: this.runs.map(({ fault, topics, counts, stoppedMs, laggingNodes, events, startTime }) => ({
         id: fault.id,
         topics,
         acknowledged: counts,
         stoppedMs,
+        laggingNodes,
         events: events.map(({ action, nodes, time }) => ({ action, nodes, ms: time - startTime })),
       })),
       error: this.error?.message ?? null,

@@ -47,8 +47,10 @@ export function judgeCheck(check: FailoverCheck, run: FaultRun, control: FaultRu
     .flatMap((symptom) => run.findings.get(symptom) ?? []);
   const findings = found.filter(({ symptom }) => isBlamed(symptom, run, control));
   const [worst] = findings;
-  if (worst)
-    return { ...check, findings, result: "fail", reason: `${FAILOVER_SYMPTOMS[worst.symptom].title}. ${worst.story}` };
+  if (worst) {
+    const { title, effect = [] } = FAILOVER_SYMPTOMS[worst.symptom];
+    return { ...check, findings, result: "fail", reason: [`${title}.`, worst.story, effect].flat().join(" ") };
+  }
   if (found.length === 0) return { ...check, findings, result: "pass", ...run.gaps[check.column] };
   const reason = "the same happens without a fault";
   return { ...check, findings, result: "skipped", reason, blockedBy: `${NO_FAULT.id}/${check.column}` };

@@ -7,7 +7,16 @@ import { UseProblem } from "../imitation/problem.ts";
 import type { ProducerIdentity } from "../imitation/produce.ts";
 import type { Body } from "../model/check.ts";
 import { describeAddedPartition } from "../model/request-frame.ts";
-import { type ActorScene, makeBatch, prepareCommit, readIdentity, sendBatch } from "./actors.ts";
+import {
+  type ActorScene,
+  BATCH_RECORDS,
+  ignoreRefusal,
+  makeBatch,
+  prepareCommit,
+  readIdentity,
+  sendBatch,
+  sendNextBatch,
+} from "./actors.ts";
 import { LOAD_PROFILE } from "./client.ts";
 import type { Telling, ToldTransaction } from "./history.ts";
 
@@ -79,9 +88,6 @@ export class Transactor {
     const replaced = this.#replaced!;
     const step = this.#scene.getStep();
     if (replaced.triedStep === step) return;
-    const ignoreRefusal = (error: unknown): undefined => {
-      if (!isRefusal(error)) throw error;
-    };
     await this.#write(replaced.producer, replaced.transaction, this.#plan.partitions[0]!).catch(ignoreRefusal);
     const telling = await this.#end(replaced.producer, true).catch(ignoreRefusal);
     const { unfenced } = this.#scene.history;
@@ -116,9 +122,10 @@ export class Transactor {
     const { transactionalId, ...identity } = producer.ids;
     const baseSequence = producer.sequences.get(partition) ?? 0;
     const batch = makeBatch(this.#scene.history, { ...identity, baseSequence, transactional: true });
-    this.#scene.history.transactions.set(batch.name, transaction);
-    await this.#persist(() => sendBatch(this.#scene, partition, batch, transactionalId));
-    producer.sequences.set(partition, baseSequence + 1);
+    for (const name of batch.names) this.#scene.history.transactions.set(name, transaction);
+    const send = producer === this.#replaced?.producer ? sendBatch : sendNextBatch;
+    await this.#persist(() => send(this.#scene, partition, batch, transactionalId));
+    producer.sequences.set(partition, baseSequence + BATCH_RECORDS);
   }
 
   async #sendOffset({ ids }: EpochProducer, transaction: ToldTransaction): Promise<void> {

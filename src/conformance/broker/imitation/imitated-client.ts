@@ -179,14 +179,18 @@ export class ImitatedClient {
   readonly isOwnTopic = ({ name, topic = name, topicId }: Body): boolean =>
     topic === undefined || topic === null ? topicId === this.topicId : topic === this.name;
 
-  /** Asks the first broker for metadata. `null` lists all topics. */
-  async askMetadata(topics: readonly string[] | null, options?: CallOptions): Promise<CallResult> {
+  /** Asks for metadata, by default the first broker. `null` lists all topics. */
+  async askMetadata(
+    topics: readonly string[] | null,
+    options?: CallOptions,
+    node: BrokerNode = this.bootstrap,
+  ): Promise<CallResult> {
     const kind = topics?.length ? this.role : "list";
     const allowAutoTopicCreation = kind !== "admin" && this.profile.autoCreates.includes(kind);
     const request = { topics: topics?.map((name) => ({ name })) ?? null, allowAutoTopicCreation };
     // In v0, an empty list asks for all topics.
     const isV0 = listSharedVersions(this.profile, this.stage.links.advertised, "Metadata")[0] === 0;
-    const result = await this.call(this.bootstrap, "Metadata", isV0 && !topics ? { topics: [] } : request, options);
+    const result = await this.call(node, "Metadata", isV0 && !topics ? { topics: [] } : request, options);
     this.#lastMetadata = result;
     return result;
   }

@@ -6,7 +6,7 @@ import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { type DecodedFrame, encodeFrame } from "../../../../src/core/protocol/index.ts";
 import type { StoredCluster } from "./stored-cluster.ts";
 
-interface AddedApi {
+export interface AddedApi {
   maxVersion: number;
   handle(cluster: StoredCluster, request: Body, version: number): Body;
 }
@@ -20,8 +20,8 @@ const ADDED_APIS: Record<string, AddedApi> = {
 };
 
 /** Adds these APIs to the ApiVersions response, and their pending commits to the OffsetFetch response. */
-export function offerAddedApis(cluster: StoredCluster): void {
-  const offers = Object.entries(ADDED_APIS).map(([name, { maxVersion }]) => ({
+export function offerAddedApis(cluster: StoredCluster, moreApis: Record<string, AddedApi> = {}): void {
+  const offers = Object.entries({ ...ADDED_APIS, ...moreApis }).map(([name, { maxVersion }]) => ({
     apiKey: defaultCatalog().api(name).apiKey,
     minVersion: 0,
     maxVersion,
@@ -38,9 +38,13 @@ export function offerAddedApis(cluster: StoredCluster): void {
 }
 
 /** Returns the response, or undefined if the request isn't a valid one of these APIs. */
-export function respondToAddedApi(cluster: StoredCluster, request: DecodedFrame): Uint8Array | undefined {
+export function respondToAddedApi(
+  cluster: StoredCluster,
+  request: DecodedFrame,
+  moreApis: Record<string, AddedApi> = {},
+): Uint8Array | undefined {
   const { api, version } = request;
-  const added = ADDED_APIS[api.name];
+  const added = ADDED_APIS[api.name] ?? moreApis[api.name];
   if (!added || version > added.maxVersion || request.error) return undefined;
   const { struct } = defaultCatalog().bodyLayout(api, "response", version);
   const body = fitToVersion(struct, added.handle(cluster, request.body, version), false);

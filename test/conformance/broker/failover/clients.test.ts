@@ -17,7 +17,7 @@ import { startScene } from "./in-process.ts";
 
 type Started = Awaited<ReturnType<typeof startScene>>;
 
-async function writeRecords({ scene, partition, history }: Started, count: number): Promise<void> {
+async function writeBatches({ scene, partition, history }: Started, count: number): Promise<void> {
   for (let index = 0; index < count; index++) await sendBatch(scene, partition, makeBatch(history));
 }
 
@@ -44,14 +44,16 @@ describe("an idempotent writer", () => {
       clock.step = step;
       await takeTurn();
     }
-    expect(listSequences()).toEqual([0, 1, 1, 2, 3]);
-    expect(history.records.map(({ name, offset }) => `${name}@${offset}`)).toEqual(["r1@0", "r2@1", "r3@2", "r4@3"]);
+    expect(listSequences()).toEqual([0, 2, 2, 4, 6]);
+    expect(history.records.map(({ name, offset }) => `${name}@${offset}`).join(" ")).toBe(
+      "r1@0 r2@1 r3@2 r4@3 r5@4 r6@5 r7@6 r8@7",
+    );
     expect(history.records[0]!.acknowledged!.by).toMatch(/^node [123]$/);
   });
 
   test.each([
-    ["NOT_ENOUGH_REPLICAS", [0, 1, 0, 1], 1],
-    ["OUT_OF_ORDER_SEQUENCE_NUMBER", [0, 1, 0], 2],
+    ["NOT_ENOUGH_REPLICAS", [0, 2, 0, 2], 1],
+    ["OUT_OF_ORDER_SEQUENCE_NUMBER", [0, 2, 0], 2],
   ] as const)("after %s sends the sequences %j, as %i producers", async (error, sequences, producerCount) => {
     const { takeTurn, script, sent, listSequences } = await startWriter();
     script.refuse("Produce t-0", 2, errorCodes[error]);
@@ -65,7 +67,7 @@ describe("an idempotent writer", () => {
     const { takeTurn, script, history } = await startWriter();
     script.refuse("Produce t-0", 1, errorCodes.DUPLICATE_SEQUENCE_NUMBER);
     await takeTurn();
-    expect(history.records).toMatchObject([{ name: "r1", offset: -1, acknowledged: {} }]);
+    expect(history.records).toMatchObject(["r1", "r2"].map((name) => ({ name, offset: -1, acknowledged: {} })));
   });
 
   test.each([{ producerId: -1n }, { producerEpoch: -1 }])("doesn't write with %o", async (fields) => {
@@ -83,7 +85,7 @@ describe("a consumer", () => {
     const offsets: bigint[] = [];
     script.before("Fetch", "each", ({ topics }: Body) => offsets.push(topics[0].partitions[0].fetchOffset));
     script.refuse("Fetch t-0", 2, errorCodes.OFFSET_OUT_OF_RANGE);
-    await writeRecords(started, 2);
+    await writeBatches(started, 1);
     const takeTurn = followPartition(scene, partition, false);
     await takeTurn();
     await expect(takeTurn()).rejects.toThrow("OFFSET_OUT_OF_RANGE");
@@ -96,28 +98,41 @@ describe("a consumer", () => {
   test("is stuck without an acknowledged record, unless a transaction may hide it", async () => {
     const started = await startScene();
     const { scene, partition } = started;
-    await writeRecords(started, 1);
+    await writeBatches(started, 1);
     changeFetches(started, (result) => Object.assign(result, { records: new Uint8Array() }));
     await followPartition(scene, partition, true)();
     await expect(followPartition(scene, partition, false)()).rejects.toThrow(
-      "Fetch returns no record, although offset 0 is acknowledged",
+      "Fetch returns no record, although offset 1 is acknowledged",
     );
   });
 
   test.each([
-    [{}, false, 3, false],
-    [{ highWatermark: 1n }, false, 3, false],
+    [{}, true],
+    [{ lastStableOffset: 0n }, false],
+  ])("with read_committed and %o is stuck without a committed record: %s", async (fields, isStuck) => {
+    const started = await startScene();
+    const { scene, partition, history } = started;
+    await writeBatches(started, 1);
+    history.transactions.set("r1", { name: "t1", state: "committed", isOpen: false });
+    changeFetches(started, (result) => Object.assign(result, { records: new Uint8Array() }, fields));
+    const problem = await followPartition(scene, partition, true)().catch(({ message }) => message);
+    expect(problem).toBe(isStuck ? "Fetch returns no record, although offset 0 is acknowledged" : undefined);
+  });
+
+  test.each([
+    [{}, false, 4, false],
+    [{ highWatermark: 1n }, false, 4, false],
     [{ lastStableOffset: 0n, records: null }, true, 0, true],
     [{ lastStableOffset: 0n, records: null }, false, 0, false],
-    [{ lastStableOffset: -1n }, true, 3, false],
-    [{}, true, 3, false],
+    [{ lastStableOffset: -1n }, true, 4, false],
+    [{}, true, 4, false],
   ])(
     "with %o (read_committed: %s) reads back to offset %i (held back: %s)",
     async (fields, isCommitted, endOffset, isHeldBack) => {
       const started = await startScene();
-      await writeRecords(started, 3);
+      await writeBatches(started, 2);
       changeFetches(started, (result) => Object.assign(result, fields));
-      const offsets = new Map(["r1", "r2", "r3"].slice(0, endOffset).map((name, offset) => [name, [offset]]));
+      const offsets = new Map(["r1", "r2", "r3", "r4"].slice(0, endOffset).map((name, offset) => [name, [offset]]));
       expect(await readLog(started.scene, started.partition, isCommitted)).toEqual({ offsets, endOffset, isHeldBack });
     },
   );
@@ -142,7 +157,7 @@ describe("a transactor", () => {
       signal: context.signal,
       onRetry: ({ message }) => retries.push(message),
     });
-    const listStates = (): string[] => [...scene.history.transactions.values()].map(({ state }) => state);
+    const listStates = (): string[] => [...new Set(scene.history.transactions.values())].map(({ state }) => state);
     return { ...started, takeTurn, retries, listStates, apis };
   }
   const TRANSACTION = ["AddPartitionsToTxn", "Produce", "AddOffsetsToTxn", "TxnOffsetCommit", "EndTxn"];
@@ -166,11 +181,11 @@ describe("a transactor", () => {
     expect(await listCalls(0)).toEqual(["Produce", "EndTxn", ...TRANSACTION]);
     expect(await listCalls(0)).toEqual(TRANSACTION);
     expect(await listCalls(1)).toEqual(["Produce", "EndTxn", ...TRANSACTION]);
-    expect(listStates().join(" ")).toBe("aborted committed aborted committed aborted aborted committed");
+    expect(listStates().join(" ")).toBe("aborted committed committed aborted committed");
     expect([...history.transactions.values()].filter(({ isOpen }) => isOpen)).toEqual([]);
     expect([history.unfenced.size, history.countAcknowledged()]).toEqual([
       0,
-      { records: 5, transactions: 3, commits: 4 },
+      { records: 10, transactions: 3, commits: 4 },
     ]);
   });
 
@@ -228,11 +243,11 @@ describe("a transactor", () => {
 });
 
 describe("the accounting", () => {
-  /** Writes two records, and commits an offset. */
+  /** Writes two batches, and commits an offset. */
   async function startAccounting() {
     const started = await startScene();
     const { context, history, scene, partition } = started;
-    await writeRecords(started, 2);
+    await writeBatches(started, 2);
     await prepareCommit(scene, "t-g0", partition)();
     const plan = { ...started.plan, partitions: [partition], transactionPartitions: [] };
     const unreadable = new Set<string>();
@@ -256,7 +271,7 @@ describe("the accounting", () => {
     const { cluster, summarize } = await startAccounting();
     cluster.getPartition("t-0")!.batches.pop();
     cluster.groups.get("t-g0")!.offsets.clear();
-    expect(await summarize(isSettled)).toEqual([["lost r2", "rewound 3"], seconds]);
+    expect(await summarize(isSettled)).toEqual([["lost r3", "lost r4", "rewound 5"], seconds]);
   });
 
   test("forgets a difference that doesn't last", async () => {

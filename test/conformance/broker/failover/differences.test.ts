@@ -65,7 +65,7 @@ test.each([
 ])("with the log %s, %s", (stored, found, isBeyondEnd) => {
   const told = { ...TELLING, text: "acknowledged record r1 at offset 1 of a-0" };
   expect(compare(makeHistory("r1@1"), makeLog(stored))).toEqual([
-    { symptom: "lost", subject: "r1", told, found, isBeyondEnd },
+    { symptom: "lost", subject: "r1", place: "a-0", told, found, isBeyondEnd },
   ]);
 });
 
@@ -160,7 +160,51 @@ test("a symptom is one finding, with the story of its first record", () => {
     addFindings(findings, compare(makeHistory(told), makeLog("r8 r9")), structuredClone(events) as never);
   const story =
     "Node 2 acknowledged record r1 at offset 0 of a-0, 500 ms after kwire paused nodes 1 and 3. Then kwire killed node 2, and resumed nodes 1 and 3. Now Fetch returns another record at that offset.";
-  expect(add("r1@0")).toEqual([{ symptom: "lost", story, times: new Map([["r1", 5000]]) }]);
+  expect(add("r1@0")).toMatchObject([{ symptom: "lost", story, times: new Map([["r1", 5000]]) }]);
   expect(add("r1@0 r2@1")).toEqual([]);
   expect([...findings.get("lost").times.keys()]).toEqual(["r1", "r2"]);
+});
+
+test.each([
+  ["r1>0 r2>1", 2, undefined, ""],
+  ["r1>0 r2@1", 1, undefined, ""],
+  ["r1>0 r2@1", 2, undefined, "skipped r2"],
+  ["r1>0", 2, undefined, "skipped r2"],
+  ["r1>0", 2, "committed", "skipped r2"],
+  ["r1>0", 2, "unknown", ""],
+] as const)(
+  "after %s, a consumer at offset %i (transaction: %s) has the differences %j",
+  (told, position, state, differences) => {
+    const history = makeHistory(told, state && { r2: makeTransaction(state) });
+    history.makeName("r");
+    history.makeName("r");
+    history.positions.set(PARTITION, position);
+    expect(summarize(history, makeLog("r1 r2"))).toBe(differences);
+  },
+);
+
+test("a record that the load didn't make isn't skipped", () => {
+  const history = makeHistory("");
+  history.positions.set(PARTITION, 2);
+  expect(summarize(history, makeLog("r1 unknown"))).toBe("");
+});
+
+test.each([
+  ["lost", "a-0", { lost: ["out-of-range"] }],
+  ["torn", "a-0", { torn: ["out-of-range"] }],
+  ["lost", "a-1", { lost: [], "out-of-range": [] }],
+  ["duplicated", "a-0", { duplicated: [], "out-of-range": [] }],
+] as const)("%s in %s leaves a refused offset of a-0 the entries %j", (symptom, place, entries) => {
+  const differences = [
+    { symptom: "out-of-range", subject: "a-0", place: "a-0", found: "x" },
+    { symptom, subject: "r1", place, found: "y" },
+  ] as const;
+  const findings = addFindings(new Map(), differences, []);
+  expect(Object.fromEntries(findings.map((found) => [found.symptom, [...found.consequences]]))).toEqual(entries);
+});
+
+test("a record of an aborted transaction was wrong before kwire's next step", () => {
+  const history = makeHistory("r1>0", { r1: makeTransaction("aborted") });
+  const [finding] = addFindings(new Map(), compare(history, undefined), [{ action: "killed", nodes: [2], time: 5500 }]);
+  expect(finding!.story).toMatch(/ with read_committed\. But its transaction was never committed\.$/);
 });

@@ -1,12 +1,10 @@
 // Bugs of a failover, and odd habits that are no bugs.
 import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import type { ScriptedLog } from "../../../../src/conformance/cluster/index.ts";
-import { errorCodes } from "../../../../src/core/messages/index.ts";
+import { apiKeys, errorCodes } from "../../../../src/core/messages/index.ts";
 import { assignOffsets, readBatches } from "../../../../src/core/records/index.ts";
 import type { Departure, FailoverBug, FakeCluster, FakeNode } from "./fake-cluster.ts";
-
-/** A node that has been silent for so many ticks is behind. */
-const BEHIND_TICKS = 4;
+import type { ReplicatedLog } from "./replicated-log.ts";
 
 function isPlain({ batches }: ScriptedLog): boolean {
   return batches.length > 0 && !batches[0]!.transactional;
@@ -20,10 +18,6 @@ function listOthers({ nodes }: FakeCluster, nodeId: number): FakeNode[] {
   return nodes.filter((node) => node.nodeId !== nodeId);
 }
 
-function isBehind({ silentTicks, control }: FakeNode): boolean {
-  return control !== undefined && silentTicks > BEHIND_TICKS;
-}
-
 /** Takes the newest batches away. */
 function truncate(log: ScriptedLog, endOffset: bigint): void {
   log.batches = log.batches.filter(({ lastOffset }) => lastOffset < endOffset);
@@ -33,25 +27,38 @@ function listProduceResults({ responses }: Body): Body[] {
   return responses.flatMap(({ partitionResponses }: Body) => partitionResponses);
 }
 
-/** Keeps the batches that a leader took while all its followers were behind, and drops them when it dies. */
-function dropUnreplicated(onWrite: (result: Body) => void): FailoverBug {
-  const replicatedEnds = new Map<ScriptedLog, bigint>();
+/** Whether a partition has just got another leader. */
+function hasNewLeader({ election }: ReplicatedLog): boolean {
+  return Date.now() < election.time + 1500;
+}
+
+/** Changes a partition's part of each successful response of its leader. `asked` is its part of the request. */
+function changeReads(
+  api: "Fetch" | "ListOffsets",
+  change: (result: Body, partition: ReplicatedLog, asked: Body) => unknown,
+): FailoverBug {
   return {
-    plant(fake) {
-      fake.cluster.script.after("Produce", "each", (response: Body, { nodeId, lines }) => {
-        const log = fake.cluster.getPartition(lines[0]?.partition ?? "");
-        const [result] = listProduceResults(response);
-        if (!log || !isPlain(log) || result!.errorCode) return;
-        if (!listOthers(fake, nodeId).every(isBehind)) return void replicatedEnds.delete(log);
-        if (!replicatedEnds.has(log) && fake.cluster.writes.at(-1)?.isAppended)
-          replicatedEnds.set(log, result!.baseOffset);
-        if (replicatedEnds.has(log)) onWrite(result!);
-      });
-    },
-    onDeparture({ wasKilled, ledLogs }) {
-      for (const log of wasKilled ? ledLogs : []) truncate(log, replicatedEnds.get(log) ?? log.endOffset);
-    },
+    plant: (fake) =>
+      fake.cluster.script.after(api, "each", ({ responses, topics }: Body, { decoded }) => {
+        const [result] = (responses ?? topics)[0]?.partitions ?? [];
+        const [topic] = (decoded!.body as Body).topics;
+        const { partition } = fake.cluster.findPartition(topic, result?.partitionIndex);
+        if (partition && !result.errorCode) change(result, fake.findCopies(partition), topic.partitions[0]);
+      }),
   };
+}
+
+/** Leaves an API out of ApiVersions. */
+export function hideApi(api: keyof typeof apiKeys): FailoverBug {
+  return changeResponses("ApiVersions", (response) => {
+    response.apiKeys = response.apiKeys.filter(({ apiKey }: Body) => apiKey !== apiKeys[api]);
+  });
+}
+
+/** Makes OffsetFetch return no offset. */
+function hideOffsets(response: Body): void {
+  for (const { topics = [] } of response.groups ?? [response])
+    for (const { partitions } of topics) for (const partition of partitions) partition.committedOffset = -1n;
 }
 
 /** Changes every response to an API. */
@@ -98,7 +105,7 @@ function cutRecords(result: Body, endOffset: bigint): void {
 export const FAILOVER_BUGS = {
   "the successor lacks the last records": () => ({
     onDeparture(departure) {
-      for (const log of listPlainLogs(departure)) truncate(log, log.endOffset - 3n);
+      for (const log of listPlainLogs(departure)) truncate(log, log.endOffset - 6n);
     },
   }),
   "a node that returns overwrites an old record": () => ({
@@ -118,15 +125,79 @@ export const FAILOVER_BUGS = {
       for (const log of listPlainLogs(departure)) Object.assign(log, { findOriginal() {}, checkSequence: () => 0 });
     },
   }),
-  "a leader acknowledges without its followers": () => dropUnreplicated(() => {}),
-  "consumers get records that no follower has": () =>
-    dropUnreplicated((result) => Object.assign(result, { errorCode: errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND })),
-  "a follower that is behind becomes the leader": () => ({
-    onDeparture(departure, fake) {
-      const follower = departure.wasKilled ? listOthers(fake, departure.node.nodeId).find(isBehind) : undefined;
-      for (const log of follower ? listPlainLogs(departure) : []) truncate(log, follower!.replicatedEnds.get(log)!);
+  "a leader acknowledges without its followers": () => ({ acknowledgesEarly: true }),
+  "consumers get records that no follower has": () => ({
+    plant: ({ cluster }) =>
+      cluster.script.before("Fetch", "each", () => {
+        for (const log of cluster.logs.filter(isPlain))
+          log.getOffsetsAt = () => ({ endOffset: log.endOffset, highWatermark: log.endOffset });
+      }),
+  }),
+  "a follower is in sync before it has caught up": () => ({ joinsEarly: isPlain }),
+  "a node that returns keeps what only it has": () => ({
+    copies({ log, copies }, { nodeId }) {
+      const kept = copies.get(nodeId) ?? [];
+      return log.batches[0]?.producerId === -1n ? [...kept, ...log.batches.slice(kept.length)] : undefined;
     },
   }),
+  "a node that returns forgets the aborts": () => {
+    const restartedIds = new Set<number>();
+    return {
+      onReturn: ({ node, wasKilled }) => wasKilled && restartedIds.add(node.nodeId),
+      onElection({ log }) {
+        if (restartedIds.has(log.leader)) log.aborted.length = 0;
+      },
+    };
+  },
+  "a node that returns never copies its old partitions": () => ({
+    copies: ({ creationTime }, { killTime }) => (killTime > creationTime ? false : undefined),
+  }),
+  "the successor takes each batch for one record": () => ({
+    onElection({ log }) {
+      const last = log.batches.at(-1)!;
+      if (isPlain(log)) Object.assign(last, { lastOffset: last.baseOffset, nextOffset: last.baseOffset + 1n });
+    },
+  }),
+  "the successor refuses a valid offset at first": () =>
+    changeReads("Fetch", (result, partition, { fetchOffset }) => {
+      if (hasNewLeader(partition) && fetchOffset > partition.election.endOffset - 3n)
+        Object.assign(result, { errorCode: errorCodes.OFFSET_OUT_OF_RANGE, records: null });
+    }),
+  "the successor leaves out a batch for a running consumer": () =>
+    changeReads("Fetch", (result, { election, log }, { fetchOffset }) => {
+      const { batches } = readBatches(result.records);
+      const index = batches.findIndex(({ baseOffset }) => baseOffset === election.endOffset);
+      if (election.time === 0 || fetchOffset === 0n || index < 0 || !isPlain(log)) return;
+      result.records = result.records.subarray(batches[index + 1]?.position ?? result.records.length);
+    }),
+  "the successor lists an end that is too low at first": () =>
+    changeReads("ListOffsets", (result, partition) => {
+      if (hasNewLeader(partition)) result.offset = partition.election.endOffset - 3n;
+    }),
+  "the successor ignores the aborts at first": () =>
+    changeReads("Fetch", (result, partition) => {
+      if (hasNewLeader(partition)) result.abortedTransactions = [];
+    }),
+  "the successor refuses the producers that it doesn't know": () => ({
+    onElection({ log }) {
+      const knownIds = new Set(isPlain(log) ? log.batches.map(({ producerId }) => producerId) : []);
+      const checkSequence = log.checkSequence.bind(log);
+      log.checkSequence = (batch) =>
+        batch.baseSequence > 0 && knownIds.has(batch.producerId)
+          ? errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER
+          : checkSequence(batch);
+    },
+  }),
+  "the new coordinator has no offsets at first": () => {
+    let loadedTime = 0;
+    return {
+      plant: ({ cluster }) =>
+        cluster.script.after("OffsetFetch", "each", (response) => Date.now() < loadedTime && hideOffsets(response)),
+      onDeparture({ coordinatedGroups }) {
+        if (coordinatedGroups) loadedTime = Date.now() + 1500;
+      },
+    };
+  },
   "a replaced leader acknowledges writes": () =>
     changeAfterDeparture("Produce", (response) => {
       for (const result of listProduceResults(response))
@@ -219,17 +290,17 @@ export const FAILOVER_BUGS = {
       },
     };
   },
-  "every partition drops its second record": () => ({
+  "every partition drops its second batch": () => ({
     plant: ({ cluster }) =>
       cluster.script.after("Produce", "each", () => {
         for (const log of cluster.logs)
           if (isPlain(log) && log.batches.length > 2)
-            log.batches = log.batches.filter(({ baseOffset }) => baseOffset !== 1n);
+            log.batches = log.batches.filter(({ baseOffset }) => baseOffset !== 2n);
       }),
   }),
 } satisfies Record<string, () => FailoverBug>;
 
-/** A correct cluster at its worst: it loses responses, begins with an empty one, elects slowly, and is out of date after a node has returned. */
+/** A correct cluster at its worst: it loses responses, begins with an empty one, elects slowly, and is out of date after a node has returned, unless a client asks for stable offsets. */
 export function makeOddHabits(): FailoverBug {
   let requestCount = 0;
   let staleUntil = 0;
@@ -244,16 +315,16 @@ export function makeOddHabits(): FailoverBug {
         if (!warmConnections.has(connection)) cutRecords(listFetchResults(response)[0]!, 0n);
         warmConnections.add(connection);
       });
-      cluster.script.after("OffsetFetch", "each", (response: Body) => {
-        for (const { topics = [] } of Date.now() < staleUntil ? (response.groups ?? [response]) : [])
-          for (const { partitions } of topics) for (const partition of partitions) partition.committedOffset = -1n;
+      cluster.script.after("OffsetFetch", "each", (response: Body, { decoded }) => {
+        if (Date.now() < staleUntil && !decoded!.body.requireStable) hideOffsets(response);
       });
     },
-    onDeparture({ ledLogs }, { cluster }) {
-      for (const log of ledLogs) log.moveLeader(-1);
-      setTimeout(() => {
-        for (const log of ledLogs) log.moveLeader(cluster.nodes[0]!.nodeId);
-      }, 1000).unref();
+    onDeparture({ ledLogs }) {
+      for (const log of ledLogs) {
+        const successor = log.leader;
+        log.moveLeader(-1);
+        setTimeout(() => log.moveLeader(successor), 1000).unref();
+      }
     },
     onReturn() {
       staleUntil = Date.now() + 1500;

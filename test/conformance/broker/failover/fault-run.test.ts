@@ -13,6 +13,11 @@ test.each([
   ["pause", "prepareLateClients, pause leader, check, sendLate, wait 200, resume leader", true],
   ["behind", "pause follower, awaitClients, wait 1000, kill leader, resume follower, check", true],
   ["alone", "pause follower,third, wait 1000, kill leader, resume follower,third, check", true],
+  [
+    "returned",
+    "pause follower,third, writeUnsafely, wait 1000, kill leader, resume follower,third, awaitClients, wait 1000, restoreLeader",
+    true,
+  ],
 ])("the fault %s has the steps: %s", async (id, expected, needsPause) => {
   const calls: string[] = [];
   const makeStep =
@@ -21,7 +26,17 @@ test.each([
       calls.push(`${name} ${argument}`.trim());
       return makeStep("sendLate");
     };
-  const names = ["kill", "pause", "resume", "wait", "awaitClients", "check", "prepareLateClients"];
+  const names = [
+    "kill",
+    "pause",
+    "resume",
+    "wait",
+    "awaitClients",
+    "check",
+    "prepareLateClients",
+    "writeUnsafely",
+    "restoreLeader",
+  ];
   const steps = Object.fromEntries(names.map((name) => [name, makeStep(name)]));
   await findFault(id).play({
     ...steps,

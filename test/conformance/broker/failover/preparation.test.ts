@@ -9,17 +9,11 @@ import {
 } from "../../../../src/conformance/broker/failover/gaps.ts";
 import { planLoad } from "../../../../src/conformance/broker/failover/load-plan.ts";
 import type { Body } from "../../../../src/conformance/broker/model/check.ts";
-import { apiKeys, errorCodes } from "../../../../src/core/messages/index.ts";
+import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { endpointOf } from "../../../../src/traffic/capture/index.ts";
-import { changeResponses } from "./failover-bugs.ts";
-import type { FailoverBug, FakeCluster } from "./fake-cluster.ts";
+import { changeResponses, hideApi } from "./failover-bugs.ts";
+import type { FakeCluster } from "./fake-cluster.ts";
 import { PLAN, skipWaits, startNodes, startScene } from "./in-process.ts";
-
-function hideApi(api: keyof typeof apiKeys): FailoverBug {
-  return changeResponses("ApiVersions", (response) => {
-    response.apiKeys = response.apiKeys.filter(({ apiKey }: Body) => apiKey !== apiKeys[api]);
-  });
-}
 
 /** Gives each new name another coordinator. */
 function rotateCoordinators({ cluster }: FakeCluster): void {

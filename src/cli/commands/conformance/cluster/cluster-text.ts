@@ -10,7 +10,7 @@ import {
 } from "../../../../conformance/broker/index.ts";
 import type { Reported } from "../../../../conformance/shared/index.ts";
 import { groupsByKey, sumOf } from "../../../../core/collections/index.ts";
-import { counted, duration, grouped, listed } from "../../../../core/text/index.ts";
+import { counted, delay, duration, grouped, listed } from "../../../../core/text/index.ts";
 import { style } from "../../../io/style.ts";
 import { listOutputLines } from "../broker/process-text.ts";
 import { createParagraph, type Paragraph } from "../report-parts.ts";
@@ -44,7 +44,9 @@ export function formatClusterReport(
   const drawn = shown.filter(({ cases }) => listTimes(cases[0]!.finding).length > 0).slice(0, verbose ? Infinity : 1);
   const caveats = [
     shown.length < entries.length ? `--verbose prints ${entries.length - shown.length} more.` : "",
+    describeLagging(report),
     ...listGaps(report.checks),
+    describeFailedLookup(report.runs),
     describeSettings(report.options.settings),
     entries.length === 0 && !report.error ? `${describeLoad(report.runs)} ${LIMITS}` : "",
   ];
@@ -136,8 +138,10 @@ function describeStop(
     .find((symptom) => run?.findings.has(symptom) ?? symptoms.includes(symptom));
   if (stopped && check.result === "fail")
     return describeFailure(check, symptoms.includes(stopped) ? stopped : "writes-stop", entries);
-  if (symptoms.includes("crash") && activities.includes("writes")) return describeFailure(check, "crash", entries);
+  const ofNode = symptoms.find((symptom) => symptom === "crash" || symptom === "lagging");
+  if (ofNode && activities.includes("writes")) return describeFailure(check, ofNode, entries);
   if (check.result === "skipped") return "unclear";
+  if (check.result === "absent") return "-";
   const times = activities.flatMap((activity) => run?.stoppedMs[activity] ?? []);
   return times.length > 0 ? duration(times.reduce((a, b) => Math.max(a, b)) / 1000) : "-";
 }
@@ -153,7 +157,7 @@ function formatEntry(
   hasTimeline: boolean,
   paragraph: Paragraph,
 ): string[] {
-  const { title, unit, cell } = FAILOVER_SYMPTOMS[symptom];
+  const { title, unit, cell, effect } = FAILOVER_SYMPTOMS[symptom];
   const { fault, finding } = cases[0]!;
   const counts = cases.map((known, index) => {
     const { size } = known.finding.times;
@@ -161,24 +165,49 @@ function formatEntry(
   });
   const run = hasTimeline && runs.find((ended) => ended.fault.id === fault);
   const timeline = run ? drawTimeline(run, options.settings.target.bootstrap.length, cell, listTimes(finding)) : [];
+  const consequences = new Set(cases.flatMap((known) => [...known.finding.consequences]));
   return [
-    paragraph(`${number}. ${title}: ${counts.join(", ")}.`),
-    paragraph(finding.story, "   "),
+    paragraph(`${title}: ${counts.join(", ")}.`, `${number}. `),
+    paragraph(effect ? `${finding.story} ${effect}` : finding.story, "   "),
+    ...Array.from(consequences, (consequence) => paragraph(describeConsequence(consequence), "   ")),
     ...(run ? ["", ...timeline.map((line) => `   ${line}`)] : []),
   ];
 }
 
-/** Names each column's first reason for a missing result. */
+function describeConsequence(symptom: FailoverSymptom): string {
+  const { title, effect } = FAILOVER_SYMPTOMS[symptom];
+  return `This follows from it: ${title}. ${effect}`;
+}
+
+/** In the row that reads a returned node, that is a failure instead. */
+function describeLagging({ runs, options }: FailoverReport): string {
+  const places = runs
+    .filter(({ fault }) => !fault.readsReturnedCopy)
+    .flatMap(({ fault, laggingNodes }) => laggingNodes.map((number) => `node ${number} in ${fault.id}`));
+  const limit = delay(options.settings.limitMs);
+  return places.length > 0 ? `Not every node was in sync again within ${limit}: ${listed(places)}.` : "";
+}
+
+/** Names each column's first reason for a missing result. Columns with the same rows and reason share a line. */
 function listGaps(checks: readonly Check[]): string[] {
   const unchecked = checks.filter(
     ({ result, isIntended }) => (result === "absent" || result === "skipped") && !isIntended,
   );
-  return Array.from(groupsByKey(unchecked, ({ column, result }) => `${column} ${result}`).values(), (group) => {
+  const gaps = Array.from(groupsByKey(unchecked, ({ column, result }) => `${column} ${result}`).values(), (group) => {
     const { column, reason } = group[0]!;
     const isWholeColumn = group.length === checks.filter((check) => check.column === column).length;
     const faults = isWholeColumn ? "" : ` in ${listed(group.map(({ fault }) => fault))}`;
-    return `Not checked: ${column}${faults}, because ${reason}.`;
+    return { column, scope: `${faults}, because ${reason}` };
   });
+  return Array.from(
+    groupsByKey(gaps, ({ scope }) => scope),
+    ([scope, alike]) => `Not checked: ${listed(alike.map(({ column }) => column))}${scope}.`,
+  );
+}
+
+function describeFailedLookup(runs: readonly FaultRun[]): string {
+  const lookup = runs.find(({ failedLookup }) => failedLookup)?.failedLookup;
+  return lookup ? `Not checked: ${lookup.subject}, because ${lookup.lastProblem}.` : "";
 }
 
 function describeSettings({ replicas, acks, topicConfigs }: FailoverSettings): string {

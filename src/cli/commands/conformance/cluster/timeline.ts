@@ -6,7 +6,14 @@ const WIDTH = 60;
 const LABEL_WIDTH = 9;
 const UP = "─";
 /** How a node looks from an event on. */
-const MARKS: Record<NodeEvent["action"], string> = { killed: "·", exited: "·", paused: "░", resumed: UP, started: UP };
+const MARKS: Record<NodeEvent["action"], string> = {
+  killed: "·",
+  exited: "·",
+  paused: "░",
+  resumed: UP,
+  started: UP,
+  led: UP,
+};
 
 /**
  * Draws the nodes of one fault over time, and below them when clients were told what is now missing.

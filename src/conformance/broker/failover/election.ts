@@ -1,0 +1,48 @@
+/** Makes a node that has returned lead again, because clients only read a leader's copy. @module */
+
+import { groupsByKey } from "../../../core/collections/index.ts";
+import { ignoreProblem, UseProblem } from "../imitation/problem.ts";
+import type { Body } from "../model/check.ts";
+import type { FailoverClient } from "./client.ts";
+import type { FailoverContext } from "./context.ts";
+import type { ManagedNode } from "./nodes.ts";
+import type { ReplicaWatch, WatchedPartition } from "./replicas.ts";
+
+/** Asks for the preferred leaders, if the cluster has ElectLeaders. `null` also moves the coordinators. */
+export async function electLeaders(
+  context: FailoverContext,
+  client: FailoverClient,
+  topicPartitions: Body[] | null,
+): Promise<void> {
+  const request = { topicPartitions, timeoutMs: context.settings.target.timeoutMs };
+  await client.callController("", "ElectLeaders", request).catch(ignoreProblem);
+}
+
+/** Returns the partitions that a node led before the fault, or none if Metadata fails. */
+export async function listFormerPartitions(watch: ReplicaWatch, node: ManagedNode): Promise<WatchedPartition[]> {
+  const partitions = (await watch.list().catch(ignoreProblem)) ?? [];
+  return partitions.filter(({ before }) => before.leader === node);
+}
+
+/** Asks the cluster to give a node its partitions back. If it gets none, returns a successor that it could replace. */
+export async function giveLeadershipBack(
+  context: FailoverContext,
+  client: FailoverClient,
+  watch: ReplicaWatch,
+  node: ManagedNode,
+): Promise<ManagedNode | undefined> {
+  let partitions = await listFormerPartitions(watch, node);
+  const isLed = ({ leader }: WatchedPartition): boolean => leader === node;
+  const elect = async (): Promise<void> => {
+    const byTopic = groupsByKey(partitions, ({ topic }) => topic);
+    const named = Array.from(byTopic, ([topic, former]) => ({ topic, partitions: former.map(({ index }) => index) }));
+    await electLeaders(context, client, null);
+    await electLeaders(context, client, named);
+    partitions = await listFormerPartitions(watch, node);
+    if (partitions.length === 0 || !partitions.every(isLed)) throw new UseProblem("stops", "not elected");
+  };
+  if (!context.findMissing(["ElectLeaders"]))
+    await context.persist(client, elect, context.settings.target.timeoutMs).catch(ignoreProblem);
+  if (partitions.some(isLed)) return void context.nodes.noteLeader(node);
+  return partitions.findLast(({ topic, inSync }) => topic === partitions[0]!.topic && inSync.includes(node))?.leader;
+}
