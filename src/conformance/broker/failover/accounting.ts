@@ -24,9 +24,9 @@ export interface AccountingScope {
   isSettled(difference: HistoryDifference): boolean;
 }
 
-/** Identifies a difference across readings. */
-function identifyDifference({ symptom, subject }: HistoryDifference): string {
-  return `${symptom} ${subject}`;
+/** Identifies a difference across readings. Under load, an open transaction often hides some record, so it must be the same one. */
+function identifyDifference({ symptom, subject, hiddenName = "" }: HistoryDifference): string {
+  return `${symptom} ${subject} ${hiddenName}`;
 }
 
 /** What clients find who begin at one address. */

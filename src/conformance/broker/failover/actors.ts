@@ -23,7 +23,7 @@ export interface ActorScene extends ClientScene {
 }
 
 interface LoadBatch {
-  /** Those of its records. */
+  /** The names of its records. */
   names: string[];
   bytes: Uint8Array;
 }
@@ -66,7 +66,7 @@ export async function sendNextBatch(...call: Parameters<typeof sendBatch>): Prom
     if (!errorName) throw error;
     const text = `returned ${errorName} for a batch of ${namePartition(partition)}`;
     const found = "that was its producer's oldest unacknowledged batch";
-    const isBlamed = await noteLeaderIncident(scene, partition, { symptom: "out-of-order", text, found });
+    const isBlamed = await noteLeaderIncident(scene, partition, { symptom: "refused", text, found });
     throw isBlamed ? error : new UseProblem("stops", error.message, { ...error.details, retry: "later" });
   });
 }

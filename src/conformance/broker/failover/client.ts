@@ -73,8 +73,10 @@ export class FailoverClient extends DurabilityClient {
     const options = { expectedErrors: [errorCodes.UNSTABLE_OFFSET_COMMIT] };
     const { body, call } = await this.findClient(groupId).call(coordinator, "OffsetFetch", request, options);
     const entries: Body[] = (body.groups?.[0] ?? body).topics?.[0]?.partitions ?? [];
-    const stableEntries = entries.filter(({ errorCode }) => !errorCode);
-    const offsets = new Map(stableEntries.map((entry) => [entry.partitionIndex, Number(entry.committedOffset)]));
+    const offsets = new Map(partitions.map(({ index }) => [index, -1]));
+    for (const { partitionIndex, committedOffset, errorCode } of entries)
+      if (errorCode) offsets.delete(partitionIndex);
+      else offsets.set(partitionIndex, Number(committedOffset));
     return { offsets, areStable: call.version >= FIRST_WITH_REQUIRE_STABLE, endpoint: coordinator.endpoint };
   }
 

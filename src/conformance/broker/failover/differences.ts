@@ -89,7 +89,7 @@ function compareRecord(
   const isBeyondEnd = offset >= log.endOffset;
   if (isBeyondEnd && log.isHeldBack) {
     const found = `an open transaction still hides it, from offset ${log.endOffset} on`;
-    return { symptom: "hidden", subject: namePartition(partition), told, found, isBeyondEnd };
+    return { symptom: "hidden", subject: namePartition(partition), told, found, isBeyondEnd, hiddenName: name };
   }
   const found = describeGap(log, offset);
   return { symptom: transaction ? "torn" : "lost", subject: transaction?.name ?? name, told, found, isBeyondEnd };

@@ -24,7 +24,10 @@ export async function listFormerPartitions(watch: ReplicaWatch, node: ManagedNod
   return partitions.filter(({ before }) => before.leader === node);
 }
 
-/** Asks the cluster to give a node its partitions back. If it gets none, returns a successor that it could replace. */
+/**
+ * Asks the cluster to give a node its partitions back. It also names them, because not every cluster elects for `null`.
+ * If the node gets none, returns a successor that it could replace.
+ */
 export async function giveLeadershipBack(
   context: FailoverContext,
   client: FailoverClient,

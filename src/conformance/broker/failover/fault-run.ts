@@ -1,20 +1,19 @@
-import { delay, listed } from "../../../core/text/index.ts";
+import { delay } from "../../../core/text/index.ts";
 import { PAUSE_MS } from "../imitation/clock.ts";
 import { ignoreProblem, UseProblem } from "../imitation/problem.ts";
 import { account } from "./accounting.ts";
 import { aimFault, type FaultAim, listAims } from "./aim.ts";
 import { FailoverClient } from "./client.ts";
-import type { FailoverContext } from "./context.ts";
-import { namePartition } from "./differences.ts";
+import { type FailoverContext, LASTING_TIMEOUTS } from "./context.ts";
 import { electLeaders, giveLeadershipBack, listFormerPartitions } from "./election.ts";
 import { DWELL_MS, FAILOVER_FAULTS, type FailoverFault, type FaultSteps, NO_FAULT } from "./faults.ts";
 import { addFindings, type FaultFinding } from "./findings.ts";
-import { ruleOutRow, ruleOutUnreadCopies, skipMissedColumns, skipUnreadColumns } from "./gaps.ts";
+import { ruleOutRow, ruleOutUnreadCopies, skipMissedColumns, skipUnaskedColumns, skipUnreadColumns } from "./gaps.ts";
 import type { HistoryDifference, LoadCounts } from "./history.ts";
 import { FailoverLoad, type LoadActor } from "./load.ts";
 import { type LoadPlan, planLoad } from "./load-plan.ts";
 import type { ManagedNode, NodeEvent } from "./nodes.ts";
-import { listLaggingNodes, ReplicaWatch } from "./replicas.ts";
+import { describeLag, listLaggingNodes, ReplicaWatch } from "./replicas.ts";
 import { type ColumnGaps, type FailoverSymptom, type LoadActivity, skipColumn } from "./symptoms.ts";
 
 const ACTIVITY_SUBJECTS = {
@@ -23,6 +22,9 @@ const ACTIVITY_SUBJECTS = {
   transactions: "transactions of",
   commits: "commits of group",
 };
+
+/** A leader whose followers are paused may not respond to Metadata, and its kill can't wait for that. */
+const LAST_LOOK_MS = 100;
 
 /** Hears what a fault is doing. */
 export interface FaultListener {
@@ -40,8 +42,8 @@ export class FaultRun {
   counts: LoadCounts = { records: 0, transactions: 0, commits: 0 };
   /** The numbers of the nodes that weren't in sync again within the limit. */
   laggingNodes: number[] = [];
-  /** A client that has asked for offsets in vain since the failure. */
-  failedLookup: LoadActor<"lookups"> | undefined;
+  /** A client that has never got the offsets that it asks for. */
+  failedLookup: LoadActor | undefined;
   topics: readonly string[] = [];
   startTime = 0;
   endTime = 0;
@@ -128,8 +130,14 @@ export class FaultRun {
     if (this.fault !== NO_FAULT) skipMissedColumns(this.gaps, aim);
     for (const { activity, longestStopMs } of this.#actors)
       this.stoppedMs[activity] = Math.max(this.stoppedMs[activity] ?? 0, longestStopMs);
-    const failure = this.events.findLast(({ action }) => action === "killed" || action === "paused");
-    this.failedLookup = this.#load.lookups.find(({ lastStart }) => lastStart < (failure?.time ?? this.startTime));
+  }
+
+  async #awaitLookups(): Promise<void> {
+    const { lookups } = this.#load;
+    const working = lookups.filter(({ lastStart }) => lastStart > 0);
+    const limitMs = LASTING_TIMEOUTS * this.#context.settings.target.timeoutMs;
+    skipUnaskedColumns(this.gaps, await this.#listStuck(working, limitMs));
+    this.failedLookup = lookups.find(({ lastStart }) => lastStart === 0);
   }
 
   /** A cluster that doesn't restore its replicas gets the next fault anyway. */
@@ -139,27 +147,27 @@ export class FaultRun {
     await nodes.start(nodes.all.filter(({ state }) => state === "down"));
     const partitions = await this.#replicas.awaitInSync(() => this.#restartExited());
     this.laggingNodes = listLaggingNodes(partitions);
-    if (!this.fault.readsReturnedCopy) return;
-    this.#report(
-      partitions.map((partition) => {
-        const subject = namePartition(partition);
-        const names = listed(listLaggingNodes([partition]).map((number) => `node ${number}`));
-        const found = `${names} has been out of the in-sync replicas of ${subject} for ${delay(settings.limitMs)}`;
-        return { symptom: "lagging", subject, found };
-      }),
-    );
+    if (this.fault.readsReturnedCopy)
+      this.#report(partitions.map((partition) => describeLag(partition, settings.limitMs)));
   }
 
-  /** Without an election, it kills the successor. That is one failure again, because the node is in sync. */
+  /** Without an election, it kills the successor. That is only one failure if Metadata shows that the node has caught up. */
   async #restoreLeader(leader: ManagedNode): Promise<void> {
     const context = this.#context;
+    const partitions = await listFormerPartitions(this.#replicas, leader);
+    const showsCatchingUp = partitions.some(({ inSync }) => !inSync.includes(leader));
     await this.#restoreNodes();
     if (this.laggingNodes.length > 0) return ruleOutRow(this.gaps, `node ${this.laggingNodes[0]} didn't catch up`);
     this.#listener.onStatus(`letting node ${leader.number} lead again`);
     this.#load.beginStep();
     const successor = await giveLeadershipBack(context, this.#observer, this.#replicas, leader);
-    if (successor) await context.nodes.kill(successor);
-    await (successor ? this.#check(false) : this.#awaitClients());
+    if (successor && showsCatchingUp) {
+      await context.nodes.kill(successor);
+      await this.#check(false);
+    } else {
+      this.#load.forgetRoutes();
+      await this.#awaitClients();
+    }
     const aims = await listAims(context, this.#observer, this.#plan).catch(ignoreProblem);
     const aim = aims?.find((other) => other.leader === leader) ?? { leader, coordinatesGroup: false };
     ruleOutUnreadCopies(this.gaps, this.#plan, aim, await listFormerPartitions(this.#replicas, leader));
@@ -172,7 +180,9 @@ export class FaultRun {
       leader,
       follower,
       others: nodes.all.filter((node) => node !== leader),
-      kill(node) {
+      kill: async (node) => {
+        if (nodes.all.some(({ state }) => state === "paused"))
+          await Promise.race([this.#replicas.list(node).catch(ignoreProblem), this.#context.wait(LAST_LOOK_MS)]);
         load.beginStep();
         return nodes.kill(node);
       },
@@ -228,11 +238,8 @@ export class FaultRun {
       return stuck;
     }
     if (stuck.length > 0 && (await this.#replicas.hasLostLastReplica(this.events))) {
-      skipColumn(
-        this.gaps,
-        "failover",
-        "the cluster dropped the paused followers, so kwire killed the last in-sync replica",
-      );
+      const reason = "the cluster dropped the paused followers, so kwire killed the last in-sync replica";
+      skipColumn(this.gaps, "failover", reason);
       return undefined;
     }
     const limit = delay(this.#context.settings.limitMs);
@@ -272,6 +279,7 @@ export class FaultRun {
     this.#report(differences.filter((difference) => !isUndecided(difference) && !isDeferred(difference)));
     await this.#restartExited();
     if (!areAllBack) return;
+    await this.#awaitLookups();
     this.#report([...this.#load.history.incidents.values()]);
     this.endTime = Date.now();
     skipUnreadColumns(this.gaps, this.#plan, unreadable);

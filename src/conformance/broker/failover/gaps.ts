@@ -3,6 +3,7 @@
 import type { FaultAim } from "./aim.ts";
 import type { FailoverContext } from "./context.ts";
 import { namePartition } from "./differences.ts";
+import type { LoadActor } from "./load.ts";
 import type { LoadPlan } from "./load-plan.ts";
 import type { WatchedPartition } from "./replicas.ts";
 import { type ColumnGaps, FAILOVER_COLUMNS, type FailoverColumn, skipColumn } from "./symptoms.ts";
@@ -57,6 +58,12 @@ export function ruleOutUnreadCopies(
   if (!leadsTransactions)
     gaps.transactions ??= { result: "absent", reason: explain("lead a partition with transactions") };
   if (!coordinatesGroup) gaps.commits ??= { result: "absent", reason: explain("coordinate a group") };
+}
+
+/** A column hasn't passed if its lookups have stopped working. */
+export function skipUnaskedColumns(gaps: ColumnGaps, stuckLookups: readonly LoadActor[]): void {
+  for (const { activity, subject, lastProblem } of stuckLookups)
+    skipColumn(gaps, activity === "reads" ? "records" : "commits", `kwire couldn't get ${subject}: ${lastProblem}`);
 }
 
 /** What kwire couldn't read back hasn't passed. */

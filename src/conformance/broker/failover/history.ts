@@ -59,6 +59,8 @@ export interface HistoryDifference {
   wasWrongAtOnce?: true;
   /** Whether the record may only be hidden, because consumers can't get that far. */
   isBeyondEnd?: boolean;
+  /** The record that an open transaction hides. */
+  hiddenName?: string;
 }
 
 /** How much of the load the cluster has acknowledged. */

@@ -77,7 +77,7 @@ async function noteIncident(
   const told = { ...context.tell(endpoint), text };
   const isExcused = context.settings.proxy
     ? hasNodeJustReturned(context, place)
-    : wasReplaced(told, place) && !(await isNamedByOthers(context, endpoint, place));
+    : wasReplaced(context, endpoint, place) && !(await isNamedByOthers(context, endpoint, place));
   const key = `${symptom} ${place.name}`;
   if (!isExcused && !history.incidents.has(key))
     history.incidents.set(key, { symptom, subject: place.name, place: place.name, told, found, wasWrongAtOnce: true });
@@ -91,10 +91,15 @@ function hasNodeJustReturned({ nodes, settings }: FailoverContext, { tellings }:
   return isRecent && tellings.some(({ time }) => time < returnTime);
 }
 
-/** Whether another node has served the place since this one first did. */
-function wasReplaced({ by }: Telling, { tellings }: ServedPlace): boolean {
-  const firstTime = Math.min(...tellings.filter((telling) => telling.by === by).map(({ time }) => time));
-  return tellings.some((telling) => telling.by !== by && telling.time > firstTime);
+/** Whether another node has taken the place over. In some clusters, several nodes serve it at the same time. */
+function wasReplaced(context: FailoverContext, endpoint: Endpoint, { tellings }: ServedPlace): boolean {
+  const { by } = context.tell(endpoint);
+  const number = context.nodes.find(endpoint)?.number ?? 0;
+  const times = tellings.filter((telling) => telling.by === by).map(({ time }) => time);
+  const othersTimes = tellings.filter((telling) => telling.by !== by).map(({ time }) => time);
+  const absence = context.nodes.events.find(({ nodes, time }) => nodes.includes(number) && time >= Math.min(...times));
+  if (absence) return othersTimes.some((time) => time >= absence.time);
+  return times.length > 0 && othersTimes.length > 0 && Math.min(...othersTimes) >= Math.max(...times);
 }
 
 /** It doesn't ask the node itself, because Kafka changes its Metadata before it stops leading. */

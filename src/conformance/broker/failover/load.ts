@@ -15,13 +15,13 @@ import type { LoadActivity } from "./symptoms.ts";
 import { Transactor } from "./transactor.ts";
 
 /** The pause after each turn of a client. */
-const PACES_MS = { writes: 100, reads: 150, transactions: 200, commits: 200, lookups: 200 };
+const PACES_MS = { writes: 100, reads: 150, transactions: 200, commits: 200 };
 /** A follower whose Fetch is waiting still gets the first batch after its pause. */
 const UNSAFE_BATCHES = 2;
 
 /** One client of the load. Times are as `Date.now()` counts. */
-export interface LoadActor<Activity = LoadActivity> {
-  activity: Activity;
+export interface LoadActor {
+  activity: LoadActivity;
   /** Its partition, group or transactional ID. */
   subject: string;
   /** When its last successful turn began, and when it ended. */
@@ -36,14 +36,15 @@ export interface LoadActor<Activity = LoadActivity> {
 export class FailoverLoad {
   readonly history: ClientHistory = new ClientHistory();
   readonly actors: LoadActor[] = [];
-  /** The clients that only ask for offsets. Nobody waits for them. */
-  readonly lookups: LoadActor<"lookups">[] = [];
+  /** The clients that only ask for offsets. */
+  readonly lookups: LoadActor[] = [];
   /** A bug of kwire that has ended a client. */
   error: unknown;
   readonly #context: FailoverContext;
   readonly #plan: LoadPlan;
   readonly #stopper = new AbortController();
   readonly #runs: Promise<void>[] = [];
+  readonly #clients: FailoverClient[] = [];
   #step = 0;
 
   constructor(context: FailoverContext, plan: LoadPlan) {
@@ -79,9 +80,19 @@ export class FailoverLoad {
   startLookups(): void {
     const { partitions, groups, transactionalIds, hasTransactionalOffsets } = this.#plan;
     for (const partition of this.#context.settings.acks === -1 ? partitions : [])
-      this.#start("lookups", `the end of ${namePartition(partition)}`, (scene) => () => lookUpEnd(scene, partition));
+      this.#start(
+        "reads",
+        `the end of ${namePartition(partition)}`,
+        (scene) => () => lookUpEnd(scene, partition),
+        this.lookups,
+      );
     for (const groupId of hasTransactionalOffsets ? [...groups, ...transactionalIds] : groups)
-      this.#start("lookups", `the offsets of group ${groupId}`, (scene) => () => lookUpCommits(scene, groupId));
+      this.#start(
+        "commits",
+        `the offsets of group ${groupId}`,
+        (scene) => () => lookUpCommits(scene, groupId),
+        this.lookups,
+      );
   }
 
   /** Writes to each partition with acks=1, without waiting. The cluster may keep or lose these records. */
@@ -98,6 +109,11 @@ export class FailoverLoad {
   /** Begins a step. Its commits go to another partition, so that they can't hide a lost one. */
   beginStep(): void {
     this.#step++;
+  }
+
+  /** Moves the clients to the present leaders. Kafka lets a consumer stay with a former one. */
+  forgetRoutes(): void {
+    for (const client of this.#clients) client.forgetRoutes();
   }
 
   /**
@@ -155,9 +171,10 @@ export class FailoverLoad {
   }
 
   #start(
-    activity: keyof typeof PACES_MS,
+    activity: LoadActivity,
     subject: string,
-    prepare: (scene: ActorScene, actor: LoadActor<unknown>) => () => Promise<void>,
+    prepare: (scene: ActorScene, actor: LoadActor) => () => Promise<void>,
+    actors: LoadActor[] = this.actors,
   ): void {
     const actor = {
       activity,
@@ -169,7 +186,8 @@ export class FailoverLoad {
     };
     const scene = this.#makeScene();
     this.#keep(this.#repeat(actor, scene.client, prepare(scene, actor)));
-    (activity === "lookups" ? this.lookups : this.actors).push(actor as never);
+    this.#clients.push(scene.client);
+    actors.push(actor);
   }
 
   #keep(run: Promise<void>): void {
@@ -179,11 +197,7 @@ export class FailoverLoad {
     this.#runs.push(run.catch(noteError));
   }
 
-  async #repeat(
-    actor: LoadActor<keyof typeof PACES_MS>,
-    client: FailoverClient,
-    takeTurn: () => Promise<void>,
-  ): Promise<void> {
+  async #repeat(actor: LoadActor, client: FailoverClient, takeTurn: () => Promise<void>): Promise<void> {
     while (!this.#stopper.signal.aborted) {
       const startTime = Date.now();
       try {

@@ -1,6 +1,7 @@
 /** The clients of the load that ask for offsets, as a consumer does when it starts. They throw `UseProblem`. @module */
 
 import type { PartitionAddress } from "../durability/client.ts";
+import { UseProblem } from "../imitation/problem.ts";
 import { describeSeries, isOlderThan, namePartition } from "./differences.ts";
 import type { SentCommit } from "./history.ts";
 import { type ClientScene, noteCoordinatorIncident, noteLeaderIncident } from "./incidents.ts";
@@ -42,6 +43,7 @@ export async function lookUpCommits(scene: ClientScene, groupId: string): Promis
     await noteCoordinatorIncident(scene, groupId, endpoint, { symptom: "stale", text, found });
     return scene.client.forgetRoutes();
   }
+  if (offsets.size < partitions.length) throw new UseProblem("stops", "OffsetFetch returns UNSTABLE_OFFSET_COMMIT");
 }
 
 function isCertain({ acknowledged, transaction }: SentCommit): boolean {

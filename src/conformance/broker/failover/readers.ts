@@ -26,7 +26,7 @@ interface FetchedNames {
   isHeldBack: boolean;
 }
 
-/** Returns the turn of a consumer that notes each record. A turn must get to what is acknowledged, and committed if it asks for that. */
+/** Returns the turn of a consumer that notes each record. A turn must reach the last acknowledged record, or with read_committed the last committed one. */
 export function followPartition(
   scene: ClientScene,
   partition: PartitionAddress,

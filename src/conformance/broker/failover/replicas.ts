@@ -1,8 +1,10 @@
+import { delay, listed } from "../../../core/text/index.ts";
 import type { PartitionAddress } from "../durability/client.ts";
 import { ignoreProblem, UseProblem } from "../imitation/problem.ts";
 import type { FailoverClient } from "./client.ts";
 import type { FailoverContext } from "./context.ts";
 import { namePartition } from "./differences.ts";
+import type { HistoryDifference } from "./history.ts";
 import type { ManagedNode, NodeEvent } from "./nodes.ts";
 
 /** A partition in one node's Metadata. */
@@ -24,6 +26,8 @@ export class ReplicaWatch {
   /** Metadata lacks the address of a node that is away. */
   readonly #nodesById = new Map<number | undefined, ManagedNode | undefined>();
   readonly #firstStates = new Map<string, PartitionState>();
+  /** Kafka 4 lists none after the last one has failed. */
+  readonly #lastInSync = new Map<PartitionState, ManagedNode[]>();
 
   /** @param client it asks the nodes, because a proxy may hide them */
   constructor(context: FailoverContext, client: FailoverClient, topics: readonly string[]) {
@@ -47,6 +51,7 @@ export class ReplicaWatch {
         const state = { topic, index, leader: this.#nodesById.get(leader?.nodeId), inSync };
         const before = this.#firstStates.get(namePartition(state)) ?? state;
         this.#firstStates.set(namePartition(state), before);
+        if (inSync.length > 0) this.#lastInSync.set(before, inSync);
         watched.push({ ...state, before });
       }
     }
@@ -55,7 +60,7 @@ export class ReplicaWatch {
 
   /**
    * Waits until every node lists as many in-sync replicas as before.
-   * Returns the partitions that lack some at the limit, as most nodes see it.
+   * Returns the partitions that lack some at the limit, as their leaders see it.
    * @param supervise runs before each attempt
    */
   async awaitInSync(supervise: () => Promise<void>): Promise<WatchedPartition[]> {
@@ -64,13 +69,9 @@ export class ReplicaWatch {
     const compareViews = async (): Promise<void> => {
       await supervise();
       const views = await Promise.all(nodes.all.map((node) => this.list(node).catch(ignoreProblem)));
-      const shortened = views
-        .flatMap((view) => view ?? [])
-        .filter(({ inSync, before }) => inSync.length < before.inSync.length);
-      const countViews = ({ before }: WatchedPartition): number =>
-        shortened.filter((other) => other.before === before).length;
-      lagging = shortened.filter((partition) => countViews(partition) > views.length / 2);
-      if (shortened.length > 0 || views.includes(undefined)) throw new UseProblem("stops", "not in sync");
+      const shortened = views.map((view) => view?.filter(({ inSync, before }) => inSync.length < before.inSync.length));
+      lagging = shortened.flatMap((view, index) => view?.filter(({ leader }) => leader === nodes.all[index]) ?? []);
+      if (shortened.some((view) => view?.length !== 0)) throw new UseProblem("stops", "not in sync");
     };
     await this.#context.persist(this.#client, compareViews).catch(ignoreProblem);
     return lagging;
@@ -81,10 +82,10 @@ export class ReplicaWatch {
     const pausedNumbers = events.flatMap(({ action, nodes }) => (action === "paused" ? nodes : []));
     const isDown = ({ state }: ManagedNode): boolean => state === "down";
     const partitions = (await this.list().catch(ignoreProblem)) ?? [];
-    return partitions.some(({ inSync, before }) => {
+    return partitions.some(({ before }) => {
       const survivors = before.inSync.filter((node) => !isDown(node));
       const wereAllPaused = survivors.length > 0 && survivors.every(({ number }) => pausedNumbers.includes(number));
-      return wereAllPaused && survivors.length < before.inSync.length && inSync.every(isDown);
+      return wereAllPaused && survivors.length < before.inSync.length && this.#lastInSync.get(before)!.every(isDown);
     });
   }
 }
@@ -93,4 +94,12 @@ export class ReplicaWatch {
 export function listLaggingNodes(partitions: readonly WatchedPartition[]): number[] {
   const nodes = partitions.flatMap(({ inSync, before }) => before.inSync.filter((node) => !inSync.includes(node)));
   return [...new Set(nodes.map(({ number }) => number))];
+}
+
+/** Says which nodes a partition still lacks at the limit. */
+export function describeLag(partition: WatchedPartition, limitMs: number): HistoryDifference {
+  const subject = namePartition(partition);
+  const names = listed(listLaggingNodes([partition]).map((number) => `node ${number}`));
+  const found = `the in-sync replicas of ${subject} have lacked ${names} for ${delay(limitMs)}`;
+  return { symptom: "lagging", subject, found };
 }

@@ -274,6 +274,22 @@ describe("the accounting", () => {
     expect(await summarize(isSettled)).toEqual([["lost r3", "lost r4", "rewound 5"], seconds]);
   });
 
+  test("doesn't call a partition hidden if each reading lacks another record", async () => {
+    const { context, history, script, partition, plan, unreadable } = await startAccounting();
+    script.after("Fetch", "each", ({ responses }: Body) => {
+      Object.assign(responses[0].partitions[0], { lastStableOffset: 0n, records: null });
+    });
+    const wait = context.wait;
+    context.wait = (ms) => {
+      vi.spyOn(history, "records", "get").mockReturnValue([
+        { name: `r${Date.now()}`, partition, offset: 9, acknowledged: { by: "node 1", time: 0 } },
+      ]);
+      return wait(ms);
+    };
+    const scope = { history, plan: { ...plan, partitions: [], transactionPartitions: [partition] }, unreadable };
+    expect(await account(context, { ...scope, isSettled: () => false })).toEqual([]);
+  });
+
   test("forgets a difference that doesn't last", async () => {
     const { script, summarize, startTime } = await startAccounting();
     script.after("OffsetFetch", "each", ({ topics, groups }: Body) => {

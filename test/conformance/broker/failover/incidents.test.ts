@@ -94,6 +94,22 @@ describe("a refused offset", () => {
     expect(started.history.incidents.size).toBe(count);
   });
 
+  test("counts if several nodes serve the partition at the same time", async () => {
+    const started = await startScene();
+    const { scene, partition, history, script } = started;
+    const takeTurn = followPartition(scene, partition, false);
+    await write(started);
+    history.noteRecord("acknowledged", { name: "r9", partition, offset: 0 }, { by: "node 2", time: Date.now() + 1 });
+    await write(started);
+    await takeTurn();
+    script.refuse("Fetch t-0", 1, errorCodes.OFFSET_OUT_OF_RANGE);
+    script.after("Metadata", "each", ({ topics }: Body, { nodeId }) =>
+      Object.assign(topics[0]?.partitions[0] ?? {}, { leaderId: nodeId }),
+    );
+    await expect(takeTurn()).rejects.toThrow("OFFSET_OUT_OF_RANGE");
+    expect(history.incidents.size).toBe(1);
+  });
+
   test("doesn't count before the consumer has read anything", async () => {
     const started = await startScene();
     started.script.refuse("Fetch t-0", 1, errorCodes.OFFSET_OUT_OF_RANGE);
@@ -179,6 +195,7 @@ describe("a committed offset", () => {
     [true, 2, { committedOffset: 2n }, ""],
     [true, 2, { committedOffset: 1n }, "offset 1"],
     [true, 1, { committedOffset: -1n }, "no offset"],
+    [true, 1, { partitionIndex: 5 }, "no offset"],
     [true, 2, UNSTABLE, ""],
     [false, 2, { committedOffset: 1n }, ""],
     [false, 1, { committedOffset: -1n }, ""],
@@ -189,7 +206,8 @@ describe("a committed offset", () => {
       const started = await startScene(hasFlag ? {} : withoutRequireStable);
       for (let count = 0; count < commitCount; count++) await prepareCommit(started.scene, "g", started.partition)();
       changeOffsets(started, fields);
-      await lookUpCommits(started.scene, "g");
+      const problem = await lookUpCommits(started.scene, "g").catch(({ message }) => message);
+      expect(problem).toBe(fields === UNSTABLE ? "OffsetFetch returns UNSTABLE_OFFSET_COMMIT" : undefined);
       const incident = `node 2 returned ${returned} of group g, for partition 0, but offset ${commitCount} was committed before that request`;
       expect(listIncidents(started)).toEqual(returned ? [incident] : []);
     },

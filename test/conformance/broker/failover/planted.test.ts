@@ -1,9 +1,10 @@
 // Each rule of `kwire test cluster` has a bug that it catches, with real processes and signals.
 import { describe, test, vi } from "vitest";
 import type { Body } from "../../../../src/conformance/broker/model/check.ts";
+import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { kwire } from "../../../cli/run.ts";
 import { longTest, sample } from "../../../sample.ts";
-import { FAILOVER_BUGS, hideApi, makeOddHabits } from "./failover-bugs.ts";
+import { changeResponses, FAILOVER_BUGS, hideApi, makeOddHabits } from "./failover-bugs.ts";
 import { type FailoverBug, withFakeCluster } from "./fake-cluster.ts";
 
 // The runs share one thread.
@@ -19,14 +20,14 @@ const PLANTED_BUGS = [
   ["a node that returns overwrites an old record", "kill/records", "lost", /at offset 4 .* Then kwire killed node (\d), and started node \1\. Now Fetch doesn't return it\.$/],
   ["a node that returns keeps what only it has", "returned/records", "lost", /started node (\d), and saw node \1 lead again\. Now Fetch returns another record at that offset\.$/],
   ["the successor refuses a valid offset at first", "kill/records", "out-of-range", /^Node \d returned OFFSET_OUT_OF_RANGE for offset \d+ of \S+, .* after kwire killed node \d\. But the consumer had read up to that offset\.$/],
-  ["the successor refuses the producers that it doesn't know", "alone/records", "out-of-order", /returned OUT_OF_ORDER_SEQUENCE_NUMBER .* But that was its producer's oldest unacknowledged batch\.$/],
+  ["the successor refuses the producers that it doesn't know", "alone/records", "refused", /returned OUT_OF_ORDER_SEQUENCE_NUMBER .* But that was its producer's oldest unacknowledged batch\.$/],
   ["the successor leaves out a batch for a running consumer", "kill/records", "skipped", /Now a new consumer gets record r\d+ .*, which the running one has passed without getting it\.$/],
   ["the successor lists an end that is too low at first", "kill/records", "low-end", /returned \d+ as the end of .* But offset \d+ was acknowledged before that request\.$/],
   ["the new coordinator has no offsets at first", "kill/commits", "stale", /returned no offset of group .* But offset \d+ was committed before that request\.$/],
   ["the successor takes each batch for one record", "kill/records", "lost", /Fetch returns another record at that offset\.$/],
   ["the successor ignores the aborts at first", "kill/transactions", "leaked", /with read_committed, .* But its transaction was never committed\.$/],
   ["a node that returns forgets the aborts", "returned/transactions", "leaked", / transaction was never committed\.$/],
-  ["a node that returns never copies its old partitions", "returned/failover", "lagging", /Now node \d has been out of the in-sync replicas of \S+ for 8\.0 s\.$/],
+  ["a node that returns never copies its old partitions", "returned/failover", "lagging", /Now the in-sync replicas of \S+ have lacked node \d for 8\.0 s\.$/],
   ["the successor counts offsets from 1", "kill/records", "moved", /at offset 0 .* Now Fetch returns it at offset 1\.$/],
   ["the successor forgets the producers", "kill/records", "duplicated", /(?:Now|But) Fetch returns it at the offsets \d+ and \d+\.$/],
   ["the successor lacks the last records", "kill/records", "lost", /^Node \d acknowledged record r\d+ at offset \d+ of kwire-\w+-kill-\d\. Then kwire killed node \d\. Now Fetch returns another record at that offset\.$/],
@@ -128,6 +129,35 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     const { code, report, listIds } = await testCluster({ hasSeparateController: true }, `--only alone ${SHORT_LIMIT}`);
     expect([listIds("skipped"), listIds("pass").length, code]).toEqual([["alone/failover"], 6, 0]);
     expect(report.checks.at(-1)!.reason).toContain("kwire killed the last in-sync replica");
+  });
+
+  longTest("is stuck if it elects nobody, although it lists no in-sync replica then", async ({ expect }) => {
+    const bug = FAILOVER_BUGS["no node takes the partitions over"]();
+    const { plant } = changeResponses("Metadata", ({ topics }) => {
+      for (const partition of topics[0]?.partitions ?? []) if (partition.leaderId < 0) partition.isrNodes = [];
+    });
+    const { listIds } = await testCluster({ ...bug, plant: plant! }, `--only alone ${SHORT_LIMIT}`);
+    expect(listIds("fail")).toEqual(["alone/failover"]);
+  });
+
+  longTest("doesn't pass commits whose offsets never get stable again", async ({ expect }) => {
+    const onDeparture: FailoverBug["onDeparture"] = (_departure, { cluster }) =>
+      cluster.script.after("OffsetFetch", "each", ({ groups }: Body, { decoded }) => {
+        if (decoded!.body.requireStable && groups[0].topics)
+          groups[0].topics[0].partitions[0].errorCode = errorCodes.UNSTABLE_OFFSET_COMMIT;
+      });
+    const { report, listIds } = await testCluster({ onDeparture }, "--only kill");
+    expect([listIds("skipped"), listIds("fail")]).toEqual([["kill/commits"], []]);
+    expect(report.checks.at(-2)!.reason).toMatch(/^kwire couldn't get the offsets of group .*UNSTABLE_OFFSET_COMMIT$/);
+  });
+
+  longTest("keeps the successor running if it always lists all replicas as in sync", async ({ expect }) => {
+    const listAll = changeResponses("Metadata", ({ topics }) => {
+      for (const partition of topics[0]?.partitions ?? []) partition.isrNodes = partition.replicaNodes;
+    });
+    const plant: FailoverBug["plant"] = (fake) => [listAll, hideApi("ElectLeaders")].map((bug) => bug.plant!(fake));
+    const { report, listIds } = await testCluster({ plant }, "--only returned");
+    expect([report.faults[1]!.events.length, listIds("absent").length]).toEqual([4, 4]);
   });
 
   longTest("only names a node that doesn't catch up in the older rows", async ({ expect }) => {

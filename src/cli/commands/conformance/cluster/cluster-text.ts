@@ -176,7 +176,7 @@ function formatEntry(
 
 function describeConsequence(symptom: FailoverSymptom): string {
   const { title, effect } = FAILOVER_SYMPTOMS[symptom];
-  return `This follows from it: ${title}. ${effect}`;
+  return `The loss also explains this: ${title}. ${effect}`;
 }
 
 /** In the row that reads a returned node, that is a failure instead. */
