@@ -206,7 +206,7 @@ test("clients that don't resume have no timeline, because they were told nothing
 test("an entry says what a real client does, also if it follows from a loss", () => {
   const text = formatReport({ kill: ["stale"], alone: ["lost+out-of-range"] }).replace(/\s+/g, " ");
   expect(text).toContain(
-    "The story of alone. The loss also explains this: A leader refuses a consumer's valid offset. A real consumer then follows auto.offset.reset,",
+    "The story of alone. Running clients also met this there: A leader refuses a consumer's valid offset. A real consumer then follows auto.offset.reset,",
   );
   expect(text).toContain("The story of kill. A real consumer that starts then repeats records.");
 });
@@ -214,11 +214,11 @@ test("an entry says what a real client does, also if it follows from a loss", ()
 test("a node that doesn't catch up fails the row returned, and gets a line in the others", () => {
   const absent = { result: "absent", reason: "node 1 didn't catch up" };
   const gaps = { returned: { records: absent, transactions: absent, commits: absent, failover: absent } };
-  const fields = { kill: { laggingNodes: [2] }, alone: { laggingNodes: [3] }, returned: { laggingNodes: [1] } };
+  const fields = { kill: { laggingNodes: [2] }, alone: { laggingNodes: [1, 3] }, returned: { laggingNodes: [1] } };
   const text = formatReport({ returned: ["lagging"] }, gaps, {}, {}, fields);
   expect(text).toMatch(/^returned +- +- +- +lags \(1\) /m);
   expect(text.replace(/\s+/g, " ")).toContain(
-    "Not every node was in sync again within 60 s: node 2 in kill and node 3 in alone. Not checked: records, transactions and commits in returned, because node 1 didn't catch up.",
+    "Not every node was in sync again within 60 s: node 2 in kill, node 1 and node 3 in alone. Not checked: records, transactions and commits in returned, because node 1 didn't catch up.",
   );
 });
 
@@ -228,4 +228,10 @@ test("a row that isn't applicable has no times, and a lookup without a response 
   const text = formatReport({}, gaps, {}, {}, { kill: { failedLookup } });
   expect(text).toMatch(/^returned( +kept){3}( +-){3}$/m);
   expect(text).toContain("Not checked: the end of a-0, because the broker doesn't advertise ListOffsets.");
+});
+
+test("--verbose has the story of each row", () => {
+  const symptoms = { pause: ["lost"], returned: ["lost"] };
+  expect(formatReport(symptoms, {}, { verbose: true })).toContain("   In returned: The story of returned.\n");
+  expect(formatReport(symptoms)).not.toContain("The story of returned.");
 });

@@ -14,7 +14,10 @@ import { type ClientScene, noteLeaderIncident } from "./incidents.ts";
 
 /** With one record, a count of batches would pass for a count of records. */
 export const BATCH_RECORDS = 2;
-const SEQUENCE_ERRORS = ["OUT_OF_ORDER_SEQUENCE_NUMBER", "UNKNOWN_PRODUCER_ID"] as const;
+const WRONG_REFUSALS = [
+  { errorName: "OUT_OF_ORDER_SEQUENCE_NUMBER", symptom: "out-of-order" },
+  { errorName: "UNKNOWN_PRODUCER_ID", symptom: "forgotten" },
+] as const;
 
 /** What one client of the load works with. */
 export interface ActorScene extends ClientScene {
@@ -62,11 +65,11 @@ export async function sendBatch(
 export async function sendNextBatch(...call: Parameters<typeof sendBatch>): Promise<void> {
   const [scene, partition] = call;
   await sendBatch(...call).catch(async (error) => {
-    const errorName = SEQUENCE_ERRORS.find((name) => errorCodes[name] === findErrorCodeOf(error));
-    if (!errorName) throw error;
-    const text = `returned ${errorName} for a batch of ${namePartition(partition)}`;
+    const refusal = WRONG_REFUSALS.find(({ errorName }) => errorCodes[errorName] === findErrorCodeOf(error));
+    if (!refusal) throw error;
+    const text = `returned ${refusal.errorName} for a batch of ${namePartition(partition)}`;
     const found = "that was its producer's oldest unacknowledged batch";
-    const isBlamed = await noteLeaderIncident(scene, partition, { symptom: "refused", text, found });
+    const isBlamed = await noteLeaderIncident(scene, partition, { symptom: refusal.symptom, text, found });
     throw isBlamed ? error : new UseProblem("stops", error.message, { ...error.details, retry: "later" });
   });
 }

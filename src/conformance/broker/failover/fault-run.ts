@@ -137,7 +137,9 @@ export class FaultRun {
     const working = lookups.filter(({ lastStart }) => lastStart > 0);
     const limitMs = LASTING_TIMEOUTS * this.#context.settings.target.timeoutMs;
     skipUnaskedColumns(this.gaps, await this.#listStuck(working, limitMs));
-    this.failedLookup = lookups.find(({ lastStart }) => lastStart === 0);
+    this.failedLookup = lookups.find(
+      ({ activity, lastStart }) => lastStart === 0 && !(activity === "commits" && this.gaps.commits),
+    );
   }
 
   /** A cluster that doesn't restore its replicas gets the next fault anyway. */

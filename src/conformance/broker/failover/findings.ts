@@ -12,7 +12,7 @@ export interface FaultFinding {
   times: Map<string, number | undefined>;
   /** The names of its partitions and groups. */
   places: Set<string | undefined>;
-  /** What running clients have met there because of this loss. */
+  /** What running clients have met in the same places. */
   consequences: Set<FailoverSymptom>;
 }
 
@@ -55,7 +55,10 @@ function startFinding(difference: HistoryDifference, events: readonly NodeEvent[
 function tellStory({ told, found, wasWrongAtOnce }: HistoryDifference, events: readonly NodeEvent[]): string {
   if (!told) return events.length > 0 ? `${describeEvents(events)}. Now ${found}.` : `${capital(found)}.`;
   const lastEarlier = events.findLast(({ time }) => time <= told.time);
-  const since = lastEarlier ? `, ${delay(told.time - lastEarlier.time)} after ${describeEvents([lastEarlier])}` : "";
+  const before = wasWrongAtOnce && events.length > 0 ? ", before the fault" : "";
+  const since = lastEarlier
+    ? `, ${delay(told.time - lastEarlier.time)} after ${describeEvents([lastEarlier])}`
+    : before;
   const later = wasWrongAtOnce ? [] : events.filter(({ time }) => time > told.time);
   const outcome = later.length > 0 ? `Then ${describeEvents(later)}. Now ${found}` : `But ${found}`;
   return `${capital(told.by)} ${told.text}${since}. ${outcome}.`;

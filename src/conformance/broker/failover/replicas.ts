@@ -93,7 +93,7 @@ export class ReplicaWatch {
 /** Returns the numbers of the nodes that are no longer in sync. */
 export function listLaggingNodes(partitions: readonly WatchedPartition[]): number[] {
   const nodes = partitions.flatMap(({ inSync, before }) => before.inSync.filter((node) => !inSync.includes(node)));
-  return [...new Set(nodes.map(({ number }) => number))];
+  return [...new Set(nodes.map(({ number }) => number))].sort((a, b) => a - b);
 }
 
 /** Says which nodes a partition still lacks at the limit. */

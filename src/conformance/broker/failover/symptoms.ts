@@ -27,7 +27,8 @@ export type FailoverSymptom =
   | "duplicated"
   | "skipped"
   | "out-of-range"
-  | "refused"
+  | "out-of-order"
+  | "forgotten"
   | "low-end"
   | "torn"
   | "leaked"
@@ -61,8 +62,10 @@ export const FAILOVER_SYMPTOMS: Readonly<Record<FailoverSymptom, SymptomText>> =
     effect: "A real consumer skips them without an error." },
   "out-of-range": { column: "records", cell: "reset", unit: "partition", title: "A leader refuses a consumer's valid offset",
     effect: "A real consumer then follows auto.offset.reset, so it skips or repeats records." },
-  refused: { column: "records", cell: "refused", unit: "partition", title: "A leader refuses an idempotent producer's next batch",
-    effect: "librdkafka then stops with a fatal error. After UNKNOWN_PRODUCER_ID, it only stops if the batch was a retry, and a transaction must abort." },
+  "out-of-order": { column: "records", cell: "refused", unit: "partition", title: "A leader refuses an idempotent producer's next batch",
+    effect: "librdkafka then stops with a fatal error." },
+  forgotten: { column: "records", cell: "refused", unit: "partition", title: "A leader forgets an idempotent producer",
+    effect: "librdkafka then must abort its transaction. Without one, it stops with a fatal error if the batch was a retry." },
   "low-end": { column: "records", cell: "short", unit: "partition", title: "ListOffsets returns an end that is too low",
     effect: "A real consumer that stops at that end then misses records, and one that starts there gets old ones." },
   torn: { column: "transactions", cell: "torn", unit: "transaction", title: "Committed transactions aren't whole", isLoss: true },

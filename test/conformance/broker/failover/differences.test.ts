@@ -206,5 +206,5 @@ test.each([
 test("a record of an aborted transaction was wrong before kwire's next step", () => {
   const history = makeHistory("r1>0", { r1: makeTransaction("aborted") });
   const [finding] = addFindings(new Map(), compare(history, undefined), [{ action: "killed", nodes: [2], time: 5500 }]);
-  expect(finding!.story).toMatch(/ with read_committed\. But its transaction was never committed\.$/);
+  expect(finding!.story).toMatch(/ with read_committed, before the fault\. But its transaction was never committed\.$/);
 });

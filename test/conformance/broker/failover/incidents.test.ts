@@ -120,17 +120,18 @@ describe("a refused offset", () => {
 
 describe("a refused batch", () => {
   test.each([
-    ["OUT_OF_ORDER_SEQUENCE_NUMBER", 1],
-    ["UNKNOWN_PRODUCER_ID", 1],
-    ["NOT_ENOUGH_REPLICAS", 0],
-  ] as const)("with %s gives %i incidents, if it's the next one", async (error, count) => {
+    ["OUT_OF_ORDER_SEQUENCE_NUMBER", ["out-of-order"]],
+    ["UNKNOWN_PRODUCER_ID", ["forgotten"]],
+    ["NOT_ENOUGH_REPLICAS", []],
+  ] as const)("with %s gives the incidents %j, if it's the next one", async (error, symptoms) => {
     const started = await startScene();
     const takeTurn = writeWithRetries(started.scene, started.partition);
     started.script.refuse("Produce t-0", 2, errorCodes[error]);
     await takeTurn();
     await expect(takeTurn()).rejects.toThrow(error);
     const incident = `node 1 returned ${error} for a batch of t-0, but that was its producer's oldest unacknowledged batch`;
-    expect(listIncidents(started)).toEqual(Array(count).fill(incident));
+    expect(listIncidents(started)).toEqual(symptoms.map(() => incident));
+    expect([...started.history.incidents.values()].map(({ symptom }) => symptom)).toEqual(symptoms);
   });
 
   test("is legal if it repeats an acknowledged one, and the producer goes on", async () => {

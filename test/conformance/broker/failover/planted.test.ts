@@ -20,7 +20,7 @@ const PLANTED_BUGS = [
   ["a node that returns overwrites an old record", "kill/records", "lost", /at offset 4 .* Then kwire killed node (\d), and started node \1\. Now Fetch doesn't return it\.$/],
   ["a node that returns keeps what only it has", "returned/records", "lost", /started node (\d), and saw node \1 lead again\. Now Fetch returns another record at that offset\.$/],
   ["the successor refuses a valid offset at first", "kill/records", "out-of-range", /^Node \d returned OFFSET_OUT_OF_RANGE for offset \d+ of \S+, .* after kwire killed node \d\. But the consumer had read up to that offset\.$/],
-  ["the successor refuses the producers that it doesn't know", "alone/records", "refused", /returned OUT_OF_ORDER_SEQUENCE_NUMBER .* But that was its producer's oldest unacknowledged batch\.$/],
+  ["the successor refuses the producers that it doesn't know", "alone/records", "out-of-order", /returned OUT_OF_ORDER_SEQUENCE_NUMBER .* But that was its producer's oldest unacknowledged batch\.$/],
   ["the successor leaves out a batch for a running consumer", "kill/records", "skipped", /Now a new consumer gets record r\d+ .*, which the running one has passed without getting it\.$/],
   ["the successor lists an end that is too low at first", "kill/records", "low-end", /returned \d+ as the end of .* But offset \d+ was acknowledged before that request\.$/],
   ["the new coordinator has no offsets at first", "kill/commits", "stale", /returned no offset of group .* But offset \d+ was committed before that request\.$/],

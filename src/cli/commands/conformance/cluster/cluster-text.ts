@@ -54,7 +54,9 @@ export function formatClusterReport(
     report.startOutput && report.isErrorAFailure ? listOutputLines(report.startOutput) : [],
     [paragraph(describeAnswer(report, entries))],
     formatTable(report, entries),
-    ...shown.map((entry, index) => formatEntry(report, entry, index + 1, drawn.includes(entry), paragraph)),
+    ...shown.map((entry, index) =>
+      formatEntry(report, entry, index + 1, { hasTimeline: drawn.includes(entry), verbose }, paragraph),
+    ),
     caveats.filter(Boolean).map((caveat) => paragraph(caveat)),
   ];
   return blocks.flatMap((lines) => (lines.length > 0 ? `${lines.join("\n")}\n` : [])).join("\n");
@@ -154,7 +156,7 @@ function formatEntry(
   { runs, options }: FailoverReport,
   { symptom, cases }: ClusterEntry,
   number: number,
-  hasTimeline: boolean,
+  { hasTimeline, verbose }: { hasTimeline: boolean; verbose: boolean | undefined },
   paragraph: Paragraph,
 ): string[] {
   const { title, unit, cell, effect } = FAILOVER_SYMPTOMS[symptom];
@@ -170,22 +172,23 @@ function formatEntry(
     paragraph(`${title}: ${counts.join(", ")}.`, `${number}. `),
     paragraph(effect ? `${finding.story} ${effect}` : finding.story, "   "),
     ...Array.from(consequences, (consequence) => paragraph(describeConsequence(consequence), "   ")),
+    ...(verbose ? cases.slice(1) : []).map((other) => paragraph(`In ${other.fault}: ${other.finding.story}`, "   ")),
     ...(run ? ["", ...timeline.map((line) => `   ${line}`)] : []),
   ];
 }
 
 function describeConsequence(symptom: FailoverSymptom): string {
   const { title, effect } = FAILOVER_SYMPTOMS[symptom];
-  return `The loss also explains this: ${title}. ${effect}`;
+  return `Running clients also met this there: ${title}. ${effect}`;
 }
 
 /** In the row that reads a returned node, that is a failure instead. */
 function describeLagging({ runs, options }: FailoverReport): string {
   const places = runs
-    .filter(({ fault }) => !fault.readsReturnedCopy)
-    .flatMap(({ fault, laggingNodes }) => laggingNodes.map((number) => `node ${number} in ${fault.id}`));
+    .filter(({ fault, laggingNodes }) => !fault.readsReturnedCopy && laggingNodes.length > 0)
+    .map(({ fault, laggingNodes }) => `${listed(laggingNodes.map((number) => `node ${number}`))} in ${fault.id}`);
   const limit = delay(options.settings.limitMs);
-  return places.length > 0 ? `Not every node was in sync again within ${limit}: ${listed(places)}.` : "";
+  return places.length > 0 ? `Not every node was in sync again within ${limit}: ${places.join(", ")}.` : "";
 }
 
 /** Names each column's first reason for a missing result. Columns with the same rows and reason share a line. */
