@@ -235,3 +235,13 @@ test("--verbose has the story of each row", () => {
   expect(formatReport(symptoms, {}, { verbose: true })).toContain("   In returned: The story of returned.\n");
   expect(formatReport(symptoms)).not.toContain("The story of returned.");
 });
+
+test("a row that --skip leaves out isn't in the table", () => {
+  const gaps = Object.fromEntries(
+    ["records", "transactions", "commits", "failover"].map((column) => [
+      column,
+      { result: "skipped", isIntended: true },
+    ]),
+  );
+  expect(formatReport({}, { returned: gaps })).not.toContain("returned");
+});

@@ -53,7 +53,7 @@ export function ruleOutUnreadCopies(
   const [leadsRecords, leadsTransactions] = plan.topics.map((topic) =>
     formerPartitions.some((partition) => partition.topic === topic && partition.leader === leader),
   );
-  const explain = (task: string): string => `the cluster didn't let node ${leader.number} ${task} again`;
+  const explain = (task: string): string => `node ${leader.number} didn't ${task} again, which is legal`;
   if (!leadsRecords) ruleOutRow(gaps, explain("lead its partitions"));
   if (!leadsTransactions)
     gaps.transactions ??= { result: "absent", reason: explain("lead a partition with transactions") };

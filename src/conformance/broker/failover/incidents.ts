@@ -1,6 +1,6 @@
 /**
  * Notes the wrong responses that running clients get, and that leave no trace in the final state.
- * A node that was replaced may be out of date, so it's excused until the other nodes name it again.
+ * A node that was away or replaced may be out of date, so it's excused until the other nodes name it again.
  * @module
  */
 
@@ -77,7 +77,7 @@ async function noteIncident(
   const told = { ...context.tell(endpoint), text };
   const isExcused = context.settings.proxy
     ? hasNodeJustReturned(context, place)
-    : wasReplaced(context, endpoint, place) && !(await isNamedByOthers(context, endpoint, place));
+    : mayBeOutdated(context, endpoint, place) && !(await isNamedByOthers(context, endpoint, place));
   const key = `${symptom} ${place.name}`;
   if (!isExcused && !history.incidents.has(key))
     history.incidents.set(key, { symptom, subject: place.name, place: place.name, told, found, wasWrongAtOnce: true });
@@ -91,14 +91,17 @@ function hasNodeJustReturned({ nodes, settings }: FailoverContext, { tellings }:
   return isRecent && tellings.some(({ time }) => time < returnTime);
 }
 
-/** Whether another node has taken the place over. In some clusters, several nodes serve it at the same time. */
-function wasReplaced(context: FailoverContext, endpoint: Endpoint, { tellings }: ServedPlace): boolean {
+/**
+ * Whether a node has served the place before it went away, or before another one took over.
+ * In some clusters, several nodes serve it at the same time.
+ * @source Kafka 3.9, `GroupMetadataManager.loadGroupsAndOffsets`: a node that is dropped while it loads has no offsets, even without a successor
+ */
+function mayBeOutdated(context: FailoverContext, endpoint: Endpoint, { tellings }: ServedPlace): boolean {
   const { by } = context.tell(endpoint);
   const number = context.nodes.find(endpoint)?.number ?? 0;
   const times = tellings.filter((telling) => telling.by === by).map(({ time }) => time);
   const othersTimes = tellings.filter((telling) => telling.by !== by).map(({ time }) => time);
-  const absence = context.nodes.events.find(({ nodes, time }) => nodes.includes(number) && time >= Math.min(...times));
-  if (absence) return othersTimes.some((time) => time >= absence.time);
+  if (context.nodes.events.some(({ nodes, time }) => nodes.includes(number) && time >= Math.min(...times))) return true;
   return times.length > 0 && othersTimes.length > 0 && Math.min(...othersTimes) >= Math.max(...times);
 }
 

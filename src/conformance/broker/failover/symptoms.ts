@@ -1,6 +1,7 @@
 /** The columns of the report. Each fault has a check for each. */
 export const FAILOVER_COLUMNS = {
-  records: "An acknowledged or delivered record is there once, at its offset, and running clients can go on.",
+  records:
+    "An acknowledged or delivered record is there once, at its offset, and a leader doesn't refuse a valid offset or batch.",
   transactions: "A transaction is whole or invisible, and a replaced producer can't commit.",
   commits: "A group's committed offset doesn't go back, even for a moment.",
   failover: "Writes, reads and commits resume within the limit, and no node exits.",

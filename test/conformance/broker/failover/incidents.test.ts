@@ -214,6 +214,26 @@ describe("a committed offset", () => {
     },
   );
 
+  test.each([
+    [0, 1],
+    [errorCodes.COORDINATOR_NOT_AVAILABLE, 0],
+  ])(
+    "that a restarted coordinator lacks gives, if FindCoordinator has the error %i, %i incidents",
+    async (errorCode, count) => {
+      const started = await startScene();
+      const { scene, partition, context, cluster, script } = started;
+      vi.setSystemTime(Date.now() + 1000);
+      await prepareCommit(scene, "g", partition)();
+      await context.nodes.kill(context.nodes.all[1]!);
+      await context.nodes.start([context.nodes.all[1]!]);
+      cluster.coordinator = 2;
+      script.refuse("FindCoordinator", "each", errorCode);
+      changeOffsets(started, { committedOffset: -1n });
+      await lookUpCommits(scene, "g");
+      expect(started.history.incidents.size).toBe(count);
+    },
+  );
+
   test("is asked for with RequireStable, and needn't have a commit that is acknowledged meanwhile", async () => {
     const started = await startScene();
     const { scene, partition, script, history } = started;

@@ -122,7 +122,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     };
     const { code, report, listIds } = await testCluster({ onReturn }, "--only returned --strict");
     expect([listIds("absent").length, code]).toEqual([4, 0]);
-    expect(report.checks.at(-1)!.reason).toMatch(/^the cluster didn't let node \d lead its partitions again$/);
+    expect(report.checks.at(-1)!.reason).toMatch(/^node \d didn't lead its partitions again, which is legal$/);
   });
 
   longTest("may wait for its last in-sync replica, and then has its records", async ({ expect }) => {

@@ -96,7 +96,10 @@ function formatTable({ checks, runs }: FailoverReport, entries: readonly Cluster
       .join("")
       .trimEnd();
   const rows = Array.from(
-    groupsByKey(checks, ({ fault }) => fault),
+    groupsByKey(
+      checks.filter(({ isIntended }) => !isIntended),
+      ({ fault }) => fault,
+    ),
     ([fault, row]) => {
       const find = (column: string): Check | undefined => row.find((check) => check.column === column);
       const run = runs.find((ended) => ended.fault.id === fault);
@@ -122,7 +125,7 @@ function describeFailure(check: Check, symptom: FailoverSymptom, entries: readon
 }
 
 function describeLoss(check: Check | undefined, entries: readonly ClusterEntry[]): string {
-  if (!check || check.isIntended) return "";
+  if (!check) return "";
   if (check.result === "fail") return describeFailure(check, check.findings[0]!.symptom, entries);
   return check.result === "pass" ? "kept" : check.result === "absent" ? "-" : "unclear";
 }
@@ -133,7 +136,7 @@ function describeStop(
   activities: readonly (keyof FaultRun["stoppedMs"])[],
   entries: readonly ClusterEntry[],
 ): string {
-  if (!check || check.isIntended) return "";
+  if (!check) return "";
   const symptoms = check.findings.map(({ symptom }) => symptom);
   const stopped = activities
     .map((activity) => `${activity}-stop` as const)
