@@ -100,3 +100,10 @@ slowTest("a kill loses nothing on a correct cluster, and a node that exits is a 
 test("a node that exits without a fault stops the run", async () => {
   await expect(playFault("no-fault", "starting the load")).rejects.toThrow("node 3 has exited with code 3");
 });
+
+slowTest("a node that has returned leads again, and its row has no gap", async () => {
+  const { run, statuses, symptoms } = await playFault("returned");
+  expect(run.events.map(({ action }) => action)).toEqual(["paused", "killed", "resumed", "started", "led"]);
+  expect([symptoms, run.gaps, run.failedLookup]).toEqual([[], {}, undefined]);
+  expect(statuses).toContain("letting node 2 lead again");
+});

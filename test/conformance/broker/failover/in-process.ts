@@ -39,6 +39,7 @@ export async function startNodes(bug: FailoverBug = {}, settings: Partial<Failov
         start: async () => node.isMember || fake.admit(node),
         stop: async () => fake.replace(node, true),
         pause: () => fake.replace(node, false),
+        resume: () => node.isMember || fake.admit(node),
         respondsWithin: async () => false,
       },
     });

@@ -37,7 +37,6 @@ describe("a refused offset", () => {
     await context.nodes.pause([context.nodes.all[0]!]);
     await write(started);
     await takeTurn();
-    Object.assign(context.nodes.all[0]!.process, { resume: () => started.fake.admit(started.fake.nodes[0]!) });
     context.nodes.resume([context.nodes.all[0]!]);
     script.after("Fetch", "each", ({ responses }: Body) => {
       responses[0].partitions[0].errorCode = errorCodes.OFFSET_OUT_OF_RANGE;
