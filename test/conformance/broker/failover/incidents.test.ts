@@ -133,6 +133,23 @@ describe("a refused batch", () => {
     expect([...started.history.incidents.values()].map(({ symptom }) => symptom)).toEqual(symptoms);
   });
 
+  test("is excused at a former leader, and its producer sends it again", async () => {
+    const started = await startScene();
+    const { context, scene, partition, script, cluster } = started;
+    const takeTurn = writeWithRetries(scene, partition);
+    vi.setSystemTime(Date.now() + 1000);
+    await takeTurn();
+    await context.nodes.pause([context.nodes.all[0]!]);
+    script.after("Produce", 1, ({ responses }: Body) => {
+      responses[0].partitionResponses[0].errorCode = errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER;
+    });
+    await expect(takeTurn()).rejects.toMatchObject({ cell: "stops", details: { retry: "later" } });
+    started.client.forgetRoutes();
+    await takeTurn();
+    const sequences = cluster.getPartition("t-0").batches.map(({ baseSequence }) => baseSequence);
+    expect([listIncidents(started), sequences]).toEqual([[], [0, 2]]);
+  });
+
   test("is legal if it repeats an acknowledged one, and the producer goes on", async () => {
     const started = await startScene();
     const takeTurn = writeWithRetries(started.scene, started.partition);
@@ -179,9 +196,10 @@ test.each([
 });
 
 describe("a committed offset", () => {
-  const withoutRequireStable = changeResponses("ApiVersions", (response) => {
-    response.apiKeys.find(({ apiKey }: Body) => apiKey === apiKeys.OffsetFetch).maxVersion = 6;
-  });
+  const limitOffsetFetch = (maxVersion: number) =>
+    changeResponses("ApiVersions", (response) => {
+      response.apiKeys.find(({ apiKey }: Body) => apiKey === apiKeys.OffsetFetch).maxVersion = maxVersion;
+    });
   const UNSTABLE = { committedOffset: -1n, errorCode: errorCodes.UNSTABLE_OFFSET_COMMIT };
 
   function changeOffsets({ script }: Started, fields: Body): void {
@@ -203,7 +221,7 @@ describe("a committed offset", () => {
   ])(
     "with RequireStable: %s, after %i commits, is outdated with %o: %j",
     async (hasFlag, commitCount, fields, returned) => {
-      const started = await startScene(hasFlag ? {} : withoutRequireStable);
+      const started = await startScene(limitOffsetFetch(hasFlag ? 7 : 6));
       for (let count = 0; count < commitCount; count++) await prepareCommit(started.scene, "g", started.partition)();
       changeOffsets(started, fields);
       const problem = await lookUpCommits(started.scene, "g").catch(({ message }) => message);

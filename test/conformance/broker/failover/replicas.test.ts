@@ -53,6 +53,13 @@ describe("a node that has returned", () => {
       );
   });
 
+  test("is waited for while its Metadata fails, and doesn't lag because of that", async () => {
+    const { watch, script } = await startWatch();
+    script.after("Metadata", "each", (response, { nodeId }) => nodeId === 1 && Object.assign(response, { topics: [] }));
+    const startTime = Date.now();
+    expect([await watch.awaitInSync(async () => {}), Date.now() - startTime]).toEqual([[], 70_000]);
+  });
+
   test("gets its partitions back with ElectLeaders", async () => {
     const { context, client, watch, first, restartFirst } = await startWatch();
     await restartFirst();
