@@ -235,7 +235,7 @@ test("Ctrl-C prints the report so far, and says so once", async () => {
 test("an entry names the encoder's mistake", async () => {
   new MadeUpBroker("ListGroups:1-1").replies.ListGroups = () => new Uint8Array(6);
   const { stdout } = await testBroker("--skip uses,manners,behaviour");
-  expect(stdout.slice(stdout.indexOf(" 1. "), stdout.indexOf("Kafka serves")).trim()).toMatchInlineSnapshot(`
+  expect(stdout.slice(stdout.indexOf(" 1. "), stdout.indexOf("Kafka handles")).trim()).toMatchInlineSnapshot(`
     "1. ListGroups returns bytes that don't decode. The request is v1, but the
         response is v0. The message lacks ThrottleTimeMs, an int32 before ErrorCode
         (new in v1). The fix makes up a value: 0. Or, about as likely: The message

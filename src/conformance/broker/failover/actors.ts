@@ -11,13 +11,14 @@ import { type FailoverClient, LOAD_PROFILE } from "./client.ts";
 import { namePartition } from "./differences.ts";
 import type { ClientHistory, ToldTransaction } from "./history.ts";
 import { type ClientScene, noteLeaderIncident } from "./incidents.ts";
+import type { FailoverSymptom } from "./symptoms.ts";
 
 /** With one record, a count of batches would pass for a count of records. */
 export const BATCH_RECORDS = 2;
-const WRONG_REFUSALS = [
-  { errorName: "OUT_OF_ORDER_SEQUENCE_NUMBER", symptom: "out-of-order" },
-  { errorName: "UNKNOWN_PRODUCER_ID", symptom: "forgotten" },
-] as const;
+const WRONG_REFUSALS = new Map<number | undefined, FailoverSymptom>([
+  [errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER, "out-of-order"],
+  [errorCodes.UNKNOWN_PRODUCER_ID, "forgotten"],
+]);
 
 /** What one client of the load works with. */
 export interface ActorScene extends ClientScene {
@@ -65,11 +66,11 @@ export async function sendBatch(
 export async function sendNextBatch(...call: Parameters<typeof sendBatch>): Promise<void> {
   const [scene, partition] = call;
   await sendBatch(...call).catch(async (error) => {
-    const refusal = WRONG_REFUSALS.find(({ errorName }) => errorCodes[errorName] === findErrorCodeOf(error));
-    if (!refusal) throw error;
-    const text = `returned ${refusal.errorName} for a batch of ${namePartition(partition)}`;
+    const symptom = WRONG_REFUSALS.get(findErrorCodeOf(error));
+    if (!symptom) throw error;
+    const text = `returned ${error.details.symptom.error} for a batch of ${namePartition(partition)}`;
     const found = "that was its producer's oldest unacknowledged batch";
-    const isBlamed = await noteLeaderIncident(scene, partition, { symptom: refusal.symptom, text, found });
+    const isBlamed = await noteLeaderIncident(scene, partition, { symptom, text, found });
     throw isBlamed ? error : new UseProblem("stops", error.message, { ...error.details, retry: "later" });
   });
 }

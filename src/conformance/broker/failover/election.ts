@@ -3,8 +3,10 @@
 import { groupsByKey } from "../../../core/collections/index.ts";
 import { ignoreProblem, UseProblem } from "../imitation/problem.ts";
 import type { Body } from "../model/check.ts";
+import { listAims } from "./aim.ts";
 import type { FailoverClient } from "./client.ts";
 import type { FailoverContext } from "./context.ts";
+import type { LoadPlan } from "./load-plan.ts";
 import type { ManagedNode } from "./nodes.ts";
 import type { ReplicaWatch, WatchedPartition } from "./replicas.ts";
 
@@ -48,4 +50,23 @@ export async function giveLeadershipBack(
     await context.persist(client, elect, context.settings.target.timeoutMs).catch(ignoreProblem);
   if (partitions.some(isLed)) return void context.nodes.noteLeader(node);
   return partitions.findLast(({ topic, inSync }) => topic === partitions[0]!.topic && inSync.includes(node))?.leader;
+}
+
+/** Returns whether a node coordinates a group again. Its copy of the offsets may catch up after its other partitions. */
+export async function giveGroupsBack(
+  context: FailoverContext,
+  client: FailoverClient,
+  plan: LoadPlan,
+  node: ManagedNode,
+): Promise<boolean> {
+  const canElect = plan.groups.length > 0 && !context.findMissing(["ElectLeaders"]);
+  const elect = async (): Promise<boolean> => {
+    client.forgetRoutes();
+    const aims = await listAims(context, client, plan);
+    if (aims.some(({ leader, coordinatesGroup }) => leader === node && coordinatesGroup)) return true;
+    if (!canElect) return false;
+    await electLeaders(context, client, null);
+    throw new UseProblem("stops", "not elected");
+  };
+  return (await context.persist(client, elect, context.settings.target.timeoutMs).catch(ignoreProblem)) ?? false;
 }

@@ -2,10 +2,10 @@ import { delay } from "../../../core/text/index.ts";
 import { PAUSE_MS } from "../imitation/clock.ts";
 import { ignoreProblem, UseProblem } from "../imitation/problem.ts";
 import { account } from "./accounting.ts";
-import { aimFault, type FaultAim, listAims } from "./aim.ts";
+import { aimFault, type FaultAim } from "./aim.ts";
 import { FailoverClient } from "./client.ts";
 import { type FailoverContext, LASTING_TIMEOUTS } from "./context.ts";
-import { electLeaders, giveLeadershipBack, listFormerPartitions } from "./election.ts";
+import { electLeaders, giveGroupsBack, giveLeadershipBack, listFormerPartitions } from "./election.ts";
 import { DWELL_MS, FAILOVER_FAULTS, type FailoverFault, type FaultSteps, NO_FAULT } from "./faults.ts";
 import { addFindings, type FaultFinding } from "./findings.ts";
 import { ruleOutRow, ruleOutUnreadCopies, skipMissedColumns, skipUnaskedColumns, skipUnreadColumns } from "./gaps.ts";
@@ -170,8 +170,7 @@ export class FaultRun {
       this.#load.forgetRoutes();
       await this.#awaitClients();
     }
-    const aims = await listAims(context, this.#observer, this.#plan).catch(ignoreProblem);
-    const aim = aims?.find((other) => other.leader === leader) ?? { leader, coordinatesGroup: false };
+    const aim = { leader, coordinatesGroup: await giveGroupsBack(context, this.#observer, this.#plan, leader) };
     ruleOutUnreadCopies(this.gaps, this.#plan, aim, await listFormerPartitions(this.#replicas, leader));
   }
 

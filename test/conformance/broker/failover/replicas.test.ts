@@ -1,6 +1,10 @@
 // What kwire reads from Metadata about a node that was away, and how it makes that node lead again.
 import { describe, expect, test } from "vitest";
-import { giveLeadershipBack, listFormerPartitions } from "../../../../src/conformance/broker/failover/election.ts";
+import {
+  giveGroupsBack,
+  giveLeadershipBack,
+  listFormerPartitions,
+} from "../../../../src/conformance/broker/failover/election.ts";
 import { ruleOutUnreadCopies, skipUnaskedColumns } from "../../../../src/conformance/broker/failover/gaps.ts";
 import { describeLag, listLaggingNodes, ReplicaWatch } from "../../../../src/conformance/broker/failover/replicas.ts";
 import type { Body } from "../../../../src/conformance/broker/model/check.ts";
@@ -58,6 +62,17 @@ describe("a node that has returned", () => {
     script.after("Metadata", "each", (response, { nodeId }) => nodeId === 1 && Object.assign(response, { topics: [] }));
     const startTime = Date.now();
     expect([await watch.awaitInSync(async () => {}), Date.now() - startTime]).toEqual([[], 70_000]);
+  });
+
+  test.each([
+    [{}, true],
+    [hideApi("ElectLeaders"), false],
+  ])("coordinates again only if the cluster elects it (%#)", async (bug, expected) => {
+    const { context, client, plan, second } = await startWatch(bug);
+    await client.findCoordinator("group", plan.groups[0]!);
+    await context.nodes.kill(second);
+    await context.nodes.start([second]);
+    expect(await giveGroupsBack(context, client, plan, second)).toBe(expected);
   });
 
   test("gets its partitions back with ElectLeaders", async () => {
