@@ -82,7 +82,14 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
       });
     };
     const { code, stdout } = await testCluster({ plant }, "--only kill --strict");
-    expect([...usedApis].sort()).toEqual(["ApiVersions", "CreateTopics", "Fetch", "Metadata", "Produce"]);
+    expect([...usedApis].sort()).toEqual([
+      "ApiVersions",
+      "CreateTopics",
+      "Fetch",
+      "ListOffsets",
+      "Metadata",
+      "Produce",
+    ]);
     expect(stdout).toMatch(/^kill +kept +- +-( +[\d.]+ m?s){2} +-$/m);
     expect(squeeze(stdout)).toContain(
       "Not checked: commits, because the cluster has no version of OffsetCommit that librdkafka sends.",
