@@ -63,9 +63,13 @@ export async function sendBatch(
 }
 
 /** Sends a producer's oldest unacknowledged batch once. The leader must know that producer, and accept the sequence number. */
-export async function sendNextBatch(...call: Parameters<typeof sendBatch>): Promise<void> {
-  const [scene, partition] = call;
-  await sendBatch(...call).catch(async (error) => {
+export async function sendNextBatch(
+  scene: ActorScene,
+  partition: PartitionAddress,
+  batch: LoadBatch,
+  transactionalId: string | null = null,
+): Promise<void> {
+  await sendBatch(scene, partition, batch, transactionalId).catch(async (error) => {
     const symptom = WRONG_REFUSALS.get(findErrorCodeOf(error));
     if (!symptom) throw error;
     const text = `returned ${error.details.symptom.error} for a batch of ${namePartition(partition)}`;

@@ -101,8 +101,11 @@ function mayBeOutdated(context: FailoverContext, endpoint: Endpoint, { tellings 
   const number = context.nodes.find(endpoint)?.number ?? 0;
   const times = tellings.filter((telling) => telling.by === by).map(({ time }) => time);
   const othersTimes = tellings.filter((telling) => telling.by !== by).map(({ time }) => time);
-  if (context.nodes.events.some(({ nodes, time }) => nodes.includes(number) && time >= Math.min(...times))) return true;
-  return times.length > 0 && othersTimes.length > 0 && Math.min(...othersTimes) >= Math.max(...times);
+  if (times.length === 0) return false;
+  const firstTime = times.reduce((a, b) => Math.min(a, b));
+  const lastTime = times.reduce((a, b) => Math.max(a, b));
+  const wasAway = context.nodes.events.some(({ nodes, time }) => nodes.includes(number) && time >= firstTime);
+  return wasAway || (othersTimes.length > 0 && othersTimes.every((time) => time >= lastTime));
 }
 
 /** It doesn't ask the node itself, because Kafka changes its Metadata before it stops leading. */
