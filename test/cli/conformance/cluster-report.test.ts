@@ -206,9 +206,9 @@ test("clients that don't resume have no timeline, because they were told nothing
 test("an entry says what a real client does, also if it follows from a loss", () => {
   const text = formatReport({ kill: ["stale"], alone: ["lost+out-of-range"] }).replace(/\s+/g, " ");
   expect(text).toContain(
-    "The story of alone. Running clients also met this there: A leader refuses a consumer's valid offset. A real consumer then follows auto.offset.reset,",
+    "The story of alone. The loss came with another problem: A leader refuses a consumer's valid offset. A real consumer then follows auto.offset.reset,",
   );
-  expect(text).toContain("The story of kill. A real consumer that starts then repeats records.");
+  expect(text).toContain("The story of kill. A real consumer that starts at that moment repeats records.");
 });
 
 test("a node that doesn't catch up fails the row returned, and gets a line in the others", () => {

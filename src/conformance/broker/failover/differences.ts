@@ -29,12 +29,13 @@ export interface ClusterContent {
 /** Lists everything that differs. While the load runs, the newest requests can cause differences that don't last. */
 export function listDifferences(history: ClientHistory, content: ClusterContent): HistoryDifference[] {
   const committed = findCommitted(history, content);
-  const firstRecords = new Map(history.records.reverse().map((record) => [record.name, record]));
-  const deliveredNames = new Set(history.records.filter(({ delivered }) => delivered).map(({ name }) => name));
+  const { records } = history;
+  const firstRecords = new Map(records.toReversed().map((record) => [record.name, record]));
+  const deliveredNames = new Set(records.filter(({ delivered }) => delivered).map(({ name }) => name));
   const addPlace = (place: string, found: HistoryDifference | HistoryDifference[] = []): HistoryDifference[] =>
     [found].flat().map((difference) => ({ ...difference, place }));
   return [
-    ...history.records.flatMap((record) =>
+    ...records.flatMap((record) =>
       addPlace(namePartition(record.partition), compareRecord(record, history, content, committed)),
     ),
     ...[...content.logs].flatMap(([partition, log]) =>

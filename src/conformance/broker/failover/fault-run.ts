@@ -77,7 +77,7 @@ export class FaultRun {
     this.#observer = new FailoverClient({ ...stage, findBootstrap: context.nodes.pickAddress });
     try {
       this.#listener.onStatus("creating topics");
-      // A node only gets the groups back whose preferred coordinator it is.
+      // A later election only returns a group to its preferred coordinator, so the groups must start there.
       if (this.fault.readsReturnedCopy) await electLeaders(context, this.#observer, null);
       this.#plan = await planLoad(context, admin, `${prefix}-${this.fault.id}`, this.gaps);
       this.topics = this.#plan.topics;
@@ -264,7 +264,7 @@ export class FaultRun {
     const hasStuckTransactions = this.gaps.transactions || stuck.some(({ activity }) => activity === "transactions");
     const isUndecided = ({ symptom, isBeyondEnd }: HistoryDifference): boolean =>
       isBeyondEnd === true && (!areAllBack || (symptom === "hidden" && Boolean(hasStuckTransactions)));
-    // What running clients have met waits for the last reading, which may show the loss that explains it.
+    // A skipped record waits for the last reading, which may show the loss that explains it.
     const isDeferred = ({ symptom }: HistoryDifference): boolean => symptom === "skipped" && !areAllBack;
     const isSettled = (difference: HistoryDifference): boolean =>
       this.findings.get(difference.symptom)?.times.has(difference.subject) ||

@@ -126,6 +126,10 @@ export class ClientHistory {
     return this.records.findLast((record) => record.partition === partition && isCommitted(record))?.offset ?? -1;
   }
 
+  listGroupSeries(groupId: string): CommitSeries[] {
+    return this.commitSeries.filter((series) => series.groupId === groupId);
+  }
+
   /** Adds a commit with a higher offset than all before. */
   addCommit(groupId: string, partition: PartitionAddress, transaction?: ToldTransaction): SentCommit {
     const key = `${groupId} ${partition.index}`;

@@ -4,6 +4,7 @@
  * @module
  */
 
+import { highest } from "../../../core/collections/index.ts";
 import type { Endpoint } from "../../../traffic/capture/index.ts";
 import type { PartitionAddress } from "../durability/client.ts";
 import type { BrokerNode } from "../imitation/imitated-client.ts";
@@ -60,7 +61,7 @@ export async function noteCoordinatorIncident(
   endpoint: Endpoint,
   incident: Incident,
 ): Promise<void> {
-  const allSeries = scene.history.commitSeries.filter((series) => series.groupId === groupId);
+  const allSeries = scene.history.listGroupSeries(groupId);
   await noteIncident(scene, endpoint, incident, {
     name: groupId,
     tellings: allSeries.flatMap(({ commits }) => commits).flatMap(({ acknowledged }) => acknowledged ?? []),
@@ -101,10 +102,10 @@ function mayBeOutdated(context: FailoverContext, endpoint: Endpoint, { tellings 
   const number = context.nodes.find(endpoint)?.number ?? 0;
   const times = tellings.filter((telling) => telling.by === by).map(({ time }) => time);
   const othersTimes = tellings.filter((telling) => telling.by !== by).map(({ time }) => time);
-  if (times.length === 0) return false;
-  const firstTime = times.reduce((a, b) => Math.min(a, b));
-  const lastTime = times.reduce((a, b) => Math.max(a, b));
-  const wasAway = context.nodes.events.some(({ nodes, time }) => nodes.includes(number) && time >= firstTime);
+  const lastTime = highest(times, Number);
+  if (lastTime === undefined) return false;
+  const laterEvents = context.nodes.events.filter((event) => times.some((time) => time <= event.time));
+  const wasAway = laterEvents.some(({ nodes }) => nodes.includes(number));
   return wasAway || (othersTimes.length > 0 && othersTimes.every((time) => time >= lastTime));
 }
 

@@ -28,7 +28,7 @@ export async function lookUpEnd(scene: ClientScene, partition: PartitionAddress)
  * @source Kafka 4.3.1, `GroupCoordinatorService.fetchOffsets`
  */
 export async function lookUpCommits(scene: ClientScene, groupId: string): Promise<void> {
-  const allSeries = scene.history.commitSeries.filter((series) => series.groupId === groupId);
+  const allSeries = scene.history.listGroupSeries(groupId);
   if (allSeries.length === 0) return;
   const certainCommits = new Map(allSeries.map((series) => [series, series.commits.filter(isCertain)]));
   const partitions = allSeries.map(({ partition }) => partition);

@@ -182,7 +182,7 @@ function formatEntry(
 
 function describeConsequence(symptom: FailoverSymptom): string {
   const { title, effect } = FAILOVER_SYMPTOMS[symptom];
-  return `Running clients also met this there: ${title}. ${effect}`;
+  return `The loss came with another problem: ${title}. ${effect}`;
 }
 
 /** In the row that reads a returned node, that is a failure instead. */
