@@ -41,12 +41,12 @@ test.each([
   });
 });
 
-test.each(["", '{"voterId": 3}'])("--frame needs a name if the input is %j", async (input) => {
+test.each(["", "\n", "{}", '{"voterId": 3}'])("--frame needs a name if the input is %j", async (input) => {
   const { code, stderr } = await kwire(["encode", "--frame"], input);
   expect([code, stderr]).toEqual([2, expect.stringContaining("--frame needs a message name and a version")]);
 });
 
-test.each(["RecordBatch 2 --preset realistic", "batch", "MessageSet 1"])(
+test.each(["RecordBatch 2 --preset realistic", "batch", "RecordBatches", "--binary Record 2"])(
   "encode %s leads to JSON that it can write",
   async (words) => {
     const { code, stderr } = await kwire(["encode", ...words.split(" ")]);
@@ -66,7 +66,7 @@ test("--set points to the JSON for a path inside records", async () => {
   const path = "topicData[0].partitionData[0].records[0].records[0].headers";
   const { code, stderr } = await kwire(["encode", "Produce", "9", "--preset", "realistic", "--set", `${path}=[]`]);
   expect(code).toBe(1);
-  expect(stderr).toContain(`${path}: a path can't lead into record batches\n  save the message as JSON`);
+  expect(stderr).toContain(`${path}: can't set a field inside a record batch\n  save the message as JSON`);
 });
 
 test("--set isn't ignored for a record batch", async () => {
@@ -74,7 +74,43 @@ test("--set isn't ignored for a record batch", async () => {
   expect(run).toEqual({ code: 1, stdout: "", stderr: "--set can't change a record batch\n  edit its JSON instead\n" });
 });
 
-test("--frame asks for no name for a record batch", async () => {
-  const { code, stderr } = await kwire(["encode", "--frame"], await runPipeline(BATCH_AS_JSON));
-  expect([code, stderr]).toEqual([2, expect.stringContaining("a record batch has no header")]);
+test.each([
+  ["--frame", '{"magic": 2}'],
+  ["--body", '{"baseOffset": 0}'],
+  ["--response", '{"raw": "AA=="}'],
+])("%s asks for no name for the record batch %s", async (flag, json) => {
+  const { code, stderr } = await kwire(["encode", flag], json);
+  expect([code, stderr]).toEqual([2, expect.stringContaining(`${flag}: expected a message, got a record batch`)]);
 });
+
+test.each([
+  ["MessageSet 0", { magic: 0 }],
+  ["MessageSet v0", { magic: 0 }],
+  ["MessageSet 1", { magic: 1 }],
+  ["ControlBatch", { magic: 2, control: true }],
+  ["RecordHeader", { magic: 2, control: false }],
+])("encode %s leads to a batch with %j", async (words, fields) => {
+  const { stderr } = await kwire(["encode", ...words.split(" ")]);
+  const json = await runPipeline(/kwire show .*/.exec(stderr)![0]);
+  const encoded = await kwire(["encode"], json);
+  const decoded = await kwire(["decode", "--json"], encoded.stdout);
+  expect(JSON.parse(decoded.stdout)).toMatchObject(fields);
+});
+
+test.each([
+  ["Record", true],
+  ["RecordHeader", true],
+  ["RecordBatch", false],
+])("decode %s says that it needs a whole batch: %s", async (name, needsBatch) => {
+  const { stderr } = await kwire(["decode", name]);
+  expect(stderr.includes("inside a whole")).toBe(needsBatch);
+});
+
+test.each(["decode records --nothing", "decode Fetsh 12 records", "encode batch --lines", "diff RecordBatch 1 2"])(
+  "%s gets no advice on batches",
+  async (call) => {
+    const { code, stderr } = await kwire(call.split(" "));
+    expect(code).not.toBe(0);
+    expect(stderr).not.toContain("--bytes |");
+  },
+);

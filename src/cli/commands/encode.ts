@@ -8,6 +8,7 @@ import {
   decodeParts,
   encodeJson,
   encodeParts,
+  isBatchJson,
   type MessageParts,
   messageToJson,
   sampleValue,
@@ -195,7 +196,7 @@ async function encodeDocuments(
   for (const json of documents) {
     const document = named ? withName(catalog, json, named, options) : withFraming(catalog, json, options);
     const bytes = encodeJson(catalog, document, editOf(options.set), onExtraKeys);
-    if (options.set && document.message === undefined)
+    if (options.set && isBatchJson(document))
       throw new KwireError("--set can't change a record batch", {
         code: "invalid-value",
         hint: "edit its JSON instead",
@@ -247,8 +248,9 @@ export function withName(catalog: Catalog, json: JsonObject, named: NamedMessage
 /** Applies `--frame` and `--body` to JSON that names its message. */
 function withFraming(catalog: Catalog, json: JsonObject, options: EncodeOptions): JsonObject {
   if (typeof json.message !== "string") {
-    if (options.frame && json.magic !== undefined)
-      throw usage("encode", "a record batch has no header. Leave out --frame");
+    const flag = FRAMING_FLAGS.find((name) => options[name]);
+    if (flag && Object.keys(json).length > 0 && isBatchJson(json))
+      throw usage("encode", `--${flag}: expected a message, got a record batch. Leave out this flag`);
     rejectFlags(options, FRAMING_FLAGS);
     return json;
   }

@@ -11,7 +11,6 @@ export interface MissingFeature {
 }
 
 const LANGUAGE = String.raw`(?:go|golang|python|py|rust|java|kotlin|scala|c|cpp|c\+\+|c#|csharp|ruby|php|swift|zig|elixir|erlang)(?: |$)`;
-const BATCH = "(?:(?:record|control)?[-_]?batch|records?|record[-_]?header|message[-_]?set)(?: |$)";
 
 const MISSING_FEATURES: readonly MissingFeature[] = [
   {
@@ -27,16 +26,6 @@ const MISSING_FEATURES: readonly MissingFeature[] = [
     call: new RegExp(`^(?:encode|show) (?:.* )?--(?:(?:lang|language|format|as)[ =])?${LANGUAGE}`),
     text: 'The command doesn\'t print bytes as source code. On the site, "Copy as" does that for Go, Rust, Java and Python.',
     commands: { serve: "Open the site." },
-  },
-  {
-    call: new RegExp(`^encode ${BATCH}`),
-    text: "Records have no presets, but you can write a batch from JSON. Save the output of this command as batch.json, edit it, and run `kwire encode batch.json`.",
-    commands: { "show RecordBatch --bytes | decode --json": "Print a batch as JSON." },
-  },
-  {
-    call: new RegExp(`^decode ${BATCH}`),
-    text: "Leave out the name and the version. `kwire decode` recognizes a record batch by its bytes.",
-    commands: { "show RecordBatch --bytes | decode": "Decode an example." },
   },
   {
     call: /^(?:mock|fake|stub|serve (?:--)?mock)(?:-?(?:broker|server))?(?: |$)/,

@@ -10,6 +10,7 @@ import { findMissingFeature } from "./missing-features.ts";
 import { formatCommand, type Proposal } from "./proposal.ts";
 import { rankProposals } from "./rank.ts";
 import { type GuessedCall, readGuess } from "./read-guess.ts";
+import { adviseOnRecords } from "./record-advice.ts";
 import { type Execute, failsTrial } from "./trial.ts";
 
 /** These commands can't run without a broker. */
@@ -34,7 +35,8 @@ export async function suggestCommands(
   const line = args.join(" ");
   // Hidden characters are printed as escapes, so the copied command would differ.
   if (args.length > MAX_ARGUMENTS || line.length > MAX_LENGTH || line.search(HIDDEN_CHARACTER) >= 0) return "";
-  const missing = findMissingFeature(args);
+  const guess = readGuess(program, args);
+  const missing = findMissingFeature(args) ?? adviseOnRecords(guess, error);
   if (missing) {
     const closest = Object.entries(missing.commands).map(([pipeline, about]) => {
       const [args, pipedTo] = pipeline.split(" | ").map((call) => call.split(" "));
@@ -42,7 +44,6 @@ export async function suggestCommands(
     });
     return `\n${prose(missing.text)}\n${formatSuggestions(program, closest, [], 0)}`;
   }
-  const guess = readGuess(program, args);
   if (!isAboutArguments(error, guess) && !lacksBroker(error, args)) return "";
   for (const group of rankProposals(program, guess)) {
     const proposals = dropRepeats(group).filter((proposal) => !isSameCall(proposal, args, guess));

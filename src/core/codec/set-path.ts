@@ -78,9 +78,11 @@ function setInValue(
     return struct;
   }
   if (type.kind === "records")
-    throw new WireError("a path can't lead into record batches", { code: "invalid-value", path, hint: RECORDS_HINT });
+    throw new WireError("can't set a field inside a record batch", { code: "invalid-value", path, hint: RECORDS_HINT });
   const parent = keys.slice(0, at).reduce(joinPath, "");
   const problem =
-    type.kind === "array" ? "is an array: add an index, such as [0]" : `has the type ${type.kind}, and no fields`;
+    type.kind === "array"
+      ? "is an array: add an index, such as [0]"
+      : `has no fields, because its type is ${type.kind}`;
   throw new WireError(`${parent} ${problem}`, { code: "invalid-value", path });
 }

@@ -21,7 +21,7 @@ export {
   traceRequestHeader,
 } from "./frame.ts";
 export { isTime, labelOf, namesOf } from "./labels.ts";
-export { decodeParts, encodeJson, encodeParts, type MessageParts, messageToJson } from "./message-json.ts";
+export { decodeParts, encodeJson, encodeParts, isBatchJson, type MessageParts, messageToJson } from "./message-json.ts";
 export {
   type DecodedBatches,
   decodeRecords,

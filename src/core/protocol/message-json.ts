@@ -66,12 +66,7 @@ export function encodeJson(
   edit?: (parts: MessageParts) => void,
   onExtraKeys?: (keys: string[]) => void,
 ): Uint8Array {
-  if (
-    json.magic !== undefined ||
-    json.baseOffset !== undefined ||
-    Object.keys(json).every((key) => key === "raw" || key === "error")
-  )
-    return recordsAsJson().read([json], "");
+  if (isBatchJson(json)) return recordsAsJson().read([json], "");
   const parts = partsFromJson(catalog, json);
   const extra = extraKeysOf(json, parts.layout);
   if (extra.length > 0) onExtraKeys?.(extra);
@@ -80,6 +75,12 @@ export function encodeJson(
   const raw = edit ? undefined : rawOf(own, "", readAgain);
   edit?.(parts);
   return raw ?? encodeParts(catalog, parts);
+}
+
+/** Whether JSON is a record batch, or the raw bytes of one, instead of a message. */
+export function isBatchJson(json: JsonObject): boolean {
+  const hasOnlyBytes = Object.keys(json).every((key) => key === "raw" || key === "error");
+  return json.magic !== undefined || json.baseOffset !== undefined || hasOnlyBytes;
 }
 
 function partsToJson(catalog: Catalog, { layout, header, body, sizePrefix, stored }: MessageParts): JsonObject {

@@ -15,6 +15,8 @@ export interface RecordPage {
   about: string;
   /** Its versions, in ascending order. */
   magics: readonly number[];
+  /** The name of the structure that contains it, unless it can stand alone. */
+  partOf?: string;
   /** The name of its node in a tree. */
   nodeName: string;
   /** Encodes a batch that contains it. */
@@ -44,6 +46,7 @@ export const RECORD_PAGES: readonly RecordPage[] = [
     aliases: [],
     about: "One record of a RecordBatch. Its lengths are zigzag varints, and -1 means a null key or value.",
     magics: [2],
+    partOf: "RecordBatch",
     nodeName: "Record",
     encode: encodeSampleBatch,
   },
@@ -53,6 +56,7 @@ export const RECORD_PAGES: readonly RecordPage[] = [
     aliases: [],
     about: "One header of a Record. Its lengths are zigzag varints. The value can be null, but the key can't.",
     magics: [2],
+    partOf: "RecordBatch",
     nodeName: "Header",
     encode: encodeSampleBatch,
   },
