@@ -8,8 +8,10 @@ export function listMessageVerdicts({ verdicts, frames }: Explanation): Verdict[
 
 /** Whether kwire has read an input to its end, and found only valid messages. */
 export function areMessagesValid(explanation: Explanation): boolean {
+  // A message in JSON has no bytes of its own that kwire could check.
+  if (!explanation.bytes) return false;
   const lastFrame = explanation.frames.at(-1);
-  const isPartial = lastFrame !== undefined && lastFrame.end < explanation.bytes!.length;
+  const isPartial = lastFrame !== undefined && lastFrame.end < explanation.bytes.length;
   const messages = listMessageVerdicts(explanation);
   return !isPartial && messages.length > 0 && messages.every(isValidMessage);
 }
