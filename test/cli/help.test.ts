@@ -75,3 +75,11 @@ test.each([
 ])("in %i columns, a long example continues after a backslash", async (columns, example) => {
   expect((await kwire(["send", "--help"], "", { columns })).stdout).toContain(example);
 });
+
+test("a long example with a comment also continues after a backslash", async () => {
+  expect((await kwire(["generate", "ts", "--help"], "", { columns: 80 })).stdout).toContain(`
+  kwire generate ts --out src/kafka \\
+    --messages ApiVersions:3,Metadata:12,Fetch:12 --check
+      exit code 1 if a file is out of date
+`);
+});

@@ -24,7 +24,9 @@ export function wrapHelp(text: string, columns: number): string {
 
 /** A command breaks after a pipe, or else with a backslash before a flag, so that it still runs if you copy it. */
 function wrapExample(line: string, columns: number): string {
-  if (line.length <= columns || /\S {2}/.test(line)) return wrap(line, columns);
+  const [, example = line, comment] = /^(.*?\S) {2,}(.*)/.exec(line) ?? [];
+  if (example.length <= columns) return wrap(line, columns);
+  if (comment) return `${wrapExample(example, columns)}\n${wrap(`      ${PROSE}${comment}`, columns)}`;
   const commands = line.replace(/'[^']*'| \| /g, (part) => (part === " | " ? " |\n    " : part)).split("\n");
   // A jq program may break after its own pipes too.
   return commands
