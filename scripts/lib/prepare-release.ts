@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fillAddresses } from "../../site/src/manual/fill-addresses.ts";
 import { parseAddresses } from "../../src/core/text/index.ts";
@@ -18,6 +18,8 @@ export async function prepareRelease(plan: ReleasePlan, date: string): Promise<v
     console.error(`\n$ ${line}`);
     const { code } = await run(command, args, { cwd: checkout });
     if (code === 0) return;
+    // git ignores the tarball, and the owner's next step would publish it.
+    rmSync(join(checkout, `kafka-wire-${version}.tgz`), { force: true });
     const hasChanges = askGit(checkout, "status", "--short") !== "";
     const isStashed = hasChanges && askGit(checkout, "stash", "push", "--include-untracked", "--message", tag);
     const advice = isStashed ? " Its changes are in git's stash. Commit a fix without them, and run it again." : "";

@@ -12,7 +12,7 @@ import { ROOT } from "./packed.ts";
 const { folder } = temporaryFiles();
 const readReal = (file: string) => readFileSync(join(ROOT, file), "utf8");
 const SCRIPTS = {
-  package: "echo $npm_package_version > built.tgz",
+  package: "echo $npm_package_version | tee built.tgz > kafka-wire-$npm_package_version.tgz",
   "record-release": "cp code test/releases/data/$npm_package_version.json.gz && echo Recorded",
   test: "grep -q good code",
 };
@@ -100,9 +100,10 @@ test("a launch ends with a tagged commit, and a second release only needs its ve
 });
 
 test("after failed tests, a second run records the fixed code", async () => {
-  const { git, read, commit, release } = createCheckout({ code: "bad" });
+  const { cwd, git, read, commit, release } = createCheckout({ code: "bad" });
   await expect(release("1.1.0", "jo/kwire")).rejects.toThrow(/^npm test failed.* stash/);
   expect([git("status --short"), git("tag")]).toEqual(["", ""]);
+  expect([read("built.tgz"), existsSync(join(cwd, "kafka-wire-1.1.0.tgz"))]).toEqual(["1.1.0\n", false]);
   expect(git("stash show --include-untracked --name-only")).toContain("1.1.0.json.gz");
   commit({ code: "good" });
   await release("1.0.0", "jo/kwire");
