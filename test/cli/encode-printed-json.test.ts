@@ -15,6 +15,7 @@ test.each([
   ["ApiVersions 0", ["--frame"], "0000000a 0012 0000 00000000 0000"],
   // The size, correlation ID 0, error 35, and no API keys.
   ["ApiVersionsResponse 0 --set errorCode=35", ["--frame", "--response"], "0000000a 00000000 0023 00000000"],
+  ["ApiVersionsResponse 0 --set errorCode=35", ["ApiVersions", "0"], "0023 00000000"],
   // Only the group's name, without the record's type before it.
   ["GroupMetadataKey 0 --set group=g", ["--body"], "0001 67"],
 ])("the JSON of %s names its message for %j", async (printWords, flags, hex) => {
@@ -32,6 +33,9 @@ test("--frame keeps a header that the JSON has", async () => {
 
 test.each([
   ["GroupMetadataKey 0", "--frame", "GroupMetadataKey has no header"],
+  ["ApiVersions 0", "--print-json", "reads no JSON"],
+  ["ApiVersions 0", "--sample", "--sample needs a message name"],
+  ["ApiVersions 0", "--preset=realistic", "--preset needs a message name"],
   ["ApiVersions 0", "--response", "expected a response, got ApiVersionsRequest"],
 ])("the JSON of %s doesn't fit %s", async (printWords, flag, reason) => {
   expect(await encodePrinted(printWords, flag)).toMatchObject({
@@ -114,3 +118,18 @@ test.each(["decode records --nothing", "decode Fetsh 12 records", "encode batch 
     expect(stderr).not.toContain("--bytes |");
   },
 );
+
+test.each([
+  ['{"records": []}', 'add "magic": 2'],
+  ['{"voterId": 3}', "name the message"],
+])("the error for %s says: %s", async (json, advice) => {
+  expect((await kwire(["encode"], json)).stderr).toContain(advice);
+});
+
+test("a batch without lastOffset and maxTimestamp gets them from its records", async () => {
+  const { lastOffset, maxTimestamp, ...batch } = JSON.parse(await runPipeline(BATCH_AS_JSON));
+  batch.records.push({ value: "added", timestamp: maxTimestamp + 5 });
+  const encoded = await kwire(["encode"], JSON.stringify(batch));
+  const decoded = await kwire(["decode", "--json"], encoded.stdout);
+  expect(JSON.parse(decoded.stdout)).toMatchObject({ lastOffset: lastOffset + 1, maxTimestamp: maxTimestamp + 5 });
+});

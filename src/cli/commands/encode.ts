@@ -55,6 +55,8 @@ interface EncodeOptions extends CatalogFlags {
 
 /** The flags that take the message from the arguments, or else from its JSON. */
 const FRAMING_FLAGS = ["response", "frame", "body"] as const;
+const PRINT_JSON_NEEDS_NAME = "--print-json needs a message name and a version, and reads no JSON";
+const PRINT_JSON_HINT = "to change your JSON, edit it. To get its bytes, leave out this flag";
 
 const EXAMPLES = `
 The message starts with its defaults, with --sample or --preset, or with JSON: from FILE, or from standard input if that
@@ -65,6 +67,7 @@ preset realistic has made-up values in every field.
 
 You can pipe kwire decode --json into kwire encode, and get the same bytes. A message's value alone, in Kafka's own
 JSON, needs a name and a version. To change records, edit their JSON, because --set doesn't reach into a batch.
+If you add or remove records, delete the keys offset, lastOffset and maxTimestamp. kwire then computes them.
 
 Examples:
   kwire encode VoteRequest 2 --set voterId=3 --set 'topics[0].topicName=orders'
@@ -72,6 +75,7 @@ Examples:
   kwire encode FetchResponse 12 --preset recorded --print-json
   kwire decode request.bin --json | jq '.request.maxWaitMs = 1' | kwire encode
   kwire show RecordBatch --bytes | kwire decode --json | jq '.records[0].value = "new"' | kwire encode
+  echo '{"magic": 2, "records": [{"key": "k", "value": "v"}]}' | kwire encode
   echo '{"voterId": 3}' | kwire encode Vote 2 --frame
   kwire encode Metadata 12 --frame --binary | nc -w 1 localhost 9092 | kwire decode Metadata 12 --response
   kwire encode --lines < questions.jsonl      {"schema":"VoteRequest","version":2,"json":{…}} per line`;
@@ -95,7 +99,9 @@ export function addEncode(program: Command, terminal: Terminal): void {
         .conflicts("sample"),
     )
     .addOption(
-      new Option("--print-json", "print JSON as kwire decode --json does, not bytes").conflicts(["json", "binary"]),
+      new Option("--print-json", "print JSON as kwire decode --json does, not bytes; ignores standard input").conflicts(
+        ["json", "binary"],
+      ),
     )
     .option("--response", "write the API's response, not its request")
     .option("--frame", "write size and header before the body (requests and responses)")
@@ -138,7 +144,8 @@ async function encodeCommand(
   }
   const named = name === undefined ? undefined : findNamedMessage(catalog, "encode", name, version, options.response);
   if (named) checkFraming(catalog, named.layout.name, options);
-  else rejectFlags(options, ["sample", "preset", "printJson"]);
+  else if (options.printJson) throw new KwireError(PRINT_JSON_NEEDS_NAME, { code: "usage", hint: PRINT_JSON_HINT });
+  else rejectFlags(options, ["sample", "preset"]);
   const text = await startingJson(terminal, named, options);
   if (!named && text?.trim() === "") rejectFlags(options, FRAMING_FLAGS);
   if (!named || text !== undefined) return encodeDocuments(terminal, catalog, named, text ?? "", options);
@@ -152,7 +159,7 @@ async function encodeCommand(
 
 /** @throws KwireError `usage` if one of these flags is set, because nothing has named the message that it needs */
 function rejectFlags(options: EncodeOptions, flags: readonly (keyof EncodeOptions)[]): void {
-  const flag = flags.find((name) => options[name])?.replace("printJson", "print-json");
+  const flag = flags.find((name) => options[name]);
   if (flag) throw usage("encode", `--${flag} needs a message name and a version`);
 }
 
@@ -237,7 +244,8 @@ async function startingJson(
 /** Adds the name and version from the arguments to JSON. */
 export function withName(catalog: Catalog, json: JsonObject, named: NamedMessage, options: EncodeOptions): JsonObject {
   // An API's name means its request, unless the JSON is a response.
-  const isResponse = named.byApi && json.request === undefined && json.response !== undefined;
+  const hasResponse = json.response !== undefined || json.message === named.api?.response.name;
+  const isResponse = named.byApi && json.request === undefined && hasResponse;
   const layout = isResponse ? catalog.layout(named.api!.response.name, named.layout.version) : named.layout;
   const { type } = layout.schema;
   const isValue = json[type] === undefined && json.body === undefined;

@@ -102,7 +102,9 @@ function partsFromJson(catalog: Catalog, json: JsonObject): MessageParts {
     checkSpelling(json, ["message", "version"]);
     throw new KwireError('expected "message" (its name) and "version" (a number)', {
       code: "syntax",
-      hint: "add those keys, or name the message before the file: kwire encode Fetch 18 FILE",
+      hint: Array.isArray(json.records)
+        ? 'for a record batch, add "magic": 2 instead'
+        : "add those keys, or name the message before the file: kwire encode Fetch 18 FILE",
     });
   }
   const layout = catalog.layout(catalog.message(message).name, version);
