@@ -81,7 +81,7 @@ test("--set isn't ignored for a record batch", async () => {
 test.each([
   ["--frame", '{"magic": 2}'],
   ["--body", '{"baseOffset": 0}'],
-  ["--response", '{"raw": "AA=="}'],
+  ["--response", '{"raw": "AA==", "error": "truncated"}'],
 ])("%s asks for no name for the record batch %s", async (flag, json) => {
   const { code, stderr } = await kwire(["encode", flag], json);
   expect([code, stderr]).toEqual([2, expect.stringContaining(`${flag}: expected a message, got a record batch`)]);
@@ -108,6 +108,7 @@ test.each([
 ])("decode %s says that it needs a whole batch: %s", async (name, needsBatch) => {
   const { stderr } = await kwire(["decode", name]);
   expect(stderr.includes("inside a whole")).toBe(needsBatch);
+  expect(stderr).toMatch(/(?:^|RecordBatch\. )Leave out the name/m);
 });
 
 test.each(["decode records --nothing", "decode Fetsh 12 records", "encode batch --lines", "diff RecordBatch 1 2"])(
@@ -132,4 +133,22 @@ test("a batch without lastOffset and maxTimestamp gets them from its records", a
   const encoded = await kwire(["encode"], JSON.stringify(batch));
   const decoded = await kwire(["decode", "--json"], encoded.stdout);
   expect(JSON.parse(decoded.stdout)).toMatchObject({ lastOffset: lastOffset + 1, maxTimestamp: maxTimestamp + 5 });
+});
+
+test.each([
+  ["ApiVersions 0", { response: { errorCode: 35 } }, "0023 00000000"],
+  // With both directions, an API's name means its request, which has no fields in v0.
+  ["ApiVersions 0", { request: {}, response: { errorCode: 35 } }, ""],
+  // Without --body, the record's type comes first.
+  ["GroupMetadataKey 0", { group: "g" }, "0002 0001 67"],
+])("encode %s writes %j", async (words, json, hex) => {
+  const { stdout } = await kwire(["encode", ...words.split(" ")], JSON.stringify(json));
+  expect(stdout).toBe(`${hex.replaceAll(" ", "")}\n`);
+});
+
+test.each([
+  ["topics.topicName", "topics is an array: add an index, such as [0]"],
+  ["voterId.host", "voterId has no fields, because its type is int32"],
+])("--set %s says why the path ends", async (path, reason) => {
+  expect((await kwire(["encode", "Vote", "2", "--set", `${path}=x`])).stderr).toContain(reason);
 });

@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import { expect, test } from "vitest";
 import { Terminal } from "../../src/cli/io/terminal.ts";
+import { wrapHelp } from "../../src/cli/io/wrap-help.ts";
 import { createProgram } from "../../src/cli/program.ts";
 import { kwire } from "./run.ts";
 
@@ -82,4 +83,16 @@ test("a long example with a comment also continues after a backslash", async () 
     --messages ApiVersions:3,Metadata:12,Fetch:12 --check
       exit code 1 if a file is out of date
 `);
+});
+
+test.each([
+  ["  kwire list | jq '.a | .b'", 16, "  kwire list |\n    jq '.a | .b'"],
+  ["  kwire list | jq '.a | .b'", 15, "  kwire list |\n    jq '.a |\n    .b'"],
+  ["  kwire show ApiVersions", 15, "  kwire show ApiVersions"],
+])("the example %j only breaks where it still runs, in %i columns", (example, columns, wrapped) => {
+  expect(wrapHelp(`Examples:\n${example}`, columns)).toBe(`Examples:\n${wrapped}`);
+});
+
+test("kwire version prints the version", async () => {
+  expect((await kwire(["version"])).stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
 });
