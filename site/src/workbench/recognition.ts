@@ -40,7 +40,7 @@ export interface Recognized {
   /** How the bytes were written: `xxd output`. */
   format: string | undefined;
   byteCount: number;
-  /** False for several frames, unless kwire has read them all, and each is valid. */
+  /** False for a message in JSON. Also for several frames, unless kwire has read them all, and each is valid. */
   areFramesValid: boolean;
   notes: readonly string[];
   /** The likeliest first. Of a log, everything that it tells of. */
@@ -56,10 +56,11 @@ const MAX_FRAMES = 200;
 export function recognize(input: string | Uint8Array, expected: ExpectedMessage): Recognized {
   const explanation = explain(defaultCatalog(), input, { as: expected });
   const { format, notes, bytes, verdicts, frames } = explanation;
+  const isFromJson = bytes === undefined && verdicts[0]?.reading !== undefined;
   return {
     format,
     byteCount: bytes?.length ?? 0,
-    areFramesValid: frames.length === 0 || areMessagesValid(explanation),
+    areFramesValid: (frames.length === 0 && !isFromJson) || areMessagesValid(explanation),
     notes,
     opinions: verdicts.filter(({ seen }, i) => i < MAX_OPINIONS || seen).map(opinionOf),
     frames: frames

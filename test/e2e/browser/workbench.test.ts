@@ -218,6 +218,14 @@ describe("the headline of compressed records", () => {
   });
 });
 
+test("a line of a request log gets no tick", async () => {
+  const page = await open("workbench/");
+  await decode(page, '{"requestHeader": {"requestApiKey": 0, "requestApiVersion": 9}, "request": {"acks": 7}}');
+  const verdict = await page.locator("#verdict").textContent();
+  expect([await readState(page), verdict]).toEqual(["unsure", expect.stringContaining("from a request log")]);
+  expect(verdict).not.toContain("bytes are valid");
+});
+
 describe("editing", () => {
   test("a value in the tree changes the bytes, and marks what else changed", async () => {
     const page = await started("Vote", "request");
