@@ -39,6 +39,8 @@ async function decode(page: Page, text: string): Promise<void> {
   await page.waitForSelector("#verdict h1");
 }
 
+const readState = (page: Page) => page.locator("#verdict h1 i").getAttribute("class");
+
 async function started(api: string, direction: string, preset = "smallest", version?: string): Promise<Page> {
   const page = await open("workbench/");
   await page.selectOption("#api", api);
@@ -189,7 +191,6 @@ describe("the headline of compressed records", () => {
   /** A batch in snappy's stream format. */
   const SNAPPY_STREAM =
     "000000000000000000000056ffffffff0295028b040002000000000000018bcfe568000000018bcfe56800ffffffffffffffffffffffffffff00000001ff060000734e61507059001700008cdadac31e2c3a000000012e68656c6c6f204206000000";
-  const readState = (page: Page) => page.locator("#verdict h1 i").getAttribute("class");
   const readSentence = (page: Page) => page.locator("#verdict p").first().textContent();
 
   test.each([
@@ -219,8 +220,7 @@ describe("the headline of compressed records", () => {
 });
 
 test("a line of a request log gets no tick", async () => {
-  const page = await open("workbench/");
-  await decode(page, '{"requestHeader": {"requestApiKey": 0, "requestApiVersion": 9}, "request": {"acks": 7}}');
+  const page = await pasted('{"requestHeader": {"requestApiKey": 0, "requestApiVersion": 9}, "request": {"acks": 7}}');
   const verdict = await page.locator("#verdict").textContent();
   expect([await readState(page), verdict]).toEqual(["unsure", expect.stringContaining("from a request log")]);
   expect(verdict).not.toContain("bytes are valid");
