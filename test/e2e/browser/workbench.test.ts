@@ -177,7 +177,7 @@ describe("files", () => {
   test.each(["gzip", "snappy", "lz4-9", "zstd-3"])("records in %s are decompressed", async (type) => {
     const { hex } = readRecordsVectors().find(({ id }) => id === `v2/${type}/create/3`)!;
     const page = await pasted(hex);
-    expect(await page.locator("#verdict h1 i").getAttribute("class")).toBe("fits");
+    expect(await readState(page)).toBe("fits");
     await row(page, "Record[0]").click();
     expect(await page.locator(".inflated").isVisible()).toBe(true);
     await page.click('button:text-is("Back to the message")');
