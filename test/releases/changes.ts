@@ -14,12 +14,13 @@ export const RELEASE_ORDER: string[] = [
   "0.8.0",
   "0.9.0",
   "0.10.0",
+  "0.11.0",
   "next",
 ];
 
 export const CORRECTIONS: Correction[] = [
   {
-    since: "next",
+    since: "0.11.0",
     now: "and says what goes wrong",
     example:
       'conformance TAP --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].causes[0].effect: "" → "Programs that send it fail or stall."',
@@ -28,13 +29,13 @@ export const CORRECTIONS: Correction[] = [
     ],
   },
   {
-    since: "next",
+    since: "0.11.0",
     now: "name a damaged batch",
     example: "diagnose IN/damaged-batch-java.pcap.gz | exit: .code: 0 → 3",
     covers: [/^diagnose IN\/damaged-batch-java\.pcap\.gz \| exit: \.code: 0 → 3$/],
   },
   {
-    since: "next",
+    since: "0.11.0",
     now: "with a wrong checksum or length",
     example: "diagnose IN/wrong-checksum.pcap.gz | exit: .code: 0 → 1",
     covers: [/^diagnose IN\/wrong-checksum\.pcap\.gz \| exit: \.code: 0 → 1$/],

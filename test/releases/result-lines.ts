@@ -96,6 +96,7 @@ const CAPTURES = [
   `${BROKER} --since 21:32:17 --until 21:32:19 | rows`,
   `${BROKER} --tree 25 | tree`,
   `${BROKER} --tree 9999`,
+  "capture IN/truncated.pcap.gz --tree 3 | exit",
   `${BROKER} --summary --json`,
   `${BROKER} --upgrade-to 4.0 --check --json`,
   `${BROKER} --records`,

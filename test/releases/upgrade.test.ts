@@ -25,9 +25,6 @@ const cases = [
   ).values(),
 ];
 
-/** The mock refuses a static member's second join, so the SyncGroup after it is skipped, and has no values. */
-const ROWS_OF_SKIPPED_SYNC = [".checks[].kafka.values.assignment", ".checks[].kafka.values.assignment: string"];
-
 /** A piece of each program's source, and its replacement. The client's bug belongs to a check that isn't chosen. */
 const NEW_BUGS: Record<FaultyRun["kind"], [string, string]> = {
   broker: ["return { baseOffset };", "return { baseOffset: baseOffset + 1n };"],
@@ -47,7 +44,7 @@ test.concurrent.for(runs)(`kwire test $kind keeps the reports of ${LAST_RELEASE}
   const { jsonKeys, ...today } = await readTestReport(MAIN, run);
   expect(run.testReport).toMatchObject(today);
   const lostKeys = run.testReport!.jsonKeys.filter((key) => !jsonKeys.includes(key));
-  expect(lostKeys).toEqual(run.kind === "broker" && LAST_RELEASE === "0.10.0" ? ROWS_OF_SKIPPED_SYNC : []);
+  expect(lostKeys).toEqual([]);
 });
 
 test.concurrent.for(cases)("a $kind with one more bug fails with the $flag of $release", async (entry, { expect }) => {

@@ -1,4 +1,4 @@
-// Users run `kwire test cluster` in CI, so the rows of 0.10.0 must keep their faults.
+// Users run `kwire test cluster` in CI, so the released rows must keep their faults.
 import { expect, test } from "vitest";
 import { FAILOVER_FAULTS, type FaultSteps } from "../../../../src/conformance/broker/failover/faults.ts";
 
@@ -20,6 +20,10 @@ test.each([
   ["pause", "prepareLateClients() pause(leader) check() sendLateRequests() wait(200) resume(leader)"],
   ["behind", "pause(follower) awaitClients() wait(1000) kill(leader) resume(follower) check()"],
   ["alone", "pause(follower,third) wait(1000) kill(leader) resume(follower,third) check()"],
+  [
+    "returned",
+    "pause(follower,third) writeUnsafely() wait(1000) kill(leader) resume(follower,third) awaitClients() wait(1000) restoreLeader()",
+  ],
 ])("the row %s has the steps of its release", async (faultId, steps) => {
   expect(await listSteps(faultId), "Put a new step into a new row.").toBe(steps);
 });
