@@ -21,17 +21,16 @@ export {
 } from "../inspect/recognize/index.ts";
 export { describe, nameOf, typeOf } from "../inspect/render/index.ts";
 export { explain } from "../troubleshoot/explain/index.ts";
-export * from "./deprecated/index.ts";
-// These also accept the forms of earlier releases.
+// The names from `deprecated/` that are listed here are current. They also accept the forms of earlier releases.
+export { Catalog } from "./deprecated/catalog.ts";
 export {
-  Catalog,
   type DecodedFrame,
   type DecodedMessage,
   type DecodeFrameOptions,
   decodeFrame,
   decodeMessage,
   decodeRequest,
-  renderTree,
-  valueText,
-  walk,
-} from "./deprecated/index.ts";
+} from "./deprecated/decoders.ts";
+export * from "./deprecated/index.ts";
+export { renderTree, valueText } from "./deprecated/tree-text.ts";
+export { walk } from "./deprecated/walk.ts";

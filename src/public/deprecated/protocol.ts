@@ -1,5 +1,4 @@
 import { type Api, type Catalog, type Direction, nameOfValue, prefixOfMessage } from "../../core/catalog/index.ts";
-import type { MessageLayout } from "../../core/layout/index.ts";
 import * as today from "../../core/protocol/index.ts";
 import type { ByteSlice, Batches as NodeBatches } from "../../core/records/index.ts";
 import type { MessageSchema } from "../../core/schema/index.ts";
@@ -7,6 +6,7 @@ import { createNode } from "../../core/trace/index.ts";
 import { formatUtcTime, type PrefixField } from "../../core/wire/index.ts";
 import { describe, findingText } from "../../inspect/render/index.ts";
 import type { DecodeOptions } from "./codec.ts";
+import type { DecodeFrameOptions } from "./decoders.ts";
 import { describedSpan, type SpanOptions, type Traced, traced, withLimits } from "./described-span.ts";
 import type { Batches } from "./records.ts";
 import type { Span } from "./span.ts";
@@ -76,14 +76,16 @@ export {
   type NoVersionReason,
   negotiate,
 } from "./catalog.ts";
+export {
+  type DecodedFrame,
+  type DecodedMessage,
+  type DecodeFrameOptions,
+  decodeFrame,
+  decodeMessage,
+  decodeRequest,
+} from "./decoders.ts";
 export { decodeLine, encodeLine } from "./lines.ts";
 
-/** A request or a response, with the tree of its bytes. */
-export type DecodedFrame = today.DecodedFrame & Traced;
-/** A message without size and header, with the tree of its bytes. */
-export type DecodedMessage = today.DecodedMessage & Traced;
-/** Options of `decodeFrame` and `decodeRequest`. */
-export type DecodeFrameOptions = today.DecodeFrameOptions & SpanOptions;
 /** @deprecated Use `Batches` of `kafka-wire/records`. */
 export type DecodedBatches = Batches & Spans & Traced;
 type Spans = { spans: Span[]; spansLeft: number };
@@ -93,37 +95,6 @@ export type RecordLimits = today.RecordLimits & SpanOptions;
 export type Specimen = today.Specimen & { span: Span };
 /** @deprecated See docs/upgrading.md. */
 export type SaslToken = today.SaslToken & { spans: Span[] };
-
-/** Decodes a request or a response with its size and header. For bad bytes, the result has an `error`. */
-export function decodeFrame(
-  catalog: Catalog,
-  api: Api,
-  direction: Direction,
-  version: number,
-  bytes: Uint8Array,
-  options: DecodeFrameOptions = {},
-): DecodedFrame {
-  const frame = today.decodeFrame(catalog, api, direction, version, bytes, withLimits(options));
-  return traced(frame, { catalog, isSample: options.sample });
-}
-
-/**
- * Decodes a request, whose header names its API and version. For bad bytes after those, the result has an `error`.
- * @throws KwireError if the API or the version is missing or unknown
- */
-export function decodeRequest(catalog: Catalog, bytes: Uint8Array, options: DecodeFrameOptions = {}): DecodedFrame {
-  return traced(today.decodeRequest(catalog, bytes, withLimits(options)), { catalog, isSample: options.sample });
-}
-
-/** Decodes a message without size and header. With `stored`, it starts with the version that Kafka writes before it. */
-export function decodeMessage(
-  catalog: Catalog,
-  layout: MessageLayout,
-  bytes: Uint8Array,
-  options: Parameters<typeof today.decodeMessage>[3] & Pick<SpanOptions, "sample"> = {},
-): DecodedMessage {
-  return traced(today.decodeMessage(catalog, layout, bytes, options), { catalog, isSample: options.sample });
-}
 
 /** @deprecated Use `explain`. */
 export function traceRequestHeader(catalog: Catalog, bytes: Uint8Array, options: DecodeFrameOptions = {}): Span {

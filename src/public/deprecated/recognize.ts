@@ -2,8 +2,8 @@ import type { Catalog, Direction } from "../../core/catalog/index.ts";
 import { type ByteEdit, editedBytes } from "../../core/wire/index.ts";
 import type * as today from "../../inspect/recognize/index.ts";
 import { explain as explainToday } from "../../troubleshoot/explain/index.ts";
+import { decodeFrame, decodeMessage } from "./decoders.ts";
 import { type Traced, traced } from "./described-span.ts";
-import { decodeFrame, decodeMessage } from "./protocol.ts";
 import { createSpan, shiftSpan } from "./trace.ts";
 
 /** @deprecated See docs/upgrading.md. */

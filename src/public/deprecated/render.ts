@@ -3,9 +3,8 @@ import type { Node } from "../../core/trace/index.ts";
 import * as gotchas from "../../inspect/gotchas/index.ts";
 import * as today from "../../inspect/render/index.ts";
 import { type Negotiated, reworded } from "./catalog.ts";
-import { describedSpan } from "./described-span.ts";
 import type { Specimen } from "./protocol.ts";
-import { leafOf, nodeOf, type Span, spanOf } from "./span.ts";
+import { nodeOf, type Span, spanOf } from "./span.ts";
 
 /** @deprecated See docs/upgrading.md. */
 export { GOTCHA_GROUPS, type GotchaExample, type GotchaGroup } from "../../inspect/gotchas/index.ts";
@@ -49,9 +48,8 @@ export {
   sizeChange,
   type UnusedApis,
 } from "../../inspect/render/index.ts";
+export { renderTree, spanHead, type TreeLine, treeLines, valueText } from "./tree-text.ts";
 
-/** @deprecated See docs/upgrading.md. */
-export type TreeLine = { span: Span; branch: string; head: string; range: string; description: string };
 /** @deprecated See docs/upgrading.md. */
 export type RegionLeaf = today.RegionLeaf & { span: Span };
 /** @deprecated See docs/upgrading.md. */
@@ -72,38 +70,6 @@ export type MessageDiff = { older: Specimen; newer: Specimen; changes: today.Lay
 export type VersionStep = Omit<today.VersionStep, "kips"> & { kips: number[] };
 /** @deprecated Use `kwire gotchas --json`. `more` is empty, because `text` has everything. */
 export type Gotcha = gotchas.Gotcha & { more: string };
-
-/** Renders a tree as text, a line for each node. With a catalogue, error codes and other values get their names. */
-export function renderTree(root: Node | Span, options?: today.TreeOptions): string {
-  if ("of" in root) return today.renderTree(root, options);
-  const textOf = (line: TreeLine): string =>
-    `${line.branch}${line.head} ${line.range}${line.description && ` ${line.description}`}\n`;
-  return Array.from(treeLines(root), textOf).join("");
-}
-
-/** Returns the value of a node as the tree shows it; undefined if it has none. */
-export function valueText(node: Node | Span, parent?: Node, catalog?: Catalog): string | undefined {
-  return "of" in node ? today.valueText(node, parent, catalog) : today.valueText(leafOf(node));
-}
-
-/** @deprecated Use `nameOf`, `typeOf` and `valueText`. */
-export function spanHead(span: Span, name: string = span.name): string {
-  return today.headText({ name, type: span.type, value: valueText(span), remarks: "" });
-}
-
-/** @deprecated Use `walk` or `renderTree`. */
-export function* treeLines(root: Span): Generator<TreeLine> {
-  const lines: TreeLine[] = [];
-  const top = nodeOf(root);
-  describedSpan(top);
-  today.eachLine(top, {}, ({ node, branch, range }) => {
-    const span = spanOf(node);
-    const warnings = span.warnings?.map((text) => `(warning: ${text})`) ?? [];
-    const description = [span.description, ...warnings, span.error && `<-- ${span.error}`].filter(Boolean).join(" ");
-    lines.push({ span, branch, head: spanHead(span), range, description });
-  });
-  yield* lines;
-}
 
 /** @deprecated Use `describe`. */
 export function explainSpan(span: Span, parent?: Span): string {

@@ -1,5 +1,5 @@
 import type { Span } from "./span.ts";
-import { walk } from "./trace.ts";
+import { walk } from "./walk.ts";
 
 const SECRET_FIELDS: Readonly<Record<string, readonly string[]>> = {
   SaslAuthenticateRequest: ["AuthBytes"],

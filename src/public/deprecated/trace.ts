@@ -1,34 +1,14 @@
 import { WireError } from "../../core/error/index.ts";
-import {
-  createNode,
-  formatPart,
-  joinPath,
-  type Node,
-  type NodeBudget,
-  walk as walkNodes,
-} from "../../core/trace/index.ts";
+import { createNode, formatPart, joinPath, type NodeBudget } from "../../core/trace/index.ts";
 import { type Span, type SpanKind, spanOf } from "./span.ts";
+import { walk } from "./walk.ts";
 
 /** @deprecated See docs/upgrading.md. */
 export type { NodeBudget as SpanBudget } from "../../core/trace/index.ts";
 /** @deprecated See docs/upgrading.md. */
 export { joinPath, type LengthPrefix } from "../../core/trace/index.ts";
 export type { Span, SpanKind, SpanValue } from "./span.ts";
-
-/** @deprecated Walk `root` instead of `span`. */
-export function walk(root: Span, visit: (span: Span, path: string, depth: number) => void): void;
-/** Visits a node and all nodes in it in byte order, parents first. Copy `above` if you keep it. */
-export function walk(root: Node, visit: (node: Node, above: readonly Node[]) => void): void;
-export function walk(root: Node | Span, visit: (...args: never[]) => void): void {
-  const call = visit as (...args: unknown[]) => void;
-  if ("of" in root) return walkNodes(root, call);
-  const step = (span: Span, above: string, depth: number): void => {
-    const path = joinPath(above, span.key);
-    call(span, path, depth);
-    for (const child of span.children) step(child, path, depth + 1);
-  };
-  step(root, "", 0);
-}
+export { walk } from "./walk.ts";
 
 /** @deprecated Use `walk`. */
 export function leaves(root: Span): Span[] {
