@@ -8,8 +8,6 @@ import { StopOrder } from "./stop-order.ts";
 /** Windows has neither process groups nor signals. */
 export const IS_WINDOWS: boolean = process.platform === "win32";
 const POLL_MS = 50;
-/** Most wrappers exit at once, and the sooner kwire looks, the better it can tell whether they passed the signal on. */
-const FIRST_POLL_MS = 5;
 /** A program that keeps starting processes can't delay its end forever. */
 const STOP_ROUNDS = 3;
 const MAX_FREEZE_ROUNDS = 20;
@@ -108,15 +106,13 @@ export class ProcessTree {
   async #signalInOrder(processes: RunningProcess[]): Promise<RunningProcess[]> {
     const permitted = processes.filter(({ pid }) => !isForbidden(pid));
     const order = new StopOrder(permitted, this.#graceMs, listPipes(permitted));
-    let pauseMs = FIRST_POLL_MS;
     for (let running = processes; running.length > 0; running = this.#list()) {
       const now = performance.now();
       order.patienceMs = this.#graceMs;
       const duePids = order.takeDue(running, now, this.#child.signalCode ? this.#root : undefined);
       for (const pid of duePids) send(pid, "SIGTERM");
       if (order.isOver(now)) return running.filter((entry) => order.hasSignalled(entry));
-      await sleep(pauseMs);
-      pauseMs = Math.min(2 * pauseMs, POLL_MS);
+      await sleep(POLL_MS);
     }
     return [];
   }

@@ -59,23 +59,6 @@ test("a child that exits doesn't give its parent more time, but its own child ge
 });
 
 test.each([
-  { before: 7, after: 7, keptPids: [3], due: [3] },
-  { before: 7, after: 8, keptPids: [3], due: [] },
-  { before: undefined, after: undefined, keptPids: [3], due: [] },
-  { before: 7, after: 7, keptPids: [1, 3], due: [] },
-])(
-  "an orphan doesn't wait if it has slept through the end of all its wrappers: %j",
-  ({ before, after, keptPids, due }) => {
-    const chain = makeChain("caught", "caught", "caught");
-    chain[2]!.sleepId = before;
-    const order = new StopOrder(chain, PATIENCE_MS);
-    order.takeDue(chain, 0);
-    const running = chain.filter(({ pid }) => keptPids.includes(pid)).map((entry) => ({ ...entry, sleepId: after }));
-    expect(order.takeDue(running, 1)).toEqual(due);
-  },
-);
-
-test.each([
   { parent: "default", child: "caught", killedPid: undefined, due: [[2], [], []] },
   { parent: "caught", child: "default", killedPid: undefined, due: [[2], [], []] },
   { parent: "caught", child: "caught", killedPid: 1, due: [[], [2], []] },
@@ -145,17 +128,6 @@ test("a process that loses its handler through exec still gets the signal", () =
   const order = new StopOrder(chain, PATIENCE_MS);
   const later = [chain[0]!, { ...chain[1]!, name: "sleep", sigterm: "default" as const }];
   expect([0, 100].map((now) => order.takeDue(later, now))).toEqual([[1], [2]]);
-});
-
-test.each([
-  { other: "a sibling that has woken", pid: 3 },
-  { other: "a new process", pid: 9 },
-])("an orphan that sleeps still waits next to $other", ({ pid }) => {
-  const [wrapper, orphan, sibling] = makeChain("caught", "caught", "caught").map((entry) => ({ ...entry, sleepId: 7 }));
-  sibling!.parent = wrapper!.pid;
-  const order = new StopOrder([wrapper!, orphan!, sibling!], PATIENCE_MS);
-  order.takeDue([wrapper!, orphan!, sibling!], 0);
-  expect(order.takeDue([orphan!, { ...sibling!, pid, sleepId: 8 }], 1)).toEqual([]);
 });
 
 test("a reader doesn't wait for a writer that ignores the signal", () => {

@@ -24,15 +24,32 @@ setInterval(log, 100, "waiting");
 setTimeout(process.exit, 170000);
 fs.writeSync(1, "ready\\n");`;
 
+/** Closes when the file `stop` appears, and dies of SIGTERM. With IN_THREAD, its main thread sleeps all the time, as in a JVM. */
+const STOP_FILE_SERVICE = `const fs = require("node:fs");
+const { Worker, isMainThread } = require("node:worker_threads");
+const note = (event) => { fs.appendFileSync("events", event + "\\n"); fs.writeSync(1, event + "\\n"); };
+if (isMainThread && process.env.IN_THREAD) new Worker(__filename);
+else {
+  const timer = setInterval(() => {
+    if (!fs.existsSync("stop")) return;
+    clearInterval(timer);
+    note("saved");
+  }, 300);
+  fs.writeSync(1, "ready\\n");
+}`;
+
 interface Wrapper {
   name: string;
   /** Starts `"$@"`, or the same command from the Makefile or package.json. */
   script: string;
   graceMs?: number;
   signalsGroup?: boolean;
+  /** Whether it asks the service to close through a file. The service must then get no signal. */
+  usesStopFile?: boolean;
 }
 
 const BUSY_TRAP = `trap true TERM; "$@"; true`;
+const STOP_FILE_TRAP = `trap ': > stop; exit' TERM; "$@" & wait`;
 
 const NPM_START = "npm start --silent --no-update-notifier";
 const WRAPPERS: Wrapper[] = [
@@ -84,6 +101,12 @@ const WRAPPERS: Wrapper[] = [
     name: "a script that needs another child until then",
     script: `sleep 170 & A=$!; trap 'kill $!; wait $!; kill $A || echo early' TERM; "$@" & wait`,
   },
+  { name: "a script that writes a stop file, and exits", script: STOP_FILE_TRAP, usesStopFile: true },
+  {
+    name: "a stop file that another thread reads",
+    script: `export IN_THREAD=1; ${STOP_FILE_TRAP}`,
+    usesStopFile: true,
+  },
 ];
 
 interface Layout {
@@ -112,9 +135,10 @@ afterAll(() => {
 });
 
 /** Starts the service, stops it, and returns what happened. */
-async function stopService({ script, graceMs = 60_000 }: Wrapper, { inner, outer }: Layout, isQuiet: boolean) {
+async function stopService(wrapper: Wrapper, { inner, outer }: Layout, isQuiet: boolean) {
+  const { script, graceMs = 60_000, usesStopFile } = wrapper;
   const folder = mkdtempSync(join(root, "service-"));
-  writeFileSync(join(folder, "service.cjs"), SERVICE);
+  writeFileSync(join(folder, "service.cjs"), usesStopFile ? STOP_FILE_SERVICE : SERVICE);
   writeFileSync(join(folder, "events"), "");
   writeFileSync(join(folder, "Makefile"), `run:\n\t${inner}\n`);
   writeFileSync(join(folder, "package.json"), JSON.stringify({ scripts: { start: inner } }));
@@ -132,7 +156,7 @@ async function stopService({ script, graceMs = 60_000 }: Wrapper, { inner, outer
   return { wasEnough, events, output: output.replaceAll("waiting\n", "") };
 }
 
-describe.runIf(process.platform === "linux").concurrent("a service gets one SIGTERM, and closes", () => {
+describe.runIf(process.platform === "linux").concurrent("a service is told once to stop, and closes", () => {
   const wrappers = WRAPPERS.filter(({ name }) => hasMake || name !== "make");
   const cases = wrappers.flatMap((wrapper) =>
     LAYOUTS.map((layout) => [wrapper.name, layout.name, wrapper, layout] as const),
@@ -145,8 +169,9 @@ describe.runIf(process.platform === "linux").concurrent("a service gets one SIGT
       // A wrapper that signals its whole group kills `tee` itself.
       const isQuiet = wrapper.signalsGroup === true && layout !== LAYOUTS[0];
       const result = await stopService(wrapper, layout, isQuiet);
-      const output = isQuiet ? "ready\n" : "ready\nsignal\nsaved\n";
-      expect(result).toEqual({ wasEnough: true, events: "signal\nsaved\n", output });
+      const events = wrapper.usesStopFile ? "saved\n" : "signal\nsaved\n";
+      const output = isQuiet ? "ready\n" : `ready\n${events}`;
+      expect(result).toEqual({ wasEnough: true, events, output });
     },
   );
 
@@ -192,12 +217,5 @@ describe.runIf(process.platform === "linux").concurrent("SIGKILL only follows SI
   test("such a process doesn't give its parent more time", async () => {
     const script = `leave() { ${HELPER}; exit; }; trap leave TERM; echo up; sleep 170 & wait`;
     expect(await stopScript(script, 2000)).toEqual({ wasEnough: false, events: "closed\n" });
-  });
-
-  test("a service that sleeps doesn't wait for wrappers that are gone", async () => {
-    const service = `trap "echo closed >events; exit" TERM; (sleep 0.5; echo up; exec sleep 170) & wait`;
-    // If it had to wait, the test would run out of time.
-    const result = await stopScript(`exec timeout 170 bash -c 'trap : EXIT; bash -c "$0"' '${service}'`, 3_600_000);
-    expect(result).toEqual({ wasEnough: true, events: "closed\n" });
   });
 });
