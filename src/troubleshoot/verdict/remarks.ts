@@ -35,6 +35,8 @@ export interface TestRun {
   hasCheckResult?: boolean;
   /** When it began, in seconds since 1970. */
   start: number;
+  /** When the tap began to stop its program, in the same unit. The time limit ends there. */
+  stopTime?: number;
   /** How many exchanges the earlier tests had. */
   exchangesBefore: number;
   /** How many records of each partition the ledger already counted as lost. */

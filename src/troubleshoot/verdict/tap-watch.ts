@@ -94,6 +94,11 @@ export class TapWatch {
     this.begin(criteria);
   }
 
+  /** From now on, time doesn't count towards the current test's limit. */
+  stopClock(): void {
+    this.run.stopTime = Date.now() / 1000;
+  }
+
   /** Reads the log, and judges the test. You can call it again later. */
   async conclude({ rules, seed, nodeIds }: Trial, access: LogAccess): Promise<Judgement> {
     const { run } = this;
@@ -155,6 +160,6 @@ function newRun(ledger: Ledger, criteria: Criteria): TestRun {
   };
 }
 
-function elapsedIn({ start }: TestRun): number {
-  return Date.now() - 1000 * start;
+function elapsedIn({ start, stopTime = Date.now() / 1000 }: TestRun): number {
+  return 1000 * stopTime - 1000 * start;
 }

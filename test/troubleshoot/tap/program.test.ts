@@ -1,9 +1,10 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
+import { IdleWatch } from "../../../src/troubleshoot/verdict/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { exampleFixture } from "../../live/client/example-fixture.ts";
 import { posixTest } from "../../posix.ts";
@@ -202,6 +203,26 @@ test("the time limit ends a program, and is the reason of the verdict", async ()
   expect(stderr).toContain("Verdict: failed\n  The program didn't finish within the time limit of 0.1 s");
   expect(readFileSync(file, "utf8")).toMatch(/<failure .*within the time limit of 0.1 s/);
   expect(code).toBe(3);
+});
+
+posixTest("the time limit of a test from the control API doesn't count the wait for a stop", async () => {
+  const [doneFile, stopFile] = [join(folder, "done"), join(folder, "stop")];
+  const service = `
+    const [producer, doneFile, stopFile] = process.argv.slice(1);
+    process.on("SIGTERM", () => { fs.writeFileSync(stopFile, ""); process.exit(); });
+    setTimeout(() => {}, 9e4);
+    const headers = { Authorization: "Bearer " + process.env.KWIRE_TOKEN };
+    fetch(process.env.KWIRE_CONTROL + "/test", { method: "POST", headers, body: '{"timeLimitMs": 600000}' })
+      .then(({ ok }) => (ok ? import(producer) : process.exit(9)))
+      .then(() => fs.writeFileSync(doneFile, ""));`;
+  const { now } = Date;
+  onTestFinished(() => void vi.restoreAllMocks());
+  // The stop seems to take an hour.
+  vi.spyOn(Date, "now").mockImplementation(() => now() + (existsSync(stopFile) ? 3_600_000 : 0));
+  vi.spyOn(IdleWatch.prototype, "findOpenInput").mockImplementation(() => (existsSync(doneFile) ? undefined : "busy"));
+  const flags = ["--to", broker.to, "--quiet", "--control", "0", "--stop-when-idle", "50ms"];
+  const { stderr } = await kwire(["tap", ...flags, ...script(service), PRODUCER[1]!, doneFile, stopFile]);
+  expect(stderr).toContain("Verdict: passed");
 });
 
 posixTest("a program that a signal ends gives 128 plus its number", async () => {

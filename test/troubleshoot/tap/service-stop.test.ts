@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { untilIdle } from "../../../src/cli/commands/tap/idle-stop.ts";
 import { TappedProgram } from "../../../src/cli/commands/tap/program.ts";
+import { untilExit } from "../../../src/cli/commands/tap/tap-stop.ts";
 import { runCheck } from "../../../src/cli/commands/tap/user-check.ts";
 import { posixTest } from "../../posix.ts";
 
@@ -74,6 +75,14 @@ posixTest("a check passes, fails or is ended", async () => {
   expect(remarks.map(([kind]) => kind)).toEqual(["checked", "failure", "doubt"]);
 });
 
+/** A service that has committed all its input. */
+const DONE = {
+  progress: 0,
+  isWaiting: false,
+  hasCommits: true,
+  findOpenInput: () => undefined,
+  findOpenWrite: () => undefined,
+};
 const failedWrite = (): string => "it failed";
 
 test.each([
@@ -88,16 +97,25 @@ test.each([
 ])("the stop of a service that %s", async (_name, state, passes, kind, text) => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const idle = {
-    progress: 0,
-    isWaiting: false,
-    hasCommits: true,
-    findOpenInput: () => undefined,
-    findOpenWrite: () => undefined,
-    ...state,
-  };
+  const idle = { ...DONE, ...state };
   const options = { idle, trial: { rules: [] }, quietMs: 5000, hasTimeLimit: false, hasExpectations: true };
   const remark = untilIdle({ ...options, ...state, wouldPass: async () => passes }, () => false);
   await vi.runAllTimersAsync();
   expect(await remark).toEqual([kind, expect.stringContaining(text)]);
+});
+
+test.each([
+  ["was idle in time", 5000, { programCode: 0 }],
+  ["wasn't idle in time", 15_000, { exceededMs: 10_000 }],
+])("the time limit of 10 s, for a service that %s and takes 30 s to stop", async (_name, quietMs, stop) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const program = new TappedProgram([], () => {});
+  const end = vi.spyOn(program, "end").mockReturnValue(true);
+  vi.spyOn(program, "stop").mockImplementation(() => end.mock.calls.length === 0);
+  const exitCode = new Promise<number>((resolve) => setTimeout(resolve, quietMs + 30_000, 0));
+  const options = { idle: DONE, trial: { rules: [] }, quietMs, hasTimeLimit: true, hasExpectations: true };
+  const stopped = untilExit(program, exitCode, 10_000, { ...options, wouldPass: async () => true });
+  await vi.runAllTimersAsync();
+  expect(await stopped).toEqual(stop);
 });

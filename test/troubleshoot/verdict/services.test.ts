@@ -148,3 +148,10 @@ test("a test that exceeds its time limit fails", () => {
   watch.run.start -= 121;
   expect(report().reasons).toEqual(["The test didn't finish within its time limit of 120 s."]);
 });
+
+test("a test that has exceeded its time limit before the tap stops its program still fails", () => {
+  const { watch, report } = play(SAFE, { timeLimitMs: 120_000 });
+  watch.run.start -= 121;
+  watch.stopClock();
+  expect(report().verdict).toBe("failed");
+});

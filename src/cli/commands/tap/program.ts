@@ -22,6 +22,8 @@ interface Supervision {
   /** Whether it should run until it is stopped. It then also starts again after exit code 0. */
   isService?: boolean;
   onRestart?(): void;
+  /** Is called when `stop` asks it to shut down. */
+  onStop?(): void;
 }
 
 /** The program after `--`. It gets the tap's signals, and starts again after a rule has killed it. */
@@ -79,6 +81,7 @@ export class TappedProgram {
   stop(graceMs: number = SHUTDOWN_MS): boolean {
     if (this.#endingSince !== undefined) return false;
     this.#endingSince = performance.now();
+    this.#supervision.onStop?.();
     this.#shutdown = this.#group!.end(graceMs).then((isGraceful) => {
       const reason = `The program still ran ${graceMs / 1000} s after SIGTERM, so the tap killed it.`;
       const hasSurvivors = this.#group!.listSurvivors().length > 0;

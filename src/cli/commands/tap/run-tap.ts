@@ -43,7 +43,12 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
   const quietMs = flags.stopWhenIdle === undefined ? 0 : parseTimeLimit(flags.stopWhenIdle, "--stop-when-idle");
   const idle = quietMs > 0 ? new IdleWatch(views.watch!) : undefined;
   if (idle) all.push(idle);
-  const supervision = { restarts: flags.restart, isService: idle !== undefined, onRestart: () => idle?.addRestart() };
+  const supervision = {
+    restarts: flags.restart,
+    isService: idle !== undefined,
+    onRestart: () => idle?.addRestart(),
+    onStop: () => views.watch!.stopClock(),
+  };
   const program = hasProgram ? new TappedProgram(command, note, supervision) : undefined;
   const options = {
     ...tapOptionsOf(flags, note),
