@@ -35,10 +35,16 @@ export interface LazyBatch {
 
 /** @deprecated Use the `offset`, `timestamp`, `key` and `value` of a record. */
 export interface BatchFacts {
+  /** @deprecated Use the record's `timestamp`. */
   readonly logAppendTime: bigint | undefined;
+  /** @deprecated Use the record's `offset`. */
   offsetAt(delta: number): bigint;
+  /** @deprecated Use the record's `timestamp`. */
   timestampAt(delta: number | bigint): bigint;
-  /** Returns a part of `bytes`; null for a negative size. */
+  /**
+   * Returns a part of `bytes`; null for a negative size.
+   * @deprecated Use the record's `key` and `value`.
+   */
   viewOf(at: number, size: number): Uint8Array | null;
 }
 

@@ -10,7 +10,9 @@ type Plain = {
 
 /** @deprecated Pass functions in `facts`. */
 export interface CatalogFacts extends Options, Plain {
+  /** @deprecated Use `facts.artifactOf`. */
   artifacts?: ReadonlyMap<string, string>;
+  /** @deprecated Use `facts.apiErrors`. */
   apiErrors?: Readonly<Record<string, readonly (string | readonly [name: string, versions: string])[]>>;
 }
 

@@ -1,22 +1,25 @@
 import * as today from "../../core/compression/index.ts";
 
-/** @deprecated See docs/upgrading.md. */
 export {
+  /** @deprecated Internal, with no replacement. */
   COMPRESSION_TYPES,
+  /** @deprecated Import it from `kafka-wire/records`. */
   type CompressionType,
+  /** @deprecated Internal, with no replacement. */
   type InflateOptions,
+  /** @deprecated Import it from `kafka-wire/records`. */
   loadCodecs,
 } from "../../core/compression/index.ts";
 
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type Inflated = today.Inflated & { warning?: string | undefined };
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export interface CompressionCodec {
   inflate(bytes: Uint8Array, options: today.InflateOptions): Inflated;
   deflate(bytes: Uint8Array): Uint8Array;
 }
 
-/** @deprecated `kafka-wire/records` compresses and decompresses batches. */
+/** @deprecated Use `encodeBatch` and `iterateRecords` of `kafka-wire/records`, which compress and decompress batches. */
 export function codecOf(type: Parameters<typeof today.codecOf>[0]): CompressionCodec | undefined {
   const codec = today.codecOf(type);
   if (!codec) return undefined;

@@ -1,20 +1,24 @@
 import { KwireError } from "../../core/error/index.ts";
 import * as today from "../../inspect/input/index.ts";
 
-/** @deprecated See docs/upgrading.md. */
-export type { JsonReading, TextReading } from "../../inspect/input/index.ts";
+export type {
+  /** @deprecated Internal, with no replacement. */
+  JsonReading,
+  /** @deprecated Internal, with no replacement. */
+  TextReading,
+} from "../../inspect/input/index.ts";
 
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type ReadInputOptions = { maxTextBytes?: number };
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export interface BytesReading extends Omit<today.BytesReading, "format" | "others"> {
   dress: string;
   others: { bytes: Uint8Array; dress: string }[];
 }
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type InputReading = BytesReading | today.JsonReading | today.TextReading;
 
-/** @deprecated `explain` returns the `bytes` and their `format`. */
+/** @deprecated Use `explain` of `kafka-wire`, which returns the `bytes` and their `format`. */
 export function readInput(
   input: string | Uint8Array,
   { maxTextBytes = Infinity }: ReadInputOptions = {},

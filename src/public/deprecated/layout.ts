@@ -1,25 +1,42 @@
 import type { TypeLayout } from "../../core/layout/index.ts";
 import { type MessageSchema, VersionRange } from "../../core/schema/index.ts";
 
-/** @deprecated See docs/upgrading.md. */
 export {
+  /** @deprecated Internal, with no replacement. */
   type ArrayLayout,
+  /** @deprecated Internal, with no replacement. */
   defaultStruct,
+  /** @deprecated Internal, with no replacement. */
   type FieldLayout,
+  /** @deprecated Internal, with no replacement. */
   type FixedType,
+  /** @deprecated Internal, with no replacement. */
   type FixedTypeLayout,
+  /** @deprecated Internal, with no replacement. */
   type LengthEncoding,
+  /** @deprecated Import it from `kafka-wire/schema`. */
   type MessageLayout,
+  /** @deprecated Internal, with no replacement. */
   presentFields,
+  /** @deprecated Import it from `kafka-wire/schema`. */
   resolveLayout,
+  /** @deprecated Internal, with no replacement. */
   type SizedTypeLayout,
+  /** @deprecated Write `MessageLayout["struct"]`. */
   type StructLayout,
+  /** @deprecated Internal, with no replacement. */
   type StructTypeLayout,
+  /** @deprecated Import it from `kafka-wire`. */
   type StructValue,
+  /** @deprecated Internal, with no replacement. */
   structOf,
+  /** @deprecated Internal, with no replacement. */
   type TypeLayout,
+  /** @deprecated Internal, with no replacement. */
   type UnknownTaggedField,
+  /** @deprecated Import it from `kafka-wire`. */
   type Value,
+  /** @deprecated Internal, with no replacement. */
   zeroValue,
 } from "../../core/layout/index.ts";
 

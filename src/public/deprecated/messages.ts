@@ -15,28 +15,34 @@ import { readerOf } from "../../core/messages/frame-reader.ts";
 import * as today from "../../core/messages/index.ts";
 import { makeFrameCodec } from "../../core/wire/index.ts";
 
-/** @deprecated See docs/upgrading.md. */
-export type { SentRequest } from "../../core/conversation/index.ts";
-/** @deprecated See docs/upgrading.md. */
-export type { MessageTypes } from "../../core/messages/message-types.ts";
-/** @deprecated Write `FrameCodec`. The compiler needs this name for declarations, because it ignores an alias. */
-export type { FrameCodec as FrameCodecType } from "../../core/wire/index.ts";
+export type {
+  /** @deprecated Pass the bytes of the request to `reader.sent`. */
+  SentRequest,
+} from "../../core/conversation/index.ts";
+export type {
+  /** @deprecated Use `Message` of `kafka-wire/messages`. */
+  MessageTypes,
+} from "../../core/messages/message-types.ts";
+export type {
+  /** @deprecated Write `FrameCodec`. The compiler needs this name for declarations, because it ignores an alias. */
+  FrameCodec as FrameCodecType,
+} from "../../core/wire/index.ts";
 
 /** Encodes and decodes a request or a response, alone or as a frame. */
 export type FrameCodec<Body, _Header = unknown> = today.FrameCodec<Body>;
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Write `bigint` or `number`. */
 export type Int64Of<As extends Int64As> = As extends "number" ? number : bigint;
-/** @deprecated Use `FrameHeader`. */
+/** @deprecated Use `FrameHeader` of `kafka-wire/messages`. */
 export type RequestHeaderInput = today.FrameHeader;
-/** @deprecated Use `FrameHeader`. */
+/** @deprecated Use `FrameHeader` of `kafka-wire/messages`. */
 export type ResponseHeaderInput = Pick<today.FrameHeader, "correlationId">;
-/** @deprecated Use `RequestFrame` or `ResponseFrame`. */
+/** @deprecated Use `RequestFrame` or `ResponseFrame` of `kafka-wire/messages`. */
 export type TypedFrame<Body, Version extends number = number> = { readonly apiVersion: Version; decode(): Body };
-/** @deprecated Use `FrameReader`. */
+/** @deprecated Use `FrameReader` of `kafka-wire/messages`. */
 export type RequestReader<As extends Int64As = "bigint"> = today.FrameReader<
   today.RequestFrame<today.ApiName, number, As> | today.TokenFrame
 >;
-/** @deprecated Use `ClientReader`. */
+/** @deprecated Use `ClientReader` of `kafka-wire/messages`. */
 export type ResponseReader<As extends Int64As = "bigint"> = {
   /** @deprecated Pass the bytes of the request. */
   sent(request: SentRequest): void;
@@ -89,7 +95,7 @@ function sourceOf(catalog: Catalog, int64: Int64As | undefined): FrameSource {
   };
 }
 
-/** @deprecated Use `requests` and `responses`, or `codecForFrame` if the API is only known at run time. */
+/** @deprecated Use `requests`, `responses` or `codecForFrame` of `kafka-wire/messages`. */
 export function frameCodec(
   catalog: Catalog,
   api: Api,

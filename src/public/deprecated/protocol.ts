@@ -11,62 +11,112 @@ import { describedSpan, type SpanOptions, type Traced, traced, withLimits } from
 import type { Batches } from "./records.ts";
 import type { Span } from "./span.ts";
 
-/** @deprecated See docs/upgrading.md. */
 export {
+  /** @deprecated Use `apiKeys` of `kafka-wire/messages`. */
   API_KEYS,
+  /** @deprecated Import it from `kafka-wire`. */
   type Api,
+  /** @deprecated Internal, with no replacement. */
   type ApiError,
+  /** @deprecated Internal, with no replacement. */
   type ApiHistory,
+  /** @deprecated Internal, with no replacement. */
   type ApiPast,
+  /** @deprecated Internal, with no replacement. */
   type ApiSpan,
+  /** @deprecated Internal, with no replacement. */
   type ApiVersionRanges,
+  /** @deprecated Internal, with no replacement. */
   advertisedVersions,
+  /** @deprecated Internal, with no replacement. */
   apiHistory,
+  /** @deprecated Internal, with no replacement. */
   BROKERS,
+  /** @deprecated Internal, with no replacement. */
   clientVersions,
+  /** @deprecated Internal, with no replacement. */
   closestNames,
+  /** @deprecated Import it from `kafka-wire`. */
   type Direction,
+  /** @deprecated Import it from `kafka-wire`. */
   defaultCatalog,
+  /** @deprecated Write `Catalog["errors"][number]`. */
   type ErrorCodeFact,
+  /** @deprecated Internal, with no replacement. */
   findRelease,
+  /** @deprecated Internal, with no replacement. */
   formatVersions,
+  /** @deprecated Use `kwire compat --response FILE`. */
   guessRelease,
+  /** @deprecated Use `catalog.findHeaderVersion`. */
   headerVersionOf,
+  /** @deprecated Internal, with no replacement. */
   type Listener,
+  /** @deprecated Internal, with no replacement. */
   listenersOf,
+  /** @deprecated Internal, with no replacement. */
   type MatrixCell,
+  /** @deprecated Internal, with no replacement. */
   type MatrixRow,
+  /** @deprecated Internal, with no replacement. */
   type NamedValue,
+  /** @deprecated Write `Catalog["enumerations"][number]`. */
   type NamedValues,
+  /** @deprecated Internal, with no replacement. */
   nameOfValue,
+  /** @deprecated Use `kwire compat --response FILE`. */
   nearestGuesses,
+  /** @deprecated You don't need it: the catalogue loads its texts itself. */
   provideWords,
+  /** @deprecated Internal, with no replacement. */
   type ReleaseGuess,
+  /** @deprecated Import it from `kafka-wire`. */
   releaseCatalog,
+  /** @deprecated Use `kwire compat --json`. */
   releaseMatrix,
+  /** @deprecated Use `catalog.findHeaderVersion`. */
   requestHeaderVersion,
+  /** @deprecated Use `catalog.findHeaderVersion`. */
   responseHeaderVersion,
+  /** @deprecated Internal, with no replacement. */
   type SchemaForm,
+  /** @deprecated Internal, with no replacement. */
   type ServerOptions,
+  /** @deprecated Use `kwire compat --json`. */
   supportedVersions,
+  /** @deprecated Internal, with no replacement. */
   type VersionDifference,
+  /** @deprecated Internal, with no replacement. */
   type VersionReleases,
 } from "../../core/catalog/index.ts";
-/** @deprecated See docs/upgrading.md. */
-export { formatJson, parseJson } from "../../core/codec/index.ts";
-/** @deprecated See docs/upgrading.md. */
 export {
+  /** @deprecated Import it from `kafka-wire`. */
+  formatJson,
+  /** @deprecated Import it from `kafka-wire`. */
+  parseJson,
+} from "../../core/codec/index.ts";
+export {
+  /** @deprecated Internal, with no replacement. */
   type AdvertisedApis,
+  /** @deprecated Import it from `kafka-wire`. */
   encodeFrame,
+  /** @deprecated Import it from `kafka-wire`. */
   encodeMessage,
+  /** @deprecated Import it from `kafka-wire`. */
   type FrameValue,
+  /** @deprecated Use `kwire decode --kafka-json`. */
   frameJson,
+  /** @deprecated Internal, with no replacement. */
   hasOwnSize,
+  /** @deprecated Internal, with no replacement. */
   readApiVersions,
+  /** @deprecated Internal, with no replacement. */
   sampleOf,
+  /** @deprecated Use `kwire encode --sample --print-json`. */
   sampleValue,
 } from "../../core/protocol/index.ts";
 export {
+  /** @deprecated Import it from `kafka-wire`. */
   Catalog,
   type CatalogFacts,
   cautions,
@@ -77,26 +127,35 @@ export {
   negotiate,
 } from "./catalog.ts";
 export {
+  /** @deprecated Import it from `kafka-wire`. */
   type DecodedFrame,
+  /** @deprecated Import it from `kafka-wire`. */
   type DecodedMessage,
+  /** @deprecated Import it from `kafka-wire`. */
   type DecodeFrameOptions,
+  /** @deprecated Import it from `kafka-wire`. */
   decodeFrame,
+  /** @deprecated Import it from `kafka-wire`. */
   decodeMessage,
+  /** @deprecated Import it from `kafka-wire`. */
   decodeRequest,
 } from "./decoders.ts";
-export { decodeLine, encodeLine } from "./lines.ts";
+export {
+  decodeLine,
+  encodeLine,
+} from "./lines.ts";
 
 /** @deprecated Use `Batches` of `kafka-wire/records`. */
 export type DecodedBatches = Batches & Spans & Traced;
 type Spans = { spans: Span[]; spansLeft: number };
 /** @deprecated Use `RecordsOptions` of `kafka-wire/records`. */
 export type RecordLimits = today.RecordLimits & SpanOptions;
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type Specimen = today.Specimen & { span: Span };
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type SaslToken = today.SaslToken & { spans: Span[] };
 
-/** @deprecated Use `explain`. */
+/** @deprecated Use `explain` of `kafka-wire`. */
 export function traceRequestHeader(catalog: Catalog, bytes: Uint8Array, options: DecodeFrameOptions = {}): Span {
   return describedSpan(today.traceRequestHeader(catalog, bytes, withLimits(options)), { catalog });
 }
@@ -135,7 +194,7 @@ export function messageSpecimen(catalog: Catalog, name: string, version: number)
   return { ...specimen, span: describedSpan(specimen.root, { catalog, isSample: true }) };
 }
 
-/** @deprecated Use `explain`. */
+/** @deprecated Use `explain` of `kafka-wire`. */
 export function readSaslToken(slice: ByteSlice): SaslToken | undefined {
   const token = today.readSaslToken(slice);
   return token && { ...token, spans: token.nodes.map((node) => describedSpan(node)) };
@@ -162,7 +221,7 @@ export function messageLabels(catalog: Catalog, messageName: string): NonNullabl
   };
 }
 
-/** @deprecated `encodeMessage` writes the prefix with `stored`. */
+/** @deprecated Use `encodeMessage` of `kafka-wire`, which writes the prefix if you set `stored`. */
 export function storedPrefix(schema: MessageSchema, version: number): readonly (readonly [...PrefixField, string])[] {
   return prefixOfMessage(schema, version).map(([name, type, value]) => {
     const part = Object.values(today.PREFIX_FIELDS).find((part) => part.name === name && part.typeName === type)!;

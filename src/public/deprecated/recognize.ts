@@ -6,23 +6,29 @@ import { decodeFrame, decodeMessage } from "./decoders.ts";
 import { type Traced, traced } from "./described-span.ts";
 import { createSpan, shiftSpan } from "./trace.ts";
 
-/** @deprecated See docs/upgrading.md. */
-export { type Foreign, recognizeForeign } from "../../core/conversation/index.ts";
-/** @deprecated See docs/upgrading.md. */
-export type { ByteEdit } from "../../core/wire/index.ts";
+export {
+  /** @deprecated Internal, with no replacement. */
+  type Foreign,
+  /** @deprecated Use `explain` of `kafka-wire`. */
+  recognizeForeign,
+} from "../../core/conversation/index.ts";
+export type {
+  /** @deprecated Use the `edits` of a `Fix` of `kafka-wire`. */
+  ByteEdit,
+} from "../../core/wire/index.ts";
 
 /** @deprecated Use `Expected` of `kafka-wire`. */
 export type Hints = Omit<today.Expected, "name"> & { api?: string | undefined };
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Use the `certainty` of a `Verdict` of `kafka-wire`. */
 export type Certainty = "told" | "fits" | "one-of-several" | "almost" | "no";
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Use the `kind` of a `Verdict` of `kafka-wire`. */
 export type VerdictKind = today.VerdictKind | "request-log";
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Use the `decoded` of a `Verdict` of `kafka-wire`. */
 export type DecodedBytes = Pick<today.DecodedBytes, "bytes" | "error"> & Traced;
 /** @deprecated Use `Fix` of `kafka-wire`. */
 export type Repair = { what: string; fitsAs: string; edits: ByteEdit[]; as?: Reading };
 
-/** @deprecated Import it from `kafka-wire`. */
+/** @deprecated Use `Reading` of `kafka-wire`, which has a different form. */
 export interface Reading {
   api: string;
   direction: Direction;
@@ -32,7 +38,7 @@ export interface Reading {
   lead: number;
 }
 
-/** @deprecated Import it from `kafka-wire`. */
+/** @deprecated Use `Verdict` of `kafka-wire`, which has a different form. */
 export interface Verdict {
   kind: VerdictKind;
   certainty: Certainty;
@@ -46,7 +52,7 @@ export interface Verdict {
   decoded?: DecodedBytes;
 }
 
-/** @deprecated Import it from `kafka-wire`. */
+/** @deprecated Use `Explanation` of `kafka-wire`, which has a different form. */
 export interface Explanation {
   dress: string | undefined;
   notes: string[];
@@ -57,7 +63,7 @@ export interface Explanation {
 
 const CERTAINTIES = { certain: "told", likely: "fits", possible: "one-of-several", unknown: "no" } as const;
 
-/** @deprecated Import it from `kafka-wire`. */
+/** @deprecated Use `explain` of `kafka-wire`, which has a different form. */
 export function explain(catalog: Catalog, input: string | Uint8Array, { api, ...hints }: Hints = {}): Explanation {
   const as = (api ?? hints.version ?? hints.direction) === undefined ? undefined : { ...hints, name: api };
   const { format, notes, bytes, verdicts, frames } = explainToday(catalog, input, { as });

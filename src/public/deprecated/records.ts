@@ -3,23 +3,36 @@ import { PlacedLazyRecord } from "../../core/records/lazy-record.ts";
 import type { Node, NodeBudget } from "../../core/trace/index.ts";
 import { nodeOf, type Span, spanOf, withLazy } from "./span.ts";
 
-/** @deprecated Write `LazyRecord`. The compiler needs this name for declarations, because it ignores an alias. */
-export type { LazyRecord as LazyRecordType } from "../../core/records/index.ts";
-/** @deprecated See docs/upgrading.md. */
+export type {
+  /** @deprecated Write `LazyRecord`. The compiler needs this name for declarations, because it ignores an alias. */
+  LazyRecord as LazyRecordType,
+} from "../../core/records/index.ts";
 export {
+  /** @deprecated Internal, with no replacement. */
   type AttributeBit,
+  /** @deprecated Internal, with no replacement. */
   attributeBits,
+  /** @deprecated Internal, with no replacement. */
   BATCH_HEADER_SIZE,
+  /** @deprecated Internal, with no replacement. */
   type ByteSlice,
+  /** @deprecated Use `kwire decode --records --json`. */
   batchesJson,
+  /** @deprecated Internal, with no replacement. */
   CONTROL_TYPES,
+  /** @deprecated Internal, with no replacement. */
   type ControlRecord,
+  /** @deprecated Internal, with no replacement. */
   emptyBatch,
+  /** @deprecated Internal, with no replacement. */
   type RecordsJson,
+  /** @deprecated Internal, with no replacement. */
   type TimestampType,
 } from "../../core/records/index.ts";
-/** @deprecated See docs/upgrading.md. */
-export type { BatchFacts } from "../../core/records/lazy-types.ts";
+export type {
+  /** @deprecated Use the `offset`, `timestamp`, `key` and `value` of a record. */
+  BatchFacts,
+} from "../../core/records/lazy-types.ts";
 
 /** A record of a batch. Its key, value and header values are views, not copies. */
 export type LazyRecord = today.LazyRecord;
@@ -43,7 +56,7 @@ type BatchesWithSpans = Batches & {
   spansLeft: number;
 };
 
-/** @deprecated Return nodes. */
+/** @deprecated Return `{ key, value }`, each a list of `Node` of `kafka-wire`. */
 export type OpenedRecord = { [Key in "key" | "value"]?: readonly (Node | Span)[] | undefined };
 
 type Opener<Key, More> = (key: Key, value: today.ByteSlice | null, budget: NodeBudget) => OpenedRecord & More;

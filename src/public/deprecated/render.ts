@@ -6,82 +6,132 @@ import { type Negotiated, reworded } from "./catalog.ts";
 import type { Specimen } from "./protocol.ts";
 import { nodeOf, type Span, spanOf } from "./span.ts";
 
-/** @deprecated See docs/upgrading.md. */
-export { GOTCHA_GROUPS, type GotchaExample, type GotchaGroup } from "../../inspect/gotchas/index.ts";
-/** @deprecated See docs/upgrading.md. */
 export {
+  /** @deprecated Internal, with no replacement. */
+  GOTCHA_GROUPS,
+  /** @deprecated Internal, with no replacement. */
+  type GotchaExample,
+  /** @deprecated Internal, with no replacement. */
+  type GotchaGroup,
+} from "../../inspect/gotchas/index.ts";
+export {
+  /** @deprecated Internal, with no replacement. */
   apiFacts,
+  /** @deprecated Internal, with no replacement. */
   type ChangeLine,
+  /** @deprecated Internal, with no replacement. */
   caption,
+  /** @deprecated Internal, with no replacement. */
   catalogObject,
+  /** @deprecated Use `kwire diff`. */
   changeLines,
+  /** @deprecated Internal, with no replacement. */
   changeNotes,
+  /** @deprecated Internal, with no replacement. */
   counted,
+  /** @deprecated Internal, with no replacement. */
   type DiffMark,
+  /** @deprecated Use `kwire compat --response FILE`. */
   describeGuesses,
+  /** @deprecated Use `kwire diff`. */
   diffLayouts,
+  /** @deprecated Internal, with no replacement. */
   type Fact,
+  /** @deprecated Internal, with no replacement. */
   type FieldChange,
+  /** @deprecated Internal, with no replacement. */
   type FieldFacts,
+  /** @deprecated Internal, with no replacement. */
   fieldFacts,
+  /** @deprecated Internal, with no replacement. */
   fieldFactsText,
+  /** @deprecated Internal, with no replacement. */
   fieldsOf,
+  /** @deprecated Internal, with no replacement. */
   foldText,
+  /** @deprecated Internal, with no replacement. */
   formatOffset,
+  /** @deprecated Internal, with no replacement. */
   type GuessText,
+  /** @deprecated Internal, with no replacement. */
   gridTitle,
+  /** @deprecated Internal, with no replacement. */
   type LayoutDiff,
+  /** @deprecated Internal, with no replacement. */
   LITERALS,
+  /** @deprecated Internal, with no replacement. */
   messageFacts,
+  /** @deprecated Internal, with no replacement. */
   offsetDigits,
+  /** @deprecated Internal, with no replacement. */
   type PaintDiff,
+  /** @deprecated Internal, with no replacement. */
   REGIONS,
+  /** @deprecated Internal, with no replacement. */
   type Region,
+  /** @deprecated Internal, with no replacement. */
   type RenderSchemaJsonOptions,
+  /** @deprecated Use `kwire diff`. */
   renderChanges,
+  /** @deprecated Use `kwire decode --hex`. */
   renderHexGrid,
+  /** @deprecated Use `kwire show --schema`. */
   renderSchemaJson,
+  /** @deprecated Internal, with no replacement. */
   type SchemaLine,
+  /** @deprecated Internal, with no replacement. */
   type ServerWords,
+  /** @deprecated Internal, with no replacement. */
   schemaLines,
+  /** @deprecated Internal, with no replacement. */
   schemaObject,
+  /** @deprecated Internal, with no replacement. */
   sizeChange,
+  /** @deprecated Internal, with no replacement. */
   type UnusedApis,
 } from "../../inspect/render/index.ts";
-export { renderTree, spanHead, type TreeLine, treeLines, valueText } from "./tree-text.ts";
+export {
+  /** @deprecated Import it from `kafka-wire`. */
+  renderTree,
+  spanHead,
+  type TreeLine,
+  treeLines,
+  /** @deprecated Import it from `kafka-wire`. */
+  valueText,
+} from "./tree-text.ts";
 
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type RegionLeaf = today.RegionLeaf & { span: Span };
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type GridRun = Omit<today.GridRun, "leaf"> & { leaf: RegionLeaf | undefined };
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type GridRow = { label: string; runs: readonly GridRun[] };
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type TracedBytes = { bytes: Uint8Array; span: Span };
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type DiffLeaf = today.DiffLeaf & { span: Span };
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type ByteRow = Pick<today.ByteRow, "kind"> & Record<"older" | "newer", DiffLeaf | undefined>;
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type FoldedRows = { kind: "fold"; rows: readonly ByteRow[] };
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type MessageDiff = { older: Specimen; newer: Specimen; changes: today.LayoutDiff; bytes: ByteRow[] };
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type VersionStep = Omit<today.VersionStep, "kips"> & { kips: number[] };
 /** @deprecated Use `kwire gotchas --json`. `more` is empty, because `text` has everything. */
 export type Gotcha = gotchas.Gotcha & { more: string };
 
-/** @deprecated Use `describe`. */
+/** @deprecated Use `describe` of `kafka-wire`. */
 export function explainSpan(span: Span, parent?: Span): string {
   return today.explainNode(nodeOf(span), parent && nodeOf(parent));
 }
 
-/** @deprecated Use `pathOf`. */
+/** @deprecated Use `pathOf` of `kafka-wire`. */
 export function valuePaths(root: Span): Map<Span, string> {
   return new Map(Array.from(today.valuePaths(nodeOf(root)), ([node, path]) => [spanOf(node), path]));
 }
 
-/** @deprecated Use `walk`. */
+/** @deprecated Use `walk` of `kafka-wire`. */
 export function regionLeaves(root: Span, body: "request" | "response" | "body"): RegionLeaf[] {
   return today.regionLeaves(nodeOf(root), body).map(withSpan);
 }
@@ -155,14 +205,14 @@ export function unusedApis(rows: readonly Negotiated[], words: today.ServerWords
   return today.unusedApis(reworded(rows), words);
 }
 
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export function openingParagraph(flexible: boolean, version: number, framed: boolean, isRealistic = false): string {
   return today.openingParagraph(flexible, version, framed, isRealistic ? "realistic" : "smallest");
 }
 
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export function formatReleases(releases: VersionReleases): string;
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export function formatReleases(releases: VersionReleases, format?: (release: string) => string): string;
 export function formatReleases(releases: VersionReleases, format?: unknown): string {
   // As a callback of `map`, it gets an index here.

@@ -15,12 +15,12 @@ const SECRET_FIELDS: Readonly<Record<string, readonly string[]>> = {
 const CONFIG_VALUE = /(?:^|\.)(?:Configs|Configuration|Configurations)\.Value$|^Value$/;
 const SECRET_CONFIG = /password|secret|jaas|ssl\.keystore\.key|credential|token/i;
 
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export type Secret = { start: number; end: number; what: string };
 
 /**
  * @param data whether keys and values of records count too
- * @deprecated It finds only known secrets. The workbench hides everything that isn't known to be harmless.
+ * @deprecated Use the workbench to hide data. This function only finds known secrets.
  */
 export function secretsIn(root: Span, data: boolean): Secret[] {
   const found: Secret[] = [];
@@ -48,7 +48,7 @@ function isData({ inner, name, type }: Span, parent: Span | undefined): boolean 
   return inner !== undefined || (isInRecord && type === "bytes" && (name === "key" || name === "value"));
 }
 
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Internal, with no replacement. */
 export function blanked(bytes: Uint8Array, secrets: readonly Secret[]): Uint8Array {
   const copy = new Uint8Array(bytes);
   for (const { start, end } of secrets) copy.fill(0x78, start, end);

@@ -15,21 +15,24 @@ import {
 } from "../../core/trace/index.ts";
 import { nameOf, typeOf } from "../../inspect/render/words/names.ts";
 
-/** @deprecated Use `NodeKind`. */
+/** @deprecated Use `NodeKind` of `kafka-wire`. */
 export type SpanKind = Exclude<NodeKind, "bytes">;
 /** @deprecated Use `Node["value"]`. */
 export type SpanValue = Exclude<Node["value"], RecordFacts | undefined>;
 
-/** @deprecated Use `Node`, with `nameOf`, `typeOf` and `describe`. */
+/** @deprecated Use `Node`, with `nameOf`, `typeOf` and `describe` of `kafka-wire`. */
 export interface Span {
   kind: SpanKind;
+  /** @deprecated Use `nameOf(node)`. */
   name: string;
+  /** @deprecated Use `typeOf(node)`. */
   type: string;
   start: number;
   end: number;
   value: SpanValue | undefined;
   label: string | undefined;
   prefix: LengthPrefix | undefined;
+  /** @deprecated Use `describe(node)`. */
   description: string;
   key: string | undefined;
   schemaPath: string | undefined;

@@ -3,31 +3,44 @@ import { createNode, formatPart, joinPath, type NodeBudget } from "../../core/tr
 import { type Span, type SpanKind, spanOf } from "./span.ts";
 import { walk } from "./walk.ts";
 
-/** @deprecated See docs/upgrading.md. */
-export type { NodeBudget as SpanBudget } from "../../core/trace/index.ts";
-/** @deprecated See docs/upgrading.md. */
-export { joinPath, type LengthPrefix } from "../../core/trace/index.ts";
-export type { Span, SpanKind, SpanValue } from "./span.ts";
-export { walk } from "./walk.ts";
+export type {
+  /** @deprecated Internal, with no replacement. */
+  NodeBudget as SpanBudget,
+} from "../../core/trace/index.ts";
+export {
+  /** @deprecated Internal, with no replacement. */
+  joinPath,
+  /** @deprecated Internal, with no replacement. */
+  type LengthPrefix,
+} from "../../core/trace/index.ts";
+export type {
+  Span,
+  SpanKind,
+  SpanValue,
+} from "./span.ts";
+export {
+  /** @deprecated Import it from `kafka-wire`. */
+  walk,
+} from "./walk.ts";
 
-/** @deprecated Use `walk`. */
+/** @deprecated Use `walk` of `kafka-wire`. */
 export function leaves(root: Span): Span[] {
   if (root.children.length > 0) return root.children.flatMap(leaves);
   return root.end > root.start ? [root] : [];
 }
 
-/** @deprecated Use `walk`. */
+/** @deprecated Use `walk` of `kafka-wire`. */
 export function spansAt(root: Span, byteOffset: number): Span[] {
   if (byteOffset < root.start || byteOffset >= root.end) return [];
   return [root, ...root.children.flatMap((child) => spansAt(child, byteOffset))];
 }
 
-/** @deprecated Use `walk`. */
+/** @deprecated Use `walk` of `kafka-wire`. */
 export function shiftSpan(root: Span, by: number): void {
   walk(root, (span) => Object.assign(span, { start: span.start + by, end: span.end + by }));
 }
 
-/** @deprecated Nodes always cover their parent without gaps. */
+/** @deprecated Internal, with no replacement. Nodes always cover their parent without gaps. */
 export function tilingProblems(root: Span): string[] {
   const problems: string[] = [];
   walk(root, ({ name, start, end, children }, path) => {
@@ -43,17 +56,17 @@ export function tilingProblems(root: Span): string[] {
   return problems;
 }
 
-/** @deprecated Only decoders make nodes. */
+/** @deprecated Internal, with no replacement. Only decoders make nodes. */
 export function createSpan(kind: SpanKind, name: string, type: string, start: number): Span {
   return { ...spanOf(createNode(formatPart("value", name, type), start)), kind };
 }
 
-/** @deprecated Only decoders make nodes. */
+/** @deprecated Internal, with no replacement. Only decoders make nodes. */
 export function appendChild(parent: Span, child: Span): void {
   parent.children.push(child);
 }
 
-/** @deprecated Only decoders make nodes. */
+/** @deprecated Internal, with no replacement. Only decoders make nodes. */
 export function appendRest(
   parent: Span,
   kind: "undecoded" | "leftover",
@@ -64,7 +77,7 @@ export function appendRest(
   if (start < end) appendChild(parent, { ...createSpan(kind, kind, "", start), end, description });
 }
 
-/** @deprecated Only decoders make nodes. */
+/** @deprecated Internal, with no replacement. Only decoders make nodes. */
 export class TraceBuilder {
   readonly warnings: string[] = [];
   readonly #open: Span[] = [];

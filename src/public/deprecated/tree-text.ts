@@ -4,7 +4,7 @@ import * as today from "../../inspect/render/index.ts";
 import { describedSpan } from "./described-span.ts";
 import { leafOf, nodeOf, type Span, spanOf } from "./span.ts";
 
-/** @deprecated See docs/upgrading.md. */
+/** @deprecated Use `walk` or `renderTree` of `kafka-wire`. */
 export type TreeLine = { span: Span; branch: string; head: string; range: string; description: string };
 
 /** Renders a tree as text, a line for each node. With a catalogue, error codes and other values get their names. */
@@ -20,12 +20,12 @@ export function valueText(node: Node | Span, parent?: Node, catalog?: Catalog): 
   return "of" in node ? today.valueText(node, parent, catalog) : today.valueText(leafOf(node));
 }
 
-/** @deprecated Use `nameOf`, `typeOf` and `valueText`. */
+/** @deprecated Use `nameOf`, `typeOf` and `valueText` of `kafka-wire`. */
 export function spanHead(span: Span, name: string = span.name): string {
   return today.headText({ name, type: span.type, value: valueText(span), remarks: "" });
 }
 
-/** @deprecated Use `walk` or `renderTree`. */
+/** @deprecated Use `walk` or `renderTree` of `kafka-wire`. */
 export function* treeLines(root: Span): Generator<TreeLine> {
   const lines: TreeLine[] = [];
   const top = nodeOf(root);

@@ -1,33 +1,56 @@
 import { WireError } from "../../core/error/index.ts";
 import { type CodecParts, FastReader, type FastWriter, type MessageCodec, makeCodec } from "../../core/wire/index.ts";
 
-/** @deprecated See docs/upgrading.md. */
 export {
+  /** @deprecated Internal, with no replacement. */
   allocate,
+  /** @deprecated Internal, with no replacement. */
   type CodecParts,
+  /** @deprecated Internal, with no replacement. */
   checkBytes,
+  /** @deprecated Internal, with no replacement. */
   checkRange,
+  /** @deprecated Internal, with no replacement. */
   crc32,
+  /** @deprecated Internal, with no replacement. */
   crc32c,
+  /** @deprecated Internal, with no replacement. */
   decodeUtf8,
+  /** @deprecated Use `TextEncoder`. */
   encodeUtf8,
+  /** @deprecated Internal, with no replacement. */
   formatUtcTime,
+  /** @deprecated Internal, with no replacement. */
   formatUuid,
+  /** @deprecated Internal, with no replacement. */
   formatUuidHex,
+  /** @deprecated Internal, with no replacement. */
   fromBase64,
+  /** @deprecated Internal, with no replacement. */
   hex32,
+  /** @deprecated Internal, with no replacement. */
   INTEGER_RANGES,
+  /** @deprecated Internal, with no replacement. */
   type IntegerType,
+  /** @deprecated Internal, with no replacement. */
   parseUuid,
+  /** @deprecated Internal, with no replacement. */
   plainBytes,
+  /** @deprecated Internal, with no replacement. */
   Reader,
+  /** @deprecated Internal, with no replacement. */
   toBase64,
+  /** @deprecated Internal, with no replacement. */
   uvarintSize,
+  /** @deprecated Internal, with no replacement. */
   Writer,
+  /** @deprecated Internal, with no replacement. */
   ZERO_UUID,
 } from "../../core/wire/index.ts";
-/** @deprecated See docs/upgrading.md. */
-export { nextLikelySize } from "../../core/wire/message-codec.ts";
+export {
+  /** @deprecated Internal, with no replacement. */
+  nextLikelySize,
+} from "../../core/wire/message-codec.ts";
 
 /** @deprecated Run `kwire generate ts` again. */
 export type ApiFacts = Readonly<Record<"apiKey" | "apiVersion" | "headerVersion", number>>;

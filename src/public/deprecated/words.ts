@@ -1,2 +1,4 @@
-/** @deprecated The catalogue loads its texts itself. */
-export { catalogWords } from "../../core/catalog/catalog-words.ts";
+export {
+  /** @deprecated You don't need it: the catalogue loads its texts itself. */
+  catalogWords,
+} from "../../core/catalog/catalog-words.ts";
