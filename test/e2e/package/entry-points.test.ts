@@ -6,6 +6,7 @@ import { rolldown } from "rolldown";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
 import { ENTRY_POINTS } from "../../../scripts/lib/entry-points.ts";
+import { exportedNames } from "../../../site/src/lib/library/module.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { declaredExports } from "../../releases/declared-exports.ts";
 import { writePrograms } from "../../releases/library.ts";
@@ -69,6 +70,38 @@ describe("the export paths", () => {
     const args = ["node_modules/typescript/bin/tsc", ...flags.split(" "), `${resolution}/uses-exports.ts`];
     expect(await outputOf(process.execPath, args, { cwd })).toBe("");
   });
+});
+
+test("an editor strikes through every name that the reference lacks, and no other", async () => {
+  const entryPoints = ENTRY_POINTS.filter(({ source }) => source.startsWith("public/"));
+  for (const [i, { specifier }] of entryPoints.entries()) {
+    const names = Object.keys(declaredExports(resolve(specifier)));
+    writeFileSync(join(cwd, `${i}.mts`), `import {} from "${specifier}";\nimport { ${names} } from "${specifier}";`);
+  }
+  const output = await run(`import ts from "typescript";
+    const files = Array.from({ length: ${entryPoints.length} }, (_, i) => i + ".mts");
+    const service = ts.createLanguageService({
+      ...ts.sys,
+      useCaseSensitiveFileNames: () => true,
+      getCompilationSettings: () => ({ module: ts.ModuleKind.NodeNext, types: [] }),
+      getDefaultLibFileName: ts.getDefaultLibFilePath,
+      getScriptFileNames: () => files,
+      getScriptSnapshot: (file) => ts.ScriptSnapshot.fromString(ts.sys.readFile(file) ?? ""),
+      getScriptVersion: () => "1",
+    });
+    console.log(JSON.stringify(files.map((file) => {
+      const entries = service.getCompletionsAtPosition(file, "import {".length).entries.filter((entry) => entry.kind !== "keyword");
+      const struck = service.getSuggestionDiagnostics(file).filter((hint) => hint.reportsDeprecated)
+        .map((hint) => hint.file.text.slice(hint.start, hint.start + hint.length));
+      return {
+        offered: entries.filter((entry) => !entry.kindModifiers.includes("deprecated")).map((entry) => entry.name).sort(),
+        imported: entries.map((entry) => entry.name).filter((name) => !struck.includes(name)).sort(),
+      };
+    })));`);
+  const current = entryPoints.map(({ source }) =>
+    source.includes("deprecated") ? [] : exportedNames(`src/${source}.ts`).sort(),
+  );
+  expect(JSON.parse(output)).toEqual(current.map((names) => ({ offered: names, imported: names })));
 });
 
 describe("the bundled library", () => {
