@@ -8,9 +8,13 @@ import { run } from "./run.ts";
 export async function start(process: NodeJS.Process): Promise<void> {
   const { argv, env } = process;
   const stderr = mayBeTerminal(2) ? process.stderr : blockingOutput(2, () => {});
-  // `kwire list | head` closes the pipe early; that is not a failure.
   const onError = (error: NodeJS.ErrnoException): void => {
-    if (error.code === "EPIPE") process.exit(0);
+    if (error.code === "EPIPE") {
+      // Nobody reads the rest, as with `| head`. Only a listing can do without finishing.
+      const exitCode = terminal.endListing();
+      if (exitCode !== undefined) process.exit(exitCode);
+      return;
+    }
     stderr.write(`cannot write to standard output: ${error.message}\n`);
     process.exit(BAD_INPUT);
   };

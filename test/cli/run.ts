@@ -51,7 +51,7 @@ export interface RunOptions {
 /** Runs `kwire` in this process. */
 export async function kwire(
   args: readonly string[],
-  input: string | Uint8Array = "",
+  input: string | Uint8Array | Readable = "",
   options: RunOptions = {},
 ): Promise<Run> {
   const { stdout, stderr, code } = await kwireBytes(args, input, options);
@@ -61,12 +61,13 @@ export async function kwire(
 /** As {@link kwire}, with the bytes of standard output. */
 export async function kwireBytes(
   args: readonly string[],
-  input: string | Uint8Array = "",
+  input: string | Uint8Array | Readable = "",
   { isTTY = false, columns, isTyped }: RunOptions = {},
 ): Promise<{ stdout: Buffer; stderr: string; code: number }> {
   const [stdout, stderr] = [new Sink(isTTY), new Sink(isTTY)];
   if (columns) stdout.columns = stderr.columns = columns;
-  const stdin = Readable.from(input.length === 0 ? [] : [Buffer.from(input as string)]);
+  const stdin =
+    input instanceof Readable ? input : Readable.from(input.length === 0 ? [] : [Buffer.from(input as string)]);
   if (isTyped) Object.assign(stdin, { isTTY: true });
   const code = await run(args, new Terminal({ stdin, stdout, stderr, colours: true }));
   return { stdout: stdout.bytes, stderr: stderr.bytes.toString(), code };

@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { gunzipSync, gzipSync } from "node:zlib";
+import { gunzipSync, gzipSync, zstdCompressSync } from "node:zlib";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { writePcap } from "../e2e/tools/wireshark/pcap.ts";
 import { posixTest } from "../posix.ts";
@@ -46,6 +46,30 @@ describe("a .gz file with a wrong checksum", () => {
     const truncated = await kwire(["explain"], gzipSync(log).subarray(0, -8));
     expect([sound.code, damaged.code, truncated.code]).toEqual([0, 1, 1]);
     expect(damaged).toMatchObject({ stdout: sound.stdout, stderr: expect.stringContaining(DAMAGED) });
+  });
+});
+
+describe("a packed capture", () => {
+  const tar = Buffer.concat([Buffer.alloc(512).fill("a.pcap", 0, 6).fill("ustar", 257, 262), CAPTURE]);
+  const afterMagic = (hex: string) => Buffer.concat([Buffer.from(hex, "hex"), CAPTURE]);
+
+  test.each([
+    ["a zip archive", afterMagic("504b0304")],
+    ["a tar archive", tar],
+    ["a tar archive", gzipSync(tar)],
+    ["an lz4 file", afterMagic("04224d18")],
+    ["an xz file", afterMagic("fd377a585a00")],
+    ["a bzip2 file", afterMagic("425a6839")],
+  ])("is refused as %s", async (name, file) => {
+    const { stderr, code } = await kwire(["capture", "-"], file);
+    expect(stderr).toContain(`expected a capture, got ${name}\n  unpack it with`);
+    expect(code).toBe(1);
+  });
+
+  test.each(["502a4d18", "5f2a4d18"])("may begin with the skippable zstd frame %s", async (magic) => {
+    const file = Buffer.concat([Buffer.from(`${magic}0400000001020304`, "hex"), zstdCompressSync(CAPTURE)]);
+    expect(await kwire(["capture", "-"], file)).toEqual(await kwire(["capture", "-"], CAPTURE));
+    expect((await kwire(["decode"], file)).stderr).toContain("this is compressed");
   });
 });
 

@@ -20,6 +20,12 @@ export const RELEASE_ORDER: string[] = [
 
 export const CORRECTIONS: Correction[] = [
   {
+    since: "next",
+    now: "Compressed input may be truncated after that exchange",
+    example: "capture IN/truncated.pcap.gz --tree 3 | exit: .code: 1 → 0",
+    covers: [/^capture IN\/truncated\.pcap\.gz --tree 3 \| exit: \.code: 1 → 0$/],
+  },
+  {
     since: "0.11.0",
     now: "and says what goes wrong",
     example:

@@ -1,3 +1,4 @@
+import { constants } from "node:buffer";
 import { type Command, Option } from "commander";
 import type { Catalog } from "../../core/catalog/index.ts";
 import { formatJson, type JsonObject, type JsonValue, parseJson, setPath } from "../../core/codec/index.ts";
@@ -23,8 +24,9 @@ import {
   RECORDED_PRESETS,
   type RecordedPreset,
 } from "../../inspect/edit/index.ts";
-import { findInput, inFile, readInput, textOfFile } from "../io/input.ts";
-import { parseDocuments } from "../io/json-documents.ts";
+import { encodingOf } from "../../inspect/input/index.ts";
+import { findInput, inFile, readInput, type StartCheck, textOfFile } from "../io/input.ts";
+import { parseDocuments, parseFirstDocuments } from "../io/json-documents.ts";
 import { answerLines } from "../io/lines.ts";
 import type { Terminal } from "../io/terminal.ts";
 import {
@@ -146,7 +148,7 @@ async function encodeCommand(
   if (named) checkFraming(catalog, named.layout.name, options);
   else if (options.printJson) throw new KwireError(PRINT_JSON_NEEDS_NAME, { code: "usage", hint: PRINT_JSON_HINT });
   else rejectFlags(options, ["sample", "preset"]);
-  const text = await startingJson(terminal, named, options);
+  const text = await startingJson(terminal, catalog, named, options);
   if (!named && text?.trim() === "") rejectFlags(options, FRAMING_FLAGS);
   if (!named || text !== undefined) return encodeDocuments(terminal, catalog, named, text ?? "", options);
   const parts = await makeParts(catalog, named.layout, options);
@@ -200,16 +202,22 @@ async function encodeDocuments(
   const documents = inFile(options.json ?? "-", () => parseDocuments(text), advice);
   await loadCodecs();
   const onExtraKeys = extraKeyWarner(terminal);
-  for (const json of documents) {
-    const document = named ? withName(catalog, json, named, options) : withFraming(catalog, json, options);
-    const bytes = encodeJson(catalog, document, editOf(options.set), onExtraKeys);
-    if (options.set && isBatchJson(document))
-      throw new KwireError("--set can't change a record batch", {
-        code: "invalid-value",
-        hint: "edit its JSON instead",
-      });
-    await writeBytes(terminal, bytes, options);
-  }
+  for (const json of documents)
+    await writeBytes(terminal, encodeDocument(catalog, named, json, options, onExtraKeys), options);
+}
+
+function encodeDocument(
+  catalog: Catalog,
+  named: NamedMessage | undefined,
+  json: JsonObject,
+  options: EncodeOptions,
+  onExtraKeys: (keys: string[]) => void,
+): Uint8Array {
+  const document = named ? withName(catalog, json, named, options) : withFraming(catalog, json, options);
+  const bytes = encodeJson(catalog, document, editOf(options.set), onExtraKeys);
+  if (options.set && isBatchJson(document))
+    throw new KwireError("--set can't change a record batch", { code: "invalid-value", hint: "edit its JSON instead" });
+  return bytes;
 }
 
 /** Returns a function that warns about the first keys that are ignored. */
@@ -228,17 +236,30 @@ function writeBytes(terminal: Terminal, bytes: Uint8Array, { binary }: EncodeOpt
 /** Returns the JSON that the message starts with; undefined if it starts with something else. */
 async function startingJson(
   terminal: Terminal,
+  catalog: Catalog,
   named: NamedMessage | undefined,
-  { json, sample, preset, printJson }: EncodeOptions,
+  options: EncodeOptions,
 ): Promise<string | undefined> {
-  if (json !== undefined) return textOfFile(await readInput(terminal, json, "JSON"), json, "json");
+  const { json, sample, preset, printJson } = options;
+  const file = json ?? "-";
+  const checkStart: StartCheck = async (start) => {
+    const text = textOfFile(start, file, "json");
+    const [first] = inFile(file, () => parseFirstDocuments(text));
+    await loadCodecs();
+    if (first) encodeDocument(catalog, named, first, options, () => {});
+    // Node can't make a string from more bytes.
+    return constants.MAX_STRING_LENGTH * (encodingOf(start) === "utf-8" ? 1 : 2);
+  };
+  const readText = async (): Promise<string> =>
+    textOfFile(await readInput(terminal, file, "JSON", checkStart), file, "json");
+  if (json !== undefined) return readText();
   if (sample || preset || printJson) return undefined;
   if (named) {
-    const text = textOfFile(await terminal.readIfPiped(), "-", "json");
+    const text = (await terminal.hasPipedInput()) ? await readText() : "";
     return text.trim() === "" ? undefined : text;
   }
   if (terminal.isInteractive) throw usage("encode", "name a message and its version, or pipe in JSON");
-  return textOfFile(await terminal.read("JSON"), "-", "json");
+  return readText();
 }
 
 /** Adds the name and version from the arguments to JSON. */

@@ -1,3 +1,4 @@
+import { ZSTD_START } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { BATCH, SMALLEST_MESSAGE } from "../../core/records/index.ts";
 import { Reader, toHex } from "../../core/wire/index.ts";
@@ -56,7 +57,8 @@ export function isLogSegment(bytes: Uint8Array): boolean {
 /** Returns the kind of a file, from its first bytes. */
 export function findFileKind(head: Uint8Array): FileKind | undefined {
   if (isCapture(head)) return "capture";
-  if (/^(?:1f8b08|28b52ffd)/.test(toHex(head.subarray(0, 4)))) return "compressed";
+  const magic = toHex(head.subarray(0, 4));
+  if (magic.startsWith("1f8b08") || ZSTD_START.test(magic)) return "compressed";
   if (isLogSegment(head)) return "segment";
   if (head.length >= 12 && new Reader(head).int32() === head.length - 4) return "frame";
   const text = textOfBytes(head.subarray(0, HEAD_BYTES))?.trimStart() ?? "";

@@ -1,10 +1,17 @@
 import { existsSync } from "node:fs";
 import type { Catalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
-import { decodeText, isShortened, readInput as readFormat } from "../../inspect/input/index.ts";
+import { joinBytes } from "../../core/wire/index.ts";
+import {
+  decodeText,
+  isShortened,
+  MAX_TEXT_LENGTH,
+  readInput as readFormat,
+  textOfBytes,
+} from "../../inspect/input/index.ts";
 import { usage, versionOf } from "../commands/arguments.ts";
 import { expectKind, type FileKind } from "./file-kind.ts";
-import { readBounded } from "./read-bounded.ts";
+import { readBounded, readCopies, tooLongError } from "./read-bounded.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Name of standard input in errors. */
@@ -84,9 +91,47 @@ export function readHexDigits(text: string): string | undefined {
   return groups.filter((group) => group.length % 2 === 1).length > 1 ? undefined : groups.join("");
 }
 
+/** Above this length, an input's start is checked before the rest is read. No text that spells bytes is longer in UTF-8. */
+const LONG_INPUT_BYTES = 3 * (MAX_TEXT_LENGTH + 1);
+const START_BYTES = 1 << 20;
+
+/** Gets the start of a long input, and throws if that can't succeed. It can return a limit for the input's length. */
+export type StartCheck = (start: Uint8Array) => Promise<number> | undefined;
+
 /** Reads a whole file, or with `-` standard input. */
-export async function readInput(terminal: Terminal, file: string, what: string): Promise<Uint8Array> {
-  return file === "-" ? terminal.read(what) : readFile(file);
+export async function readInput(
+  terminal: Terminal,
+  file: string,
+  what: string,
+  checkStart?: StartCheck,
+): Promise<Uint8Array> {
+  const isFile = file !== "-";
+  const chunks: Uint8Array[] = [];
+  let maxBytes = isFile ? MAX_INPUT_BYTES : Number.POSITIVE_INFINITY;
+  let size = 0;
+  for await (const chunk of isFile ? readFileChunks(file) : terminal.chunks(what)) {
+    const wasShort = size <= LONG_INPUT_BYTES;
+    chunks.push(chunk);
+    size += chunk.length;
+    if (wasShort && size > LONG_INPUT_BYTES) maxBytes = (await checkStart?.(joinStart(chunks))) ?? maxBytes;
+    if (size > maxBytes) throw tooLongError(isFile ? file : STANDARD_INPUT, maxBytes);
+  }
+  return joinBytes(chunks);
+}
+
+function* readFileChunks(path: string): Iterable<Uint8Array> {
+  try {
+    yield* readCopies(path);
+  } catch (error) {
+    throw fileError(path, error as Error);
+  }
+}
+
+/** If the input is text, its start ends with a whole character. */
+function joinStart(chunks: Uint8Array[]): Uint8Array {
+  const start = Buffer.concat(chunks, START_BYTES);
+  const cuts = [0, 1, 2, 3].map((count) => start.subarray(0, START_BYTES - count));
+  return cuts.find((bytes) => textOfBytes(bytes) !== undefined) ?? start;
 }
 
 /**

@@ -4,11 +4,8 @@ import { KwireError } from "../../core/error/index.ts";
 /** Characters that are needed to find the end of a document. */
 const TOKEN = /["\\{}[\]]/g;
 
-/**
- * Splits text into JSON documents, as `kwire decode --json` and jq write them one after the other. If there is other
- * text at the end, it becomes the last document, so that the parser rejects it.
- */
-function splitDocuments(text: string): string[] {
+/** Splits text into JSON documents, as `kwire decode --json` and jq write them one after the other. */
+function splitDocuments(text: string): { documents: string[]; rest: string } {
   const documents: string[] = [];
   let start = 0;
   let depth = 0;
@@ -24,14 +21,20 @@ function splitDocuments(text: string): string[] {
       start = TOKEN.lastIndex;
     }
   }
-  const rest = text.slice(start);
-  return documents.length > 0 && rest.trim() === "" ? documents : [...documents, rest];
+  return { documents, rest: text.slice(start) };
 }
 
 /** Parses the JSON objects in a text. */
 export function parseDocuments(text: string): JsonObject[] {
+  const { documents, rest } = splitDocuments(text);
+  const isComplete = documents.length > 0 && rest.trim() === "";
+  // The parser says what is wrong with the rest.
+  return parseEach(isComplete ? documents : [...documents, rest]);
+}
+
+function parseEach(documents: readonly string[]): JsonObject[] {
   let line = 1;
-  return splitDocuments(text).map((document) => {
+  return documents.map((document) => {
     const json = parseObject(document, line);
     line += document.split("\n").length - 1;
     return json;
@@ -47,4 +50,15 @@ export function parseObject(text: string, firstLine = 1): JsonObject {
   const json = parseJsonAt(text, firstLine);
   if (!isObject(json)) throw new KwireError("expected a JSON object", { code: "syntax" });
   return json;
+}
+
+/**
+ * Parses the complete objects at the start of a longer text.
+ * @throws KwireError `syntax` if anything but another object follows
+ */
+export function parseFirstDocuments(start: string): JsonObject[] {
+  const { documents, rest } = splitDocuments(start);
+  const objects = parseEach(documents);
+  if (/^\s*[^\s{]/.test(rest)) throw new KwireError("expected a JSON object", { code: "syntax" });
+  return objects;
 }

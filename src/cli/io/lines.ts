@@ -18,6 +18,7 @@ export async function answerLines(
   let failures = 0;
   let firstFailure = 0;
   let hasWarned = false;
+  terminal.beginListing();
   for await (const { bytes, encoding } of linesOf(terminal.chunks("JSON lines"))) {
     line++;
     let reply: JsonObject;

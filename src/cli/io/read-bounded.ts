@@ -11,18 +11,26 @@ const CHUNK_BYTES = 1 << 16;
 export function readBounded(path: string, maxBytes: number): Uint8Array {
   const chunks: Uint8Array[] = [];
   let size = 0;
+  for (const chunk of readCopies(path)) {
+    size += chunk.length;
+    if (size > maxBytes) throw tooLongError(path, maxBytes);
+    chunks.push(chunk);
+  }
+  return joinBytes(chunks);
+}
+
+/** Reads a file piece by piece. You can keep the pieces. */
+export function* readCopies(path: string): Iterable<Uint8Array> {
   const buffer = new Uint8Array(CHUNK_BYTES);
   const file = openSync(path, "r");
   try {
-    for (;;) {
-      const read = readSync(file, buffer);
-      if (read === 0) return joinBytes(chunks);
-      size += read;
-      if (size > maxBytes)
-        throw new KwireError(`expected at most ${maxBytes} bytes`, { code: "limit", location: path });
-      chunks.push(buffer.slice(0, read));
-    }
+    for (let read = readSync(file, buffer); read > 0; read = readSync(file, buffer)) yield buffer.slice(0, read);
   } finally {
     closeSync(file);
   }
+}
+
+/** Returns the error for an input beyond its limit. */
+export function tooLongError(location: string, maxBytes: number): KwireError {
+  return new KwireError(`expected at most ${maxBytes} bytes`, { code: "limit", location });
 }

@@ -1,7 +1,6 @@
-import { openSync, statSync } from "node:fs";
+import { openSync, ReadStream, statSync } from "node:fs";
 import type { Readable } from "node:stream";
 import { plainBytes } from "../../core/wire/index.ts";
-import type { Chunks } from "../../traffic/dissect/index.ts";
 import { fileError } from "./input.ts";
 import { ignoreEcho } from "./interruptible.ts";
 import { limitHeap } from "./limit-heap.ts";
@@ -10,12 +9,57 @@ import type { Terminal } from "./terminal.ts";
 
 /** Ctrl-C usually stops the program that writes too. It gets this long for its last packets. */
 const GRACE_MS = 1000;
+/** After the answer, kwire waits this long in all for a pipe, and takes at most this many more bytes. */
+const QUIET_MS = 250;
+const BYTES_AFTER_ANSWER = 1 << 24;
 
 /** Like {@link readChunks}, but timers run while a named pipe is quiet, and Ctrl-C ends a pipe even if its writer goes on. */
-export function readLive(terminal: Terminal, path: string, what: string): Chunks {
-  if (path === "-")
-    return terminal.isInteractive ? readChunks(terminal, path, what) : untilInterrupt(terminal.chunks(what));
-  return isNamedPipe(path) ? readNamedPipe(path) : readChunks(terminal, path, what);
+export async function* readLive(terminal: Terminal, path: string, what: string): AsyncIterable<Uint8Array> {
+  const pipe = await openPipe(terminal, path, what);
+  yield* pipe ? untilInterrupt(pipe) : readChunks(terminal, path, what);
+}
+
+/** Returns a reader like {@link readLive}. Once you have your answer, it only takes what arrives in a pipe at once. */
+export function readUntilQuiet(hasAnswer: () => boolean): typeof readChunks {
+  return async function* (terminal, path, what) {
+    const pipe = await openPipe(terminal, path, what);
+    // Standard input can be a file, which has an end.
+    if (!pipe || pipe instanceof ReadStream) return yield* readChunks(terminal, path, what);
+    const chunks = untilInterrupt(pipe);
+    let waitedMs = 0;
+    let extraBytes = 0;
+    try {
+      while (extraBytes < BYTES_AFTER_ANSWER) {
+        const isExtra = hasAnswer();
+        const waitStart = performance.now();
+        const next = await (isExtra ? Promise.race([chunks.next(), waitFor(QUIET_MS - waitedMs)]) : chunks.next());
+        if (!next || next.done) return;
+        if (isExtra) waitedMs += performance.now() - waitStart;
+        if (isExtra) extraBytes += next.value.length;
+        yield next.value;
+      }
+    } finally {
+      pipe.destroy();
+      await chunks.return();
+    }
+  };
+}
+
+/** Lets the event loop read once more at the end, because a busy machine may have paused this process all that time. */
+function waitFor(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(() => setImmediate(resolve), Math.max(ms, 0)).unref());
+}
+
+/** Returns undefined for a file, and for standard input if it is a terminal. */
+async function openPipe(terminal: Terminal, path: string, what: string): Promise<Readable | undefined> {
+  if (path === "-") return terminal.isInteractive ? undefined : terminal.chunks(what);
+  if (!isNamedPipe(path)) return undefined;
+  const { Socket } = await import("node:net");
+  try {
+    return new Socket({ fd: openSync(path, "r"), readable: true, writable: false });
+  } catch (error) {
+    throw fileError(path, error as NodeJS.ErrnoException);
+  }
 }
 
 function isNamedPipe(path: string): boolean {
@@ -27,18 +71,7 @@ function isNamedPipe(path: string): boolean {
   }
 }
 
-async function* readNamedPipe(path: string): AsyncIterable<Uint8Array> {
-  const { Socket } = await import("node:net");
-  let fd: number;
-  try {
-    fd = openSync(path, "r");
-  } catch (error) {
-    throw fileError(path, error as NodeJS.ErrnoException);
-  }
-  yield* untilInterrupt(new Socket({ fd, readable: true, writable: false }));
-}
-
-async function* untilInterrupt(pipe: Readable): AsyncIterable<Uint8Array> {
+async function* untilInterrupt(pipe: Readable): AsyncGenerator<Uint8Array, void> {
   let grace: NodeJS.Timeout | undefined;
   const onInterrupt = (): void => {
     ignoreEcho("SIGINT");

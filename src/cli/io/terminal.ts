@@ -1,8 +1,8 @@
 import type { Readable } from "node:stream";
-import { joinBytes } from "../../core/wire/index.ts";
 import { OutputBuffer } from "./output-buffer.ts";
 import type { OutputStream } from "./output-stream.ts";
 import { QueuedOutput } from "./queued-output.ts";
+import { BAD_INPUT } from "./report.ts";
 import { style, toPrintable } from "./style.ts";
 import { wrap } from "./wrap.ts";
 
@@ -33,6 +33,7 @@ export class Terminal {
   hasShortenedInput = false;
   #percent = 0;
   #hasRows = false;
+  #listing: { hasFoundError: () => boolean } | undefined;
   readonly #streams: Streams;
 
   constructor(streams: Streams) {
@@ -42,6 +43,22 @@ export class Terminal {
   /** The width of the terminal; undefined if standard output is a pipe or a file. */
   get columns(): number | undefined {
     return this.#streams.stdout.columns;
+  }
+
+  /**
+   * Lets this run end as soon as its output is closed. A run with a verdict, or with files to write, must not call this.
+   * @param hasFoundError for errors that aren't in {@link exitCode} yet
+   */
+  beginListing(hasFoundError: () => boolean = () => false): void {
+    this.#listing = { hasFoundError };
+  }
+
+  /** Returns the exit code of a listing whose output is closed; undefined if this run must finish. */
+  endListing(): number | undefined {
+    if (!this.#listing) return undefined;
+    if (this.exitCode === 0 && !this.#listing.hasFoundError()) return 0;
+    this.note("The output was closed after kwire had found an error. Read all of it to see why.");
+    return this.exitCode || BAD_INPUT;
   }
 
   /** Writes to standard output and waits until that is done. Bytes are written as they are. */
@@ -165,12 +182,12 @@ export class Terminal {
   }
 
   /**
-   * All of standard input if something is piped in, otherwise nothing. Doesn't wait for a silent pipe, because programs that
-   * start others may leave one open and never write to it.
+   * Whether something is piped in. Doesn't wait for a silent pipe, because programs that start others may leave one open and
+   * never write to it.
    */
-  async readIfPiped(): Promise<Uint8Array> {
+  async hasPipedInput(): Promise<boolean> {
     const { stdin } = this.#streams;
-    if (this.isInteractive) return new Uint8Array(0);
+    if (this.isInteractive) return false;
     const isSilent = await new Promise<boolean>((resolve, reject) => {
       const timer = setTimeout(resolve, SILENCE_MS, true);
       stdin.once("error", reject);
@@ -180,17 +197,10 @@ export class Terminal {
         resolve(false);
       });
     });
-    if (!isSilent) return this.read("");
+    if (!isSilent) return true;
     stdin.destroy();
     this.note(`No JSON on standard input after ${SILENCE_MS / 1000} s: starting with the defaults.`);
     this.note("  --json - waits longer; </dev/null doesn't wait");
-    return new Uint8Array(0);
-  }
-
-  /** All of standard input. */
-  async read(what: string): Promise<Uint8Array> {
-    const chunks: Uint8Array[] = [];
-    for await (const chunk of this.chunks(what)) chunks.push(chunk);
-    return joinBytes(chunks);
+    return false;
   }
 }

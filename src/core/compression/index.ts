@@ -9,6 +9,6 @@ export {
   type InflateOptions,
   type KeepOutput,
 } from "./codec.ts";
-export { damagedFileError, type InflateStream, inflateStream } from "./inflate-stream.ts";
+export { damagedFileError, type InflateStream, inflateStream, ZSTD_START } from "./inflate-stream.ts";
 export { codecOf, loadCodecs, rawDeflate } from "./load.ts";
 export { readLz4Header } from "./lz4-header.ts";

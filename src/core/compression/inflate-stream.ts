@@ -9,7 +9,7 @@ import {
   zlibInflateReset,
 } from "pako";
 import { KwireError } from "../error/index.ts";
-import { plainBytes } from "../wire/index.ts";
+import { plainBytes, toHex } from "../wire/index.ts";
 import { corrupt } from "./output.ts";
 import { FrameStream } from "./zstd/frame-stream.ts";
 
@@ -17,12 +17,14 @@ import { FrameStream } from "./zstd/frame-stream.ts";
 export interface InflateStream {
   /** @throws WireError `malformed` or `limit` */
   push(chunk: Uint8Array): void;
-  /**
-   * @returns the first wrong checksum or length, as a phrase about the file. It doesn't stop the reading
-   * @throws WireError `malformed` if the file isn't complete
-   */
-  end(): string | undefined;
+  /** @throws WireError `malformed` if the file isn't complete */
+  end(): void;
+  /** The first wrong checksum or length so far, as a phrase about the file. It doesn't stop the reading. */
+  readonly mismatch: string | undefined;
 }
+
+/** The first four bytes of a zstd file, in hex: a frame, or a skippable frame such as those of pzstd. */
+export const ZSTD_START: RegExp = /^(?:28b52ffd|5.2a4d18)/;
 
 /** zlib's `windowBits` for a window of 32 KiB, with gzip's header and trailer. */
 const GZIP_WINDOW_BITS = 31;
@@ -41,11 +43,11 @@ const TRAILER_FIELDS: Record<string, { name: string; bytesAfter: number }> = {
  */
 export function inflateStream(head: Uint8Array, onData: (bytes: Uint8Array) => void): InflateStream | undefined {
   if (head[0] === 0x1f && head[1] === 0x8b) return new GzipStream(onData);
-  if (head[0] === 0x28 && head[1] === 0xb5 && head[2] === 0x2f && head[3] === 0xfd) return new FrameStream(onData);
+  if (ZSTD_START.test(toHex(head.subarray(0, 4)))) return new FrameStream(onData);
   return undefined;
 }
 
-/** Returns the error for what {@link InflateStream.end} returned. */
+/** Returns the error for an {@link InflateStream.mismatch}. */
 export function damagedFileError(mismatch: string, location?: string): KwireError {
   return new KwireError(`the file is damaged: ${mismatch}`, {
     code: "malformed",
@@ -55,6 +57,7 @@ export function damagedFileError(mismatch: string, location?: string): KwireErro
 }
 
 class GzipStream implements InflateStream {
+  mismatch: string | undefined;
   readonly #onData: (bytes: Uint8Array) => void;
   readonly #stream = new ZStream();
   #isInMember = true;
@@ -62,7 +65,6 @@ class GzipStream implements InflateStream {
   #skip = 0;
   #isPastMembers = false;
   #strayCount = 0;
-  #mismatch: string | undefined;
 
   constructor(onData: (bytes: Uint8Array) => void) {
     this.#onData = onData;
@@ -79,9 +81,8 @@ class GzipStream implements InflateStream {
     }
   }
 
-  end(): string | undefined {
+  end(): void {
     if (this.#isInMember) throw corrupt("gzip: unexpected end of input");
-    return this.#mismatch;
   }
 
   /** Returns the position after the member, or the end of the chunk. */
@@ -108,7 +109,7 @@ class GzipStream implements InflateStream {
   #noteMismatch(message: string): void {
     const field = TRAILER_FIELDS[message];
     if (!field) throw corrupt(`gzip: ${message}`);
-    this.#mismatch ??= `its gzip ${field.name} doesn't match its content`;
+    this.mismatch ??= `its gzip ${field.name} doesn't match its content`;
     this.#skip = field.bytesAfter;
   }
 

@@ -1,3 +1,4 @@
+import { ZSTD_START } from "../../core/compression/index.ts";
 import { recognizeForeign } from "../../core/conversation/index.ts";
 import { decodeUtf8, toHex } from "../../core/wire/index.ts";
 import { quote, type Verdict, verdictOf, withoutSecrets } from "../explanation/index.ts";
@@ -15,7 +16,7 @@ const FILES: readonly (readonly [start: RegExp, title: string, ...advice: string
   [/^(?:d4c3|4d3c)b2a1|^a1b2(?:c3d4|3c4d)/, "Packet capture (pcap)", CAPTURE],
   [/^0a0d0d0a/, "Packet capture (pcapng)", CAPTURE],
   [/^1f8b08/, "gzip data", UNPACK, pointToFormat("gzip")],
-  [/^28b52ffd/, "zstd data", UNPACK, pointToFormat("zstd")],
+  [ZSTD_START, "zstd data", UNPACK, pointToFormat("zstd")],
   [/^4f626a01/, AVRO_CONTAINER, "It has its own schema. Run kwire explain FILE to see its records."],
 ];
 /** A shorter run of zeros can be a valid message. */

@@ -3,7 +3,7 @@ import { KwireError } from "../../core/error/index.ts";
 import type { ConnectionInfo, ConnectionReader } from "./connection-reader.ts";
 import { TcpConnections } from "./connections.ts";
 import { EXPORTED_PDU, ExportedPdus } from "./exported-pdu.ts";
-import { formatOf, HEAD_SIZE } from "./file-format.ts";
+import { formatOf, HEAD_SIZE, unknownFormat } from "./file-format.ts";
 import { IpLayer } from "./ip-layer.ts";
 import { findIp, isKnownLink } from "./link-layer.ts";
 import type { OnPacket } from "./packet.ts";
@@ -40,8 +40,8 @@ export class CaptureReader {
   #head: Uint8Array = new Uint8Array(0);
   #cutter: RecordCutter | undefined;
   #inflater: InflateStream | undefined;
-  /** The inflater whose content is dropped. */
-  #skipped: InflateStream | undefined;
+  /** Whether the inflater's content is dropped. */
+  #isSkipping = false;
   #isInflated = false;
   #fileBytes = 0;
 
@@ -61,12 +61,12 @@ export class CaptureReader {
   }
 
   /**
-   * Stops reading the packets of a compressed file, so that its rest only goes into its checksum.
+   * Stops reading the packets of a compressed file, so that its rest only goes into its checksum. It may then be truncated.
    * @returns whether that file is still open. False if the file isn't compressed
    */
   skipToChecksum(): boolean {
-    this.#skipped ??= this.#inflater;
-    if (!this.#inflater || this.#inflater !== this.#skipped) return false;
+    if (!this.#inflater) return false;
+    this.#isSkipping = true;
     this.#cutter = undefined;
     return true;
   }
@@ -77,16 +77,16 @@ export class CaptureReader {
    */
   endFile(): KwireError | undefined {
     const hasUnreadRest = this.#error !== undefined;
-    let mismatch: string | undefined;
     this.#attempt(() => {
       if (!this.#inflater && !this.#cutter) throw unknownFormat(this.#head);
-      mismatch = this.#inflater?.end();
+      if (!this.#isSkipping) this.#inflater?.end();
     });
     this.#attempt(() => {
       const missing = this.#cutter?.end();
       if (missing !== undefined)
         throw new KwireError(`the file ends inside a packet: ${missing} bytes are missing`, { code: "truncated" });
     });
+    const mismatch = this.#inflater?.mismatch;
     const error = mismatch ? damagedFileError(mismatch) : this.#error && this.#located(this.#error, hasUnreadRest);
     this.#head = new Uint8Array(0);
     this.#fileBytes = 0;
@@ -94,6 +94,7 @@ export class CaptureReader {
     this.#cutter = undefined;
     this.#inflater = undefined;
     this.#isInflated = false;
+    this.#isSkipping = false;
     return error;
   }
 
@@ -163,9 +164,14 @@ export class CaptureReader {
   }
 
   #pushInflated(bytes: Uint8Array): void {
-    if (this.#inflater === this.#skipped) return;
-    if (this.#cutter) this.#cutter.push(bytes);
-    else this.#begin(bytes);
+    if (this.#isSkipping) return;
+    try {
+      if (this.#cutter) this.#cutter.push(bytes);
+      else this.#begin(bytes);
+    } catch (error) {
+      // The skipping can begin inside these bytes, and then a damaged packet after that doesn't count.
+      if (!this.#isSkipping || !(error instanceof KwireError)) throw error;
+    }
   }
 
   readonly #onPacket: OnPacket = (bytes, view, start, end, linkType, time) => {
@@ -179,12 +185,4 @@ export class CaptureReader {
     this.counts.otherPackets++;
     if (linkType !== EXPORTED_PDU && !isKnownLink(linkType)) this.counts.unknownLinks.add(linkType);
   };
-}
-
-function unknownFormat(head: Uint8Array): KwireError {
-  const hex = Array.from(head.subarray(0, HEAD_SIZE), (byte) => byte.toString(16).padStart(2, "0")).join("");
-  return new KwireError(`expected a capture, which begins with a1b2c3d4 or 0a0d0d0a, got ${hex || "nothing"}`, {
-    code: "malformed",
-    hint: "write captures with tcpdump -w, dumpcap or Wireshark",
-  });
 }

@@ -76,7 +76,7 @@ export class CaptureFiles {
     return this.#maySearch;
   }
 
-  /** Reads the files. It yields after each chunk, so that you can pass output on, or stop. */
+  /** Reads the files. It yields after each chunk and each file, so that you can pass output on, or stop. */
   async *read(): AsyncGenerator<void, void> {
     // A pcapng file can bring its keys at any place.
     await loadCiphers();
@@ -121,9 +121,11 @@ export class CaptureFiles {
       }
       const inside = capture.endFile();
       error ??= inside;
-      if (!error || this.#wanted || this.#failed.has(file)) continue;
-      this.#failed.add(file);
-      this.#options.onError(error, file);
+      if (error && !this.#wanted && !this.#failed.has(file)) {
+        this.#failed.add(file);
+        this.#options.onError(error, file);
+      }
+      yield 0;
     }
     capture.end();
     yield 0;

@@ -8,7 +8,8 @@ function inflate(file: Uint8Array, chunkSize: number): { text: string; mismatch:
   const pieces: Buffer[] = [];
   const stream = inflateStream(file, (bytes) => pieces.push(Buffer.from(bytes)))!;
   for (let at = 0; at < file.length; at += chunkSize) stream.push(file.subarray(at, at + chunkSize));
-  const mismatch = stream.end();
+  stream.end();
+  const { mismatch } = stream;
   return { text: Buffer.concat(pieces).toString(), mismatch };
 }
 

@@ -13,6 +13,8 @@ import {
   recordMatcher,
 } from "../../../traffic/analysis/index.ts";
 import { type Exchange, TopicNames } from "../../../traffic/dissect/index.ts";
+import { readChunks } from "../../io/read-chunks.ts";
+import { readUntilQuiet } from "../../io/read-live.ts";
 import { BAD_INPUT, report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { openCatalog } from "../arguments.ts";
@@ -21,7 +23,7 @@ import { captureFile } from "./capture-input.ts";
 import type { OnDamage } from "./capture-output.ts";
 import { HeldRows } from "./held-rows.ts";
 import { readKeyLog } from "./key-log-option.ts";
-import { type CaptureCommandOptions, openOutput, tellsStories } from "./open-output.ts";
+import { type CaptureCommandOptions, isListing, openOutput, tellsStories } from "./open-output.ts";
 
 /** Passes the exchanges of captures through the filter to an output, then says what couldn't be read. */
 export async function runCapture(
@@ -51,7 +53,8 @@ export async function runCapture(
   });
   // A story searches by itself, and needs the exchanges around a record too.
   const hasRecord = tellsStories(options) ? undefined : search?.isCarrier;
-  const files = paths.map((path) => captureFile(terminal, path));
+  const read = options.tree === undefined ? readChunks : readUntilQuiet(() => output.isDone === true);
+  const files = paths.map((path) => captureFile(terminal, path, read));
   let hasMatch = false;
   let hasFound = false;
   const nearNames = new NearNames(options);
@@ -63,6 +66,7 @@ export async function runCapture(
     if (hasRecord?.(exchange) === false) return;
     hasFound = true;
     output.add(exchange);
+    if (output.isDone) traffic.dissection.capture.skipToChecksum();
   };
   // Of the filters, only these read messages.
   const held =
@@ -95,12 +99,17 @@ export async function runCapture(
     },
   });
   const isLive = terminal.columns !== undefined || files.some(({ isPipe }) => isPipe);
+  if (isListing(options)) terminal.beginListing(() => traffic.blindspots().some(({ isFault }) => isFault));
+  let isPrinted = false;
   for await (const _ of traffic.read()) {
-    if (output.isDone && !traffic.dissection.capture.skipToChecksum()) break;
+    if (output.isDone) {
+      if (!isPrinted) await output.end([]);
+      isPrinted = true;
+      if (!traffic.dissection.capture.skipToChecksum()) return;
+    }
     held?.releaseIfNamed();
     if (isLive) output.flush?.();
   }
-  if (output.isDone) return await output.end([]);
   held?.release();
   // An empty result would look like an answer.
   if (!traffic.hasPackets && terminal.exitCode !== 0) return;

@@ -34,6 +34,7 @@ interface TreeOptions {
 /** Prints every byte of one exchange. */
 export class TreeOutput implements CaptureOutput {
   readonly needsBytes = true;
+  readonly needsNames = (): boolean => !this.isDone;
   readonly #terminal: Terminal;
   readonly #catalog: Catalog;
   readonly #number: number;

@@ -45,6 +45,12 @@ export function tellsStories(options: CaptureCommandOptions): boolean {
   return (key ?? contains ?? offset) !== undefined && !hasOtherOutput;
 }
 
+/** Whether the output is rows or records, which are printed as they are read. */
+export function isListing(options: CaptureCommandOptions): boolean {
+  const { summary, parquet, write, tree, upgradeTo } = options;
+  return !summary && (parquet ?? write ?? tree ?? upgradeTo) === undefined && !tellsStories(options);
+}
+
 /**
  * Opens the output that the options choose, and loads only what that needs.
  * @param capture the path of the first file

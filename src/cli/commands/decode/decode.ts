@@ -7,11 +7,11 @@ import { kindOf, type Node } from "../../../core/trace/index.ts";
 import { SearchQuota, toMalformed } from "../../../inspect/malformed/index.ts";
 import { foundText } from "../../../inspect/render/index.ts";
 import { expectKind, isLogSegment } from "../../io/file-kind.ts";
-import { piecesOf, readInput } from "../../io/input.ts";
+import { inFile, piecesOf, readInput, type StartCheck } from "../../io/input.ts";
 import { limitHeapFor } from "../../io/limit-heap.ts";
 import { answerLines } from "../../io/lines.ts";
 import { printHex, printTree } from "../../io/print-pieces.ts";
-import { report } from "../../io/report.ts";
+import { BAD_INPUT, report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import {
   ADD_SCHEMAS_OPTION,
@@ -23,7 +23,8 @@ import {
 } from "../arguments.ts";
 import { decodeLine, LINE_KEYS } from "../json-lines.ts";
 import { addPayloadOptions, namesSchemas, openPayloads, type PayloadFlags } from "../payloads/payload-options.ts";
-import { type Framing, messageReader } from "./message-reader.ts";
+import { expectBinary, expectMessage } from "./long-input.ts";
+import { type Framing, type MessageReader, messageReader } from "./message-reader.ts";
 import type { Printing } from "./print-messages.ts";
 import { type OutputForm, printMessages, printMistakes } from "./print-messages.ts";
 import { readArguments } from "./read-arguments.ts";
@@ -113,7 +114,8 @@ async function decodeCommand(
     args.filter((arg) => arg !== undefined),
   );
   if (options.records && name !== undefined) throw usage("decode", "--records needs no message name: leave it out");
-  const reader = messageReader(catalog, name, version, options);
+  const openReader = (): MessageReader => messageReader(catalog, name, version, options);
+  const reader = openReader();
   const printing: Printing = {
     terminal,
     catalog,
@@ -122,18 +124,34 @@ async function decodeCommand(
     source: name === undefined ? "header" : "user",
     openRecords: await recordOpener(terminal, options),
   };
-  for (const bytes of typed ? [typed] : await readPieces(terminal, file, options)) {
+  const isRecords = (bytes: Uint8Array): boolean => options.records ?? (name === undefined && isLogSegment(bytes));
+  const checkStart: StartCheck = (start) => {
+    checkKind(start, file, options);
+    inFile(file, () => expectBinary(start));
+    if (!isRecords(start)) inFile(file, () => expectMessage(start, openReader(), options));
+  };
+  const pieces = typed ? [typed] : await readPieces(terminal, file, options, checkStart);
+  terminal.beginListing();
+  for (const bytes of pieces) {
     limitHeapFor(bytes);
-    const isRecords = options.records ?? (name === undefined && isLogSegment(bytes));
-    await (isRecords ? printRecords(printing, bytes) : printMessages(printing, reader, bytes));
+    await (isRecords(bytes) ? printRecords(printing, bytes) : printMessages(printing, reader, bytes));
   }
 }
 
-async function readPieces(terminal: Terminal, file: string, { body }: Framing): Promise<Uint8Array[]> {
-  const input = await readInput(terminal, file, "bytes (hex or binary)");
+async function readPieces(
+  terminal: Terminal,
+  file: string,
+  framing: Framing,
+  check: StartCheck,
+): Promise<Uint8Array[]> {
+  const input = await readInput(terminal, file, "bytes (hex or binary)", check);
+  checkKind(input, file, framing);
+  return piecesOf(terminal, input, file);
+}
+
+function checkKind(input: Uint8Array, file: string, { body }: Framing): void {
   // A body can begin with any bytes.
   if (!body) expectKind(input, file, ["segment", "frame", "hex"]);
-  return piecesOf(terminal, input, file);
 }
 
 /** Most messages have no records, so their readers are only loaded for the first one. A wrong flag still fails at once. */
@@ -163,6 +181,7 @@ async function printRecords(printing: Printing, bytes: Uint8Array): Promise<void
     return;
   }
   const { root, findings, error } = traceRecords(catalog, bytes);
+  if (error) terminal.exitCode = BAD_INPUT;
   await openRecords?.(root);
   if (options.hex) await printHex(terminal, bytes, root, "body");
   await printTree(terminal, root, { catalog });
@@ -181,6 +200,7 @@ async function printJson(terminal: Terminal, bytes: Uint8Array): Promise<boolean
   let areValid = true;
   for (const batch of splitBatches(bytes)) {
     const [json] = recordsAsJson().write(batch) as [JsonObject];
+    if (json.error !== undefined) terminal.exitCode = BAD_INPUT;
     await terminal.write(`${formatJson(json, 2)}\n`);
     const location = `batch at byte 0x${start.toString(16)}`;
     if (json.valid === false) terminal.warn(`${location}: the CRC is wrong`);

@@ -16,7 +16,7 @@ import {
 import { foundText, renderTree } from "../../../inspect/render/index.ts";
 import { formatMistakesWithFix } from "../../io/mistakes-text.ts";
 import { printHex, printJson, printTree } from "../../io/print-pieces.ts";
-import { report } from "../../io/report.ts";
+import { BAD_INPUT, report } from "../../io/report.ts";
 import { style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { findFramingHint } from "./framing-hint.ts";
@@ -73,6 +73,7 @@ async function readMessage(printing: Printing, reader: MessageReader, bytes: Uin
     return reader.read(bytes);
   } catch (error) {
     if (!(error instanceof KwireError)) throw error;
+    terminal.exitCode = BAD_INPUT;
     // The API or its version is unknown, so the body can't be read. The header can.
     if (options.json) await terminal.write(`${formatJson({ error: error.message, raw: toBase64(bytes) }, 2)}\n`);
     else if (!options.kafkaJson)
@@ -90,6 +91,8 @@ async function printMessage(
   const { terminal, catalog, options, openRecords } = printing;
   const { frame, message } = reading;
   const { root, findings, error } = frame ?? message;
+  // The reader may close the output before the error is reported.
+  if (error) terminal.exitCode = BAD_INPUT;
   if (error?.code === "limit") return refuseTooLarge(printing, error);
   if (options.json || options.kafkaJson) {
     // JSON needs only the values, and the trace takes most of the memory.

@@ -87,8 +87,8 @@ export class PastedInput {
           inflater.push(chunk.subarray(at, at + COMPRESSED_PIECE));
           yield* output.splice(0);
         }
-      const mismatch = inflater.end();
-      if (mismatch) this.checksumError = damagedFileError(mismatch, this.#location);
+      inflater.end();
+      if (inflater.mismatch) this.checksumError = damagedFileError(inflater.mismatch, this.#location);
     } catch (error) {
       if (!(error instanceof KwireError) || error.code === "file") throw error;
       this.damage = `The file is truncated or damaged within its first ${grouped(this.length)} bytes (${error.reason}). The rest of the log is missing.`;

@@ -8,6 +8,7 @@ import { counted } from "../../../core/text/index.ts";
 import { faultsIn } from "../../../core/trace/index.ts";
 import { treeTextLines } from "../../../inspect/render/index.ts";
 import {
+  isDamaged,
   isFiltering,
   type LogEvent,
   type LogFilter,
@@ -74,6 +75,13 @@ export class LogPrinter {
     this.#isFiltering = isFiltering(filter);
     this.#reading = { catalog, filter, showSecrets, isDeep: deep };
     this.#out = terminal.buffered();
+  }
+
+  /** Whether the output for these paths is batches or entries, and not the result of a check. */
+  isListing(paths: readonly string[]): boolean {
+    const { deep, parquet, tree, records, ndjson } = this.#options;
+    if (deep || (parquet ?? tree) !== undefined) return false;
+    return records || ndjson || this.#isFiltering || !paths.some(isFolder);
   }
 
   /** Prints a file, or the segments of a folder. The folder's other files are only checked. */
@@ -177,6 +185,7 @@ export class LogPrinter {
     const path = event.file.name;
     if (event.kind === "batch") {
       this.#batches++;
+      if (isDamaged(event)) this.#fail(path);
       const reason = this.#output?.add(event.batch, event.bytes) ?? event.filterError?.reason;
       // --deep reports it itself.
       if (reason !== undefined && !this.#options.deep) this.#report(path, recordsError(event.batch, reason));

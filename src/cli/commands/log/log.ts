@@ -77,6 +77,7 @@ export function addLog(program: Command, terminal: Terminal): void {
         ...options,
         payloads: named,
       });
+      if (printer.isListing(paths)) terminal.beginListing();
       for (const path of paths) await printer.print(path);
       printer.end();
     });

@@ -41,7 +41,8 @@ export async function readRequestSource(
   const [file] = rest;
   const isReadyMade = flags.sample ?? flags.preset;
   if (file !== undefined && isReadyMade) throw usage("send", "a file can't be used with --sample or --preset");
-  const input = file ? await readInput(terminal, file, "JSON") : isReadyMade ? undefined : await terminal.readIfPiped();
+  const hasJson = file || (!isReadyMade && (await terminal.hasPipedInput()));
+  const input = hasJson ? await readInput(terminal, file || "-", "JSON") : undefined;
   const text = input ? textOfFile(input, file ?? "-", "json") : "";
   const documents = text.trim() === "" && !file ? undefined : inFile(file ?? "-", () => parseDocuments(text));
   const encode = (version: number): Uint8Array => {

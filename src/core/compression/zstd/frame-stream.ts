@@ -25,12 +25,13 @@ interface OpenFrame {
 
 /** Inflates zstd frames piece by piece. It holds a block and the window, however long a frame is. */
 export class FrameStream {
+  /** The first wrong checksum or length so far, as a phrase about the file. */
+  mismatch: string | undefined;
   readonly #onData: (bytes: Uint8Array) => void;
   #rest: Uint8Array = NOTHING;
   /** How many bytes of a skippable frame are still to come. */
   #skip = 0;
   #frame: OpenFrame | undefined;
-  #mismatch: string | undefined;
 
   /** @param onData gets the content. The bytes are valid until it returns */
   constructor(onData: (bytes: Uint8Array) => void) {
@@ -45,14 +46,10 @@ export class FrameStream {
     this.#rest = this.#rest.slice();
   }
 
-  /**
-   * @returns the first wrong checksum or length, as a phrase about the file
-   * @throws WireError `malformed` if the last frame isn't complete
-   */
-  end(): string | undefined {
+  /** @throws WireError `malformed` if the last frame isn't complete */
+  end(): void {
     this.#read(true);
     if (this.#frame || this.#skip > 0 || this.#rest.length > 0) throw corrupt("zstd: unexpected end of input");
-    return this.#mismatch;
   }
 
   #read(isEnd: boolean): void {
@@ -99,7 +96,7 @@ export class FrameStream {
     if (frame.isLast) {
       if (bytes.length < 4) return 0;
       const stored = readUint32LE(bytes, 0);
-      if (stored !== frame.checksum!.finish()) this.#mismatch ??= "its zstd checksum doesn't match its content";
+      if (stored !== frame.checksum!.finish()) this.mismatch ??= "its zstd checksum doesn't match its content";
       this.#frame = undefined;
       return 4;
     }
@@ -111,7 +108,7 @@ export class FrameStream {
     if (bytes.length < size) return 0;
     this.#inflate(frame, bytes.subarray(3, size), type, content);
     frame.isLast = (word & 1) === 1;
-    if (frame.isLast && frame.bytesLeft) this.#mismatch ??= "its zstd length doesn't match its content";
+    if (frame.isLast && frame.bytesLeft) this.mismatch ??= "its zstd length doesn't match its content";
     if (frame.isLast && !frame.checksum) this.#frame = undefined;
     return size;
   }
