@@ -43,7 +43,8 @@ interface GenerateOptions extends CatalogFlags {
 const EXAMPLES = `
 Each message becomes a module with an interface and a codec for each version. index.ts exports them all. They import only
 kafka-wire/wire, and bundlers keep only the versions that you use.
-Older generated files are replaced. If a file of the same name has your own code, nothing is written.
+Generated files are replaced, even if you have edited them. If kwire didn't generate a file of the same name, nothing
+is written.
 
 Examples:
   kwire generate ts --out src/kafka --messages ApiVersions:3,Metadata:12,Fetch:12

@@ -65,7 +65,8 @@ describe.each(DAMAGES)("a batch that %s (%#)", (text, field, spoil) => {
     script.connect("app").produce(1, { count: 3, spoil }).read(2, 0, 3);
     const { findings, flows } = await script.report();
     const summary = "Client `app` sent a damaged batch for topic `orders`";
-    const details = [firstLine, "The broker accepted the write, although Kafka refuses such a batch."];
+    const contrast = text.includes("decompress") ? "" : ", although Kafka refuses such a batch";
+    const details = [firstLine, `The broker accepted the write${contrast}.`];
     expect(findings).toMatchObject([{ severity: "problem", summary, details, evidence: [1], fields: [field] }]);
     expect(flows).toMatchObject([{ written: null, read: 3 }]);
   });

@@ -24,7 +24,7 @@ const FIELDS: Readonly<Record<Damage["kind"], string>> = {
 const AFTER_REFUSAL: readonly FindingId[] = ["persistent-error", "dropped-writes"];
 const AFTER_FETCH: readonly FindingId[] = ["stuck-consumer", "unread-records"];
 
-/** A client or a broker sends a record batch that Kafka's code refuses. */
+/** A client or a broker sends a record batch that Kafka's code can't read. */
 export const damagedBatch: Check<TracedDamage> = {
   id: "damaged-batch",
   *find({ damage }) {
@@ -90,8 +90,10 @@ function describeDamage(damage: Damage): string {
 }
 
 function describeResponse(all: Some<TracedDamage>, { catalog }: Ledger): string | false {
-  if (all.some(({ isAccepted }) => isAccepted))
-    return "The broker accepted the write, although Kafka refuses such a batch.";
+  const accepted = all.find(({ isAccepted }) => isAccepted)?.damage;
+  // Kafka doesn't check the length of a compressed record.
+  if (accepted?.kind === "records" && accepted.isCompressed) return "The broker accepted the write.";
+  if (accepted) return "The broker accepted the write, although Kafka refuses such a batch.";
   const { errorCode } = all.find((entry) => entry.errorCode !== 0) ?? all[0];
   return errorCode !== 0 && `The broker responded with ${catalog.findError(errorCode)?.name ?? errorCode}.`;
 }
