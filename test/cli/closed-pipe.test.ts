@@ -4,13 +4,23 @@ import { once } from "node:events";
 import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { Terminal } from "../../src/cli/io/terminal.ts";
 import { createProgram } from "../../src/cli/program.ts";
+import { startExample } from "../live/client/brokers.ts";
 import { exampleFixture } from "../live/client/example-fixture.ts";
 import { MAIN } from "./run.ts";
 
 const { broker, folder } = await exampleFixture();
+const wrongBroker = await startExample("mock-broker", (source) =>
+  source.replace("return { baseOffset };", "return { baseOffset: baseOffset + 1n };"),
+);
+afterAll(() => wrongBroker[Symbol.dispose]());
+const PLACEHOLDERS: Record<string, string> = {
+  BROKER: broker.to,
+  WRONG_BROKER: wrongBroker.to,
+  NODE: process.execPath,
+};
 const SEGMENT = "logs/java-txn-0/00000000000000000002.log";
 const CAPTURE = gunzipSync(readFileSync("examples/rebalances.pcap.gz"));
 const BATCHES = readFileSync(SEGMENT.replace("logs", "examples/kafka-logs"));
@@ -59,14 +69,10 @@ const FINISHING: [line: string, code: number, file?: string][] = [
   ["send Metadata --sample --to BROKER", 0],
   ["schema check schema.json", 1],
   ["generate ts --messages Vote:2 --out generated", 0, "generated/index.ts"],
-  [
-    "test broker BROKER --only bytes/ApiVersions --only bytes/DescribeAcls --strict --json --junit broker.xml",
-    3,
-    "broker.xml",
-  ],
+  ["test broker WRONG_BROKER --allow-changes --only behaviour/records --json --junit broker.xml", 3, "broker.xml"],
   ["test client --list", 0],
   ["test cluster --list", 0],
-  ["conformance --to BROKER --only bytes/ApiVersions --only bytes/DescribeAcls --strict --json", 3],
+  ["conformance --to WRONG_BROKER --allow-changes --only behaviour/records --json", 3],
   ["diagnose stuck.pcap.gz --json", 3],
   ["diagnose stuck.pcap.gz --html page.html", 3, "page.html"],
   ["capture truncated.pcap --summary", 1],
@@ -107,7 +113,7 @@ const LISTINGS: [line: string, code: number, input?: string | Uint8Array][] = [
 const SERVERS = ["serve"];
 
 async function runUnread(line: string, input?: string | Uint8Array) {
-  const words = line.split(" ").map((word) => ({ BROKER: broker.to, NODE: process.execPath })[word] ?? word);
+  const words = line.split(" ").map((word) => PLACEHOLDERS[word] ?? word);
   const child = spawn(process.execPath, [resolve(MAIN), ...words], { cwd: folder, timeout: 100_000 });
   child.stdout.destroy();
   child.stdin.on("error", () => {});
