@@ -16,7 +16,7 @@ const LAYERS: Record<string, readonly string[]> = {
   advice: [],
   "known-problems": [],
   situations: ["advice", "catalog"],
-  capture: ["compression"],
+  capture: ["wire", "compression"],
   tls: ["wire", "capture"],
   input: ["wire", "capture"],
   layout: ["schema"],

@@ -9,12 +9,7 @@ export async function start(process: NodeJS.Process): Promise<void> {
   const { argv, env } = process;
   const stderr = mayBeTerminal(2) ? process.stderr : blockingOutput(2, () => {});
   const onError = (error: NodeJS.ErrnoException): void => {
-    if (error.code === "EPIPE") {
-      // Nobody reads the rest, as with `| head`. Only a listing can do without finishing.
-      const exitCode = terminal.endListing();
-      if (exitCode !== undefined) process.exit(exitCode);
-      return;
-    }
+    if (error.code === "EPIPE") return endIfListing(process, terminal);
     stderr.write(`cannot write to standard output: ${error.message}\n`);
     process.exit(BAD_INPUT);
   };
@@ -29,6 +24,15 @@ export async function start(process: NodeJS.Process): Promise<void> {
     colours: env.NO_COLOR === undefined && env.TERM !== "dumb",
   });
   process.exitCode = await run(argv.slice(2), terminal);
+}
+
+/** Nobody reads the output any more, as after `| head`. Only a listing ends here: other runs finish without it. */
+function endIfListing(process: NodeJS.Process, terminal: Terminal): void {
+  const { listing, exitCode } = terminal;
+  if (!listing) return;
+  if (exitCode === 0 && !listing.hasFoundError()) process.exit(0);
+  terminal.note("The output was closed after kwire had found an error. Read all of it to see why.");
+  process.exit(exitCode || BAD_INPUT);
 }
 
 function mayBeTerminal(file: number): boolean {

@@ -1,6 +1,9 @@
 // `decode` and `encode` stop reading an input that can't succeed. These inputs have no end.
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
+import { expectMessage } from "../../src/cli/commands/decode/long-input.ts";
+import { messageReader } from "../../src/cli/commands/decode/message-reader.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { kwire } from "./run.ts";
 
 const MESSAGE = '{"message":"VoteRequest","version":0,"body":{}}\n';
@@ -23,7 +26,7 @@ test.each([
   ["decode Vote 2 --body", "a", "€", "expected at most 33554432 characters of text"],
   ["decode", hex("d4c3b2a1"), hex("00"), "this is a packet capture"],
   ["decode", "", hex("00"), "kwire only decoded the start of this long input"],
-  ["decode", hex("00ffffff 7777 0000"), hex("00"), "30583"],
+  ["decode", hex("7fffffff 7777 0000"), hex("00"), "30583"],
   ["decode --no-size-prefix", "", hex("00"), "left after the message"],
   ["decode Vote 2 --body", hex("01000000"), hex("00"), "topics: expected a value, got null"],
   ["encode", "", "a line of a log\n", "standard input: expected a JSON object"],
@@ -53,4 +56,24 @@ test.each([
 ])("%s still reads a long message", { timeout: 60_000 }, async (line, start) => {
   const { stdout, code } = await kwire(line.split(" "), repeat(hex(start), hex("00"), LONG));
   expect([stdout.includes("AuthBytes"), code]).toEqual([true, 0]);
+});
+
+test("a count that only the whole input has room for doesn't end the reading", () => {
+  const start = Buffer.concat([hex(sizeOf(3_200_000)), Buffer.alloc(2 ** 20, hex("0001 61"))]);
+  const framing = { sizePrefix: true, body: true };
+  expect(() =>
+    expectMessage(start, messageReader(defaultCatalog(), "DeleteGroups", 0, framing), framing),
+  ).not.toThrow();
+});
+
+test("decode still prints the frames after an unknown one", async () => {
+  const start = `0000000a 7777 0000 00000001 ffff ${sizeOf(LONG + 14)} 0024 0001 00000002 ffff ${sizeOf(LONG)}`;
+  const { stdout, code } = await kwire(["decode"], repeat(hex(start), hex("00"), LONG));
+  expect([stdout.includes("AuthBytes"), code]).toEqual([true, 1]);
+});
+
+test("--lines drops a line that is too long for a string, and answers the next", async () => {
+  const next = '\n{"schema":"VoteRequest","version":0,"json":{"clusterId":null,"topics":[]}}';
+  const { stdout } = await kwire(["encode", "--lines"], repeat("", "a", 2 ** 29, next));
+  expect(stdout).toBe('{"error":"line 1: expected at most 536870888 bytes"}\n{"hex":"000100"}\n');
 });

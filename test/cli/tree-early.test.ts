@@ -78,7 +78,9 @@ describe("a pipe without an end gives the tree", () => {
     async function* repeat() {
       for (yield member; ; yield chunk) if (pauseMs) await new Promise((resolve) => setTimeout(resolve, pauseMs));
     }
-    expect(await readPipe(Readable.from(repeat(), { objectMode: false }))).toEqual(answer);
+    const { stdout, stderr, code } = await readPipe(Readable.from(repeat(), { objectMode: false }));
+    expect([stdout, code]).toEqual([answer.stdout, 0]);
+    expect(stderr.includes("didn't wait for the checksum")).toBe(pauseMs === 0);
   });
 });
 

@@ -1,4 +1,3 @@
-import { constants } from "node:buffer";
 import { type Command, Option } from "commander";
 import type { Catalog } from "../../core/catalog/index.ts";
 import { formatJson, type JsonObject, type JsonValue, parseJson, setPath } from "../../core/codec/index.ts";
@@ -28,6 +27,7 @@ import { encodingOf } from "../../inspect/input/index.ts";
 import { findInput, inFile, readInput, type StartCheck, textOfFile } from "../io/input.ts";
 import { parseDocuments, parseFirstDocuments } from "../io/json-documents.ts";
 import { answerLines } from "../io/lines.ts";
+import { maxTextBytes } from "../io/read-bounded.ts";
 import type { Terminal } from "../io/terminal.ts";
 import {
   ADD_SCHEMAS_OPTION,
@@ -247,8 +247,7 @@ async function startingJson(
     const [first] = inFile(file, () => parseFirstDocuments(text));
     await loadCodecs();
     if (first) encodeDocument(catalog, named, first, options, () => {});
-    // Node can't make a string from more bytes.
-    return constants.MAX_STRING_LENGTH * (encodingOf(start) === "utf-8" ? 1 : 2);
+    return maxTextBytes(encodingOf(start));
   };
   const readText = async (): Promise<string> =>
     textOfFile(await readInput(terminal, file, "JSON", checkStart), file, "json");

@@ -2,6 +2,7 @@ import { formatJson, type JsonObject } from "../../core/codec/index.ts";
 import { checkSpelling, KwireError } from "../../core/error/index.ts";
 import { decodeText, encodingOf, type TextEncoding } from "../../inspect/input/index.ts";
 import { parseObject } from "./json-documents.ts";
+import { maxTextBytes, tooLongError } from "./read-bounded.ts";
 import type { Terminal } from "./terminal.ts";
 
 /**
@@ -23,6 +24,7 @@ export async function answerLines(
     line++;
     let reply: JsonObject;
     try {
+      if (!bytes) throw tooLongError(`line ${line}`, maxTextBytes(encoding));
       const text = decodeText(bytes, encoding);
       if (text.trim() === "") continue;
       const question = parseObject(text, line);
@@ -49,13 +51,16 @@ function errorText(error: unknown): string {
 
 const LINE_FEEDS = { "utf-8": "\n", "utf-16le": "\n\0", "utf-16be": "\0\n", "utf-32": "\n" };
 
-/** Splits bytes at line feeds, so that an invalid character only spoils its own line. */
+/** Splits bytes at line feeds, so that an invalid character only spoils its own line. A line that is too long has no bytes. */
 async function* linesOf(
   chunks: AsyncIterable<Uint8Array>,
-): AsyncGenerator<{ bytes: Uint8Array; encoding?: TextEncoding | undefined }> {
+): AsyncGenerator<{ bytes: Uint8Array | undefined; encoding?: TextEncoding | undefined }> {
   let encoding: TextEncoding | undefined;
   let pending: Buffer[] = [];
+  let pendingSize = 0;
   let rest = Buffer.alloc(0);
+  const isTooLong = (): boolean => pendingSize > maxTextBytes(encoding);
+  const joinLine = (end: Buffer): Buffer | undefined => (isTooLong() ? undefined : Buffer.concat([...pending, end]));
   for await (const chunk of chunks) {
     rest = Buffer.concat([rest, chunk]);
     if (!encoding && rest.length < 2) continue;
@@ -64,13 +69,16 @@ async function* linesOf(
     let start = 0;
     for (let at = rest.indexOf(feed); at >= 0; at = rest.indexOf(feed, at + 1)) {
       if (at % feed.length !== 0) continue;
-      yield { bytes: Buffer.concat([...pending, rest.subarray(start, at)]), encoding };
+      yield { bytes: joinLine(rest.subarray(start, at)), encoding };
       pending = [];
+      pendingSize = 0;
       start = at + feed.length;
     }
     const whole = rest.length - (rest.length % feed.length);
     pending.push(rest.subarray(start, whole));
+    pendingSize += whole - start;
+    if (isTooLong()) pending = [];
     rest = rest.subarray(whole);
   }
-  yield { bytes: Buffer.concat([...pending, rest]), encoding };
+  yield { bytes: joinLine(rest), encoding };
 }

@@ -1,6 +1,8 @@
+import { constants } from "node:buffer";
 import { closeSync, openSync, readSync } from "node:fs";
 import { KwireError } from "../../core/error/index.ts";
 import { joinBytes } from "../../core/wire/index.ts";
+import type { TextEncoding } from "../../inspect/input/index.ts";
 
 const CHUNK_BYTES = 1 << 16;
 
@@ -33,4 +35,9 @@ export function* readCopies(path: string): Iterable<Uint8Array> {
 /** Returns the error for an input beyond its limit. */
 export function tooLongError(location: string, maxBytes: number): KwireError {
   return new KwireError(`expected at most ${maxBytes} bytes`, { code: "limit", location });
+}
+
+/** Returns the most bytes that Node can make a string from. */
+export function maxTextBytes(encoding: TextEncoding = "utf-8"): number {
+  return constants.MAX_STRING_LENGTH * (encoding === "utf-8" ? 1 : 2);
 }

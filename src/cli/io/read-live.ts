@@ -38,6 +38,7 @@ export function readUntilQuiet(hasAnswer: () => boolean): typeof readChunks {
         if (isExtra) extraBytes += next.value.length;
         yield next.value;
       }
+      terminal.warn("kwire didn't wait for the checksum of this long pipe. To check it, pass a file.");
     } finally {
       pipe.destroy();
       await chunks.return();

@@ -2,7 +2,6 @@ import type { Readable } from "node:stream";
 import { OutputBuffer } from "./output-buffer.ts";
 import type { OutputStream } from "./output-stream.ts";
 import { QueuedOutput } from "./queued-output.ts";
-import { BAD_INPUT } from "./report.ts";
 import { style, toPrintable } from "./style.ts";
 import { wrap } from "./wrap.ts";
 
@@ -31,9 +30,10 @@ export class Terminal {
   newerVersionHint: string | undefined;
   /** Whether the input says that bytes are left out. No fix is offered then. */
   hasShortenedInput = false;
+  /** Set if this run may end as soon as its output is closed. */
+  listing: { hasFoundError: () => boolean } | undefined;
   #percent = 0;
   #hasRows = false;
-  #listing: { hasFoundError: () => boolean } | undefined;
   readonly #streams: Streams;
 
   constructor(streams: Streams) {
@@ -50,15 +50,7 @@ export class Terminal {
    * @param hasFoundError for errors that aren't in {@link exitCode} yet
    */
   beginListing(hasFoundError: () => boolean = () => false): void {
-    this.#listing = { hasFoundError };
-  }
-
-  /** Returns the exit code of a listing whose output is closed; undefined if this run must finish. */
-  endListing(): number | undefined {
-    if (!this.#listing) return undefined;
-    if (this.exitCode === 0 && !this.#listing.hasFoundError()) return 0;
-    this.note("The output was closed after kwire had found an error. Read all of it to see why.");
-    return this.exitCode || BAD_INPUT;
+    this.listing = { hasFoundError };
   }
 
   /** Writes to standard output and waits until that is done. Bytes are written as they are. */

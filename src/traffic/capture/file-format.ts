@@ -23,7 +23,7 @@ export function formatOf(head: Uint8Array, onPacket: OnPacket): RecordFormat | u
 const ARCHIVES = [
   { name: "a zip archive", at: 0, magic: "504b0304", program: "unzip" },
   { name: "a tar archive", at: 257, magic: "7573746172", program: "tar -xf" },
-  { name: "an lz4 file", at: 0, magic: "04224d18", program: "unlz4" },
+  { name: "an lz4 file", at: 0, magic: "04224d18", program: "lz4 -dm" },
   { name: "an xz file", at: 0, magic: "fd377a58", program: "unxz" },
   { name: "a bzip2 file", at: 0, magic: "425a68", program: "bunzip2" },
 ];

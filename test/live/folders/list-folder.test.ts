@@ -107,6 +107,7 @@ const EXEMPT_FILES = {
   "scripts/script.mjs": "runs on Node 20, and only takes names of scripts",
   "src/live/process/descendants.ts": "reads /proc",
   "src/live/process/pipes.ts": "reads /proc",
+  "src/traffic/capture/file-format.ts": "it only names unzip in a hint",
   "src/traffic/log/read-log.ts": "can't import Node's modules, and only takes names of segments",
 };
 

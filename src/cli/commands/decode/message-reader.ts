@@ -86,7 +86,7 @@ function endOfFrame(input: Uint8Array, start: number): number {
 }
 
 /** Returns the size of the frame at `start`; undefined if no frame can start there. */
-function sizeAt(input: Uint8Array, start: number): number | undefined {
+export function sizeAt(input: Uint8Array, start: number): number | undefined {
   if (start + SMALLEST_FRAME > input.length) return undefined;
   const size = new Reader(input, start).int32();
   return size >= SMALLEST_FRAME - 4 && size <= LARGEST_FRAME ? size : undefined;
