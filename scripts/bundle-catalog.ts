@@ -18,6 +18,7 @@ import {
 } from "../src/core/catalog/packed-catalog.ts";
 import { loadSchema, type MessageSchema } from "../src/core/schema/index.ts";
 import { listFolder } from "../src/live/folders/index.ts";
+import type { ClientErrors } from "../src/troubleshoot/error-texts/error-texts.ts";
 import type { Area, Situation } from "../src/troubleshoot/situations/situation.ts";
 import { checked, expandFollows, withSharedTexts } from "./catalog/check-situation.ts";
 import { schemaFacts } from "./catalog/facts.ts";
@@ -284,6 +285,24 @@ writeModule("../../troubleshoot/error-texts/statement-data", "The warnings and e
   ],
 ]);
 
+const clientNames: Record<"apis" | "errors", Record<string, string[]>> = read("client-names.json");
+const learnedErrors: ClientErrors = read("client-errors.json");
+const errors: { code: number; name: string; retriable: boolean }[] = read("errors.json");
+const errorNames = errors.map(({ code, name }) => [
+  name,
+  [...(learnedErrors.find((error) => error.code === code)?.names ?? []), ...(clientNames.errors[name] ?? [])],
+]);
+writeModule("client-name-data", "What client libraries call APIs and errors.", [
+  [
+    "clientNameData",
+    "Their other names, by Kafka's name, as JSON.",
+    JSON.stringify({
+      ...clientNames,
+      errors: Object.fromEntries(errorNames.filter(([, names]) => names!.length)),
+    }),
+  ],
+]);
+
 // These modules import the files written above.
 const { versionTypes } = await import("../src/generate/index.ts");
 const { defaultCatalog } = await import("../src/core/catalog/index.ts");
@@ -294,7 +313,6 @@ writeNumbers(
   "The key of each API: `apiKeys.Fetch` is 1.",
   [...currentApis, ...pastApis].map(({ name, apiKey, request }) => [name, apiKey, request.about]),
 );
-const errors: { code: number; name: string; retriable: boolean }[] = read("errors.json");
 writeNumbers(
   "error-codes",
   "The code of each error: `errorCodes.UNSUPPORTED_VERSION` is 35.",

@@ -10,6 +10,7 @@ const GENERATED = [
   "src/core/catalog/catalog-data.ts",
   "src/core/catalog/catalog-facts.ts",
   "src/core/catalog/catalog-words.ts",
+  "src/core/catalog/client-name-data.ts",
   "src/generate/wireshark/lua-code.ts",
   "src/core/messages/api-keys.ts",
   "src/core/messages/error-codes.ts",

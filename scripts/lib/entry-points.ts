@@ -15,7 +15,7 @@ const CURRENT = "index live messages records schema traffic wire";
 const DEPRECATED = "codec compression edit error files generate input layout protocol recognize render trace words";
 /** The layers that the site may import, by group. */
 const LAYERS = {
-  core: "error text collections wire schema layout trace codec compression records payload catalog protocol rules library-outcomes",
+  core: "error text collections names wire schema layout trace codec compression records payload catalog protocol rules library-outcomes",
   traffic: "tls dissect analysis log",
   inspect: "input explanation recognize edit samples render values formats encodings gotchas specification",
   troubleshoot: "advice known-problems situations ledger diagnosis story explain",

@@ -1,4 +1,4 @@
-import { type Catalog, formatVersions } from "../core/catalog/index.ts";
+import { type Catalog, formatVersions, resolveMessageName } from "../core/catalog/index.ts";
 import { KwireError } from "../core/error/index.ts";
 import { VersionRange } from "../core/schema/index.ts";
 import type { GeneratedMessage } from "./message-module.ts";
@@ -21,10 +21,12 @@ export function chooseMessages(catalog: Catalog, names: readonly string[], choic
     });
   const chosen = new Map<string, Set<number>>();
   for (const text of names) {
-    const [, named, range] = /^([^:]*):?(.*)$/.exec(text)!;
-    const own = range === "" ? choice : parseVersions(range!);
+    const [, named = "", range = ""] = /^((?:[^:]|::)*):?(.*)$/.exec(text)!;
+    const { name: ownName = named, version } = resolveMessageName(catalog, named) ?? {};
+    const versionText = range || String(version ?? "");
+    const own = versionText === "" ? choice : parseVersions(versionText);
     if (own === undefined) throw new KwireError(`invalid version range: ${range}`, { code: "unknown-version" });
-    for (const name of messagesOf(catalog, named!)) {
+    for (const name of messagesOf(catalog, ownName)) {
       const versions = choose(catalog, name, own);
       if (versions.length === 0) {
         const has = formatVersions(catalog.versions(name));

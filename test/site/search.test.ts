@@ -4,15 +4,14 @@ import { nameEntries, searchEntries } from "../../site/src/search/entries.ts";
 import type { Entry } from "../../site/src/search/entry.ts";
 import { compact, createFind, createNameFind, isToDecode } from "../../site/src/search/find.ts";
 import { createSymptomSearch } from "../../site/src/search/symptoms.ts";
-import { withSituations } from "../../site/src/search/with-situations.ts";
+import { findResults } from "../../site/src/search/with-situations.ts";
 import { recognize } from "../../site/src/workbench/recognition.ts";
 import { allSituations, findSituation, follows } from "../../src/troubleshoot/situations/index.ts";
 import { sample } from "../sample.ts";
 
 const find = await createFind(searchEntries);
 /** Searches as the dialog does, with the recognizer. */
-const search = (text: string): Entry[] =>
-  withSituations(searchEntries, text, isToDecode(text) ? [] : find(text), recognize(text, {}).opinions);
+const search = (text: string): Entry[] => findResults(searchEntries, find, text, recognize(text, {}).opinions).found;
 const queries = readFileSync(new URL("queries.txt", import.meta.url), "utf8")
   .split("\n")
   .filter((line) => line !== "" && !line.startsWith("#"))

@@ -1,21 +1,29 @@
-// Filters the rows of a table by words and by kind.
+// Filters the rows of a table by words, by a copied name and by kind.
+import { createNameResolver, type KnownName, simplify } from "kafka-wire/internal/names";
+
 const form = document.querySelector<HTMLFormElement>("#filter")!;
 const rows = [...document.querySelectorAll<HTMLElement>("tr[data-kind]")];
 const words = form.elements.namedItem("q") as HTMLInputElement;
+const resolve = createNameResolver(
+  rows.flatMap((row) => (row.dataset.names ? { ...(JSON.parse(row.dataset.names) as KnownName), row } : [])),
+);
 
 /** A number means a code or key alone; words can be anywhere in the row. */
 function matches(row: HTMLElement, word: string): boolean {
   if (/^-?\d+$/.test(word)) return row.dataset.code === word;
-  return `${row.textContent} ${row.dataset.words ?? ""}`.toLowerCase().includes(word);
+  return simplify(`${row.textContent} ${row.dataset.words ?? ""}`.replaceAll(" ", "\n")).includes(simplify(word));
 }
 
 function update(): void {
-  const wanted = words.value.toLowerCase().split(/\s+/).filter(Boolean);
+  const wanted = words.value.split(/\s+/).filter(Boolean);
+  const namedRows = resolve(words.value).map(({ known }) => known.row);
   const kind = new FormData(form).get("kind") ?? "all";
   for (const row of rows) {
     const isKind = kind === "all" || row.dataset.kind!.split(" ").includes(String(kind));
-    row.hidden = !isKind || !wanted.every((word) => matches(row, word));
+    row.hidden = !isKind || !(namedRows.includes(row) || wanted.every((word) => matches(row, word)));
   }
+  for (const group of new Set(rows.map((row) => row.parentElement!)))
+    group.hidden = !group.querySelector("tr[data-kind]:not([hidden])");
   const count = rows.filter((row) => !row.hidden).length;
   document.getElementById("count")!.textContent = `${count} ${form.dataset.noun}${count === 1 ? "" : "s"}`;
   document.getElementById("none")!.hidden = count > 0;
@@ -24,5 +32,3 @@ function update(): void {
 form.addEventListener("input", update);
 form.addEventListener("submit", (event) => event.preventDefault());
 update();
-
-export {};

@@ -1,7 +1,7 @@
 import type { Opinion } from "../workbench/recognition.ts";
 import { Recognizer } from "../workbench/recognizer.ts";
 import type { Entry } from "./entry.ts";
-import { openWithText } from "./hand-over.ts";
+import { openTabWithText, openWithText } from "./hand-over.ts";
 import { createNameSearch, createSearch } from "./results.ts";
 
 /** The recognizer waits for a pause in typing, since each new text restarts a busy worker. */
@@ -10,6 +10,7 @@ const PAUSE_MS = 120;
 const HAS_WORDS = /[g-wyz]/i;
 /** Four words or more may be an error message, whose answer comes after the other results. */
 const MIN_ERROR_WORDS = 4;
+const MIDDLE_BUTTON = 1;
 
 /** Shows the results for the text in the field. `pasted` is the whole of a long paste, whose start is in the field. */
 export type Update = (pasted?: string) => void;
@@ -36,21 +37,22 @@ export function connectDialog(
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const query = (): string => (long?.start === input.value ? long.text : input.value);
-  const options = (): HTMLElement[] => [...results.querySelectorAll<HTMLElement>("[role=option]")];
+  const options = (): HTMLAnchorElement[] => [...results.querySelectorAll("a")];
   const select = (option: HTMLElement | undefined): void => {
     for (const other of options()) other.setAttribute("aria-selected", String(other === option));
     input.setAttribute("aria-activedescendant", option?.id ?? "");
     option?.scrollIntoView({ block: "nearest" });
   };
-  const go = (option: HTMLElement | undefined): void => {
+  const go = (option: HTMLAnchorElement | undefined): void => {
     if (!option) return;
     dialog.close();
-    if (option.dataset.takesText) openWithText(root + option.dataset.url!, query());
-    else location.assign(root + (option.dataset.answerUrl ?? option.dataset.url!));
+    if (option.dataset.takesText) openWithText(option.href, query());
+    else location.assign(option.href);
   };
   const show = (text: string, opinions?: readonly Opinion[]): void => {
     const { groups, count } = search(text, opinions);
     results.replaceChildren(...groups);
+    for (const option of options()) option.href = root + (option.dataset.answerUrl ?? option.dataset.url!);
     dialog.querySelector("output")!.textContent = count;
     select(options().find(({ dataset }) => dataset.url === chosenUrl) ?? options()[0]);
   };
@@ -65,9 +67,18 @@ export function connectDialog(
     chosenUrl = all.find((option) => option.ariaSelected === "true")?.dataset.url;
     event.preventDefault();
   });
-  results.addEventListener("click", (event) =>
-    go((event.target as HTMLElement).closest<HTMLElement>("[role=option]") ?? undefined),
-  );
+  const onClick = (event: MouseEvent): void => {
+    const option = (event.target as HTMLElement).closest("a");
+    if (!option || event.button > MIDDLE_BUTTON) return;
+    const isForTab = event.ctrlKey || event.metaKey || event.shiftKey || event.button === MIDDLE_BUTTON;
+    if (isForTab) input.focus();
+    if (isForTab && !option.dataset.takesText) return;
+    event.preventDefault();
+    if (isForTab) openTabWithText(option.href, query());
+    else go(option);
+  };
+  results.addEventListener("click", onClick);
+  results.addEventListener("auxclick", onClick);
 
   const refresh = (isPasted: boolean): void => {
     const text = query();

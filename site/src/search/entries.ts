@@ -1,3 +1,4 @@
+import { nameApi, nameError } from "kafka-wire/internal/catalog";
 import { findBestRemedy, listLibraryNames } from "kafka-wire/internal/known-problems";
 import { type Situation, stepsOf, withSettings } from "kafka-wire/internal/situations";
 import { indexNames, type ReferenceName } from "kafka-wire/internal/specification";
@@ -40,7 +41,7 @@ export const searchEntries: readonly Entry[] = [
       }),
     ),
   ),
-  ...names.errors.map((name) => ({ ...toEntry(name), number: name.error.code })),
+  ...names.errors.map((name) => ({ ...toEntry(name), naming: nameError(name.error), number: name.error.code })),
   ...names.types.map(toEntry),
   ...formats.map(
     (format): Entry => ({
@@ -105,7 +106,7 @@ function subjectEntry(subject: Subject): Entry {
     ...splitAbout(about),
     fact: api ? `key ${api.apiKey}${isLive ? "" : fate}` : schemas[0]!.type,
     url: `${name}/v${newest}/`,
-    ...(api ? { number: api.apiKey } : {}),
+    ...(api ? { number: api.apiKey, naming: nameApi(catalog, api) } : {}),
     ...(api && isLive ? { passages: listApiPassages(subject) } : {}),
     ...(api && !isLive ? { isPast: true } : {}),
     versions,
@@ -176,6 +177,7 @@ function pageEntries(): Entry[] {
     page("Gotchas", "Common mistakes with the protocol.", "gotchas/", ["pitfalls", "mistakes"]),
     page("Named values", "Enumerations and bit fields.", "values/", ["enums", "constants"]),
     page("All messages", "Every API and message, with its versions.", "reference/", ["apis", "messages", "compare"]),
+    page("API keys", "Every API, in the order of its key.", "api-keys/", ["api key", "api key list", "apikeys enum"]),
     page("Library", "Kafka messages in TypeScript.", "library/", ["typescript", "javascript", "npm", "node"]),
     page("Wireshark plugin", "Shows every Kafka API and version in Wireshark.", "wireshark/", ["wireshark", "tshark"]),
     page("Manual", "How to use the command and the library.", "docs/", ["docs", "documentation", "help"]),

@@ -1,3 +1,5 @@
+import type { KnownName } from "kafka-wire/internal/names";
+
 /** The kinds of results, in the order in which they win if two match alike. */
 export const KINDS = [
   "APIs",
@@ -37,6 +39,8 @@ export interface Entry {
   url: string;
   /** Other names of it. What matches one exactly comes first. */
   aliases?: readonly string[];
+  /** How the names of an API or an error are resolved. */
+  naming?: KnownName;
   /** What you notice when you have this problem: `slow consumer`. A query that has all words of one finds it first. */
   symptoms?: readonly string[];
   /** More words to search in, which are never shown. */

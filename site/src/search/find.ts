@@ -2,6 +2,7 @@ import { stemsOf } from "kafka-wire/internal/situations";
 import MiniSearch from "minisearch";
 import { createAnswerSearch } from "./answers.ts";
 import { type Entry, KINDS } from "./entry.ts";
+import { lookUpName } from "./named-entries.ts";
 import { createSymptomSearch } from "./symptoms.ts";
 import { createTaskSearch } from "./tasks.ts";
 
@@ -72,7 +73,7 @@ export async function createFind(entries: readonly Entry[]): Promise<Find> {
     // A set of named values comes before a single one.
     const rank = ({ kind, fact }: Entry): number =>
       kind === "Values" && fact !== "" ? KINDS.length : KINDS.indexOf(kind);
-    const found = (whole.get(compact(text).replace(/exception$/, "")) ?? []).toSorted((a, b) => rank(a) - rank(b));
+    const found = (whole.get(compact(text)) ?? []).toSorted((a, b) => rank(a) - rank(b));
     // Dozens of messages can have a field of that name. The one in the most versions stands for them.
     const first = found.find(({ kind }) => kind === "Fields");
     return found.filter((entry) => entry.kind !== "Fields" || entry === first);
@@ -96,7 +97,7 @@ export async function createFind(entries: readonly Entry[]): Promise<Find> {
     ...named(text),
     ...byRelease(named, text),
     ...byVersion(byText, text),
-    ...byField(entries, text),
+    ...lookUpName(entries, text).slice(0, 1),
   ];
 
   /** Finds the entries that have every word. */
@@ -154,7 +155,12 @@ export async function createFind(entries: readonly Entry[]): Promise<Find> {
   };
   return (query) => {
     const text = query.trim().slice(0, MAX_QUESTION);
-    return unique([...errorsIn(entries, text), ...rankEntries(text)]);
+    const ranked = rankEntries(text);
+    // What you can do about an exception comes before its error code.
+    const incident = ranked
+      .slice(0, 1)
+      .filter(({ symptoms }) => text.endsWith("Exception") && symptoms?.includes(text));
+    return unique([...incident, ...findPages(entries, text), ...errorsIn(entries, text), ...ranked]);
   };
 }
 
@@ -172,10 +178,14 @@ export function createNameFind(entries: readonly Entry[]): Find {
   };
   return (query) => {
     const text = query.trim().slice(0, MAX_QUESTION);
-    const withoutEnding = text.replace(/(?:request|response|exception)$/i, "");
-    const numbered = [...byNumber(entries, text), ...errorsIn(entries, text)];
-    return unique([...numbered, ...byStart(text), ...byStart(withoutEnding), ...byVersion(byStart, text)]);
+    const named = [...findPages(entries, text), ...byNumber(entries, text), ...errorsIn(entries, text)];
+    return unique([...named, ...byStart(text), ...byVersion(byStart, text)]);
   };
+}
+
+/** Finds the API, message or error that a whole text names. A field's name can be an everyday word, so it isn't as sure. */
+export function findPages(entries: readonly Entry[], text: string): Entry[] {
+  return lookUpName(entries, text).filter(({ kind }) => kind !== "Fields" && kind !== "Values");
 }
 
 /** Whether a text is the start of an entry's name, or names a message and its field: `duplicate seq`, `Vote prevote`. */
@@ -290,25 +300,6 @@ function byVersion(byText: (text: string) => Entry[], text: string): Entry[] {
       url: `${base}/diff/${older}-${newer}/`,
     },
   ];
-}
-
-/** `vote prevote`, `fetch v12 request maxbytes`: a field of a message. */
-function byField(entries: readonly Entry[], text: string): Entry[] {
-  const match = /^(\w+)(?: v?(\d+))?( request| response)?[ .](\w+)$/.exec(text.toLowerCase());
-  if (!match) return [];
-  const [, message, version, direction = "", name = ""] = match;
-  return entries
-    .filter(
-      ({ kind, title, fact }) =>
-        kind === "Fields" &&
-        `${fact.toLowerCase()} `.startsWith(`${message}${direction} `) &&
-        compact(title) === compact(name),
-    )
-    .map((entry) => {
-      const newest = Number(/\/v(\d+)\//.exec(entry.url)?.[1]);
-      const hasVersion = Number(version) >= (entry.since ?? 0) && Number(version) <= newest;
-      return hasVersion ? { ...entry, url: entry.url.replace(`/v${newest}/`, `/v${Number(version)}/`) } : entry;
-    });
 }
 
 /** Words that most pages could have. */

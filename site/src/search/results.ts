@@ -2,10 +2,10 @@ import { groupsByKey } from "kafka-wire/internal/collections";
 import { headlineOf } from "../troubleshoot/headline.ts";
 import type { Opinion } from "../workbench/recognition.ts";
 import type { Entry, Kind } from "./entry.ts";
-import { createFind, createNameFind, isToDecode } from "./find.ts";
+import { createFind, createNameFind, findPages, isToDecode } from "./find.ts";
 import { shorten } from "./sentences.ts";
 import { listTerms } from "./terms.ts";
-import { withSituations } from "./with-situations.ts";
+import { findResults } from "./with-situations.ts";
 
 const SHOWN = 10;
 /** Of one kind, so that other kinds are seen too. */
@@ -22,7 +22,7 @@ export type Search = (text: string, opinions?: readonly Opinion[]) => { groups: 
 export function createNameSearch(names: readonly Entry[], status: string): Search {
   const find = createNameFind(names);
   return (text) => ({
-    groups: groupsOf(varied(isToDecode(text) ? [] : find(text)), text),
+    groups: groupsOf(varied(isToDecode(text) ? findPages(names, text) : find(text)), text),
     count: text.trim() === "" ? INVITATION : status,
   });
 }
@@ -30,10 +30,9 @@ export function createNameSearch(names: readonly Entry[], status: string): Searc
 /** Prepares the results of the search dialog. */
 export async function createSearch(entries: readonly Entry[]): Promise<Search> {
   const find = await createFind(entries);
-  return (text, opinions = []) => {
+  return (text, allOpinions = []) => {
     if (text.trim() === "") return { groups: [], count: INVITATION };
-    const isPasted = isToDecode(text) || opinions[0]?.message !== undefined;
-    const found = withSituations(entries, text, isPasted ? [] : find(text), opinions);
+    const { found, isPasted, opinions } = findResults(entries, find, text, allOpinions);
     const [first] = opinions;
     const lead = first && hasLead(first) && textOption("Your text", headlineOf(first), text, "troubleshoot/");
     if (found.length === 0) {
@@ -49,6 +48,8 @@ export async function createSearch(entries: readonly Entry[]): Promise<Search> {
     if (first?.situation)
       groups.splice(isBoxFirst ? 0 : 1, 0, textOption("Your text", "Explain this error", text, "troubleshoot/"));
     else if (lead) groups.splice(isBoxFirst || isPasted ? 0 : 1, 0, lead);
+    else if (isPasted && found[0]!.kind === "APIs")
+      groups.splice(opinions[0]?.message ? 0 : 1, 0, textOption("Workbench", "Decode this", text, "workbench/"));
     return { groups, count: countText(found.length) };
   };
 }
@@ -75,15 +76,18 @@ function countText(count: number): string {
 function groupsOf(found: readonly Entry[], text: string): HTMLElement[] {
   const groups = groupsByKey(found, ({ answerUrl, kind }) => (answerUrl ? "Best matches" : kind));
   let id = 0;
-  return [...groups].map(([kind, entries]) => {
-    const list = document.createElement("ul");
-    list.role = "presentation";
-    list.append(...entries.map((entry) => optionOf(entry, text, `result-${id++}`)));
-    return group(kind, list);
-  });
+  return [...groups].map(([kind, entries]) =>
+    group(
+      kind,
+      entries.map((entry) => optionOf(entry, text, `result-${id++}`)),
+    ),
+  );
 }
 
-function group(name: string, list: HTMLElement): HTMLElement {
+function group(name: string, options: readonly HTMLElement[]): HTMLElement {
+  const list = document.createElement("section");
+  list.role = "presentation";
+  list.append(...options);
   const box = document.createElement("div");
   box.role = "group";
   box.ariaLabel = name;
@@ -95,7 +99,9 @@ function group(name: string, list: HTMLElement): HTMLElement {
 }
 
 function optionOf({ title, about, fact, url, kind, answerUrl }: Entry, text: string, id: string): HTMLElement {
-  const option = document.createElement("li");
+  const option = document.createElement("a");
+  // The focus stays in the field, whose arrow keys choose a result.
+  option.tabIndex = -1;
   option.role = "option";
   option.id = id;
   option.dataset.url = url;
@@ -133,11 +139,8 @@ function createMark(text: string): HTMLElement {
 
 /** An option that takes the text along to a page. */
 function textOption(groupName: string, title: string, text: string, url: string): HTMLElement {
-  const list = document.createElement("ul");
-  list.role = "presentation";
   const about = text.length > 60 ? `${text.slice(0, 60)}…` : text;
   const option = optionOf({ kind: "Types", title, about, fact: "", url }, "", "result-text");
   option.dataset.takesText = "true";
-  list.append(option);
-  return group(groupName, list);
+  return group(groupName, [option]);
 }

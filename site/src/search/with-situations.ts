@@ -1,6 +1,29 @@
+import { findRequestHeader } from "kafka-wire/internal/names";
 import type { Opinion } from "../workbench/recognition.ts";
 import type { Entry } from "./entry.ts";
-import { compact, isPassingMention, unique } from "./find.ts";
+import { compact, type Find, findPages, isPassingMention, isToDecode, unique } from "./find.ts";
+import { lookUpName } from "./named-entries.ts";
+
+/** The results for a text. */
+export interface Results {
+  found: Entry[];
+  /** Whether the text is something to decode, and not a search. */
+  isPasted: boolean;
+  /** The recognizer's opinions that count. */
+  opinions: readonly Opinion[];
+}
+
+/** Combines the index, the names and the recognizer's opinions on a text. */
+export function findResults(entries: readonly Entry[], find: Find, text: string, all: readonly Opinion[]): Results {
+  const [named] = lookUpName(entries, text);
+  // A long name is valid base64 too. Only an error's name can be a situation.
+  const counts = ({ message }: Opinion): boolean => !named || (named.versions === undefined && !message);
+  const opinions = all.filter(counts);
+  const isPasted = !named && (isToDecode(text) || opinions[0]?.message !== undefined);
+  const found = withSituations(entries, text, isPasted ? [] : find(text), opinions);
+  const header = named ? undefined : findRequestHeader(text);
+  return { found: unique([...found, ...(header ? findPages(entries, header.name) : [])]), isPasted, opinions };
+}
 
 /**
  * Puts the pages of the situations that the recognizer finds in a query before the other results. The exact name of an error
@@ -8,7 +31,7 @@ import { compact, isPassingMention, unique } from "./find.ts";
  * before a chapter that only mentions it.
  * @param found the results of the index
  */
-export function withSituations(
+function withSituations(
   entries: readonly Entry[],
   query: string,
   found: readonly Entry[],

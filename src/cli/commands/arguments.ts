@@ -1,4 +1,4 @@
-import { statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import {
   type Api,
@@ -7,6 +7,7 @@ import {
   defaultCatalog,
   formatVersions,
   releaseCatalog,
+  resolveMessageName,
 } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import type { MessageLayout } from "../../core/layout/index.ts";
@@ -93,6 +94,32 @@ export function versionOf(command: string, text: string): number {
   } catch (error) {
     throw usage(command, `${text}: ${(error as Error).message}`);
   }
+}
+
+/**
+ * Replaces a copied name at the start of the arguments with the catalogue's name, and with its version if it has one:
+ * `kmsg.FetchRequest`, `FetchRequest_v12`. Other arguments stay.
+ */
+export function spellName(catalog: Catalog, args: readonly string[]): readonly string[] {
+  const { name, version } = (args[0] && resolveMessageName(catalog, args[0])) || {};
+  if (name === undefined) return args;
+  return [name, ...(version === undefined ? [] : [String(version)]), ...args.slice(1)];
+}
+
+/** Like {@link spellName}, where the first argument can be a file too. A file wins, even a missing one. */
+export function spellNameOrFile(catalog: Catalog, args: readonly string[]): readonly string[] {
+  const [first = ""] = args;
+  return /[/\\]|\.[a-z]\w*$/.test(first) || existsSync(first) ? args : spellName(catalog, args);
+}
+
+/** Splits the value of `--as` into words, with the catalogue's name first. */
+export function splitExpected(catalog: Catalog, text: string): readonly string[] {
+  const words = text.trim().split(/\s+/);
+  const isPlain = catalog.findApi(words[0]!) ?? catalog.findMessage(words[0]!);
+  const [name = "", ...rest] = isPlain ? words : spellName(catalog, resolveMessageName(catalog, text) ? [text] : words);
+  const message = isPlain ? undefined : catalog.findMessage(name);
+  const api = message && catalog.apiOf(message);
+  return api ? [api.name, ...rest, message.type] : [name, ...rest];
 }
 
 /** The message that a command's arguments `name` and `version` select. */

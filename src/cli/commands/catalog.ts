@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import type { Catalog } from "../../core/catalog/index.ts";
+import { type Catalog, resolveApi } from "../../core/catalog/index.ts";
 import { renderSpecification, type SpecificationSide, specificationObject } from "../../inspect/specification/index.ts";
 import type { Terminal } from "../io/terminal.ts";
 import {
@@ -57,7 +57,7 @@ export function addCatalog(program: Command, terminal: Terminal): void {
       const catalog = await openCatalog(terminal, options);
       if (options.json) return terminal.writeJson(specificationObject(catalog));
       if (!options.text) return terminal.print(summary(catalog));
-      const apis = options.api && [...new Set(options.api.map((name) => catalog.api(name)))];
+      const apis = options.api && [...new Set(options.api.map((name) => resolveApi(catalog, name)))];
       await terminal.write(renderSpecification(catalog, { side: options.for, apis }));
     });
 }

@@ -5,6 +5,8 @@ import {
   closestNames,
   defaultCatalog,
   type ErrorCodeFact,
+  findCopiedError,
+  resolveApi,
 } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { apiErrorObject, limitsText } from "../../inspect/render/index.ts";
@@ -25,6 +27,7 @@ Examples:
   kwire errors
   kwire errors 35
   kwire errors NOT_LEADER_FOR_PARTITION     old names work too
+  kwire errors TopicExistsException         and so do those of client libraries
   kwire errors --api JoinGroup
   kwire errors --json | jq '.[] | select(.retriable).name'`;
 
@@ -50,7 +53,7 @@ async function errorsCommand(terminal: Terminal, name: string | undefined, optio
     return terminal.print(explanation(error, apis));
   }
   if (options.api !== undefined) {
-    const errors = catalog.errorsOf(catalog.api(options.api).name);
+    const errors = catalog.errorsOf(resolveApi(catalog, options.api).name);
     if (options.json) return terminal.writeJson(errors.map((entry) => ({ ...apiErrorObject(entry), ...entry.error })));
     return terminal.print(errorsText(errors));
   }
@@ -60,7 +63,7 @@ async function errorsCommand(terminal: Terminal, name: string | undefined, optio
 }
 
 function findError(catalog: Catalog, name: string): ErrorCodeFact {
-  const error = catalog.findError(name);
+  const error = findCopiedError(catalog, name);
   if (error) return error;
   const codes = catalog.errors.map(({ code }) => code).sort((a, b) => a - b);
   const names = catalog.errors.map(({ name }) => name);

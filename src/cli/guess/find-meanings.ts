@@ -1,24 +1,30 @@
 import type { Catalog } from "../../core/catalog/index.ts";
+import { createNameResolver, type NameResolver, simplify, type Version } from "../../core/names/index.ts";
 import type { Meaning } from "./meaning.ts";
 import { listMeanings } from "./meanings.ts";
 
-type Dictionary = ReadonlyMap<string, ReadonlySet<Meaning>>;
+interface Dictionary {
+  all: Meaning[];
+  resolve: NameResolver<Meaning>;
+}
 
-const dictionaries = new WeakMap<Catalog, { all: Meaning[]; byName: Dictionary }>();
+const dictionaries = new WeakMap<Catalog, Dictionary>();
 
-/** Finds all that has this name, in any spelling. Its kind can come first: `error 6`. */
+/** Finds all that has this name, in any spelling, and the version in it. An API with a direction is that message. */
+export function resolveMeanings(catalog: Catalog, text: string): { meanings: Meaning[]; version: Version } {
+  const { resolve } = openDictionary(catalog);
+  const matches = resolve(text);
+  const meanings = matches.map(({ known, direction }) => {
+    const message = direction && known.kind === "API" && known.subject!.api![direction];
+    return message ? resolve(message.name)[0]!.known : known;
+  });
+  return { meanings, version: matches[0]?.version };
+}
+
+/** Like {@link resolveMeanings}, for a name without a version. */
 export function findMeanings(catalog: Catalog, text: string): Meaning[] {
-  const found = [...(openDictionary(catalog).byName.get(simplify(text)) ?? [])];
-  const messages = found.filter(({ subject }) => subject);
-  // A number is an error code as much as an API key.
-  if (messages.length > 0) return /^\d+$/.test(text) ? found : messages;
-  const ofCommand = found.filter(({ kind, names }) => text === `${kind} ${names[0]}`);
-  if (ofCommand.length > 0) return ofCommand;
-  // `session.timeout.ms` is the setting, and `SessionTimeoutMs` the field.
-  const exact = found.filter((meaning) =>
-    listSpellings(meaning).some((name) => name.toLowerCase() === text.toLowerCase()),
-  );
-  return exact.length > 0 ? exact : found;
+  const { meanings, version } = resolveMeanings(catalog, text);
+  return version === undefined ? meanings : [];
 }
 
 /** Finds all that has each of these words in a name. */
@@ -45,27 +51,10 @@ export function inferKind(catalog: Catalog, text: string): { kind: string; name:
   return example && { kind: example.kind, name: match![2]! };
 }
 
-function openDictionary(catalog: Catalog): { all: Meaning[]; byName: Dictionary } {
-  const known = dictionaries.get(catalog);
-  if (known) return known;
-  const all = listMeanings(catalog);
-  const byName = new Map<string, Set<Meaning>>();
-  for (const meaning of all)
-    for (const key of listSpellings(meaning).map(simplify))
-      byName.set(key, (byName.get(key) ?? new Set<Meaning>()).add(meaning));
-  dictionaries.set(catalog, { all, byName });
-  return { all, byName };
-}
-
-function listSpellings({ kind, names }: Meaning): string[] {
-  return names.filter(Boolean).flatMap((name) => [name, `${kind} ${name}`]);
-}
-
-/** Drops case, indexes and separators. Numbers stay apart: 3.9 isn't 39, and -1 isn't 1. */
-function simplify(name: string): string {
-  return name
-    .toLowerCase()
-    .replace(/(?<=^| )-(?=\d)/g, "minus")
-    .replace(/(?<=\d)[ ._/:-](?=\d)/g, ",")
-    .replace(/\[\d{0,9}\]|[ ._/:-]/g, "");
+function openDictionary(catalog: Catalog): Dictionary {
+  if (!dictionaries.has(catalog)) {
+    const all = listMeanings(catalog);
+    dictionaries.set(catalog, { all, resolve: createNameResolver(all) });
+  }
+  return dictionaries.get(catalog)!;
 }

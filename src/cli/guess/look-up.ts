@@ -1,9 +1,10 @@
 import { type Catalog, closestNames, defaultCatalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
+import type { Version } from "../../core/names/index.ts";
 import { listKnownLibraries, listLibraryNames } from "../../troubleshoot/known-problems/index.ts";
-import { isVersion, parseVersion, usage } from "../commands/arguments.ts";
+import { isVersion, usage } from "../commands/arguments.ts";
 import type { DirectionOptions } from "../commands/subject.ts";
-import { findMeanings, inferKind, listKind } from "./find-meanings.ts";
+import { findMeanings, inferKind, listKind, resolveMeanings } from "./find-meanings.ts";
 import type { Meaning } from "./meaning.ts";
 import { formatCommand } from "./proposal.ts";
 
@@ -32,7 +33,7 @@ export function lookUp(catalog: Catalog, args: readonly string[], options: LookU
   // A message that the chosen schemas lack must not become a field with its name.
   if (isNameAndVersion && (defaultCatalog().findApi(args[0]!) ?? defaultCatalog().findMessage(args[0]!)))
     catalog.api(args[0]!);
-  const { meanings, version } = splitVersion(catalog, text);
+  const { meanings, version } = resolveMeanings(catalog, text);
   const wanted = meanings.filter((meaning) => fits(meaning, version, options));
   const [first] = wanted;
   // A number alone is an API key.
@@ -84,21 +85,6 @@ function findSimilarLibrary(text: string): string | undefined {
 
 function isInRelease({ since }: Meaning, release: string | undefined): boolean {
   return !since || !release || since.localeCompare(release.replace(/^v/i, ""), "en", { numeric: true }) <= 0;
-}
-
-type Version = number | "latest" | undefined;
-
-/** A number can be part of a name, as in `KIP 482`, so the whole text is tried first. */
-function splitVersion(catalog: Catalog, text: string): { meanings: Meaning[]; version: Version } {
-  const meanings = findMeanings(catalog, text);
-  // After another separator, a hyphen is a minus sign.
-  const match = /(?<=[a-z\d])(?<! v)(?:[ /:@_.-]v?|v)(0|[1-9]\d{0,4}|latest)(?=$|[ .](?!\d))/i.exec(text);
-  if (meanings.length > 0 || !match) return { meanings, version: undefined };
-  const version = isVersion(match[1]!) ? parseVersion(match[1]!) : "latest";
-  const name = text.replace(match[0], "");
-  // 9.9 isn't version 9 of API key 9.
-  const isDecimal = /^\d+\./.test(text);
-  return { meanings: isDecimal ? [] : findMeanings(catalog, name), version };
 }
 
 function fits({ kind, subject, field }: Meaning, version: Version, { request, response }: DirectionOptions): boolean {

@@ -1,11 +1,8 @@
+import type { KnownName } from "../../core/names/index.ts";
 import type { FieldName, PageSubject } from "../../inspect/specification/index.ts";
 
 /** One thing that a name can mean. */
-export interface Meaning {
-  /** The word that you can put before its name: `rule`. */
-  kind: string;
-  /** Its own name first. */
-  names: readonly string[];
+export interface Meaning extends KnownName {
   /** The arguments of the command that shows it. */
   command: readonly string[];
   /** Writes its text. Missing if its command has a page for it. */

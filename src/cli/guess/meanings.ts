@@ -1,4 +1,4 @@
-import { type Catalog, defaultCatalog, type NamedValues } from "../../core/catalog/index.ts";
+import { type Catalog, defaultCatalog, type NamedValues, nameApi, nameError } from "../../core/catalog/index.ts";
 import { formatApis } from "../../core/rules/index.ts";
 import { RECORD_PAGES } from "../../inspect/encodings/index.ts";
 import { listFormats } from "../../inspect/formats/index.ts";
@@ -22,11 +22,8 @@ import { listSettings } from "./settings.ts";
 export function listMeanings(catalog: Catalog): Meaning[] {
   const { errors, types, values, gotchas, rules, kips, fields, recordFields } = indexNames(catalog);
   return [
-    ...listSubjects(catalog).flatMap(listMessages),
-    ...errors.map(({ error: { name, code, formerNames, since } }) => ({
-      ...toPage("error", "errors", [name, String(code), `code ${code}`, ...formerNames.map((former) => former.name)]),
-      since,
-    })),
+    ...listSubjects(catalog).flatMap((subject) => listMessages(catalog, subject)),
+    ...errors.map(({ error }) => ({ ...nameError(error), command: ["errors", error.name], since: error.since })),
     ...types.map(({ title, aliases = [] }) => toPage("type", "show", [title, ...aliases])),
     ...RECORD_PAGES.map(({ name, aliases }) => toPage("format", "show", [name, ...aliases])),
     ...listFormats().map(({ slug, title, aliases }) => toPage("format", "show", [slug, title, ...aliases])),
@@ -96,12 +93,11 @@ function toText(kind: string, names: readonly string[], render: () => string): M
   return { kind, names, command: ["show", kind, names[0]!], render };
 }
 
-function listMessages(subject: PageSubject): Meaning[] {
-  const { api, schemas, rename } = subject;
+function listMessages(catalog: Catalog, subject: PageSubject): Meaning[] {
+  const { api, schemas } = subject;
   const messages = schemas.map(({ name }) => ({ ...toPage("message", "show", [name]), subject }));
   if (!api) return messages;
-  const keys = rename ? [] : [String(api.apiKey), `key ${api.apiKey}`];
-  return [{ ...toPage("API", "show", [api.name, ...keys]), subject }, ...messages];
+  return [{ ...nameApi(catalog, api), command: ["show", api.name], subject }, ...messages];
 }
 
 /** A field is named by any end of its path, alone or after its message or API. */

@@ -9,7 +9,7 @@ import {
   readInput as readFormat,
   textOfBytes,
 } from "../../inspect/input/index.ts";
-import { usage, versionOf } from "../commands/arguments.ts";
+import { spellNameOrFile, usage, versionOf } from "../commands/arguments.ts";
 import { expectKind, type FileKind } from "./file-kind.ts";
 import { readBounded, readCopies, tooLongError } from "./read-bounded.ts";
 import type { Terminal } from "./terminal.ts";
@@ -59,8 +59,13 @@ export function textOfFile(bytes: Uint8Array, file: string, kind: FileKind): str
 export function findInput(
   catalog: Catalog,
   command: string,
-  [first, second, third]: readonly (string | undefined)[],
+  args: readonly (string | undefined)[],
 ): { name?: string; version?: number; file: string } {
+  const [first, second, third, extra] = spellNameOrFile(
+    catalog,
+    args.filter((arg) => arg !== undefined),
+  );
+  if (extra !== undefined) throw usage(command, `${args[0]} has its version, so expected only a file after it`);
   if (first === undefined || first === "-") return { file: "-" };
   if (catalog.findApi(first) ?? catalog.findMessage(first)) {
     const version = second === undefined ? {} : { version: versionOf(command, second) };

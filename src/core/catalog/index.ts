@@ -4,6 +4,7 @@ export type { ApiError, ApiGuide, PackedApiError, ReleaseRange } from "./api-gui
 export { API_KEYS } from "./api-keys.ts";
 export { type Api, Catalog, type CatalogFacts, type Direction, formatVersions, headerVersionOf } from "./catalog.ts";
 export { closestNames } from "./closest-names.ts";
+export { findCopiedApi, findCopiedError, nameApi, nameError, resolveApi, resolveMessageName } from "./copied-names.ts";
 export { defaultCatalog, extendCatalog, provideWords, releaseCatalog } from "./default-catalog.ts";
 export type { ErrorCodeFact } from "./error-code-fact.ts";
 export { checkFixedHeaders } from "./fixed-headers.ts";

@@ -1,4 +1,4 @@
-import { closestNames, defaultCatalog } from "../../core/catalog/index.ts";
+import { closestNames, defaultCatalog, findCopiedApi, findCopiedError, resolveApi } from "../../core/catalog/index.ts";
 import { didYouMean, KwireError } from "../../core/error/index.ts";
 import { type StructLayout, structOf } from "../../core/layout/index.ts";
 import { FILTERS, parseFilter, requestMatcherOf } from "../../traffic/analysis/index.ts";
@@ -67,7 +67,8 @@ function readRule<Kind extends AnyKind>(text: string, dialect: RuleDialect<Kind>
     filter: { since, until, ...filter },
     rest,
   } = parseFilter(words.filter((word) => !isOwn(word)));
-  const apis = filter.api?.map((name) => defaultCatalog().api(name));
+  const apis = filter.api?.map((name) => resolveApi(defaultCatalog(), name));
+  if (filter.api) filter.api = filter.api.map((name, i) => (defaultCatalog().findApi(name) ? name : apis![i]!.name));
   const { given, lists } = readSettings([...rest, ...words.filter(isOwn)], dialect);
   const word = kindIn(given, words, dialect);
   const kind = dialect.kinds[word]!;
@@ -112,7 +113,7 @@ function wordsOf(text: string, dialect: RuleDialect): string[] {
   const [first] = words;
   if (first === "*") return words.slice(1);
   if (!first || first.includes("=") || dialect.words.includes(first)) return words;
-  const isMisspelled = !defaultCatalog().findApi(first) && didYouMean(first, dialect.flags) !== "";
+  const isMisspelled = !findCopiedApi(defaultCatalog(), first) && didYouMean(first, dialect.flags) !== "";
   return isMisspelled ? words : words.with(0, `api=${first}`);
 }
 
@@ -194,7 +195,7 @@ function chanceOf(text: string): number {
 /** Unknown numbers are allowed: clients meet them when brokers are newer. */
 function errorCodeOf(text: string): number {
   const catalog = defaultCatalog();
-  const code = /^-?\d+$/.test(text) ? Number(text) : catalog.findError(text)?.code;
+  const code = /^-?\d+$/.test(text) ? Number(text) : findCopiedError(catalog, text)?.code;
   if (code && Math.abs(code) <= 32767) return code;
   if (code !== undefined) refuse(`expected an int16 other than 0 as the error, got ${code}`);
   const [similar] = closestNames(

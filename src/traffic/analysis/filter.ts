@@ -1,4 +1,4 @@
-import type { Catalog } from "../../core/catalog/index.ts";
+import { type Catalog, resolveApi } from "../../core/catalog/index.ts";
 import { checkKeys, KwireError } from "../../core/error/index.ts";
 import type { ExchangeRow } from "../dissect/index.ts";
 import { type CommandFilter, FILTER_KINDS, type RequestRow } from "./filter-kinds.ts";
@@ -24,7 +24,7 @@ export function matcherOf<Row extends ExchangeRow = ExchangeRow>(
   catalog?: Catalog,
   placesIn?: (row: Row) => readonly ExchangePlace[],
 ): (row: Row) => boolean {
-  const own = catalog ? { ...filter, api: filter.api?.map((name) => catalog.api(name).name) } : filter;
+  const own = catalog ? { ...filter, api: filter.api?.map((name) => resolveApi(catalog, name).name) } : filter;
   const tests: ((row: Row) => boolean)[] = usedIn(own).flatMap((kind) =>
     kind.reads === "places" ? [] : kind.matcher(own[kind.key] as never, own),
   );

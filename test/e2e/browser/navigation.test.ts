@@ -111,6 +111,25 @@ describe("the search", () => {
     await page.waitForURL("**/Fetch/v13/");
   });
 
+  test.each([
+    ["Ctrl-click", "VoteResponse v1", { modifiers: ["ControlOrMeta"] }, "/Vote/v1/#response"],
+    ["a middle click", "kmsg.VoteRequest", { button: "middle" }, "/Vote/v2/"],
+    ["a middle click", "0000000a0012000000000001ffff", { button: "middle" }, "/workbench/"],
+  ])("opens a tab for %s on %s, and stays", async (_name, text, click, address) => {
+    const page = await open("");
+    await page.fill("#ask", text);
+    await page.locator(`.search [role=option][href$="${address.slice(1)}"]`).waitFor();
+    const opened = page.context().waitForEvent("page");
+    await page
+      .locator(".search [role=option]")
+      .first()
+      .click(click as never);
+    const tab = await opened;
+    await tab.waitForURL((url) => url.href.includes(address));
+    if (address === "/workbench/") await tab.getByText("ApiVersions").first().waitFor();
+    expect(await page.evaluate(() => document.activeElement?.id)).toBe("query");
+  });
+
   test("moves with arrows, and closes with Escape", async () => {
     const page = await open("Vote/v2/");
     await page.locator("#search-button").click();
@@ -147,7 +166,7 @@ describe("the search", () => {
   test("gives a rule's text more room than its list of APIs", async () => {
     const page = await open("");
     await page.fill("#ask", "check-leader-epoch");
-    const rules = page.locator('.results [aria-label="Rules"] li');
+    const rules = page.locator('.results [aria-label="Rules"] a');
     await rules.first().waitFor();
     const ratios = await rules.evaluateAll((rows) =>
       rows.map((row) => row.querySelector("span")!.clientWidth / row.querySelector("small")!.clientWidth),
@@ -233,4 +252,27 @@ test("after the first visit, the site works without a network", async () => {
     if (title) expect(await page.locator("h1").textContent()).toBe(title);
     else expect(await page.locator("main").count()).toBe(1);
   }
+});
+
+test.each([
+  ["reference/", "18", "ApiVersions"],
+  ["reference/", "ApiKeys.LIST_OFFSETS", "ListOffsets"],
+  ["api-keys/", "RD_KAFKAP_AlterIsr", "AlterPartition"],
+  ["nodes/", "kmsg.JoinGroupRequest", "JoinGroup"],
+  ["errors/", "ErrNotLeaderForPartition", "NOT_LEADER_OR_FOLLOWER"],
+  ["errors/", "NotLeaderOrFoll", "NOT_LEADER_OR_FOLLOWER"],
+])("the filter of %s takes %s, and hides empty groups", async (path, text, name) => {
+  const page = await open(path);
+  await page.fill("#filter [name=q]", text);
+  expect(await page.locator("tr[data-kind]:visible th").allTextContents()).toEqual([name]);
+  expect(await page.locator("main tbody:visible").count()).toBe(1);
+});
+
+test("the home page leads to all APIs in the order of their keys", async () => {
+  const page = await open("");
+  await page.getByRole("link", { name: "API keys" }).click();
+  await page.waitForURL("**/api-keys/");
+  const keys = (await page.locator("tr[data-kind] td:first-child").allTextContents()).map(Number);
+  expect(keys.length).toBeGreaterThan(90);
+  expect(keys).toEqual(keys.map((_, i) => i));
 });

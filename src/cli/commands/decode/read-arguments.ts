@@ -1,7 +1,7 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { findInput, MIN_BYTES_TEXT, readBytesArgument, readHexDigits } from "../../io/input.ts";
-import { usage } from "../arguments.ts";
+import { spellNameOrFile, usage } from "../arguments.ts";
 
 /**
  * Interprets `[name] [version] [file]`. If bytes take the place of the file, `typed` has them.
@@ -9,8 +9,9 @@ import { usage } from "../arguments.ts";
  */
 export function readArguments(
   catalog: Catalog,
-  args: readonly string[],
+  typedArgs: readonly string[],
 ): ReturnType<typeof findInput> & { typed?: Uint8Array } {
+  const args = spellNameOrFile(catalog, typedArgs);
   const last = args.at(-1) ?? "";
   const bytes = readBytesArgument(last);
   const isAfterVersion = args.length === 3;

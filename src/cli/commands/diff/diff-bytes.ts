@@ -14,7 +14,7 @@ import { limitHeapFor } from "../../io/limit-heap.ts";
 import { printJson, writeLines } from "../../io/print-pieces.ts";
 import { paintMark, style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { type CatalogFlags, openCatalog, usage } from "../arguments.ts";
+import { type CatalogFlags, openCatalog, splitExpected, usage } from "../arguments.ts";
 
 /** Compares two messages, leaf by leaf. Sets the exit code to 1 if they differ. */
 export async function diffOfBytes(
@@ -80,7 +80,7 @@ function traceOf(catalog: Catalog, bytes: Uint8Array, as: string | undefined): {
 
 /** Parses `Fetch 12 response`, `VoteRequest 2` or `records`. The bytes can start with an int32 size. */
 function subjectOf(catalog: Catalog, text: string, bytes: Uint8Array): Subject {
-  const [name = "", version = "", direction = "request"] = text.trim().split(/\s+/);
+  const [name = "", version = "", direction = "request"] = splitExpected(catalog, text);
   if (name === "records") return { kind: "records" };
   const number = Number(version.replace(/^v/i, ""));
   if (!Number.isInteger(number) || version === "")

@@ -1,5 +1,5 @@
 // `kwire diff 4.3 4.4`
-import { apiHistory, defaultCatalog, findRelease } from "../../../core/catalog/index.ts";
+import { apiHistory, defaultCatalog, findRelease, resolveApi } from "../../../core/catalog/index.ts";
 import {
   describeLimits,
   describeNotes,
@@ -30,7 +30,7 @@ export async function printReleaseDiff(
   const releaseTexts = words.filter(isRelease).map((word) => (word === "latest" ? catalog.release! : word));
   const [from, to] = readReleases(releaseTexts);
   const apiNames = [...words.filter((word) => !isRelease(word)), ...api].filter(Boolean);
-  const apis = apiNames.map((name) => catalog.api(name));
+  const apis = apiNames.map((name) => resolveApi(catalog, name));
   const diff = diffReleases(from, to, apis.length > 0 ? apis.map(({ apiKey }) => apiKey) : undefined);
   if (json) return terminal.writeJson(diff);
 

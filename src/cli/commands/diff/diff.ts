@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import { type Catalog, releaseCatalog } from "../../../core/catalog/index.ts";
+import { type Catalog, defaultCatalog, releaseCatalog } from "../../../core/catalog/index.ts";
 import { listNewRules, type ProtocolRule, summarizeRule } from "../../../core/rules/index.ts";
 import {
   diffMessages,
@@ -25,6 +25,7 @@ import {
   openCatalog,
   RELEASE_OPTION,
   SCHEMAS_OPTION,
+  spellName,
   usage,
   versionOf,
 } from "../arguments.ts";
@@ -90,17 +91,18 @@ export function addDiff(program: Command, terminal: Terminal): void {
     .action((name, versions, options) => diff(terminal, name, versions, options));
 }
 
-async function diff(terminal: Terminal, name: string, texts: readonly string[], options: DiffOptions): Promise<void> {
-  if (options.bytes) return diffOfBytes(terminal, name, texts, options);
+async function diff(terminal: Terminal, text: string, texts: readonly string[], options: DiffOptions): Promise<void> {
+  if (options.bytes) return diffOfBytes(terminal, text, texts, options);
   if (options.as !== undefined) throw usage("diff", "--as needs --bytes");
-  const hasReleases = isReleaseNumber(name) || (texts.some(isReleaseNumber) && !texts.some(isVersion));
-  if (hasReleases) return diffOfReleases(terminal, [name, ...texts], options);
+  const hasReleases = isReleaseNumber(text) || (texts.some(isReleaseNumber) && !texts.some(isVersion));
+  if (hasReleases) return diffOfReleases(terminal, [text, ...texts], options);
   if (options.api !== undefined) throw usage("diff", "--api needs releases, as in kwire diff 4.3 4.4 --api Fetch");
-  const versions = texts.map((text) => versionOf("diff", text));
+  const catalog = await openCatalog(terminal, options);
+  const [name = "", ...versionTexts] = spellName(options.release ? defaultCatalog() : catalog, [text, ...texts]);
+  const versions = versionTexts.map((word) => versionOf("diff", word));
   const [version, other, ...more] = versions;
   if (more.length > 0) throw usage("diff", `expected at most 2 versions, got ${versions.length}`);
   const isRelease = options.toRelease !== undefined;
-  const catalog = await openCatalog(terminal, options);
   const [from, to] = isRelease
     ? inBoth(catalog, releaseCatalog(options.toRelease!), name, options)
     : twice(findSubject(catalog, name, options));

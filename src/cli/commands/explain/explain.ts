@@ -18,6 +18,7 @@ import {
   parseVersion,
   RELEASE_OPTION,
   SCHEMAS_OPTION,
+  splitExpected,
   usage,
 } from "../arguments.ts";
 import { addPayloadOptions, openPayloads, type PayloadFlags } from "../payloads/payload-options.ts";
@@ -165,7 +166,7 @@ function expectedOf(catalog: Catalog, { as: text, ...flags }: ExplainOptions): E
     ? (["frame", "body", "records"] as const).find((flag) => flags[flag])
     : "no-size-prefix";
   if (text === undefined) return { framing };
-  const [name = "", ...rest] = text.trim().split(/\s+/);
+  const [name = "", ...rest] = splitExpected(catalog, text);
   const expected: Expected = { name, framing };
   for (const word of rest) {
     if (/^v?\d+$/i.test(word)) expected.version = parseVersion(word);

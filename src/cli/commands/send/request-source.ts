@@ -9,7 +9,7 @@ import { SOFTWARE } from "../../../live/client/index.ts";
 import { inFile, piecesOf, readInput, textOfFile } from "../../io/input.ts";
 import { parseDocuments } from "../../io/json-documents.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { findNamedMessage, usage, versionOf } from "../arguments.ts";
+import { findNamedMessage, spellNameOrFile, usage, versionOf } from "../arguments.ts";
 import { editOf, extraKeyWarner, startOf, withName } from "../encode.ts";
 
 /** The flags of `kwire send` that make the request. */
@@ -31,7 +31,8 @@ export async function readRequestSource(
   flags: RequestFlags,
   clientId: string,
 ): Promise<RequestSource> {
-  const [name, ...rest] = args;
+  const [name, ...rest] = spellNameOrFile(catalog, args);
+  if (rest.length > 2) throw usage("send", `${args[0]} has its version, so expected only a file after it`);
   const isFile = name === undefined || name === "-" || /[./\\]/.test(name);
   if (flags.bytes !== undefined && name !== undefined) throw usage("send", "--bytes needs no API or file");
   if (isFile && rest.length > 0) throw usage("send", `${name}: the file comes last, after the API and version`);
