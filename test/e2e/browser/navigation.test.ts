@@ -126,7 +126,7 @@ describe("the search", () => {
       .click(click as never);
     const tab = await opened;
     await tab.waitForURL((url) => url.href.includes(address));
-    if (address === "/workbench/") await tab.getByText("ApiVersions").first().waitFor();
+    if (address === "/workbench/") await tab.getByText("ApiVersions request").first().waitFor();
     expect(await page.evaluate(() => document.activeElement?.id)).toBe("query");
   });
 
