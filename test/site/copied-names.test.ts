@@ -48,6 +48,7 @@ test("each library's name of an error opens its row, or the page that its own na
 
 test.each([
   ["api keys", "api-keys/"],
+  ["Error: Connection refused (111)", "troubleshoot/connection-refused/"],
   ["FetchRequest v12 max_wait_ms", "Fetch/v12/#request.MaxWaitMs"],
   ["FetchRequestData.maxWaitMs", "Fetch/v18/#request.MaxWaitMs"],
   ["RequestHeaderData", "RequestHeader/v2/"],

@@ -1,5 +1,5 @@
 // Filters the rows of a table by words, by a copied name and by kind.
-import { createNameResolver, type KnownName, simplify } from "kafka-wire/internal/names";
+import { createNameResolver, type KnownName } from "kafka-wire/internal/names";
 
 const form = document.querySelector<HTMLFormElement>("#filter")!;
 const rows = [...document.querySelectorAll<HTMLElement>("tr[data-kind]")];
@@ -11,7 +11,11 @@ const resolve = createNameResolver(
 /** A number means a code or key alone; words can be anywhere in the row. */
 function matches(row: HTMLElement, word: string): boolean {
   if (/^-?\d+$/.test(word)) return row.dataset.code === word;
-  return simplify(`${row.textContent} ${row.dataset.words ?? ""}`.replaceAll(" ", "\n")).includes(simplify(word));
+  return toPlain(`${row.textContent} ${row.dataset.words ?? ""}`).includes(toPlain(word));
+}
+
+function toPlain(text: string): string {
+  return text.toLowerCase().replaceAll("_", "");
 }
 
 function update(): void {

@@ -43,8 +43,9 @@ export function connectDialog(
     input.setAttribute("aria-activedescendant", option?.id ?? "");
     option?.scrollIntoView({ block: "nearest" });
   };
-  const go = (option: HTMLAnchorElement | undefined): void => {
+  const go = (option: HTMLAnchorElement | undefined, isForTab = false): void => {
     if (!option) return;
+    if (isForTab) return option.dataset.takesText ? openTabWithText(option.href, query()) : void open(option.href);
     dialog.close();
     if (option.dataset.takesText) openWithText(option.href, query());
     else location.assign(option.href);
@@ -62,7 +63,7 @@ export function connectDialog(
     const at = all.findIndex((option) => option.ariaSelected === "true");
     if (event.key === "ArrowDown") select(all[(at + 1) % all.length]);
     else if (event.key === "ArrowUp") select(all.at(at - 1));
-    else if (event.key === "Enter") go(all[at]);
+    else if (event.key === "Enter") go(all[at], event.ctrlKey || event.metaKey);
     else return;
     chosenUrl = all.find((option) => option.ariaSelected === "true")?.dataset.url;
     event.preventDefault();
@@ -74,8 +75,7 @@ export function connectDialog(
     if (isForTab) input.focus();
     if (isForTab && !option.dataset.takesText) return;
     event.preventDefault();
-    if (isForTab) openTabWithText(option.href, query());
-    else go(option);
+    go(option, isForTab);
   };
   results.addEventListener("click", onClick);
   results.addEventListener("auxclick", onClick);

@@ -1,4 +1,5 @@
 // Looks up a catalogue's APIs, messages and errors by the names that people copy from code and logs.
+import { KwireError } from "../error/index.ts";
 import { createNameResolver, type KnownName, type NameMatch, type NameResolver } from "../names/index.ts";
 import type { Api, Catalog } from "./catalog.ts";
 import { clientNameData } from "./client-name-data.ts";
@@ -35,19 +36,21 @@ export function resolveMessageName(catalog: Catalog, text: string): { name: stri
   return { name, version: version === "latest" ? catalog.newestVersion(api?.request.name ?? name) : version };
 }
 
-/** Finds an API, also by one of its messages. A name with a version means less than the API, so it isn't found. */
+/** Finds an API, also by one of its messages or versions. */
 export function findCopiedApi(catalog: Catalog, text: string): Api | undefined {
-  const { name, version } = resolveMessageName(catalog, text) ?? {};
-  if (name === undefined || version !== undefined) return undefined;
-  return catalog.findApi(name) ?? catalog.apiOf(catalog.message(name));
+  const { name } = resolveMessageName(catalog, text) ?? {};
+  return name === undefined ? undefined : (catalog.findApi(name) ?? catalog.apiOf(catalog.message(name)));
 }
 
 /**
- * Like {@link findCopiedApi}.
- * @throws KwireError `unknown-message`, with similar names
+ * Like {@link findCopiedApi}, for a filter that takes all versions of an API.
+ * @throws KwireError `unknown-message` with similar names, or if the text has a version
  */
 export function resolveApi(catalog: Catalog, text: string): Api {
-  return findCopiedApi(catalog, text) ?? catalog.api(text);
+  const api = findCopiedApi(catalog, text) ?? catalog.api(text);
+  if (resolveMessageName(catalog, text)?.version === undefined) return api;
+  const hint = `this takes all versions, so write ${api.name}`;
+  throw new KwireError(`expected an API without a version, got "${text}"`, { code: "unknown-message", hint });
 }
 
 /** Finds an error by its code, or by any name. */

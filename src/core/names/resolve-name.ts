@@ -24,14 +24,12 @@ export function createNameResolver<Known extends KnownName>(knownNames: readonly
   const byName = indexBy(knownNames, listSpellings);
   const byClientName = indexBy(knownNames, ({ clientNames = [] }) => clientNames);
   return (text) => {
-    for (const { name, kinds, isCode, version, direction } of listReadings(text.trim())) {
+    for (const reading of listReadings(text.trim())) {
+      const { name, isCode, version, direction } = reading;
       const key = simplify(name);
-      const found = [...byName(key), ...(isCode ? byClientName(key) : [])];
-      const allowed = [...new Set(found)].filter(
-        ({ kind, lookAlikes = [] }) =>
-          (kinds?.includes(kind) ?? true) && !lookAlikes.some((other) => text.includes(other)),
-      );
-      if (allowed.length > 0) return choose(allowed, name).map((known) => ({ known, version, direction }));
+      const found = new Set([...byName(key), ...(isCode ? byClientName(key) : [])]);
+      const fitting = [...found].filter((known) => fits(known, reading, text));
+      if (fitting.length > 0) return choose(fitting, name).map((known) => ({ known, version, direction }));
     }
     return [];
   };
@@ -50,6 +48,12 @@ function listSpellings({ kind, names }: KnownName): string[] {
   return names.filter(Boolean).flatMap((name) => [name, `${kind} ${name}`]);
 }
 
+function fits({ kind, names, lookAlikes = [] }: KnownName, { kinds, number }: NameReading, text: string): boolean {
+  if (kinds && !kinds.includes(kind)) return false;
+  if (number !== undefined && !names.includes(number)) return false;
+  return !lookAlikes.some((lookAlike) => text.includes(lookAlike));
+}
+
 /** Chooses among things whose names only differ in letter case and separators. */
 function choose<Known extends KnownName>(found: Known[], name: string): Known[] {
   const messages = found.filter(({ kind }) => MESSAGE_KINDS.includes(kind));
@@ -57,17 +61,23 @@ function choose<Known extends KnownName>(found: Known[], name: string): Known[] 
   if (messages.length > 0) return /^\d+$/.test(name) ? found : messages;
   const ofKind = found.filter(({ kind, names }) => name === `${kind} ${names[0]}`);
   if (ofKind.length > 0) return ofKind;
-  // `CLIENT_ID` is a constant, and `client_id` a field.
-  const isField = /[a-z]/.test(name) && found.some(({ kind }) => kind === "field");
-  const fitting = isField ? found.filter((known) => !isConstant(known, name)) : found;
   // `session.timeout.ms` is the setting, and `SessionTimeoutMs` the field.
-  const exact = fitting.filter((known) => listSpellings(known).some((own) => own.toLowerCase() === name.toLowerCase()));
+  const exact = found.filter((known) => listSpellings(known).some((spelling) => isSameWord(spelling, name)));
+  // `CLIENT_ID` is a constant, and `client_id` a field.
+  const constants = exact.filter(({ kind, names }) => kind === "value" && names.includes(name.toUpperCase()));
+  if (constants.length > 0 && /[a-z]/.test(name) && found.some((known) => isFieldNamed(known, name)))
+    return found.filter((known) => !constants.includes(known));
   if (exact.length > 0) return exact;
   // `OffsetOutOfRange` is the error, and `offset-out-of-range` a rule.
-  const errors = fitting.filter(({ kind }) => kind === "error");
-  return errors.length > 0 && /[a-z][A-Z]/.test(name) ? errors : fitting;
+  const errors = found.filter(({ kind }) => kind === "error");
+  return errors.length > 0 && /[a-z][A-Z]/.test(name) ? errors : found;
 }
 
-function isConstant({ kind, names }: KnownName, name: string): boolean {
-  return kind === "value" && names.some((known) => !/[a-z]/.test(known) && simplify(known) === simplify(name));
+function isSameWord(a: string, b: string): boolean {
+  return a.toLowerCase() === b.toLowerCase();
+}
+
+/** Whether a field has a name by itself, and not only after its message. */
+function isFieldNamed({ kind, names }: KnownName, name: string): boolean {
+  return kind === "field" && names.some((path) => !path.includes(".") && simplify(path) === simplify(name));
 }

@@ -98,8 +98,12 @@ async function diff(terminal: Terminal, text: string, texts: readonly string[], 
   if (hasReleases) return diffOfReleases(terminal, [text, ...texts], options);
   if (options.api !== undefined) throw usage("diff", "--api needs releases, as in kwire diff 4.3 4.4 --api Fetch");
   const catalog = await openCatalog(terminal, options);
-  const [name = "", ...versionTexts] = spellName(options.release ? defaultCatalog() : catalog, [text, ...texts]);
-  const versions = versionTexts.map((word) => versionOf("diff", word));
+  const names = options.release ? defaultCatalog() : catalog;
+  const [name = "", ...versionTexts] = spellName(names, [text, ...texts]);
+  const versions = versionTexts.map((word) => {
+    const [otherName, otherVersion] = spellName(names, isVersion(word) ? [] : [word]);
+    return versionOf("diff", (otherName === name && otherVersion) || word);
+  });
   const [version, other, ...more] = versions;
   if (more.length > 0) throw usage("diff", `expected at most 2 versions, got ${versions.length}`);
   const isRelease = options.toRelease !== undefined;
