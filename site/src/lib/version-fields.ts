@@ -14,12 +14,9 @@ import { breakable, escapeHtml } from "./html.ts";
 import { linkNames } from "./link-names.ts";
 import type { PageModel } from "./page-model.ts";
 
-/** More letters than a closed row has room for. */
-const PREVIEW_LENGTH = 130;
-
 /**
- * Writes a line for each field of a message, with its value if it was recorded. The line opens the field's description,
- * with links to its bytes and its rules.
+ * Writes a row for each field of a message, with its description, or with its value if it was recorded. An open row has
+ * the description with links, also to its bytes and its rules.
  */
 export function renderVersionFields(specimen: Specimen, { name: page, rules, story }: PageModel): string {
   const { layout, root, direction } = specimen;
@@ -32,15 +29,16 @@ export function renderVersionFields(specimen: Specimen, { name: page, rules, sto
   const renderItem = ({ field, wireType, notes, isNew, fields, value }: VersionField): string => {
     const { name, tag, schema, schemaPath } = field;
     const marks = `${tag === undefined ? "" : ` <small class="tagged">tag ${tag}</small>`}${isNew ? " <mark>new</mark>" : ""}`;
-    const preview = escapeHtml(schema.about.replaceAll("`", "").slice(0, PREVIEW_LENGTH));
+    const noteTexts = notes.map((note) => `${escapeHtml(capital(note))}.`);
+    const description = [escapeHtml(schema.about.replaceAll("`", "")), ...noteTexts].join(" ");
     const type = wireType.replace(" of struct", "");
-    const lastColumn = value ? renderValue(value) : `<span aria-hidden="true">${preview}</span>`;
+    const lastColumn = value ? renderValue(value) : `<span class="about">${description}</span>`;
     const summary = `<summary><span><b>${escapeHtml(name)}</b>${marks}</span> <i>${type}</i> ${lastColumn}</summary>`;
     const path = value ? value.path : pathsWithBytes.get(schemaPath);
     const sentences = [
       linkNames(schema.about, { page }),
       escapeHtml(describeLibraryStops(layout.name, schemaPath)),
-      ...notes.map((note) => `${escapeHtml(capital(note))}.`),
+      ...noteTexts,
       path === undefined
         ? "<i>This sample leaves it out.</i>"
         : `<a href="#${direction ?? "message"}.${escapeHtml(path)}">Show its bytes</a>`,

@@ -118,11 +118,30 @@ test("a released link to the made-up sample keeps its bytes", async () => {
   expect(await page.textContent("header.title")).toMatch(/made-up values.*Request size132 bytes/s);
 });
 
-test("Fetch's fields fit on one and a half screens, and a row leads to its bytes", async () => {
+test.each([1440, 1280, 700, 390])(
+  "at %i px, each field has its whole description, the response below the request",
+  async (width) => {
+    const page = await open("Fetch/v18/#fields", { viewport: { width, height: 720 } });
+    const descriptions = page.locator("#fields .about:visible");
+    expect(await descriptions.count()).toBe(55);
+    expect(await descriptions.nth(2).textContent()).toMatch(/^Maximum size.{150,}Default 2147483647\.$/);
+    const cutCount = await descriptions.evaluateAll(
+      (all) =>
+        all.filter((text) => text.scrollWidth > text.clientWidth || text.getBoundingClientRect().right > innerWidth)
+          .length,
+    );
+    expect(cutCount).toBe(0);
+    const [request, response] = [
+      await page.locator("#fields .request").boundingBox(),
+      await page.locator("#fields .response").boundingBox(),
+    ];
+    expect(response!.y).toBeGreaterThanOrEqual(request!.y + request!.height);
+  },
+);
+
+test("a field's row leads to its bytes", async () => {
   const page = await open("Fetch/v18/", LAPTOP);
   await page.locator(".sections").getByText("Fields").click();
-  expect(await page.locator("#fields summary").count()).toBe(55);
-  expect((await page.locator("#fields").boundingBox())!.height).toBeLessThanOrEqual(1350);
   await page.locator("#fields summary b", { hasText: "CurrentLeaderEpoch" }).click();
   const row = page.locator("#fields [open]");
   expect(await row.getByRole("link", { name: "FENCED_LEADER_EPOCH" }).isVisible()).toBe(true);
