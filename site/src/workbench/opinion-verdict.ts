@@ -23,7 +23,9 @@ export function opinionVerdict(
   const isAboutText = !message && (situation ?? lead) !== undefined;
   const faultyCount = frames.filter((frame) => hasFault(frame.opinion)).length;
   const isWrong = faultyCount > 0 || hasFault(opinion);
-  const isSure = areFramesValid && [opinion, ...frames.map((frame) => frame.opinion)].every(isChecked);
+  const isSure =
+    areFramesValid &&
+    [opinion, ...frames.map((frame) => frame.opinion)].every((other) => isChecked(other) && !other.removal);
   const verdict: VerdictText = {
     state: isWrong ? "wrong" : isSure ? "fits" : "unsure",
     title: isAboutText ? headlineOf(opinion) : title,
@@ -45,6 +47,7 @@ export function opinionVerdict(
   else if (faultyCount > 0 && !hasFault(opinion))
     verdict.remark = make("p", {}, "Another message in this input has a fault.");
   else if (opinion.uncheckedMember) verdict.remark = make("p", {}, opinion.uncheckedMember);
+  else if (opinion.removal) verdict.remark = make("p", {}, opinion.removal);
   else if (message && opinion.missingCodecs.length === 0 && !isWrong && areFramesValid && faults.length === 0)
     verdict.remark = createNextSteps(opinion);
   if (isAboutText) verdict.answer = { badges: badgeOf(opinion), advice: adviceOf(opinion), notes };

@@ -4,6 +4,7 @@ import type { ExpectedMessage, Subject } from "kafka-wire/internal/edit";
 import { explain } from "kafka-wire/internal/explain";
 import {
   areMessagesValid,
+  describeRemoval,
   describeUncheckedMember,
   findRecordedVersion,
   type Verdict,
@@ -19,6 +20,8 @@ export interface Opinion extends Pick<Verdict, "title" | "certainty" | "faults" 
   recordedPage: string | undefined;
   /** Names a subscription or an assignment that may be broken. */
   uncheckedMember: string | undefined;
+  /** Says that Kafka has removed its version. */
+  removal: string | undefined;
   ruleNotes: Verdict["ruleNotes"];
   situation: Verdict["situation"];
   lead: Verdict["lead"];
@@ -85,6 +88,7 @@ function opinionOf(verdict: Verdict): Opinion {
     assumedFraming: verdict.assumedFraming,
     recordedPage: recorded && `${recorded.api}/v${recorded.version}-recorded/#${verdict.kind}`,
     uncheckedMember: describeUncheckedMember(defaultCatalog(), verdict),
+    removal: describeRemoval(defaultCatalog(), verdict),
     ruleNotes,
     why: why.map((text) => (text.startsWith(label) ? text.slice(label.length) : text)),
     advice,

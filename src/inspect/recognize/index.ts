@@ -16,4 +16,4 @@ export { type MistakeAnswer, toMistakeAnswer } from "./mistake-answer.ts";
 export { addPayloads } from "./payloads.ts";
 export { findRecordedVersion } from "./recorded-versions.ts";
 export { explainRequestLog } from "./request-log.ts";
-export { areMessagesValid, listMessageVerdicts } from "./validity.ts";
+export { areMessagesValid, describeRemoval, listMessageVerdicts } from "./validity.ts";

@@ -1,3 +1,4 @@
+import type { Catalog } from "../../core/catalog/index.ts";
 import type { Explanation, Verdict } from "../explanation/index.ts";
 
 /** Returns the likeliest verdict about each message of an input. */
@@ -19,4 +20,16 @@ export function areMessagesValid(explanation: Explanation): boolean {
 function isValidMessage({ reading, faults, ruleNotes }: Verdict): boolean {
   const breaksRule = ruleNotes?.some(({ broken }) => broken) ?? false;
   return reading !== undefined && faults.length === 0 && !breaksRule;
+}
+
+/** Says so if a valid request has a version that Kafka has removed. A response's bytes don't say their version. */
+export function describeRemoval(catalog: Catalog, verdict: Verdict): string | undefined {
+  const { reading } = verdict;
+  if (reading?.kind !== "frame" || reading.direction !== "request" || !isValidMessage(verdict)) return undefined;
+  const { api, version } = reading;
+  const { request } = catalog.api(api);
+  // A fork can keep a version.
+  if (catalog.messages.get(request.name)?.validVersions.contains(version)) return undefined;
+  const release = catalog.releasesOf(request.name, version)?.removedIn;
+  return release && `Valid bytes, but Kafka ${release} removed ${api} v${version}.`;
 }

@@ -32,6 +32,12 @@ test("a valid log gets a check mark, and the next steps", async () => {
   await page.waitForURL("**/ApiVersions/v0-recorded/#request");
 });
 
+test("a request in a removed version says so, and gets no check mark", async () => {
+  const page = await paste(readFileSync("test/cli/data/offset-commit-v1.hex", "utf8"));
+  await page.getByText("Valid bytes, but Kafka 4.0 removed OffsetCommit v1.").waitFor();
+  expect(await page.locator("#verdict i.fits").count()).toBe(0);
+});
+
 test("the workbench says which framing it assumed, and lets you choose another", async () => {
   const page = await paste(read("no-size.hex"));
   await page.getByText("kwire assumed a frame without its size.").waitFor();

@@ -24,6 +24,7 @@ import {
 import { addPayloadOptions, openPayloads, type PayloadFlags } from "../payloads/payload-options.ts";
 import { jsonOf } from "./explanation-json.ts";
 import { hintAtFork } from "./fork-hint.ts";
+import { explainInRelease } from "./other-release.ts";
 import { readPasted } from "./read-pasted.ts";
 import { briefly, describeAssumption, type ExplanationFlags, printReport } from "./report.ts";
 
@@ -150,14 +151,15 @@ async function explainWhole(
   limitHeapFor(input);
   const as = expectedOf(catalog, options);
   const { schemas: payloads } = await openPayloads(terminal, "explain", options);
-  const explanation = explain(catalog, input, { as, payloads });
+  const explainWith = (schemas: Catalog): Explanation => explain(schemas, input, { as, payloads });
+  const explanation = explainInRelease(catalog, explainWith);
   // Few inputs have compressed records, and the codecs take time to load.
   const hasCompressed = [explanation, ...explanation.frames].some(
     ({ verdicts }) => verdicts[0]!.decoded?.missing?.size,
   );
   if (!hasCompressed && !payloads.needsCodecs) return explanation;
   await loadCodecs();
-  return explain(catalog, input, { as, payloads });
+  return explainInRelease(catalog, explainWith);
 }
 
 /** `Fetch`, `Fetch 12`, `Fetch 12 response`. */
@@ -187,7 +189,7 @@ function explainLine(catalog: Catalog, question: JsonObject, options: ExplainOpt
   if (typeof input !== "string")
     throw new KwireError('expected "hex" (two digits per byte) or "text"', { code: "syntax" });
   const expected = expectedOf(catalog, typeof question.as === "string" ? { ...options, as: question.as } : options);
-  const { verdicts, frames } = explain(catalog, input, { as: expected });
+  const { verdicts, frames } = explainInRelease(catalog, (schemas) => explain(schemas, input, { as: expected }));
   const readings = verdicts.map(lineReading);
   return frames.length > 0
     ? { readings, frames: frames.map((frame) => frame.verdicts.map(lineReading)) }

@@ -3,6 +3,7 @@ import {
   applyFix,
   areMessagesValid,
   countMistakes,
+  describeRemoval,
   describeUncheckedMember,
   type Explanation,
   FRAMING_FACTS,
@@ -148,6 +149,8 @@ function formatNextSteps(catalog: Catalog, explanation: Explanation, { body, siz
   const messages = listMessageVerdicts(explanation);
   const doubt = messages.map((message) => describeUncheckedMember(catalog, message)).find(Boolean);
   if (doubt) return `${block(doubt)}\n`;
+  const removals = new Set(messages.flatMap((message) => describeRemoval(catalog, message) ?? []));
+  if (removals.size > 0) return [...removals].map((removal) => `${block(removal)}\n`).join("");
   const last = messages.at(-1)!;
   const recorded = findRecordedVersion(catalog, last);
   const isAssumed =

@@ -1,0 +1,31 @@
+import { type Catalog, defaultCatalog } from "../../../core/catalog/index.ts";
+import type { Explanation, Verdict } from "../../../inspect/explanation/index.ts";
+import { areMessagesValid, describeRemoval, listMessageVerdicts } from "../../../inspect/recognize/index.ts";
+
+/**
+ * Explains an input with the messages of one release. A valid request in a version that this release lacks keeps that
+ * version, and has that as its fault.
+ */
+export function explainInRelease(catalog: Catalog, explainWith: (catalog: Catalog) => Explanation): Explanation {
+  const inRelease = explainWith(catalog);
+  const isRelease = catalog.release !== undefined && catalog.history === undefined;
+  if (!isRelease || !inRelease.bytes || areMessagesValid(inRelease)) return inRelease;
+  const inAllReleases = explainWith(defaultCatalog());
+  if (!areMessagesValid(inAllReleases)) return inRelease;
+  const verdicts = listMessageVerdicts(inAllReleases);
+  const faults = verdicts.map((verdict) => describeLackingVersion(catalog, verdict));
+  for (const [i, fault] of faults.entries()) if (fault) verdicts[i]!.faults = [fault];
+  return faults.some(Boolean) ? inAllReleases : inRelease;
+}
+
+function describeLackingVersion(catalog: Catalog, verdict: Verdict): string | undefined {
+  const { reading, certainty } = verdict;
+  if (reading?.kind !== "frame" || reading.direction !== "request" || certainty !== "certain") return undefined;
+  const { api, version } = reading;
+  const { apiKey, request } = defaultCatalog().api(api);
+  if (catalog.findHeaderVersion("request", apiKey, version) !== undefined) return undefined;
+  const { first } = defaultCatalog().releasesOf(request.name, version)!;
+  const isNewer = first !== undefined && first.localeCompare(catalog.release!, "en", { numeric: true }) > 0;
+  if (!isNewer) return describeRemoval(defaultCatalog(), verdict);
+  return `Valid bytes, but Kafka ${catalog.release} doesn't have ${api} v${version}. It was added in ${first}.`;
+}

@@ -1,0 +1,42 @@
+// `explain` doesn't pass bytes that Kafka refuses for their version.
+import { expect, test } from "vitest";
+import { kwire } from "./run.ts";
+
+const FILE = "test/cli/data/offset-commit-v1.hex";
+const REMOVED = "Valid bytes, but Kafka 4.0 removed OffsetCommit v1.";
+/** ApiVersions v4 from the client `a`, version `1`. */
+const API_VERSIONS_V4 = "00000010 0012 0004 00000001 ffff 00 0261 0231 00";
+
+test.each([[[]], [["--release", "4.4"]], [["--release", "4.0"]]])(
+  "a removed version says so with %j",
+  async (flags) => {
+    const { stdout, code } = await kwire(["explain", FILE, "--no-tree", ...flags]);
+    expect(stdout).toMatch(/^OffsetCommit request v1\n/);
+    expect(stdout).toContain(`  ${REMOVED}\n`);
+    expect(stdout).not.toContain("Check the tree's values");
+    expect(code).toBe(0);
+  },
+);
+
+test("a release that has the version says nothing of its removal", async () => {
+  const { stdout } = await kwire(["explain", FILE, "--no-tree", "--release", "3.9"]);
+  expect(stdout).toContain("Valid bytes. Check the tree's values");
+  expect(stdout).not.toContain("removed");
+});
+
+test("with --release, the lacking version is still a fault in JSON", async () => {
+  const { stdout } = await kwire(["explain", FILE, "--json", "--release", "4.4"]);
+  expect(JSON.parse(stdout).verdicts[0]).toMatchObject({ faults: [REMOVED], reading: { version: 1 } });
+});
+
+test("a version that came after the release keeps its number too", async () => {
+  const line = JSON.stringify({ text: API_VERSIONS_V4 });
+  const { stdout } = await kwire(["explain", "--lines", "--release", "3.0"], line);
+  expect(stdout).toContain("Valid bytes, but Kafka 3.0 doesn't have ApiVersions v4. It was added in 3.9.");
+});
+
+test("broken bytes of a removed version aren't called valid", async () => {
+  const truncated = "00000012 0008 0001 00000007 0004 73686f70 0007 6269";
+  for (const flags of [[], ["--release", "4.4"]])
+    expect((await kwire(["explain", truncated, ...flags])).stdout).not.toContain("Valid bytes");
+});
