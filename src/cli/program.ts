@@ -14,7 +14,8 @@ Examples:
   kwire diagnose --to localhost:9092        what is wrong in a live cluster
   kwire tap --to localhost:9092             a proxy that can inject faults`;
 
-const MORE_HELP = "Each command has its own --help. For more commands, and for the exit codes, run kwire help --all.";
+const MORE_HELP =
+  "Each command has its own --help. For more commands, and for the exit codes, run kwire help --all. kwire --version prints the version.";
 
 const EXIT_CODES =
   "Exit codes: 0 success, 1 bad input (the reason is on standard error), 2 wrong usage, 3 a check found a problem, 70 a bug in kwire.";
@@ -103,6 +104,7 @@ export async function createProgram(terminal: Terminal, name: string | undefined
       // In a pipe, only the lists of options are wrapped.
       getOutHelpWidth: () => terminal.columns ?? 0,
     });
+  if (["--version", "-V", "version"].includes(name ?? "")) return program;
   const wanted = COMMANDS.some((own) => own.name === name) ? COMMANDS.filter((own) => own.name === name) : COMMANDS;
   for (const [i, add] of (await Promise.all(wanted.map(({ load }) => load()))).entries())
     add(program.commandsGroup(wanted[i]!.job), terminal, (other) => createProgram(terminal, other));

@@ -53,3 +53,11 @@ test("a control record's key and value each have a version", async () => {
   const { stdout } = await kwire(["show", "ControlBatch", "--tree"]);
   expect(stdout.match(/version of .*/g)).toEqual(["version of this key", "version of the message that follows"]);
 });
+
+test("in a terminal, a page ends with the flag for its fields", async () => {
+  const hint = "\nTo see only the fields, add --fields.\n";
+  const onScreen = (line: string) => kwire(line.split(" "), "", { isTTY: true, columns: 80 });
+  expect((await onScreen("show FetchRequest")).stdout.endsWith(hint)).toBe(true);
+  expect((await onScreen("show Fetch --tree")).stdout).not.toContain(hint);
+  expect((await kwire(["show", "Fetch"])).stdout).not.toContain(hint);
+});

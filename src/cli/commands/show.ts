@@ -203,6 +203,7 @@ async function showMessage(
     await terminal.print(`\n${style("bold", "Rules")}\n\n${formatRules(rules, false, subject.name)}`);
   const errors = api ? catalog.errorsOf(api.name, at) : [];
   if (errors.length > 0) await terminal.print(`\n${style("bold", "Errors")}\n\n${errorsText(errors)}`);
+  if (terminal.columns !== undefined) await terminal.print("\nTo see only the fields, add --fields.\n");
 }
 
 /** The newest version may have no recording, because brokers don't offer it yet. */

@@ -15,13 +15,24 @@ afterAll(() => broker[Symbol.dispose]());
 const send = (args: string, input?: string) => kwire(["send", ...args.split(" "), "--to", broker.to], input);
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(" ", ""), "hex");
 
+const NO_TOPIC = "The response has no topic, because the request's list is empty. For all, add --set topics=null\n";
+
 describe("kwire send", () => {
   test("negotiates the version, and prints what kwire decode prints", async () => {
     const { stdout: bytes } = await kwireBytes(["send", "Metadata", "--binary", "--to", broker.to]);
     for (const form of [[], ["--json"], ["--hex"]])
-      expect(await send(["Metadata", ...form].join(" "))).toEqual(
-        await kwire(["decode", "Metadata", "12", "--response", ...form], bytes),
-      );
+      expect(await send(["Metadata", ...form].join(" "))).toEqual({
+        ...(await kwire(["decode", "Metadata", "12", "--response", ...form], bytes)),
+        stderr: NO_TOPIC,
+      });
+  });
+
+  test.each([
+    ["Metadata 1", NO_TOPIC],
+    ["Metadata --set topics=null", ""],
+    ["Metadata --set topics[0].name=orders --set allowAutoTopicCreation=false", ""],
+  ])("%s says why it lists no topic, if it asks for none", async (line, note) => {
+    expect((await send(line)).stderr).toBe(note);
   });
 
   test("takes values, JSON that names its message, and bytes", async () => {

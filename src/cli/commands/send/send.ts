@@ -210,9 +210,17 @@ async function printResponse(
     else await printMessages(printing, { split: () => [bytes], read: () => ({ frame }) }, bytes);
     // It comes last, so that it is still on the screen after a long tree.
     if (errors) terminal.note(`The broker returned ${errorCodesText(catalog, errors)}.`);
+    if (asksForNoTopic(request))
+      terminal.note("The response has no topic, because the request's list is empty. For all, add --set topics=null");
   } else {
     terminal.note("kwire doesn't know this API or version, so it can't decode the response.");
     if (flags.json || flags.kafkaJson) await terminal.writeJson({ raw: Buffer.from(bytes).toString("base64") });
     else await terminal.write(`${toHex(bytes)}\n`);
   }
+}
+
+/** In Metadata v0, an empty list means all topics. */
+function asksForNoTopic({ frame }: Outgoing): boolean {
+  const topics = frame?.api.name === "Metadata" && frame.version > 0 && frame.body.topics;
+  return Array.isArray(topics) && topics.length === 0;
 }
