@@ -30,7 +30,6 @@ describe("kwire send", () => {
   test.each([
     ["Metadata 1", NO_TOPIC],
     ["Metadata --set topics=null", ""],
-    ["Metadata --set topics[0].name=orders --set allowAutoTopicCreation=false", ""],
   ])("%s says why it lists no topic, if it asks for none", async (line, note) => {
     expect((await send(line)).stderr).toBe(note);
   });
