@@ -102,12 +102,8 @@ console.log(`${topic}-0 is led by broker ${leader.nodeId}`);
 broker.close();
 broker = new Connection(leader.host, leader.port);
 
-const text = (value: string): Uint8Array => new TextEncoder().encode(value);
 const records = encodeBatch({
-  records: ["one", "two"].map((value) => ({
-    timestamp: Date.now(),
-    value: text(value),
-  })),
+  records: ["one", "two"].map((value) => ({ timestamp: Date.now(), value })),
 });
 const produced = await broker.call(requests.Produce(versions.Produce), {
   acks: -1,

@@ -2,7 +2,6 @@
 import { choosePartition, createBatchBuilder } from "kafka-wire/records";
 
 const PARTITION_COUNT = 2;
-const utf8 = new TextEncoder();
 const startBatch = () => createBatchBuilder({ maxBytes: 16_384 });
 const builders = Array.from({ length: PARTITION_COUNT }, startBatch);
 
@@ -16,9 +15,10 @@ function flush(partition: number): void {
 }
 
 for (let order = 0; order < 400; order++) {
-  const key = utf8.encode(`order-${order}`);
+  // Records take strings, but `choosePartition` needs the key's bytes.
+  const key = Buffer.from(`order-${order}`);
   // Use Date.now() for new records. Without a timestamp, Kafka gets -1.
-  const record = { timestamp: 1_700_000_000_000, key, value: new Uint8Array(100) };
+  const record = { timestamp: 1_700_000_000_000, key, value: "x".repeat(100) };
   // Java's producer chooses the same partition.
   const partition = choosePartition(key, PARTITION_COUNT);
   if (builders[partition]!.tryAppend(record)) continue;

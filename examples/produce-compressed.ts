@@ -1,13 +1,10 @@
 // Write a Produce request whose records are compressed.
 import { createFrameReader, requests } from "kafka-wire/messages";
-import { encodeBatch, loadCodecs, type NewRecord, readBatches } from "kafka-wire/records";
+import { encodeBatch, loadCodecs, readBatches } from "kafka-wire/records";
 import { fromHex, toHex } from "kafka-wire/wire";
 
-const utf8 = new TextEncoder();
-const value = utf8.encode("0123456789abcdef-".repeat(9000));
-const records: NewRecord[] = [
-  { timestamp: 1_700_000_000_000n, key: utf8.encode("large"), value },
-];
+const value = "0123456789abcdef-".repeat(9000);
+const records = [{ timestamp: 1_700_000_000_000n, key: "large", value }];
 
 const produce = (batch: Uint8Array): Uint8Array =>
   requests.Produce(9).encodeFrame(
@@ -42,6 +39,9 @@ for (const frame of [ours, kafka].flatMap((chunk) => [...reader.push(chunk)])) {
     `compressed by ${read!.compression}, to less than 1000 bytes of ${value.length}:`,
     batch.length < 1000,
   );
-  console.log("  the original record:", toHex(record!.value!) === toHex(value));
+  console.log(
+    "  the original record:",
+    new TextDecoder().decode(record!.value!) === value,
+  );
   console.log("  the request around it:", toHex(produce(batch)) === toHex(frame.bytes));
 }

@@ -35,3 +35,14 @@ export async function loadBuild(folder: string = ROOT): Promise<Build> {
   await build.loadCodecs();
   return build;
 }
+
+/** Turns objects into JSON text. Bytes and strings stay as they are. */
+export function serialize(records: InputRecord<unknown>[], form: Form): InputRecord<Buffer | string>[] {
+  if (form !== "json") return records as InputRecord<Buffer | string>[];
+  return records.map(({ key, value, timestamp, headers }) => ({
+    key: key as string,
+    value: JSON.stringify(value),
+    timestamp,
+    headers,
+  }));
+}

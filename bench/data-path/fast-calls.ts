@@ -1,6 +1,5 @@
-import type { Build, Calls, Consume } from "./calls.ts";
+import { type Build, type Calls, type Consume, serialize } from "./calls.ts";
 import { SAMPLED_BYTE, sumHeaders, sumJson, sumText } from "./checksum.ts";
-import type { Form, InputRecord } from "./workloads.ts";
 
 /** `encodeBatchInto` with one buffer for all requests, `reuseMemory` and `RecordCursor`. */
 export function makeFastCalls({ encodeBatchInto, RecordCursor }: Build): Calls {
@@ -48,14 +47,4 @@ export function makeFastCalls({ encodeBatchInto, RecordCursor }: Build): Calls {
     },
     consume: { bytes: consumeBytes, text: makeStringConsumer(sumText), json: makeStringConsumer(sumJson) },
   };
-}
-
-function serialize(records: InputRecord<unknown>[], form: Form): InputRecord<Buffer | string>[] {
-  if (form !== "json") return records as InputRecord<Buffer | string>[];
-  return records.map(({ key, value, timestamp, headers }) => ({
-    key: key as string,
-    value: JSON.stringify(value),
-    timestamp,
-    headers,
-  }));
 }

@@ -1,8 +1,7 @@
-import type { Build, Calls, Consume } from "./calls.ts";
+import { type Build, type Calls, type Consume, serialize } from "./calls.ts";
 import { SAMPLED_BYTE, sumHeaders, sumJson, sumText } from "./checksum.ts";
-import type { Form, InputRecord } from "./workloads.ts";
 
-/** `encodeBatch` and `iterateRecords`. The application converts between strings and bytes. */
+/** `encodeBatch` and `iterateRecords`. The application writes strings as they are, and reads them with a `TextDecoder`. */
 export function makeSimpleCalls({ encodeBatch, iterateRecords }: Build): Calls {
   const decoder = new TextDecoder();
 
@@ -41,14 +40,4 @@ export function makeSimpleCalls({ encodeBatch, iterateRecords }: Build): Calls {
       })),
     consume: { bytes: consumeBytes, text: makeStringConsumer(sumText), json: makeStringConsumer(sumJson) },
   };
-}
-
-function serialize(records: InputRecord<unknown>[], form: Form): InputRecord[] {
-  if (form === "bytes") return records as InputRecord[];
-  return records.map(({ key, value, timestamp, headers }) => ({
-    key: Buffer.from(key as string),
-    value: Buffer.from(form === "json" ? JSON.stringify(value) : (value as string)),
-    timestamp,
-    headers,
-  }));
 }
