@@ -227,11 +227,20 @@ test("the benchmarks that the manual names exist", () => {
 
 test.each([
   { module: "kafka-wire", source: "../src/public/index.ts", output: "demo undefined\nApiVersionsRequest message v0" },
-  { module: "kafka-wire/records", source: "../src/public/records.ts", output: "order-1\n" },
   { module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "orders\n" },
   { module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "orders\n", page: "README.md" },
 ])("the example of $module runs", ({ module, source, output, page = "docs/library-reference.md" }) => {
   const example = blocks("ts", read(page)).find((block) => block.includes(`"${module}"`))!;
   writeFileSync("example.mts", example.replace(`"${module}"`, `"${new URL(source, import.meta.url)}"`));
   expect(execFileSync(process.execPath, ["example.mts"], { encoding: "utf8" })).toContain(output);
+});
+
+test("the library's guide reads its first record as text, and prints its request as JSON", () => {
+  const example = blocks('ts title="record.mts"', read("docs/library.md"))[0]!;
+  const source = new URL("../src/public/", import.meta.url);
+  writeFileSync("record.mts", example.replace(/"kafka-wire\/(\w+)"/g, `"${source}$1.ts"`));
+  const [text, ...json] = execFileSync(process.execPath, ["record.mts"], { encoding: "utf8" }).split("\n");
+  expect(text).toBe("paid");
+  const { records } = JSON.parse(json.join("")).body.topicData[0].partitionData[0];
+  expect(atob(records)).toContain("paid");
 });

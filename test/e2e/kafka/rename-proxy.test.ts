@@ -31,7 +31,8 @@ test("the guide's programs compile, without any", async () => {
     " ",
   );
   const compiler = join(ROOT, "node_modules/.bin/tsc");
-  expect(await outputOf(process.execPath, [compiler, ...flags, "topics.mts", "proxy.mts"], { cwd: project })).toBe("");
+  const files = ["topics.mts", "record.mts", "proxy.mts"];
+  expect(await outputOf(process.execPath, [compiler, ...flags, ...files], { cwd: project })).toBe("");
   expect(readText("docs/library.md")).not.toMatch(/(?::|\bas) any\b/);
 });
 
