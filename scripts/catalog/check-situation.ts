@@ -18,6 +18,7 @@ const KEYS: readonly (keyof Situation)[] = [
   "impact",
   "causes",
   "isSymptom",
+  "isFinal",
   "check",
   "steps",
   "sameAs",

@@ -21,6 +21,12 @@ export const RELEASE_ORDER: string[] = [
 export const CORRECTIONS: Correction[] = [
   {
     since: "next",
+    now: "a removed member whose commits keep failing",
+    example: "diagnose IN/two-members.pcapng.gz | exit: .code: 0 → 3",
+    covers: [/^diagnose IN\/two-members\.pcapng\.gz \| exit: \.code: 0 → 3$/],
+  },
+  {
+    since: "next",
     now: "Compressed input may be truncated after that exchange",
     example: "capture IN/truncated.pcap.gz --tree 3 | exit: .code: 1 → 0",
     covers: [/^capture IN\/truncated\.pcap\.gz --tree 3 \| exit: \.code: 1 → 0$/],

@@ -168,6 +168,7 @@ const DIAGNOSES = [
   "diagnose IN/probe-stuck-group.pcap.gz --json",
   "diagnose IN/damaged-batch-java.pcap.gz | exit",
   "diagnose IN/wrong-checksum.pcap.gz | exit",
+  "diagnose IN/two-members.pcapng.gz | exit",
   "diagnose IN/probe-scenes.pcapng.gz --json",
   "diagnose IN/probe-scenes.pcapng.gz --group slow-classic --json",
 ];

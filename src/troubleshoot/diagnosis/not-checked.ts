@@ -1,7 +1,7 @@
 import { sumOf } from "../../core/collections/index.ts";
 import { amount, amountOf, counted, listed, named } from "../../core/text/index.ts";
 import type { Blindspot } from "../../traffic/analysis/index.ts";
-import { type Ledger, type Partition, unseenBrokersOf } from "../ledger/index.ts";
+import { type Ledger, type Partition, type SeenClient, unseenBrokersOf } from "../ledger/index.ts";
 import { undecidedWrites } from "./checks/writes/dropped-writes.ts";
 import { listUnseenLosses } from "./unseen-losses.ts";
 import { theClients } from "./words.ts";
@@ -54,6 +54,15 @@ function gapsText({ gaps, clients }: Ledger): string {
   return `What happened in the gaps: some messages ${where} are missing or can't be read. A single lost or repeated record can hide there.`;
 }
 
+function listSharedIds({ clients, readers, failures }: Ledger): SeenClient[] {
+  const sharedReaders = [...readers.all.values()].filter(({ switches }) => switches > 0);
+  const twinFailures = [...failures.all.values()].filter(({ twin }) => twin !== undefined);
+  const others = new Set([...sharedReaders, ...twinFailures].map(({ client }) => client));
+  return [...clients.all.values()].filter(
+    (client) => client.hasSeveralMembers || client.hasSeveralLibraries || others.has(client),
+  );
+}
+
 function* missingIn(ledger: Ledger, source: TrafficSource): Generator<string> {
   const { start, end, readers, producers, groups, overflows, gaps, cluster, damage } = ledger;
   const advise = (advice: string): string => (source === "capture" ? ` ${advice}` : "");
@@ -74,6 +83,9 @@ function* missingIn(ledger: Ledger, source: TrafficSource): Generator<string> {
   const shared = [...cluster.topics].flatMap(([topic, { isShared }]) => (isShared ? topic : []));
   if (shared.length > 0)
     yield `Offsets of ${named("topic", shared)}: two clusters use the same name.${advise("Capture one cluster.")}`;
+  const sharedIds = listSharedIds(ledger);
+  if (sharedIds.length > 0)
+    yield `What each instance of ${theClients(sharedIds)} does: several use the same client ID on one host, so one can hide another's problem. Give each instance its own client ID.`;
   const acks0 = writers.filter((writer) => writer.acks0).map(({ client }) => client);
   if (acks0.length > 0)
     yield `Whether each record of ${theClients(acks0)} was stored: with acks=0, brokers don't respond.`;

@@ -13,6 +13,8 @@ export interface Match extends Pick<Clue, "situation" | "code" | "size" | "progr
   shownPhrases?: Clue["phrases"];
   /** The ID that programs get, if the situation was split from several. */
   releasedId?: string | undefined;
+  /** The wrapper that says that the client has given up, if the situation alone may be harmless. */
+  finalFailure?: Situation | undefined;
 }
 
 /** Returns what an entry tells of: its root cause, as far as that is known. There are several if it lists error codes. */
@@ -23,6 +25,7 @@ export function matchEntry(catalog: Catalog, entry: Entry): Match[] {
   const [best] = roots;
   if (!best) return [];
   const listed = best.code === undefined ? [best] : roots.filter((own) => own.code && own.depth === best.depth);
+  const finalFailure = clues.find(({ situation }) => situation?.isFinal)?.situation;
   return listed.map((clue) => {
     const same = clues.filter((other) => other === clue || (other.situation && other.situation === clue.situation));
     return {
@@ -35,6 +38,7 @@ export function matchEntry(catalog: Catalog, entry: Entry): Match[] {
       depth: same.reduce((most, { depth }) => Math.max(most, depth), IN_FRAME),
       certainty: certaintyOf(same, clues, entry),
       releasedId: chooseReleasedId(clue, clues),
+      finalFailure: clue.situation?.harmless === "no" ? undefined : finalFailure,
     };
   });
 }

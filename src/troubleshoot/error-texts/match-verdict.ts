@@ -23,7 +23,7 @@ const IN_JAVA: readonly (string | undefined)[] = ["broker", "Streams", "Connect"
  * @param entry undefined if somebody has asked for the situation or the error code by name
  */
 export function matchVerdict(catalog: Catalog, match: Match, entry?: Entry, log: LogFacts = {}): Verdict {
-  const { situation, code, size, program, certainty } = match;
+  const { situation, code, size, program, certainty, finalFailure } = match;
   const guess = certainty === "possible" ? [GUESS] : [];
   if (!situation) {
     const verdict = codeVerdict(catalog, code!);
@@ -39,7 +39,15 @@ export function matchVerdict(catalog: Catalog, match: Match, entry?: Entry, log:
   const errorName = error?.name ?? "";
   const protocols = protocolsIn(`${text} ${errorName}`);
   const reader = { library, ...use, protocols, line: `${withoutPayload(text)}\n${errorName}`, hasRoot };
-  const { happened, impact, causes, steps } = advise(situation, reader, commandTargetOf(text, situation, log));
+  const outcome = finalFailure && {
+    harmless: finalFailure.harmless,
+    impact: `This time, the client didn't recover. ${finalFailure.title}. ${finalFailure.impact}`,
+  };
+  const { happened, impact, causes, steps } = advise(
+    { ...situation, ...outcome },
+    reader,
+    commandTargetOf(text, situation, log),
+  );
   const root = hasRoot ? rootFacts(entry) : [];
   // Such a wrapper says nothing by itself, so the answer is that for an unknown error.
   const unknown = entry && situation.causes.length === 0 ? unknownVerdict([entry], [], log) : undefined;
@@ -66,7 +74,7 @@ export function matchVerdict(catalog: Catalog, match: Match, entry?: Entry, log:
       ...(isVariant && { variant: situation.id }),
       title: situation.title,
       matched: entry && findMatchedWords(catalog, match, text),
-      harmless: situation.harmless,
+      harmless: (outcome ?? situation).harmless,
       library,
       framework: use.framework,
       causes: size ? [] : causes,

@@ -44,7 +44,7 @@ export class Tallies {
     }
     tally.count++;
     widen(tally.all, sighting);
-    const doubt = CERTAINTIES.indexOf(match.certainty) - CERTAINTIES.indexOf(tally.surest[0].match.certainty);
+    const doubt = measureDoubt(match) - measureDoubt(tally.surest[0].match);
     if (doubt < 0) tally.surest = [sighting, sighting];
     else if (doubt === 0) widen(tally.surest, sighting);
   }
@@ -70,6 +70,11 @@ export class Tallies {
   }
 }
 
+/** Among entries that are equally sure, a final failure says more than the retries before it. */
+function measureDoubt({ certainty, finalFailure }: Match): number {
+  return 2 * CERTAINTIES.indexOf(certainty) + Number(!finalFailure);
+}
+
 function widen(span: Span, sighting: Sighting): void {
   if (sighting.entry.place < span[0].entry.place) span[0] = sighting;
   if (sighting.entry.place > span[1].entry.place) span[1] = sighting;
@@ -80,11 +85,12 @@ function rootsFirst(tallies: readonly LogTally[]): LogTally[] {
   const sure = tallies
     .filter(({ match }) => match.certainty !== "possible")
     .flatMap(({ match }) => match.situation ?? []);
-  const rankOf = ({ match: { situation, certainty } }: LogTally): number => {
-    const leadsToHarm = situation && sure.some((other) => other.harmless === "no" && follows(other, situation));
+  const rankOf = ({ match: { situation, certainty, finalFailure } }: LogTally): number => {
+    const leadsToHarm =
+      finalFailure ?? (situation && sure.some((other) => other.harmless === "no" && follows(other, situation)));
     if (certainty === "possible" && !leadsToHarm) return 6;
     if (!situation) return 1;
-    if (situation.harmless === "yes") return 5;
+    if (situation.harmless === "yes" && !finalFailure) return 5;
     if (situation.wraps) return 3;
     if (sure.some((other) => other.harmless !== "yes" && follows(situation, other))) return 4;
     if (situation.isSymptom && !leadsToHarm) return situation.harmless === "no" ? 1.5 : 2.5;

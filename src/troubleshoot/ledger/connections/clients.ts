@@ -15,6 +15,10 @@ export interface SeenClient extends FrameworkUse {
   isLibraryGuessed: boolean;
   /** What it calls itself in ApiVersions. That can be a wrapper of its library. */
   software: string | undefined;
+  /** Whether several members of a group have used this client ID at the same time. */
+  hasSeveralMembers: boolean;
+  /** Whether it has named different software. Its library is then unknown. */
+  hasSeveralLibraries: boolean;
   /** The address of the broker that last responded to it. */
   broker: string | undefined;
   /** Whether it logs in with SASL. */
@@ -94,6 +98,8 @@ export class Clients {
       isLibraryGuessed: false,
       software: exchange.clientSoftware ?? undefined,
       ...frameworkIn(name),
+      hasSeveralMembers: false,
+      hasSeveralLibraries: false,
       broker: undefined,
       isSecured: false,
       group: undefined,
@@ -149,7 +155,8 @@ function identify(client: SeenClient, { apiName, apiVersion, clientSoftware }: E
   if (apiName === "Metadata") client.metadataVersion = apiVersion;
   if (clientSoftware !== null) {
     if (apiName !== "ApiVersions") return;
-    client.library = libraryNamed(clientSoftware, null);
+    client.hasSeveralLibraries ||= clientSoftware !== (client.software ?? clientSoftware);
+    client.library = client.hasSeveralLibraries ? undefined : libraryNamed(clientSoftware, null);
     client.isLibraryGuessed = false;
     client.software = clientSoftware;
     return;
@@ -157,7 +164,7 @@ function identify(client: SeenClient, { apiName, apiVersion, clientSoftware }: E
   // kafkajs doesn't tell its name, but this mix of versions is its own. kafka-go differs only in ApiVersions.
   const startsLikeKafkajs = client.apiVersionsVersion === 2 && client.metadataVersion === 6;
   const worksLikeKafkajs = (apiName === "Produce" && apiVersion === 7) || (apiName === "Fetch" && apiVersion === 11);
-  if (!startsLikeKafkajs || !worksLikeKafkajs || client.library) return;
+  if (!startsLikeKafkajs || !worksLikeKafkajs || client.library || client.hasSeveralLibraries) return;
   client.library = "kafkajs";
   client.isLibraryGuessed = true;
 }

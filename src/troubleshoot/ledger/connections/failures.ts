@@ -48,12 +48,18 @@ export interface ClientFailure extends EntryError {
   run: { start: number; count: number } | undefined;
   /** The length of the longest run of at least three errors. */
   longestSeconds: number;
+  /** Tells the last one that failed from another instance with its client ID: its member ID and its API version. */
+  sender: string | undefined;
+  /** Another sender whose requests succeed while those of this one keep failing. */
+  twin: string | undefined;
+  /** The run that another sender's success has ended. It goes on if this sender fails again. */
+  endedByOther: { run: NonNullable<ClientFailure["run"]>; other: string } | undefined;
 }
 
 /** What the failures of one exchange have in common. */
 type Circumstances = Pick<
   ClientFailure,
-  "client" | "transactionalId" | "mechanism" | "expiredSeconds" | "lacksMemberId"
+  "client" | "transactionalId" | "mechanism" | "expiredSeconds" | "lacksMemberId" | "sender"
 > & {
   messages: ReadonlyMap<number, string>;
   isDelayed: boolean;
@@ -62,6 +68,8 @@ type Circumstances = Pick<
 const NO_RESPONSE: EntryError = { code: 0, name: CLOSED, topic: undefined, partition: undefined, group: undefined };
 /** A coordinator waits 5 s for the replicas of a write, and a leader as long as the request says. */
 const DELAYED_SECONDS = 0.9;
+/** A member ID ends with a UUID. */
+const MEMBER_ID_END = 36;
 const MAX_FAILURES = 10_000;
 /** Clients retry sooner. After a longer pause, the client may have succeeded at a broker that isn't in the capture. */
 const MAX_PAUSE_SECONDS = 60;
@@ -88,6 +96,7 @@ export class Failures {
     const circumstances = {
       client,
       transactionalId: transactionalIdIn(exchange),
+      sender: identifySender(exchange),
       lacksMemberId: exchange.sent.value.memberId === "",
       mechanism: connection.mechanism,
       expiredSeconds: expiredSecondsOf(connection, exchange),
@@ -113,6 +122,7 @@ export class Failures {
       mechanism,
       expiredSeconds: expiredSecondsOf(connection, acks0),
       transactionalId: undefined,
+      sender: undefined,
       lacksMemberId: false,
       messages: new Map(),
       isDelayed: false,
@@ -146,8 +156,11 @@ export class Failures {
       runs: 0,
       run: undefined,
       longestSeconds: 0,
+      twin: undefined,
+      endedByOther: undefined,
     }));
     if (!this.all.has(key)) return;
+    resumeRun(failure, circumstances.sender);
     if (!failure.run) failure.runs++;
     if (isDelayed) failure.delayed++;
     if (!failure.run || time - failure.responses.last > MAX_PAUSE_SECONDS) failure.run = { start: time, count: 0 };
@@ -158,14 +171,16 @@ export class Failures {
   }
 
   /** Ends the runs of all places that a response has without an error. */
-  #recover({ apiName, errors, groups, received }: Exchange, client: SeenClient): void {
+  #recover(exchange: Exchange, client: SeenClient): void {
+    const { apiName, errors, groups, received } = exchange;
     const lasting = this.#lasting.get(client.key)!;
     const failed = new Set(errors.map((error) => placeOf(apiName, error)));
     const succeed = (entry: Partial<EntryError>): void => {
       const place = placeOf(apiName, entry);
       if (failed.has(place)) return;
-      for (const failure of lasting.get(place) ?? []) failure.run = undefined;
-      lasting.delete(place);
+      const failures = lasting.get(place) ?? new Set();
+      for (const failure of failures) if (endRun(failure, exchange)) failures.delete(failure);
+      if (failures.size === 0) lasting.delete(place);
     };
     succeed({});
     for (const group of groups) succeed({ group });
@@ -178,6 +193,35 @@ export class Failures {
       partition: (topic, partition) => succeed({ topic, partition }),
     });
   }
+}
+
+/** Returns undefined for a request with an empty member ID, which any instance sends at its start. */
+function identifySender({ sent, apiVersion }: Exchange): string | undefined {
+  const { memberId } = sent.value;
+  return memberId === "" ? undefined : `${String(memberId ?? "").slice(-MEMBER_ID_END)} v${apiVersion}`;
+}
+
+/** Takes a success. Returns whether the run is over for good. */
+function endRun(failure: ClientFailure, success: Exchange): boolean {
+  const { run, sender, twin, responses } = failure;
+  const other = identifySender(success);
+  const isOver = !sender || !other || other === sender || timeOf(success) - responses.last > MAX_PAUSE_SECONDS;
+  if (other === twin && !isOver) return false;
+  failure.run = undefined;
+  if (isOver) failure.endedByOther = undefined;
+  else if (run) failure.endedByOther = { run, other };
+  return isOver;
+}
+
+/** If a sender fails again after another one's success, that wasn't its successor. */
+function resumeRun(failure: ClientFailure, sender: string | undefined): void {
+  const { endedByOther } = failure;
+  if (endedByOther && sender === failure.sender) {
+    failure.run = endedByOther.run;
+    failure.twin = endedByOther.other;
+  }
+  failure.endedByOther = undefined;
+  failure.sender = sender;
 }
 
 function expiredSecondsOf({ session }: OpenConnection, request: ExchangeRow): number | undefined {

@@ -46,6 +46,8 @@ export interface GroupMember {
   /** How often it came back and left again. */
   relapses: number;
   returns: number;
+  /** When its newest member ID was first seen. */
+  newestSince: number;
   /** Why it left, in the client's own words. */
   reason: string | undefined;
   /** Whether the client gave a timeout as that reason. */
@@ -131,6 +133,7 @@ export class Groups {
       group.generation = generation;
     }
     if (member.generations.last !== generation) member.generations.add(timeOf(exchange), generation, exchange.number);
+    noteMemberId(member, group.present.get(memberId)?.since, exchange);
     const hasRoom = memberId.length <= MAX_MEMBER_ID && this.#presentCount < 2 * MAX_ENTRIES;
     if (group.present.has(memberId) || !hasRoom) return;
     this.#presentCount++;
@@ -183,6 +186,7 @@ export class Groups {
       removed: 0,
       relapses: 0,
       returns: 0,
+      newestSince: 0,
       reason: undefined,
       hasTimedOut: false,
       away: undefined,
@@ -199,6 +203,12 @@ export class Groups {
 export function memberHeartbeatOf(exchange: Exchange): Bodies<"ConsumerGroupHeartbeat"> {
   const api = exchange.apiName === "StreamsGroupHeartbeat" ? exchange.apiName : "ConsumerGroupHeartbeat";
   return bodiesOf(exchange, api) as Bodies<"ConsumerGroupHeartbeat">;
+}
+
+/** A member that goes on after a newer one of its client has come is a second instance, and not its former self. */
+function noteMemberId(member: GroupMember, since: number | undefined, exchange: Exchange): void {
+  if (since === undefined) member.newestSince = timeOf(exchange);
+  else member.client.hasSeveralMembers ||= since < member.newestSince && startOf(exchange) > member.newestSince;
 }
 
 /** After a lost packet, an exchange of an old generation can be read after those of a newer one. */

@@ -1,3 +1,5 @@
+import { BATCH, LOG_OVERHEAD } from "../../../core/records/index.ts";
+import { Reader } from "../../../core/wire/index.ts";
 import { type BatchHead, batchHeadAt, isOldFormatAt, visitRecords } from "../batch-head.ts";
 
 /** The offsets that a consumer needs from a response: `start` is the first, and `end` the one after the last. */
@@ -22,6 +24,14 @@ export interface FetchedRecords {
   /** Whether it has the marker of an aborted transaction. */
   hasAbort?: boolean;
 }
+
+/** What a consumer can take next from a response. */
+export type NextRecord =
+  | { kind: "record"; offset: number }
+  /** Only the start of the first batch has arrived. */
+  | { kind: "truncated"; batchSize: number | undefined; receivedSize: number }
+  /** The whole batches have no record for it. `end` is the offset after them. */
+  | { kind: "none"; end: number };
 
 /** A transaction that a Fetch response names as aborted. */
 export type AbortedTransaction = { producerId: bigint; firstOffset: bigint };
@@ -76,6 +86,32 @@ function countCompacted(fetched: FetchedRecords, batch: Uint8Array, wanted: read
       if (offset >= start && offset < end) fetched.count++;
       return true;
     });
+}
+
+/** Finds the first record at an offset or after it. If a batch can't be opened, its first possible offset counts. */
+export function findNextRecord(
+  records: Uint8Array,
+  offset: number,
+  aborted: readonly AbortedTransaction[] | null | undefined,
+): NextRecord {
+  const batchSize =
+    records.length < LOG_OVERHEAD ? undefined : LOG_OVERHEAD + new Reader(records, BATCH.batchLength.at).int32();
+  if ((batchSize ?? LOG_OVERHEAD) > records.length)
+    return { kind: "truncated", batchSize, receivedSize: records.length };
+  let next: number | undefined;
+  const { end, isExact } = countFetched(records, [], aborted, (bytes, { size, baseOffset, endOffset, count }) => {
+    if (next !== undefined || count === 0 || endOffset <= offset) return;
+    const isCompacted = count < endOffset - baseOffset;
+    const isOpened =
+      isCompacted &&
+      visitRecords(bytes.subarray(0, size), (record) => {
+        if (record.offset >= offset) next = Number(record.offset);
+        return next === undefined;
+      });
+    if (!isOpened) next = Math.max(baseOffset, offset);
+  });
+  const hasNone = next === undefined && end !== undefined && isExact;
+  return hasNone ? { kind: "none", end } : { kind: "record", offset: next ?? offset };
 }
 
 /** Returns a function that takes the batches in order, and says whether each belongs to an aborted transaction. */

@@ -7,7 +7,7 @@ import { isUnheard, Occurrences, timeOf } from "../measures/occurrences.ts";
 import type { Partition } from "../partitions/partition.ts";
 import type { Partitions, TopicEntry } from "../partitions/partitions.ts";
 import type { Deliveries } from "../writes/deliveries.ts";
-import { countFetched, type FetchedRecords, type WantedOffsets } from "./fetched-records.ts";
+import { countFetched, type FetchedRecords, findNextRecord, type WantedOffsets } from "./fetched-records.ts";
 import { PartitionReader, type ShareCounts } from "./partition-reader.ts";
 
 type FetchRequest = NonNullable<Bodies<"Fetch">["request"]>;
@@ -155,6 +155,8 @@ export class Readers {
     const start = offset ?? fetched?.first?.baseOffset;
     if (start !== undefined) reader.receive(start, fetched, exchange);
     else reader.loseTrack();
+    if (fetched && start !== undefined && reader.rewind?.offset === start)
+      reader.rewoundTo = { ...findNextRecord(records!, start, aborted), apiVersion: exchange.apiVersion };
     const readable = Number(reader.isReadCommitted ? lastStableOffset : highWatermark);
     for (const listener of this.listeners) listener(reader, fetched, readable, exchange);
     if (offset === undefined && fetched && !isWhollyNew(fetched, reader, exchange)) reader.isExact = false;

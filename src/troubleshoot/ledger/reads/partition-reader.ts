@@ -5,7 +5,7 @@ import { isUnheard, Occurrences, Pace, type Sighting, startOf, timeOf } from "..
 import { Sample } from "../measures/sample.ts";
 import { Series } from "../measures/series.ts";
 import type { Partition } from "../partitions/partition.ts";
-import type { FetchedRecords } from "./fetched-records.ts";
+import type { FetchedRecords, NextRecord } from "./fetched-records.ts";
 
 /** Offsets that a client has read one after the other. */
 export interface ReadRun extends Sighting {
@@ -70,6 +70,8 @@ export class PartitionReader {
   minBytes = 0;
   /** The offset that it last went back to, although it already had its records, and since when it has been there. */
   rewind: { offset: number; since: number; fetches: Occurrences; onSameConnection: number } | undefined;
+  /** What the last response at that offset had for it, and the version of that Fetch. */
+  rewoundTo: (NextRecord & { apiVersion: number }) | undefined;
   /** Its first offset that was out of range, and where it went on. With `isSeek`, it had been reading at another one. */
   reset: (Sighting & { from: number; to: number | undefined; isSeek: boolean; evidence: number[] }) | undefined;
   share: ShareCounts | undefined;

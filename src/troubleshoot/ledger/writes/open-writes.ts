@@ -55,6 +55,7 @@ export class OpenWrites {
           exchange: 0,
           outcome: "waiting",
           injected: undefined,
+          clientSoftware: exchange.clientSoftware,
           heard: "waiting",
           errorCode: 0,
           hasFailedSibling: false,

@@ -26,7 +26,7 @@ export const LATE_RETRY_SECONDS = 5;
 export type Heard = "success" | "error" | "nothing" | "cut-off" | "waiting" | "unknown";
 
 /** The records for one partition in a Produce request, and both of their results. Times are in seconds since 1970. */
-export interface WriteTry extends Pick<Exchange, "broker" | "outcome" | "injected"> {
+export interface WriteTry extends Pick<Exchange, "broker" | "outcome" | "injected" | "clientSoftware"> {
   /** Counts the tries in the order in which they were sent. */
   number: number;
   client: SeenClient;

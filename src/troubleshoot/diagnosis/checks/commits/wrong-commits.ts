@@ -49,6 +49,12 @@ export const wrongCommits: Check<{ reading: PartitionReading; commit: GroupOffse
   },
 };
 
+/** Whether a group's commits are one too low, and no bad record explains that. */
+export function commitsTooLow(reading: PartitionReading, ledger: Ledger): boolean {
+  const comparison = reading.commit?.comparisons.get(reading.partition);
+  return faultOf(reading, ledger) === "short" && (comparison!.beganShort || comparison!.hasSeveralShort);
+}
+
 function faultOf({ commit, partition, readers, isMixed }: PartitionReading, { gaps }: Ledger): Fault | undefined {
   if ((commit?.setbacks?.count ?? 0) >= MIN_SETBACKS) return "backwards";
   const comparison = commit?.comparisons.get(partition);
@@ -64,7 +70,8 @@ function faultOf({ commit, partition, readers, isMixed }: PartitionReading, { ga
   // A consumer that commits each record is short by one now and then, but it also commits the last one.
   // While fetches are missing, a commit can look complete that isn't.
   const mayBeWrong = readers.some(({ client }) => gaps.has({ client, work: "reads" })) ? shortByOne / 3 : 0;
-  const isAlwaysShort = complete <= mayBeWrong && shortByOne >= Math.max(MIN_SHORT, commit.offsets.points.length / 2);
+  const isMostlyShort = comparison.beganShort || shortByOne >= commit.offsets.points.length / 2;
+  const isAlwaysShort = complete <= mayBeWrong && shortByOne >= MIN_SHORT && isMostlyShort;
   const hasPaused = ({ pace, client }: PartitionReader): boolean =>
     Math.max(pace.longestPause, client.last - pace.last) >= PAUSE_SECONDS;
   return isAlwaysShort && readers.some(hasPaused) ? "short" : undefined;

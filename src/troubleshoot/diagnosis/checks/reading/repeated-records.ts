@@ -71,6 +71,11 @@ function explanationOf(repeat: Repeat, { producers }: Ledger): [text: string, fi
       `${who(earlier.reader.client)} and ${theClient(client)} (${client.host}) both read ${partition} for ${duration(secondsTogether(repeat))}.`,
       "This command shows which client is assigned the partition. If the other client assigns partitions itself, give it its own group ID. If it subscribes, it keeps reading after it has lost the partition.",
     ];
+  if (isCommitted(repeat) && reader.isShared)
+    return [
+      `Two consumers with the client ID of ${theClient(client)} read ${partition} at the same time.`,
+      "Give each instance its own client ID, and record the traffic again. Then kwire can tell which one repeats records.",
+    ];
   if (isCommitted(repeat))
     return [
       `${who(client)} went back to offset ${amount(run.start)} of ${partition}, although the group had committed ${amount(committedBefore(reading, run))}.`,

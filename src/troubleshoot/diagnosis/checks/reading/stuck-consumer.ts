@@ -6,6 +6,8 @@ import type { Check, Description } from "../../check.ts";
 import { failuresOfClient, readingsOfGroup, recordAt } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
+import { commitsTooLow } from "../commits/wrong-commits.ts";
+import { explainMissingRecord } from "./missing-record.ts";
 
 interface Rewinder {
   reading: PartitionReading;
@@ -24,23 +26,26 @@ const TOGETHER_SECONDS = 2;
 /** A consumer gets the same records again and again. */
 export const stuckConsumer: Check<Rewinder> = {
   id: "stuck-consumer",
-  *find({ readings, groups }) {
-    for (const reading of readings)
-      for (const reader of reading.readers) if (isStuck(reader, reading, groups)) yield { reading, reader };
+  *find(ledger) {
+    for (const reading of ledger.readings)
+      for (const reader of reading.readers)
+        if (isStuck(reader, reading, ledger.groups) && !repeatsLastRecord(reader, reading, ledger))
+          yield { reading, reader };
   },
-  keyOf: ({ reading, reader }) => `${reading.named.topic} ${reader.client.name}`,
+  keyOf: ({ reading, reader }) => `${reading.named.topic} ${reader.client.name} ${reader.rewoundTo?.kind}`,
   describe(all, ledger) {
     const [{ reading, reader }] = all;
     const { client } = reader;
     const { offset, fetches } = reader.rewind!;
+    const withoutRecord = explainMissingRecord(reading, reader, ledger);
     const { details, ...cause } =
-      failingCommits(all, ledger) ?? oneRecord(all, ledger) ?? wholeBatches(all) ?? undecided(all);
+      withoutRecord ?? failingCommits(all, ledger) ?? oneRecord(all, ledger) ?? wholeBatches(all) ?? undecided(all);
     return {
       subjects: [reading.named.topic, reading.group, client.name],
       during: [fetches.first, fetches.last],
       summary: `${capital(theClient(client))} ${readsOn(reader) ? "keeps going back to" : "is stuck at"} offset ${amount(offset)} of ${named("partition", reading.named.name)}`,
       details: [
-        `${who(client)} fetched this offset again ${times(fetches.count)} in ${duration(fetches.seconds)}, and got records each time.`,
+        `${who(client)} fetched this offset again ${times(fetches.count)} in ${duration(fetches.seconds)}, and got ${withoutRecord ? "no record" : "records each time"}.`,
         ...details,
       ],
       evidence: fetches.evidence,
@@ -122,15 +127,20 @@ function undecided(all: Some<Rewinder>): Explanation {
   const candidates = restarts(all[0].reader)
     ? "The client reconnects each time. It may crash on one of these records, or stop for another reason before it commits."
     : `The client may fail on one of these records, or on something that all records need, such as ${readsOn(all[0].reader) ? "a flush or " : ""}a database.`;
+  const { commit, partition } = all[0].reading;
+  const mayCommitTooLow =
+    (commit?.comparisons.get(partition)?.shortByOne ?? 0) > 1 &&
+    "The client also commits this offset again. If it has handled the record, its commit is one too low.";
   return withSkip(
     all,
-    [candidates, othersText(all)],
+    [candidates, mayCommitTooLow, othersText(all)],
     "Read the error in the consumer's log: it tells the two causes apart. If a record is the cause, handle or skip it",
   );
 }
 
 function withSkip([{ reading, reader }]: Some<Rewinder>, details: Explanation["details"], fix: string): Explanation {
-  const { offset } = reader.rewind!;
+  // Compaction may have removed the record at the offset that it asks for.
+  const { offset } = reader.rewoundTo?.kind === "record" ? reader.rewoundTo : reader.rewind!;
   const { group, named: partition } = reading;
   const topic = partition.hasName ? partition.topic : undefined;
   const skip =
@@ -163,6 +173,11 @@ function readsOn({ runs, rewind }: PartitionReader): boolean {
 /** Whether most repeats came on a new connection. */
 function restarts({ rewind }: PartitionReader): boolean {
   return 2 * rewind!.onSameConnection < rewind!.fetches.count;
+}
+
+/** A commit that is one too low brings the last record back at each restart. That has its own finding. */
+function repeatsLastRecord({ rewind, dataEnd }: PartitionReader, reading: PartitionReading, ledger: Ledger): boolean {
+  return rewind!.offset + 1 === dataEnd && commitsTooLow(reading, ledger);
 }
 
 function isStuck(

@@ -29,7 +29,8 @@ export const droppedWrites: Check<Delivery> = {
     const { client, partition, errorCode } = last;
     const count = sumOf(deliveries, (own) => own.tries[0].head.count);
     // Some libraries build a retry from the records. In a compressed batch or in another partition, it isn't recognized.
-    const isRebuilder = !isIdempotent(last) && !behaviourOf(client).resendsBatches;
+    const mayBeOtherLibrary = client.hasSeveralMembers && last.clientSoftware !== (client.software ?? null);
+    const isRebuilder = !isIdempotent(last) && (mayBeOtherLibrary || !behaviourOf(client).resendsBatches);
     const mayBeRebuilt =
       isRebuilder && (last.head.isCompressed || cluster.topics.get(partition.topic)?.leaders.length !== 1);
     const failure = failuresOfClient(client, ledger).find((own) => own.api === "Produce" && own.code === errorCode);

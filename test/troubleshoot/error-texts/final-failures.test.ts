@@ -1,0 +1,41 @@
+// An error that a client usually retries isn't harmless once the client has given up.
+import { expect, test } from "vitest";
+import { kwire } from "../../cli/run.ts";
+
+const RETRY =
+  "WARN [Producer clientId=producer-1] Got error produce response with correlation id 5 on topic-partition orders-0, retrying (2147483646 attempts left). Error: NOT_LEADER_OR_FOLLOWER";
+const FINAL_FAILURES = [
+  "ERROR o.s.k.support.LoggingProducerListener : Exception thrown when sending a message with key='k' and payload='v' to topic orders:\norg.apache.kafka.common.errors.NotLeaderForPartitionException: This server is not the leader for that topic-partition.",
+  "org.springframework.kafka.core.KafkaProducerException: Failed to send; nested exception is org.apache.kafka.common.errors.NetworkException: The server disconnected before a response was received.",
+  "ERROR Error when sending message to topic orders with key: null, value: 5 bytes with error: (org.apache.kafka.clients.producer.internals.ErrorLoggingCallback)\norg.apache.kafka.common.errors.NotLeaderOrFollowerException: For requests intended only for the leader, this error indicates that the broker is not the current leader.",
+  "java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.NotLeaderOrFollowerException: For requests intended only for the leader\n\tat org.apache.kafka.clients.producer.internals.FutureRecordMetadata.valueOrError(FutureRecordMetadata.java:97)",
+  "% Delivery failed for message: Broker: Not leader for partition",
+  "Message delivery failed: Broker: Not leader for partition",
+  "kafka: Failed to produce message to topic orders: kafka server: Tried to send a message to a replica that is not the leader for some partition. Your metadata is out of date",
+  "KafkaJSNumberOfRetriesExceeded: This server is not the leader for that topic-partition",
+  "Kafka write errors (1/1), errors: [[6] Not Leader For Partition: the client attempted to send messages to a replica that is not the leader for some partition, the client's metadata are likely out of date]",
+  "ERROR stream-thread [app-StreamThread-1] task [0_0] Error encountered sending record to topic out for task 0_0 due to:\norg.apache.kafka.common.errors.NotLeaderOrFollowerException: For requests intended only for the leader",
+  "ERROR WorkerSourceTask{id=a-0} failed to send record to orders: (org.apache.kafka.connect.runtime.AbstractWorkerSourceTask)\norg.apache.kafka.common.errors.NetworkException: The server disconnected before a response was received.",
+  "Confluent.Kafka.ProduceException`2[System.String,System.String]: Broker: Not leader for partition",
+  "ERROR Task threw an uncaught and unrecoverable exception. Task is being killed and will not recover until manually restarted\norg.apache.kafka.common.errors.RebalanceInProgressException: The group is rebalancing",
+];
+
+async function explain(text: string) {
+  const { stdout } = await kwire(["explain", "--json"], text);
+  const [{ situation, why }] = JSON.parse(stdout).verdicts;
+  return { id: situation.id, harmless: situation.harmless, text: why.join(" ") };
+}
+
+test.each(FINAL_FAILURES)("%j keeps its cause, and isn't harmless", async (text) => {
+  expect(await explain(text)).toEqual({
+    id: expect.stringMatching(/^(?:leader-moved|connection-closed|rebalancing)$/),
+    harmless: "no",
+    text: expect.stringContaining("Not harmless. This time, the client didn't recover."),
+  });
+});
+
+test("a retry is often harmless, unless a final failure follows it in the log", async () => {
+  expect((await explain(RETRY)).harmless).toBe("often");
+  const log = `2027-01-04 10:00:00,000 ${RETRY}\n2027-01-04 10:02:00,000 ${FINAL_FAILURES[0]}\n`;
+  expect(await explain(log)).toMatchObject({ id: "leader-moved", harmless: "no" });
+});
