@@ -6,7 +6,7 @@ import { crcsThatFollow, fixInnerCrcs } from "./crcs.ts";
 import { type Doc, openDoc, type View, withPayloads } from "./doc.ts";
 import { type Edit, planEdit } from "./edits.ts";
 import { lockedIn, movedLocks } from "./locks.ts";
-import type { Place } from "./place.ts";
+import { idOf, type Place, placeAt, rootOf } from "./place.ts";
 import type { Plan } from "./plan.ts";
 import { compressed } from "./recompress.ts";
 import { type Change, lengthOf, numberSplice, type Splice, spliced } from "./splice.ts";
@@ -28,8 +28,11 @@ export interface Edited {
  */
 export function applyEdit(catalog: Catalog, view: View, edit: Edit): Edited {
   const plan = planEdit(catalog, view, edit);
-  const { view: after, changes } = applyPlan(catalog, view, plan);
-  return { view: withPayloads(after, view), changes, select: plan.select };
+  const { view: decoded, changes } = applyPlan(catalog, view, plan);
+  const after = withPayloads(decoded, view);
+  // New bytes can change the fields, so their field is only known now.
+  const typedPlace = edit.kind === "bytes" ? placeAt(rootOf(after), edit.start) : undefined;
+  return { view: after, changes, select: typedPlace ? idOf(typedPlace) : plan.select };
 }
 
 /** Applies planned splices, and the updates that they require. */

@@ -218,6 +218,19 @@ describe("structure", () => {
     expect(openDoc(catalog, repaired(catalog, view.doc)).error).toBeUndefined();
   });
 
+  test("a byte in the grid selects the field that has it", () => {
+    const view = openDoc(catalog, presetDoc(catalog, subject, "realistic"));
+    for (let start = 0; start < view.doc.bytes.length; start++) {
+      const edited = applyEdit(catalog, view, { kind: "bytes", start, end: start + 1, bytes: Uint8Array.of(0x2a) });
+      const { node } = placeOf(edited.view, edited.select)!;
+      expect([node.start <= start, start < node.end, node === edited.view.root], `byte ${start}`).toEqual([
+        true,
+        true,
+        false,
+      ]);
+    }
+  });
+
   test("a byte in the grid is raw: nothing follows", () => {
     const view = openDoc(catalog, presetDoc(catalog, subject, "realistic"));
     const { view: after, changes } = applyEdit(catalog, view, {
