@@ -2,7 +2,6 @@ import type { Catalog } from "kafka-wire/internal/catalog";
 import type { ExpectedMessage } from "kafka-wire/internal/edit";
 import { KwireError } from "kafka-wire/internal/error";
 import { LITERALS } from "kafka-wire/internal/render";
-import { toHex } from "kafka-wire/internal/wire";
 import { button, choice, download, make } from "./dom.ts";
 import type { Editor } from "./editor.ts";
 import { whenLoaded } from "./notice.ts";
@@ -31,7 +30,7 @@ export function exportTools(
       );
     });
   return [
-    copyMenu(editor, said),
+    copyMenu(catalog, editor, said),
     button("Download", () => download("message.bin", editor.doc.bytes.slice()), { className: "link" }),
     button("Share a link", share, { className: "link" }),
   ];
@@ -84,33 +83,25 @@ function attempt(said: HTMLElement, action: () => void): void {
   }
 }
 
-function copyMenu(editor: Editor, said: HTMLElement): HTMLElement {
-  const forms = ["", ...Object.keys(LITERALS), "kwire decode"].map((form) => [form, form || "choose"] as const);
-  const menu = choice("Copy as", forms, "", async (form) => {
-    const write = (LITERALS as Record<string, (bytes: Uint8Array) => string>)[form];
-    const text = write ? write(editor.doc.bytes) : commandOf(editor);
+function copyMenu(catalog: Catalog, editor: Editor, said: HTMLElement): HTMLElement {
+  const forms = ["", ...Object.keys(LITERALS), "JSON", "kwire decode"].map((form) => [form, form || "choose"] as const);
+  const copy = async (form: string, text: string): Promise<void> => {
     try {
-      if (form) await navigator.clipboard.writeText(text);
-      said.textContent = form ? `Copied as ${form}` : "";
+      await navigator.clipboard.writeText(text);
+      said.textContent = `Copied as ${form}`;
     } catch {
       said.textContent = "Your browser doesn't allow copying here";
     }
+  };
+  const menu = choice("Copy as", forms, "", (form) => {
     menu.querySelector("select")!.value = "";
+    if (!form) return;
+    const { doc } = editor;
+    const writeLiteral = (LITERALS as Record<string, (bytes: Uint8Array) => string>)[form];
+    if (writeLiteral) return void copy(form, writeLiteral(doc.bytes));
+    whenLoaded("Copying", import("./later.ts"), ({ formatDecodeCommand, formatDocJson }) =>
+      attempt(said, () => copy(form, form === "JSON" ? formatDocJson(catalog, doc) : formatDecodeCommand(doc))),
+    );
   });
   return menu;
-}
-
-function commandOf({ doc: { subject, bytes } }: Editor): string {
-  const words =
-    subject.kind === "records"
-      ? ["--records"]
-      : subject.kind === "message"
-        ? [subject.name, String(subject.version), ...(subject.stored ? [] : ["--body"])]
-        : [
-            subject.api,
-            String(subject.version),
-            ...(subject.direction === "response" ? ["--response"] : []),
-            ...(subject.sizePrefix ? [] : ["--no-size-prefix"]),
-          ];
-  return `echo ${toHex(bytes)} | kwire decode ${words.join(" ")}`;
 }

@@ -7,6 +7,7 @@
 export { type Anatomy, anatomyOf } from "./anatomy.ts";
 export { applyEdit, type Edited } from "./apply.ts";
 export { type Doc, openDoc, type Subject, type View } from "./doc.ts";
+export { formatDocJson } from "./doc-json.ts";
 export { type Editing, editingOf, type Ghost, ghostsOf } from "./editing.ts";
 export type { Edit } from "./edits.ts";
 export { History } from "./history.ts";
