@@ -3,7 +3,7 @@
 // A CSS animation reveals the status after a delay, and this module keeps rewinding it while there is no work.
 // The browser runs the animation outside the page's thread. So the status also appears if a script blocks that thread.
 
-/** Has to be well below the delay of `.status` in workbench.css. */
+/** Has to be well below the delay of `.status` in workbench-status.css. */
 const UPDATE_MS = 200;
 /** The animation takes some power, so it pauses this long after the last input or work. */
 const WATCH_MS = 30_000;

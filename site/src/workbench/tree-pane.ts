@@ -23,6 +23,8 @@ export interface TreeState {
 }
 
 const PAGE = 12;
+/** Pixels between the edge and a row that was scrolled to. */
+const REVEAL_MARGIN = 60;
 
 /** The object tree. Rows open and close, and one is selected. */
 export class TreePane {
@@ -47,6 +49,8 @@ export class TreePane {
       if (!isInput(event) && this.#placeAt(rowUnder(event))) events.edit();
     });
     this.element.addEventListener("keydown", (event) => this.#key(event));
+    // A verdict that arrives later takes some of the tree's height.
+    new ResizeObserver(() => this.reveal()).observe(this.element);
   }
 
   /** Draws a message. */
@@ -154,8 +158,10 @@ export class TreePane {
     const row = this.selectedRow;
     if (!row) return;
     const [own, box] = [row.getBoundingClientRect(), this.element.getBoundingClientRect()];
-    if (own.top < box.top) this.element.scrollTop += own.top - box.top - 60;
-    else if (own.bottom > box.bottom) this.element.scrollTop += own.bottom - box.bottom + 60;
+    // A row that is partly visible must stay under the pointer, for the second click of a double click.
+    const margin = row.matches(":hover") ? 0 : REVEAL_MARGIN;
+    if (own.top < box.top) this.element.scrollTop += own.top - box.top - margin;
+    else if (own.bottom > box.bottom) this.element.scrollTop += own.bottom - box.bottom + margin;
   }
 }
 
