@@ -3,10 +3,10 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { loadCodecs } from "kafka-wire/internal/compression";
 import { Bench } from "../workbench/bench.ts";
+import { setUpInputDraft } from "../workbench/input-draft.ts";
 import { offerKeptTap } from "../workbench/kept-tap.ts";
 import { loadOpinions } from "../workbench/load-opinions.ts";
 import { byId, PAGE_ADDRESS, resetAddress, showOnly } from "../workbench/page.ts";
-import { textOf } from "../workbench/pasted.ts";
 import { setUpPresetForm } from "../workbench/preset-form.ts";
 import { restore } from "../workbench/restore.ts";
 import { loadSchemas } from "../workbench/schemas/load-schemas.ts";
@@ -31,6 +31,11 @@ askForm.addEventListener("submit", (event) => {
 ask.addEventListener("keydown", (event) => {
   const hasModifier = event.ctrlKey || event.metaKey;
   if (event.key === "Enter" && hasModifier) askForm.requestSubmit();
+});
+// Some edits start outside the editor, such as "Apply fix".
+document.addEventListener("keydown", (event) => {
+  const isEditorInFront = !byId("bench").hidden && !document.querySelector("dialog[open]");
+  if (isEditorInFront) bench.message?.editor.handleUndoKey(event);
 });
 // Pasted text is decoded right away, wherever the cursor is.
 document.addEventListener("paste", (event) => {
@@ -57,10 +62,6 @@ for (const example of document.querySelectorAll<HTMLButtonElement>("[data-exampl
   example.addEventListener("click", () => bench.decode({ input: example.dataset.example! }));
 byId("example-capture").addEventListener("click", () => sources.openCapture("rebalances.pcap.gz"));
 byId("back").addEventListener("click", () => history.back());
-byId("edit-input").addEventListener("click", () => {
-  ask.value = textOf(bench.input) ?? "";
-  showStart();
-});
 byId("new-input").addEventListener("click", () => {
   ask.value = "";
   showStart();
@@ -78,6 +79,7 @@ addEventListener("load", () => {
 watchStatus(byId("status"), byId("announcer"));
 setUpPresetForm(catalog, (doc) => bench.openDoc(doc));
 restore(bench, sources, showStart);
+setUpInputDraft(bench);
 offerKeptTap();
 document.documentElement.classList.remove("restores");
 document.documentElement.classList.add("started");
@@ -92,6 +94,7 @@ function showBench(): void {
 function showStart(): void {
   sources.close();
   resetAddress();
+  byId("cancel-edit").hidden = true;
   showOnly("begin");
   ask.focus();
   offerKeptTap();

@@ -148,7 +148,8 @@ export class BytesPane {
     this.#input.remove();
     this.#typed = byteOffset;
     this.#input.className = `byte c${byteOffset % HALF}`;
-    this.#input.value = state.bytes[byteOffset]!.toString(16).padStart(2, "0");
+    this.#input.defaultValue = state.bytes[byteOffset]!.toString(16).padStart(2, "0");
+    this.#input.value = this.#input.defaultValue;
     this.#input.ariaLabel = `Byte 0x${formatOffset(byteOffset)}`;
     half.append(this.#input);
     this.#input.focus();

@@ -22,7 +22,7 @@ import { counted, findingText, nameOf, readingOf } from "kafka-wire/internal/ren
 import { isFault, type Node, nodesAt } from "kafka-wire/internal/trace";
 import type { ByteRange } from "../scripts/fields.ts";
 import { BytesPane } from "./bytes-pane.ts";
-import { button, make } from "./dom.ts";
+import { button, hasPendingText, make } from "./dom.ts";
 import { FieldPanel } from "./field-panel.ts";
 import type { KnownMistakes } from "./mistakes/known-mistakes.ts";
 import type { CorrectedView } from "./mistakes/open-corrected.ts";
@@ -31,6 +31,9 @@ import { withStatus } from "./status.ts";
 import { TreePane } from "./tree-pane.ts";
 import { typedBytes, valueControl } from "./value-input.ts";
 import { loadWords } from "./words.ts";
+
+/** Longer values aren't quoted above the tree, where they would take its room. */
+const MAX_CHANGE_TEXT = 100;
 
 /** What an editor tells its owner. */
 export interface EditorEvents {
@@ -100,7 +103,7 @@ export class Editor {
     });
     const tree = make("div", { className: "rows" }, this.#line, this.#note, this.#tree.element);
     this.element.append(this.#bytes.element, this.#panel.element, tree);
-    this.element.addEventListener("keydown", (event) => this.#key(event));
+    this.element.addEventListener("keydown", (event) => this.handleUndoKey(event));
     this.#history = new History(doc, doc.bytes.length);
     this.#known = correction;
     this.#view = this.#open(doc);
@@ -224,8 +227,7 @@ export class Editor {
   diagnose(correction: KnownMistakes): void {
     const { bytes } = this.doc;
     const { activeElement: active } = document;
-    const isTyping = active instanceof HTMLInputElement && active.value !== active.defaultValue;
-    if (isTyping && this.element.contains(active) && !active.matches(".byte")) {
+    if (hasPendingText(active) && this.element.contains(active) && !active.matches(".byte")) {
       // A value that is being typed would be lost.
       const later = (): void => void setTimeout(() => this.doc.bytes === bytes && this.diagnose(correction));
       return active.addEventListener("blur", later, { once: true });
@@ -253,6 +255,17 @@ export class Editor {
 
   redo(): void {
     if (this.#history.canRedo) this.#go(this.#history.redo(), "Redone");
+  }
+
+  /** Undoes or redoes if the key asks for it. Text that isn't applied yet keeps the browser's own undo. */
+  handleUndoKey(event: KeyboardEvent): void {
+    const hasModifier = event.ctrlKey || event.metaKey;
+    if (!hasModifier || event.defaultPrevented || hasPendingText(event.target)) return;
+    const key = event.key.toLowerCase();
+    if (key === "z" && !event.shiftKey) this.undo();
+    else if (key === "z" || key === "y") this.redo();
+    else return;
+    event.preventDefault();
   }
 
   /** The region of the message's own fields. */
@@ -311,10 +324,9 @@ export class Editor {
     const old = placeOf(before, this.selected);
     const [name, value] = readingOf(node, parent?.node);
     const was = old && readingOf(old.node, old.parent?.node)[1];
-    const own =
-      was === undefined || was === value || value === ""
-        ? `${name} changed.`
-        : `${name} changed from ${was} to ${value}.`;
+    const hasValues = was !== undefined && was !== value && value !== "";
+    const showsValues = hasValues && was.length + value.length <= MAX_CHANGE_TEXT;
+    const own = showsValues ? `${name} changed from ${was} to ${value}.` : `${name} changed.`;
     const followed = this.#changes.filter(({ why }) => why === "followed");
     const names = followed
       .map(({ start }) => placeAt(rootOf(this.#view), start))
@@ -417,15 +429,6 @@ export class Editor {
     value.replaceChildren(make("i", {}, "= "), control);
     control.focus();
     if (control instanceof HTMLInputElement) control.select();
-  }
-
-  #key(event: KeyboardEvent): void {
-    if (!(event.ctrlKey || event.metaKey) || event.target instanceof HTMLInputElement) return;
-    const key = event.key.toLowerCase();
-    if (key === "z" && !event.shiftKey) this.undo();
-    else if (key === "z" || key === "y") this.redo();
-    else return;
-    event.preventDefault();
   }
 
   /** Loads compression libraries when something is compressed, and the readers for keys and values. */

@@ -17,7 +17,7 @@ import { kindOf } from "kafka-wire/internal/trace";
 import { spacedHex } from "kafka-wire/internal/wire";
 import { describeNullable } from "../message/nullable.ts";
 import { anatomyDetails } from "./anatomy.ts";
-import { button, make, withCode } from "./dom.ts";
+import { button, make, replaceKeepingFocus, withCode } from "./dom.ts";
 import { typedBytes, valueControl } from "./value-input.ts";
 
 const MAX_HEX = 8;
@@ -36,7 +36,7 @@ export interface PanelEvents {
 
 /** The selected field: its value, type and bytes, what it means, and what can be done with it. */
 export class FieldPanel {
-  readonly element: HTMLElement = make("section", { className: "panel", ariaLabel: "Selected field" });
+  readonly element: HTMLElement = make("section", { className: "panel", ariaLabel: "Selected field", tabIndex: 0 });
   readonly #catalog: Catalog;
   readonly #events: PanelEvents;
 
@@ -60,7 +60,8 @@ export class FieldPanel {
       this.#tags(place),
       anatomyDetails(anatomyOf(this.#catalog, node, bytesAt(view, place)), explainNode(node, parent?.node)),
     ];
-    this.element.replaceChildren(...parts.filter((part) => part instanceof HTMLElement));
+    const shownParts = parts.filter((part) => part instanceof HTMLElement);
+    replaceKeepingFocus(this.element, shownParts);
   }
 
   #title(place: Place): HTMLElement {
@@ -163,7 +164,11 @@ export class FieldPanel {
     if (!owner?.node.children.some(({ of }) => of === TAGGED_FIELDS)) return undefined;
     const id = idOf(owner);
     const known = ghostsOf(owner);
-    const tag = make("input", { value: known.length > 0 ? "900" : "100", inputMode: "numeric", ariaLabel: "Tag" });
+    const tag = make("input", {
+      defaultValue: known.length > 0 ? "900" : "100",
+      inputMode: "numeric",
+      ariaLabel: "Tag",
+    });
     const data = make("input", { placeholder: "bytes as hex", ariaLabel: "Bytes of the unknown tagged field" });
     const addUnknown = (): void => {
       const bytes = typedBytes(data.value);
