@@ -24,3 +24,6 @@ export const apis: readonly Subject[] = subjects.filter(({ api }) => api);
 
 /** The messages that are no request or response. */
 export const otherMessages: readonly Subject[] = subjects.filter(({ api }) => !api);
+
+/** The APIs in the order of their keys, under their current names. */
+export const apisByKey = apis.filter(({ rename }) => !rename).toSorted((a, b) => a.api.apiKey - b.api.apiKey);

@@ -3,7 +3,7 @@ import { types } from "kafka-wire/internal/encodings";
 import { renderFieldLists } from "kafka-wire/internal/render";
 import { listRuleAreas } from "kafka-wire/internal/rules";
 import { listStatements, type Statement } from "kafka-wire/internal/specification";
-import { apis, catalog, subjects } from "./catalog.ts";
+import { apis, apisByKey, catalog, subjects } from "./catalog.ts";
 import { escapeMarkdown, fence, joinParagraphs } from "./markdown.ts";
 
 /** A page with its folder, from the site's root. */
@@ -20,6 +20,7 @@ const versionStatements = statements.filter(({ address }) => /^\w+\/v\d+\/$/.tes
 /** The pages that cover all APIs. */
 export const overviewPages: readonly MarkdownPage[] = [
   makePage("reference/", "All APIs"),
+  makePage("api-keys/", "API keys", [], apisByKey.map(({ api, name }) => `- ${api.apiKey}: ${name}`).join("\n")),
   makePage("types/", "Types"),
   makePage("headers/", "Headers", findStatements(/^\w+Header\/|\/#(?:request|response)$|^rules\/.*#.*header/)),
   makePage("errors/", "Errors"),
