@@ -26,4 +26,4 @@ export const apis: readonly Subject[] = subjects.filter(({ api }) => api);
 export const otherMessages: readonly Subject[] = subjects.filter(({ api }) => !api);
 
 /** The APIs in the order of their keys, under their current names. */
-export const apisByKey = apis.filter(({ rename }) => !rename).toSorted((a, b) => a.api.apiKey - b.api.apiKey);
+export const apisByKey = apis.filter(({ rename }) => !rename).toSorted((a, b) => a.api!.apiKey - b.api!.apiKey);

@@ -20,7 +20,7 @@ const versionStatements = statements.filter(({ address }) => /^\w+\/v\d+\/$/.tes
 /** The pages that cover all APIs. */
 export const overviewPages: readonly MarkdownPage[] = [
   makePage("reference/", "All APIs"),
-  makePage("api-keys/", "API keys", [], apisByKey.map(({ api, name }) => `- ${api.apiKey}: ${name}`).join("\n")),
+  makePage("api-keys/", "API keys", [], apisByKey.map(({ api, name }) => `- ${api!.apiKey}: ${name}`).join("\n")),
   makePage("types/", "Types"),
   makePage("headers/", "Headers", findStatements(/^\w+Header\/|\/#(?:request|response)$|^rules\/.*#.*header/)),
   makePage("errors/", "Errors"),

@@ -60,7 +60,7 @@ test.each([
 ])("%s gives %s, and skips no record", async (name, verdict, offsets) => {
   const { findings } = await diagnoseFile(name);
   expect(verdictOf(findings)).toBe(verdict);
-  expect(findings.flatMap(({ commands }) => listOffsets(commands)).filter(Boolean)).toEqual(offsets);
+  expect(findings.flatMap(({ commands = [] }) => listOffsets(commands)).filter(Boolean)).toEqual(offsets);
 });
 
 test("a bad last record isn't taken for a commit that is one too low", async () => {
