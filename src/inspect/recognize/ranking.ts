@@ -121,7 +121,18 @@ export class Ranking {
     const isExplained = (best.faults.rest ?? Infinity) <= FEW_BYTES && this.#isBelievable(best);
     if (!best.source && !isExplained)
       for (const candidate of failing.slice(0, MOST_SEARCHED)) this.#withMistakes(candidate);
+    this.#readOtherVersions(findBest(all), all);
     return all.filter(({ bits }) => bits < this.#best + MARGIN);
+  }
+
+  /** A reading is dropped early if its first fields cost most of its bits, as IDs do. But the bytes may be intact in it. */
+  #readOtherVersions(best: Candidate, all: readonly Candidate[]): void {
+    const { name, type } = best.pattern;
+    for (const other of all) {
+      const isSameMessage =
+        other.pattern.name === name && other.pattern.type === type && other.framing === best.framing;
+      if (isSameMessage && other !== best) this.#asIs(other, Infinity);
+    }
   }
 
   /** Lists the named candidates that need a search for mistakes, after all were read as they are. */
@@ -165,9 +176,9 @@ export class Ranking {
   }
 
   /** Reads a message without changes. Only its end or size may be wrong. */
-  #asIs(candidate: Candidate): void {
+  #asIs(candidate: Candidate, margin: number = MARGIN): void {
     const state = copyOf(candidate.start);
-    const isRead = this.#meter.read(candidate.pattern, state, this.#limits(candidate, MARGIN), ({ at, bits }) => {
+    const isRead = this.#meter.read(candidate.pattern, state, this.#limits(candidate, margin), ({ at, bits }) => {
       candidate.broken = Math.min(candidate.broken, bits + this.#bytes.rawBits(at));
     });
     if (isRead) return this.#settle(candidate, state, {});

@@ -87,3 +87,11 @@ test("a fix leaves no error that the API never returns, and the expected size is
     "The size is wrong: expected 19, got 18.",
   ]);
 });
+
+test("a response whose IDs are most of its information is valid in its own version, not broken in the next", () => {
+  // Kafka 4.4 sent this for Metadata v12.
+  const { title, faults } = first(
+    "0000008e00000001000000000002000000010a3132372e302e302e3100004a9c0000174141414141414141414141414141414141414141415100000001020000067472792d61a9a0c7479d9e44f4989876d881b45e54000300000000000000000001000000000200000001020000000101000000000000010000000100000000020000000102000000010100800000000000",
+  );
+  expect([title, faults]).toEqual(["Metadata response v11, v12", []]);
+});
