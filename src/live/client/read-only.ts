@@ -42,7 +42,7 @@ const READ_ONLY: readonly ApiName[] = [
 const EFFECTS: Readonly<Partial<Record<ApiName, Effect>>> = {
   Metadata: ({ topics, allowAutoTopicCreation }) =>
     (topics as unknown[] | null)?.length && allowAutoTopicCreation !== false
-      ? "can create the topics that it names, unless allowAutoTopicCreation is false (v4 and later)"
+      ? "can create the topics that it names, unless you set allowAutoTopicCreation=false (v4 and later)"
       : undefined,
   Fetch: ({ replicaId = -1, replicaState, sessionId = 0, sessionEpoch = -1 }) => {
     if (replicaId !== -1 || ((replicaState as StructValue | undefined)?.replicaId ?? -1) !== -1)

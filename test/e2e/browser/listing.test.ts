@@ -101,7 +101,7 @@ test("the number of problems leads to their rows", async () => {
   await page.click("#exchanges-tab");
   await page.fill(FILTER, "zebra");
   await page.click("#overview-tab");
-  await page.click('button:text-is("3 exchanges with problems")');
+  await page.click('button:text-is("3 failed exchanges")');
   expect(await page.locator(".entries [aria-selected]").count()).toBe(3);
 });
 

@@ -116,8 +116,7 @@ export class OverviewTab implements TabPanel {
     const failed = entries.filter(({ hasFailed }) => hasFailed).length;
     const slowest = slowestOf(entries);
     const links: HTMLElement[] = [];
-    if (failed > 0)
-      links.push(link("problems", `${amountOf(failed, "exchange")} with problems`, this.#events.showProblems));
+    if (failed > 0) links.push(link("problems", amountOf(failed, "failed exchange"), this.#events.showProblems));
     if (slowest) {
       const text = `Slowest: ${slowest.title}, ${formatMs(slowest.length)} ms`;
       links.push(link("slowest", text, () => this.#events.showExchange(slowest.number)));
