@@ -4,11 +4,19 @@ import type { TapWatch } from "./tap-watch.ts";
 const POLL_MS = 250;
 const MAX_POLLS = 120;
 
-/** Returns whether a connection of a client goes on after its program was killed. Call it at the kill. */
-export async function outlivesKill({ ledger, writes }: TapWatch, clientId: string): Promise<boolean> {
+/**
+ * Returns whether a connection of a client goes on after its program was killed. Call it at the kill.
+ * @param exited resolves when all killed processes are gone. On a busy machine, their sockets can stay open for seconds.
+ */
+export async function outlivesKill(
+  { ledger, writes }: TapWatch,
+  clientId: string,
+  exited: Promise<unknown>,
+): Promise<boolean> {
   const killedAt = Date.now() / 1000;
   let open = [...ledger.connections.open].filter(([, { client }]) => client.name === (clientId || client.host));
   let seemedAlive: typeof open = [];
+  await exited;
   for (let poll = 0; poll < MAX_POLLS && open.length > 0; poll++) {
     await sleep(POLL_MS, undefined, { ref: false });
     open = open.filter(([id]) => writes.hasClientAt(id));

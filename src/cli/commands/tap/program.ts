@@ -61,6 +61,11 @@ export class TappedProgram {
     return { exitCode };
   }
 
+  /** Resolves when all processes of its current start are gone. */
+  async untilExited(): Promise<void> {
+    await this.#group?.exitCode;
+  }
+
   /** Kills all of its processes at once. It then starts again. */
   kill(): void {
     if (this.#shutdown) this.remarks.push(["gap", LATE_KILL]);

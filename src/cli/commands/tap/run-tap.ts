@@ -120,7 +120,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
 
 async function killAndConfirm(program: TappedProgram, watch: TapWatch, clientId: string): Promise<void> {
   program.kill();
-  if (!(await outlivesKill(watch, clientId))) return;
+  if (!(await outlivesKill(watch, clientId, program.untilExited()))) return;
   const advice = "Let the tap start the service itself, without a container, and give it a client ID of its own.";
   program.remarks.push([
     "survivor",
