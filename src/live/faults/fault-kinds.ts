@@ -62,6 +62,12 @@ export const FAULT_KINDS: Readonly<Record<string, FaultKind>> = {
     when: "before",
     link: { sends: "nothing", ends: "kill" },
   },
+  stop: {
+    help: "if the program has unfinished input, send it SIGTERM and start it again",
+    value: "none",
+    stopsProgram: true,
+    objection: ({ when }) => (when ? `stop leaves the request as it is: leave out ${when}` : undefined),
+  },
   hold: {
     help: "delay the request, and drop it if its client goes away",
     value: "duration",

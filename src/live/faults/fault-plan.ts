@@ -28,6 +28,8 @@ export interface FaultPlan {
   onSession?: (sessionId: number) => void;
   /** A fault of the connection. */
   transport?: (Pause | Cut) & { when: Moment; ms: number };
+  /** Whether the program gets SIGTERM at this request. */
+  stopsProgram?: true;
 }
 
 /** A plan that changes the request, the response or both. */

@@ -32,9 +32,12 @@ export class Injector {
   readonly #guard = new SequenceGuard();
   readonly #sessions = new FetchSessions();
   readonly #protocols = new GroupProtocols();
+  readonly #isProgramBusy: () => boolean;
 
-  constructor(rules: RuleBook = new RuleBook()) {
+  /** @param isProgramBusy whether the program runs, and has unfinished input. Only then does a rule with `stop` match. */
+  constructor(rules: RuleBook = new RuleBook(), isProgramBusy: () => boolean = () => false) {
     this.rules = rules;
+    this.#isProgramBusy = isProgramBusy;
   }
 
   /** Whether `plan` must see the requests of an API. Sessions and groups are always tracked, because rules can be added later. */
@@ -69,7 +72,9 @@ export class Injector {
     this.#protocols.learn(apiKey, body);
     const protocol = this.#protocols.ofMember(body);
     const target: RuledRequest = { api, version, struct, responseStruct, body, names: this.names, protocol };
-    const rules = this.rules.activeFor(apiKey);
+    const rules = this.rules
+      .activeFor(apiKey)
+      .filter(({ parsed }) => !parsed.kind.stopsProgram || this.#isProgramBusy());
     if (apiKey === apiKeys.Produce) return this.#planGuarded(rules, target, origin);
     if (apiKey === apiKeys.Metadata) return this.#planRead(rules, target, origin);
     if (apiKey !== apiKeys.Fetch) return this.#firstHit(rules, target, origin);
@@ -108,7 +113,7 @@ export class Injector {
 
   /** Errors and CRCs go into the broker's response: Fetch must keep its session's epoch, and Metadata its brokers. */
   #planRead(rules: ArmedRule[], target: RuledRequest, origin: Origin): FaultPlan {
-    const late = rules.filter(({ parsed }) => !parsed.kind.link);
+    const late = rules.filter(({ parsed }) => !parsed.kind.link && !parsed.kind.stopsProgram);
     const plan = this.#firstHit(
       rules.filter((rule) => !late.includes(rule)),
       target,
@@ -149,6 +154,7 @@ export class Injector {
 
   #planOf(rule: Rule, target: RuledRequest): FaultPlan | undefined {
     const { kind } = rule;
+    if (kind.stopsProgram) return { stopsProgram: true };
     return kind.link ? planLink(kind, rule, target) : kind.plan?.(rule, target, this.#guard);
   }
 }

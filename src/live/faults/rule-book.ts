@@ -131,7 +131,7 @@ export class RuleBook implements Faults {
   #lastId = 0;
 
   /**
-   * @param hasProgram whether the tap runs a program that a rule can kill
+   * @param hasProgram whether the tap runs a program that a rule can kill or stop
    * @throws KwireError `usage` if the seed is wrong
    */
   constructor(seed: number = randomInt(MAX_OWN_SEED), hasProgram = false) {
@@ -155,8 +155,9 @@ export class RuleBook implements Faults {
 
   add(text: string): Fault {
     const parsed = parseRule(text);
-    if (parsed.kind.link?.ends === "kill" && !this.#hasProgram)
-      throw new KwireError("kill needs a program that the tap has started: use kwire tap with -- COMMAND", {
+    const ending = parsed.kind.stopsProgram ? "stop" : parsed.kind.link?.ends;
+    if ((ending === "kill" || ending === "stop") && !this.#hasProgram)
+      throw new KwireError(`${ending} needs a program that the tap has started: use kwire tap with -- COMMAND`, {
         code: "usage",
         location: `rule ${JSON.stringify(parsed.text)}`,
       });

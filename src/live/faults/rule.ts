@@ -43,7 +43,7 @@ export interface Rule<Kind = FaultKind> {
 }
 
 /** What a word of a rule does. Each form has an effect, so a kind that does nothing doesn't compile. */
-export type FaultKind = BodyKind | LinkKind | OutageKind;
+export type FaultKind = BodyKind | LinkKind | OutageKind | StopKind;
 
 /** A kind that `Link` carries out. */
 export type LinkKind = PauseKind | CutKind;
@@ -61,6 +61,7 @@ export interface AnyKind {
 interface TapKind extends AnyKind {
   help: string;
   isOutage?: true;
+  stopsProgram?: true;
 }
 
 /** Changes the body of a request or response. */
@@ -76,6 +77,15 @@ export interface BodyKind extends TapKind {
 interface OutageKind extends TapKind {
   value: "none";
   isOutage: true;
+  link?: undefined;
+  plan?: undefined;
+  planRead?: undefined;
+}
+
+/** Hits the program, and lets the request pass. It only matches while the program has unfinished input. */
+interface StopKind extends TapKind {
+  value: "none";
+  stopsProgram: true;
   link?: undefined;
   plan?: undefined;
   planRead?: undefined;

@@ -22,6 +22,8 @@ export interface LinkIo {
   startOutage(ms: number, ruleId: number): void;
   /** Kills the tap's program, which then starts again. */
   killProgram(): void;
+  /** Sends SIGTERM to the tap's program, which then starts again. */
+  stopProgram(): void;
   /** Notes that the client began a TLS handshake, and returns the fix. */
   refuseTls(): string;
   wait(ms: number, then: () => void): void;

@@ -159,6 +159,7 @@ export class Link {
     this.#turns.push(turn);
     this.#unsent.push(turn);
     this.#advance();
+    if (plan.stopsProgram) this.#io.stopProgram();
   }
 
   #planOf(framed: Framed<RequestPiece>): FaultPlan {

@@ -21,7 +21,8 @@ const KEEPALIVE_MS = 30_000;
 const DRAIN_MS = 30_000;
 
 /** What a connection gets from its tap. */
-export interface SocketLinkOptions extends Pick<LinkIo, "startOutage" | "killProgram" | "refuseTls" | "onlyWatches"> {
+export interface SocketLinkOptions
+  extends Pick<LinkIo, "startOutage" | "killProgram" | "stopProgram" | "refuseTls" | "onlyWatches"> {
   sockets: Record<Peer, Socket>;
   addresses: Record<Peer, string>;
   nodeId(): number | undefined;
@@ -146,6 +147,10 @@ export class SocketLink implements LinkIo {
 
   killProgram(): void {
     this.#options.killProgram();
+  }
+
+  stopProgram(): void {
+    this.#options.stopProgram();
   }
 
   refuseTls(): string {

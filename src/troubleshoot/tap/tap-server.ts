@@ -32,6 +32,10 @@ export interface ProgramOptions {
   wait?: BrokerWait | undefined;
   /** Carries out the fault `kill`. Without it, such a rule is refused. */
   killProgram?: ((clientId: string) => void) | undefined;
+  /** Carries out the fault `stop`. */
+  stopProgram?: (() => void) | undefined;
+  /** Whether the program runs, and has unfinished input. */
+  isProgramBusy?: (() => boolean) | undefined;
 }
 
 /** Accepts clients, and connects each to the broker that its port stands for. */
@@ -68,7 +72,7 @@ export class TapServer {
     if (listenTls) contextOf(listenTls);
     this.security = new ClientSecurity(listenTls !== undefined, options.hasLogin);
     this.faults = new RuleBook(seed, options.killProgram !== undefined);
-    this.#injector = new Injector(this.faults);
+    this.#injector = new Injector(this.faults, options.isProgramBusy);
     for (const rule of faults) this.faults.add(rule);
     this.#warn = options.onWarning ?? ((line) => console.warn(`kwire tap: ${line.replace(/\p{Cc}/gu, "?")}`));
     this.#ports = new Ports({
@@ -172,6 +176,7 @@ export class TapServer {
         notice: (line) => this.#notice(line),
         startOutage: (ms, ruleId) => this.#outages.start(() => link.nodeId(), ms, ruleId),
         killProgram: () => this.#options.killProgram?.(link.clientId),
+        stopProgram: () => this.#options.stopProgram?.(),
         refuseTls: () => this.security.refuse(from.address, "expected plaintext, got TLS"),
         route: async (nodes) => {
           await this.#ports.route(nodes, host);

@@ -2,6 +2,7 @@ import { groupsByKey, sumOf } from "../../core/collections/index.ts";
 import { named } from "../../core/text/index.ts";
 import type { TrafficEvent } from "../../traffic/dissect/index.ts";
 import { type PartitionReading, positionOf } from "../ledger/index.ts";
+import { groupWorkOf, inputCountOf } from "./groups/group-work.ts";
 import type { TapWatch } from "./tap-watch.ts";
 
 const WORK_APIS = /^(?:Produce|EndTxn|InitProducerId|Add\w+ToTxn|JoinGroup|SyncGroup)$/;
@@ -13,6 +14,8 @@ export class IdleWatch {
   #steps = 0;
   #hasFetched = false;
   #hasFailedWrite = false;
+  #isStopping = false;
+  #fetchedAtRestart = 0;
 
   constructor(watch: TapWatch) {
     this.#watch = watch;
@@ -41,8 +44,15 @@ export class IdleWatch {
     this.#steps++;
   }
 
+  /** Notes that a rule has sent SIGTERM. The service isn't idle until it has started again. */
+  addStop(): void {
+    this.#isStopping = true;
+  }
+
   addRestart(): void {
     this.#steps++;
+    this.#isStopping = false;
+    this.#fetchedAtRestart = this.#watch.run.consumers.fetched;
     this.#hasFetched = false;
     this.#hasFailedWrite = false;
   }
@@ -53,14 +63,22 @@ export class IdleWatch {
     return this.#steps + fetched + sumOf([...commits.values()], ({ pace }) => pace.steps);
   }
 
-  /** Whether a write or a rebalance waits for its response. */
+  /** Whether a write or a rebalance waits for its response, or a rule waits for the service to exit. */
   get isWaiting(): boolean {
-    return this.#waitingByConnection.size > 0;
+    return this.#waitingByConnection.size > 0 || this.#isStopping;
   }
 
   /** Without a commit, nothing shows that fetched records are done. */
   get hasCommits(): boolean {
     return [...this.#watch.run.consumers.commits.values()].some(({ attempted }) => attempted.size > 0);
+  }
+
+  /** Whether a group has fetched records since the last restart, and neither outputs nor commits cover all of them. */
+  get hasUnfinishedInput(): boolean {
+    const { ledger, run } = this.#watch;
+    if (run.consumers.fetched === this.#fetchedAtRestart) return false;
+    const groups = groupWorkOf(ledger, run.consumers, run.history.batches);
+    return groups.some((work) => work.outputCount < inputCountOf(work) && work.inputs.some(hasUncommittedRecords));
   }
 
   /** Describes a write that the service may still finish. */
@@ -92,10 +110,14 @@ export class IdleWatch {
 
   /** A consumer's position passes the markers of transactions, but its commit may stay before them. */
   #hasInputLeft(reading: PartitionReading): boolean {
-    const { partition, readers, commit, group } = reading;
+    const { partition, group } = reading;
     if ((positionOf(reading) ?? 0) < (partition.end.last ?? 0)) return true;
     const attempted = this.#watch.run.consumers.commits.get(group ?? "")?.attempted;
     if (!attempted?.size) return false;
-    return readers.some(({ dataEnd = 0 }) => dataEnd > (commit?.latest?.offset ?? 0));
+    return hasUncommittedRecords(reading);
   }
+}
+
+function hasUncommittedRecords({ readers, commit }: PartitionReading): boolean {
+  return readers.some(({ dataEnd = 0 }) => dataEnd > (commit?.latest?.offset ?? 0));
 }

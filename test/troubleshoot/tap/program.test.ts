@@ -143,6 +143,7 @@ test.each([
   [["--wait", "soon"], '--wait: expected a time such as 60s, got "soon"'],
   [["--allow", "duplicate"], 'did you mean "duplicates"?'],
   [["--scenario", "crash-before-commit"], "kill needs a program"],
+  [["--scenario", "deployment"], "stop needs a program"],
   [["--seed", "x"], "expected an integer from 0"],
   [["--scenario", "flaky-netwrok"], 'unknown scenario "flaky-netwrok" (did you mean "flaky-network"?)'],
 ])("%j is a usage error", async (args, message) => {

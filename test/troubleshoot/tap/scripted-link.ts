@@ -33,6 +33,7 @@ export function scriptedLink(
       startOutage: (ms) => events.push(`outage ${ms}`),
       refuseTls: () => new ClientSecurity(false).refuse("127.0.0.1", "TLS"),
       killProgram: () => events.push("kill"),
+      stopProgram: () => events.push("stop"),
       wait: (ms, then) => {
         events.push(`wait ${ms}`);
         timers.push(then);

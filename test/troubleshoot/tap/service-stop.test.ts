@@ -40,6 +40,18 @@ posixTest("a service that ignores SIGTERM is killed", async () => {
   expect(program.remarks).toEqual([["gap", "The program still ran 0.1 s after SIGTERM, so the tap killed it."]]);
 });
 
+posixTest("a service that ignores the SIGTERM of a rule is killed, and starts again", async () => {
+  const { program, exitCode } = await startService(
+    "[ $KWIRE_RESTARTS = 0 ] || exit 7; trap '' TERM; echo up >$FILE; sleep 60",
+    'exec sh -c "$SCRIPT"',
+  );
+  expect(program.isUp).toBe(true);
+  program.redeploy(100);
+  expect(program.isUp).toBe(false);
+  expect(await exitCode).toBe(7);
+  expect(program.remarks).toEqual([["gap", "The program still ran 0.1 s after SIGTERM, so the tap killed it."]]);
+});
+
 test.runIf(process.platform === "linux")(
   "a kill reaches an orphan in another session, and no other program",
   async () => {

@@ -60,6 +60,7 @@ function connected(rule?: string, route = async (): Promise<void> => {}) {
     startOutage() {},
     refuseTls: () => "",
     killProgram() {},
+    stopProgram() {},
   });
   onTestFinished(() => pool.close());
   const send = async (from: FakeSocket, ...frames: Uint8Array[]): Promise<void> => {

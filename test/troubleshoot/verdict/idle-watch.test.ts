@@ -41,3 +41,33 @@ test.each([
     .send(["a"], { topic: "invoices", ...sending });
   expect([idle.findOpenInput(), idle.findOpenWrite()]).toEqual([undefined, work]);
 });
+
+test.each([
+  [0, 0, true],
+  [9, 9, true],
+  [10, 0, false],
+  [0, 10, false],
+])("with %i outputs and a commit at %i of 10, input is unfinished: %s", (outputCount, offset, isUnfinished) => {
+  const { idle, service } = startService();
+  service.join().commit(offset);
+  if (outputCount > 0) service.send(numbered(outputCount), { topic: "invoices" });
+  expect(idle.hasUnfinishedInput).toBe(isUnfinished);
+});
+
+test("a service only has unfinished input once its current start has fetched records", () => {
+  const { idle, service } = startService();
+  expect(idle.hasUnfinishedInput).toBe(false);
+  service.join();
+  idle.addRestart();
+  expect(idle.hasUnfinishedInput).toBe(false);
+  service.join();
+  expect(idle.hasUnfinishedInput).toBe(true);
+});
+
+test("a service isn't idle between the stop by a rule and its restart", () => {
+  const { idle } = startService();
+  idle.addStop();
+  expect(idle.isWaiting).toBe(true);
+  idle.addRestart();
+  expect(idle.isWaiting).toBe(false);
+});

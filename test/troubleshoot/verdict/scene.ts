@@ -146,6 +146,7 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
         refuseTls: () => "",
         startOutage() {},
         killProgram() {},
+        stopProgram() {},
       },
       injector,
     );

@@ -15,6 +15,7 @@ const SHUTDOWN_MS = 30_000;
 const STOPPED_CODE = process.platform === "win32" ? 1 : 143;
 const LATE_KILL =
   "A rule with kill only hit during the shutdown, so no restart was tested. Let the program commit earlier, or give --stop-when-idle more time.";
+const RESTART_CAUSES = { kill: "A rule killed the program", stop: "A rule stopped the program with SIGTERM" };
 
 interface Supervision {
   /** How often the program starts again after it has failed. */
@@ -26,7 +27,7 @@ interface Supervision {
   onStop?(): void;
 }
 
-/** The program after `--`. It gets the tap's signals, and starts again after a rule has killed it. */
+/** The program after `--`. It gets the tap's signals, and starts again after a rule has killed or stopped it. */
 export class TappedProgram {
   /** What the verdict must say about its stops and starts. */
   readonly remarks: StopRemark[] = [];
@@ -34,7 +35,8 @@ export class TappedProgram {
   readonly #command: readonly string[];
   readonly #note: (line: string) => void;
   #group: ProcessGroup | undefined;
-  #isKilled = false;
+  /** What a rule has done to its current start. */
+  #fault: "kill" | "stop" | undefined;
   #isRestarting = false;
   /** Set by `stop`: whether SIGTERM was enough. */
   #shutdown: Promise<boolean> | undefined;
@@ -61,6 +63,11 @@ export class TappedProgram {
     return { exitCode };
   }
 
+  /** Whether it runs, and nothing has told it to end. */
+  get isUp(): boolean {
+    return this.#group?.isRunning() === true && !this.#fault && this.#endingSince === undefined;
+  }
+
   /** Resolves when all processes of its current start are gone. */
   async untilExited(): Promise<void> {
     await this.#group?.exitCode;
@@ -70,15 +77,24 @@ export class TappedProgram {
   kill(): void {
     if (this.#shutdown) this.remarks.push(["gap", LATE_KILL]);
     if (!this.#group?.isRunning()) return;
-    this.#isKilled = true;
+    this.#fault = "kill";
     this.#group.signal("SIGKILL");
+  }
+
+  /** Asks it to shut down, as a deployment does. It then starts again, whatever its exit code. */
+  redeploy(graceMs: number = SHUTDOWN_MS): void {
+    this.#fault = "stop";
+    void this.#group!.end(graceMs).then((isGraceful) => {
+      if (!isGraceful && this.#endingSince === undefined) this.#noteForcedStop(graceMs);
+    });
   }
 
   /** Ends it, by force after 2 seconds. Returns false if it has already finished. */
   end(): boolean {
-    if (!this.#group?.isRunning() && !this.#isKilled && !this.#isRestarting) return false;
+    if (!this.#group?.isRunning() && !this.#fault && !this.#isRestarting) return false;
     this.#endingSince ??= performance.now();
     void this.#group?.end();
+    this.#group?.hurry();
     return true;
   }
 
@@ -88,23 +104,27 @@ export class TappedProgram {
     this.#endingSince = performance.now();
     this.#supervision.onStop?.();
     this.#shutdown = this.#group!.end(graceMs).then((isGraceful) => {
-      const reason = `The program still ran ${graceMs / 1000} s after SIGTERM, so the tap killed it.`;
-      const hasSurvivors = this.#group!.listSurvivors().length > 0;
-      if (!isGraceful) this.remarks.push(["gap", hasSurvivors ? "The tap couldn't stop the program." : reason]);
+      if (!isGraceful) this.#noteForcedStop(graceMs);
       return isGraceful;
     });
     return true;
   }
 
+  #noteForcedStop(graceMs: number): void {
+    const reason = `The program still ran ${graceMs / 1000} s after SIGTERM, so the tap killed it.`;
+    const hasSurvivors = this.#group!.listSurvivors().length > 0;
+    this.remarks.push(["gap", hasSurvivors ? "The tap couldn't stop the program." : reason]);
+  }
+
   async #spawn(env: NodeJS.ProcessEnv, restarts: number): Promise<void> {
     const sparesDaemons = !this.#supervision.isService && !this.#supervision.restarts;
     this.#group = await startGroup(this.#command, { ...env, KWIRE_RESTARTS: `${restarts}` }, { sparesDaemons });
-    this.#isKilled = false;
+    this.#fault = undefined;
     this.#isRestarting = false;
   }
 
   async #supervise(env: NodeJS.ProcessEnv): Promise<number> {
-    let kills = 0;
+    let faults = 0;
     let exits = 0;
     for (;;) {
       const code = await this.#group!.exitCode;
@@ -116,15 +136,15 @@ export class TappedProgram {
         this.remarks.push(["survivor", "The tap couldn't kill the program, so no restart was tested."]);
         return 0;
       }
-      if (this.#isKilled && ++kills > MAX_RESTARTS) {
-        this.#note(`The tap gives up after ${MAX_RESTARTS} restarts. Add times=1 to the rule with kill.`);
+      if (this.#fault && ++faults > MAX_RESTARTS) {
+        this.#note(`The tap gives up after ${MAX_RESTARTS} restarts. Add times=1 to the rule with ${this.#fault}.`);
         return code;
       }
-      if (!this.#isKilled && !(await this.#prepareRestart(code, ++exits))) return code;
-      const cause = this.#isKilled ? "A rule killed the program" : `The program ended with exit code ${code}`;
-      this.#note(`${cause}. It starts again, with KWIRE_RESTARTS=${kills + exits}.`);
+      if (!this.#fault && !(await this.#prepareRestart(code, ++exits))) return code;
+      const cause = this.#fault ? RESTART_CAUSES[this.#fault] : `The program ended with exit code ${code}`;
+      this.#note(`${cause}. It starts again, with KWIRE_RESTARTS=${faults + exits}.`);
       this.#supervision.onRestart?.();
-      await this.#spawn(env, kills + exits);
+      await this.#spawn(env, faults + exits);
     }
   }
 

@@ -12,6 +12,7 @@ import { giveVerdict } from "./final-verdict.ts";
 import { TappedProgram } from "./program.ts";
 import { prepareReportFile } from "./report-file.ts";
 import { sparseWarnings } from "./sparse-warnings.ts";
+import type { StopRemark } from "./stop-remarks.ts";
 import { planOf, type TapFlags, tapOptionsOf } from "./tap-flags.ts";
 import { TapServers } from "./tap-servers.ts";
 import { type Stop, untilExit, untilSignal } from "./tap-stop.ts";
@@ -41,11 +42,11 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
   views.watch?.begin({ ...criteria, timeLimitMs: undefined });
   const note = (line: string): void => terminal.note(line);
   const quietMs = flags.stopWhenIdle === undefined ? 0 : parseTimeLimit(flags.stopWhenIdle, "--stop-when-idle");
-  const idle = quietMs > 0 ? new IdleWatch(views.watch!) : undefined;
+  const idle = hasProgram ? new IdleWatch(views.watch!) : undefined;
   if (idle) all.push(idle);
   const supervision = {
     restarts: flags.restart,
-    isService: idle !== undefined,
+    isService: quietMs > 0,
     onRestart: () => idle?.addRestart(),
     onStop: () => views.watch!.stopClock(),
   };
@@ -58,6 +59,8 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
     // A verdict needs the watch, and so does --control, which can add rules later.
     onlyWatches: rules.length === 0 && views.watch === undefined,
     killProgram: program && ((clientId: string) => void killAndConfirm(program, views.watch!, clientId)),
+    stopProgram: program && (() => redeploy(program, idle!)),
+    isProgramBusy: program && (() => program.isUp && idle!.hasUnfinishedInput),
     onWarning: sparseWarnings(terminal),
   };
   const tap = await startObservedTap(options, observer);
@@ -76,8 +79,8 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
     announcer.writeReadyLine();
     if (program) {
       await stdout.isRead();
-      const idleOptions = idle && {
-        idle,
+      const idleOptions = {
+        idle: idle!,
         quietMs,
         trial: tap,
         hasTimeLimit: criteria.timeLimitMs !== undefined,
@@ -87,7 +90,8 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
           flags.check === undefined &&
           (await views.watch!.conclude(tap, logAccessOf(options, flags.config, flags))).verdict === "passed",
       };
-      stopped = untilExit(program, (await program.start(announcer.env)).exitCode, criteria.timeLimitMs, idleOptions);
+      const { exitCode } = await program.start(announcer.env);
+      stopped = untilExit(program, exitCode, criteria.timeLimitMs, quietMs > 0 ? idleOptions : undefined);
     }
     // If the program is missing, the file stays empty, and the next run can use it.
     if (file) all.push(fileView(terminal, file, flags.showSecrets ?? false));
@@ -106,7 +110,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
       watch: views.watch!,
       logAccess: logAccessOf(options, flags.config, flags),
       stop,
-      remarks: program?.remarks ?? [],
+      remarks: [...(program?.remarks ?? []), ...missedStopRemarks(tap)],
     });
   else printTotals(terminal, tap, flags.quiet ? undefined : views.findings);
   if (!hasVerdict && (flags.scenario ?? flags.allow ?? flags.onlyTopic))
@@ -126,6 +130,19 @@ async function killAndConfirm(program: TappedProgram, watch: TapWatch, clientId:
     "survivor",
     `The client's connections outlived the kill, so it may not have crashed. ${advice}`,
   ]);
+}
+
+function redeploy(program: TappedProgram, idle: IdleWatch): void {
+  idle.addStop();
+  program.redeploy();
+}
+
+/** A run without its stop hasn't tested a deployment, even if other faults have hit. */
+function missedStopRemarks({ rules }: ObservedTap): StopRemark[] {
+  const stops = rules.filter(({ parsed }) => parsed.kind.stopsProgram);
+  if (stops.length === 0 || stops.some(({ hits }) => hits > 0)) return [];
+  const advice = "Give your service more input, and let it read in a consumer group.";
+  return [["doubt", `No rule stopped the program while it had unfinished input. ${advice}`]];
 }
 
 /** Returns why no broker can be reached. If one can, the tap learns whether its clients must log in. */
