@@ -10,13 +10,17 @@ export interface Trial {
   readonly nodeIds: readonly number[];
 }
 
+const NO_STOP =
+  "The program wasn't stopped, because no rule hit while it had unfinished input. Give your service more input, and let it read in a consumer group.";
+
 /** A test whose fault didn't happen has shown nothing. */
 export function* ruleRemarks(trial: Trial, run: Evidence): Generator<Remark> {
   const { rules } = trial;
   const missed = rules.filter((rule) => rule.hits === 0 && !lacksRequests(rule, run));
   const required = missed.filter(({ parsed }) => !parsed.isOptional);
   for (const rule of required) yield ["failure", `The rule \`${rule.rule}\` never hit: ${missOf(rule, trial, run)}`];
-  if (rules.some(({ hits }) => hits > 0))
+  if (lacksStop(rules)) yield ["doubt", NO_STOP];
+  else if (rules.some(({ hits }) => hits > 0))
     yield* [...missedKills(rules), ...sparedProducers(rules, run), ...sparedServices(rules, run)];
   else if (missed.length > 0 && missed.length === rules.length && required.length === 0)
     yield ["doubt", "No fault happened, because the clients sent too few of the requests that the rules select."];
@@ -34,6 +38,12 @@ function missOf({ matches, parsed: { brokers, kind } }: ArmedRule, { nodeIds }: 
     return `the cluster only has the node ${nodeIds.length === 1 ? "ID" : "IDs"} ${listed(nodeIds)}.`;
   if (kind.isOutage) return "no client used the broker at that time. Let your program run for longer.";
   return matches === 0 ? "no request matched it." : `only ${amountOf(matches, "request")} matched it.`;
+}
+
+/** Without its stop, a run hasn't tested a deployment, even if other faults have hit. */
+function lacksStop(rules: readonly ArmedRule[]): boolean {
+  const stops = rules.filter(({ parsed }) => parsed.kind.stopsProgram);
+  return stops.length > 0 && stops.every(({ hits }) => hits === 0);
 }
 
 /** Other faults have hit, but no optional kill. A held write only tests something together with a crash. */

@@ -42,7 +42,7 @@ posixTest.each([
 
 posixTest("without a stop, the verdict is unknown, even if another fault has hit", async () => {
   const { code, stderr } = await runService("hurries", "hurries", ["--fault", "OffsetCommit delay=1"]);
-  expect(stderr).toContain("Verdict: unknown\n  No rule stopped the program while it had unfinished input.");
+  expect(stderr).toContain("Verdict: unknown\n  The program wasn't stopped, because no rule hit");
   expect(code).toBe(1);
 });
 

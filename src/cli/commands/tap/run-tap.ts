@@ -12,7 +12,6 @@ import { giveVerdict } from "./final-verdict.ts";
 import { TappedProgram } from "./program.ts";
 import { prepareReportFile } from "./report-file.ts";
 import { sparseWarnings } from "./sparse-warnings.ts";
-import type { StopRemark } from "./stop-remarks.ts";
 import { planOf, type TapFlags, tapOptionsOf } from "./tap-flags.ts";
 import { TapServers } from "./tap-servers.ts";
 import { type Stop, untilExit, untilSignal } from "./tap-stop.ts";
@@ -110,7 +109,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
       watch: views.watch!,
       logAccess: logAccessOf(options, flags.config, flags),
       stop,
-      remarks: [...(program?.remarks ?? []), ...missedStopRemarks(tap)],
+      remarks: program?.remarks ?? [],
     });
   else printTotals(terminal, tap, flags.quiet ? undefined : views.findings);
   if (!hasVerdict && (flags.scenario ?? flags.allow ?? flags.onlyTopic))
@@ -135,14 +134,6 @@ async function killAndConfirm(program: TappedProgram, watch: TapWatch, clientId:
 function redeploy(program: TappedProgram, idle: IdleWatch): void {
   idle.addStop();
   program.redeploy();
-}
-
-/** A run without its stop hasn't tested a deployment, even if other faults have hit. */
-function missedStopRemarks({ rules }: ObservedTap): StopRemark[] {
-  const stops = rules.filter(({ parsed }) => parsed.kind.stopsProgram);
-  if (stops.length === 0 || stops.some(({ hits }) => hits > 0)) return [];
-  const advice = "Give your service more input, and let it read in a consumer group.";
-  return [["doubt", `No rule stopped the program while it had unfinished input. ${advice}`]];
 }
 
 /** Returns why no broker can be reached. If one can, the tap learns whether its clients must log in. */
