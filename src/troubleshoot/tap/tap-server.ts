@@ -33,7 +33,7 @@ export interface ProgramOptions {
   /** Carries out the fault `kill`. Without it, such a rule is refused. */
   killProgram?: ((clientId: string) => void) | undefined;
   /** Carries out the fault `stop`. */
-  stopProgram?: (() => void) | undefined;
+  stopProgram?: ((clientId: string) => void) | undefined;
   /** Whether the program runs, and has unfinished input. */
   isProgramBusy?: (() => boolean) | undefined;
 }
@@ -176,7 +176,7 @@ export class TapServer {
         notice: (line) => this.#notice(line),
         startOutage: (ms, ruleId) => this.#outages.start(() => link.nodeId(), ms, ruleId),
         killProgram: () => this.#options.killProgram?.(link.clientId),
-        stopProgram: () => this.#options.stopProgram?.(),
+        stopProgram: () => this.#options.stopProgram?.(link.clientId),
         refuseTls: () => this.security.refuse(from.address, "expected plaintext, got TLS"),
         route: async (nodes) => {
           await this.#ports.route(nodes, host);

@@ -11,7 +11,7 @@ const header = { correlationId: 1 };
 
 test("the help lists each kind of fault", async () => {
   expect((await kwire(["tap", "--help"])).stdout).toContain(
-    "  fault     error=NAME delay=2s throttle=2s disconnect silence\n            truncate wrong-crc down outage=2s kill hold=2s\n  when ",
+    "  fault     error=NAME delay=2s throttle=2s disconnect silence\n            truncate wrong-crc down outage=2s kill stop hold=2s\n  when ",
   );
 });
 

@@ -46,6 +46,12 @@ posixTest("without a stop, the verdict is unknown, even if another fault has hit
   expect(code).toBe(1);
 });
 
+test.runIf(process.platform === "linux")("if a connection outlives the stop, the verdict is unknown", async () => {
+  const { code, stderr } = await runService("escapes", "escapes", []);
+  expect(stderr).toContain("Verdict: unknown\n  The client's connections outlived the stop");
+  expect(code).toBe(1);
+});
+
 test("a stop waits until the program is busy, and lets its request pass", () => {
   let isBusy = false;
   const injector = new Injector(new RuleBook(1, true), () => isBusy);

@@ -18,6 +18,10 @@ import { type Stop, untilExit, untilSignal } from "./tap-stop.ts";
 import { type Views, viewsOf } from "./tap-views.ts";
 import { flowTable, hitsText } from "./verdict-text.ts";
 
+const SURVIVOR_FIX = "Let the tap start the service itself, without a container, and give it a client ID of its own.";
+const OUTLIVED_KILL = `The client's connections outlived the kill, so it may not have crashed. ${SURVIVOR_FIX}`;
+const OUTLIVED_STOP = `The client's connections outlived the stop, so it may not have got SIGTERM. ${SURVIVOR_FIX}`;
+
 /**
  * Runs a tap with its views and servers until its program ends, a signal comes, or its time is up.
  * @param command the program and its arguments. Empty if the tap runs without a program.
@@ -58,7 +62,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
     // A verdict needs the watch, and so does --control, which can add rules later.
     onlyWatches: rules.length === 0 && views.watch === undefined,
     killProgram: program && ((clientId: string) => void killAndConfirm(program, views.watch!, clientId)),
-    stopProgram: program && (() => redeploy(program, idle!)),
+    stopProgram: program && ((clientId: string) => void stopAndConfirm(program, idle!, views.watch!, clientId)),
     isProgramBusy: program && (() => program.isUp && idle!.hasUnfinishedInput),
     onWarning: sparseWarnings(terminal),
   };
@@ -123,17 +127,18 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
 
 async function killAndConfirm(program: TappedProgram, watch: TapWatch, clientId: string): Promise<void> {
   program.kill();
-  if (!(await outlivesKill(watch, clientId, program.untilExited()))) return;
-  const advice = "Let the tap start the service itself, without a container, and give it a client ID of its own.";
-  program.remarks.push([
-    "survivor",
-    `The client's connections outlived the kill, so it may not have crashed. ${advice}`,
-  ]);
+  if (await outlivesKill(watch, clientId, program.untilExited())) program.remarks.push(["survivor", OUTLIVED_KILL]);
 }
 
-function redeploy(program: TappedProgram, idle: IdleWatch): void {
+async function stopAndConfirm(
+  program: TappedProgram,
+  idle: IdleWatch,
+  watch: TapWatch,
+  clientId: string,
+): Promise<void> {
   idle.addStop();
   program.redeploy();
+  if (await outlivesKill(watch, clientId, program.untilExited())) program.remarks.push(["survivor", OUTLIVED_STOP]);
 }
 
 /** Returns why no broker can be reached. If one can, the tap learns whether its clients must log in. */
