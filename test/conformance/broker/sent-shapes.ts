@@ -17,6 +17,7 @@ const catalog = defaultCatalog();
 const TOPIC_ID = "a3dpcmUtZmlyc3QtdG9waQ";
 const FIRST_STATE: SeriesState = {
   name: "own",
+  groupId: "own",
   missing: "own-missing",
   named: (suffix) => `own-${suffix}`,
   time: 1_800_000_000_000,
@@ -74,5 +75,5 @@ function listShapesOfSeries({ steps, oldest }: CheckSeries): string[] {
 function buildFrames(step: CheckStep, stepVersion: number, state: SeriesState): Uint8Array[] {
   const make: MakeFrame = ({ api = step.api, version, header = {}, body = step.body(state) } = {}) =>
     requestFrame(api, version ?? (api === step.api ? stepVersion : catalog.api(api).versions.lowest), header, body);
-  return step.connection?.kind === "frames" ? step.connection.frames(make, stepVersion) : [make()];
+  return step.connection?.kind === "frames" ? step.connection.frames(make, stepVersion, state) : [make()];
 }

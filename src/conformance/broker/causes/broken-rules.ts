@@ -20,6 +20,7 @@ export interface BrokenRule {
 
 /** Returns the rule that a finding breaks. A mere difference has none. */
 export function findBrokenRule(finding: CheckFinding): BrokenRule | undefined {
+  if (finding.failure.setting) return undefined;
   const origin = findUnreportedOrigin(finding) ?? finding;
   if (isInvalidRequest(origin.failure.step) || needsRemovedVersion(origin.check) || mayRefuse(origin)) return undefined;
   const signs = listSigns(origin);

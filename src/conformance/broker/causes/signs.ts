@@ -59,7 +59,7 @@ function isNextToOtherError({ row = "", rows, differingRows = [] }: CheckFailure
 /** A coordinator may choose any member as the leader, which then gets the list of members. */
 function hasOtherLeader({ rows, kafka, differingRows = [] }: CheckFailure): boolean {
   const isOnlyMember = kafka?.rows.leader === "<our ID>" && kafka.rows["members.length"] === "1";
-  return differingRows.includes("leader") && !isOnlyMember && rows.leader!.startsWith("<");
+  return differingRows.includes("leader") && !isOnlyMember && rows.leader?.startsWith("<") === true;
 }
 
 /** A broker may give an offset to the start of a transaction too, as Redpanda does. */

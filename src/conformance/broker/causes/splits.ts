@@ -4,6 +4,7 @@ import { groupsByKey, groupsOf } from "../../../core/collections/index.ts";
 import { COMPRESSION_TYPES, type CompressionType } from "../../../core/compression/index.ts";
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import { readBatches } from "../../../core/records/index.ts";
+import { nameLookupCheck } from "../checks/first-programs.ts";
 import type { Body } from "../model/check.ts";
 import { isReading } from "../model/state-parts.ts";
 import { listSuspects } from "../process/crash.ts";
@@ -61,7 +62,7 @@ function listVersions(checks: readonly CheckResult[]): number[] {
 }
 
 /**
- * Returns null unless Produce never passes with some compression types, and never shows the symptom with others.
+ * Returns null unless a write or a lookup never passes with some compression types, and never shows the symptom with others.
  * @param handled the requests that the broker has understood
  */
 export function splitCompression(
@@ -69,6 +70,7 @@ export function splitCompression(
   allChecks: readonly CheckResult[],
   handled: readonly DecodedFrame[],
 ): CauseSplit<CompressionType> | null {
+  if (group[0]!.api === "ListOffsets") return splitLookups(group, allChecks);
   // Wrong data can come from an earlier write.
   if (group.some(({ api, symptom }) => api !== "Produce" || symptom.field)) return null;
   const current = group.filter(({ check }) => !needsRemovedVersion(check));
@@ -81,6 +83,18 @@ export function splitCompression(
   const passed = COMPRESSION_TYPES.filter((type) => handledTypes.has(type) && !failedTypes.has(type));
   const neverPassed = failed.filter((type) => !passedTypes.has(type));
   return neverPassed.length > 0 && passed.length > 0 ? { failed: neverPassed, passed } : null;
+}
+
+/** The same lookup by time runs on a batch of each compression type. */
+function splitLookups(
+  group: readonly BrokerFinding[],
+  allChecks: readonly CheckResult[],
+): CauseSplit<CompressionType> | null {
+  const listTypes = (checks: readonly CheckResult[]): CompressionType[] =>
+    COMPRESSION_TYPES.filter((type) => checks.some(({ id }) => id === nameLookupCheck(type)));
+  const failed = listTypes(group.map(({ check }) => check));
+  const passed = listTypes(allChecks.filter(({ result }) => result === "pass"));
+  return failed.length > 0 && passed.length > 0 ? { failed, passed } : null;
 }
 
 function listFailedRequests({ check: { request, crashes } }: BrokerFinding): DecodedFrame[] {

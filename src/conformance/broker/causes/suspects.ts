@@ -1,8 +1,10 @@
+import { errorCodes } from "../../../core/messages/index.ts";
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import { listSenders, listVersionSenders } from "../census/senders.ts";
 import { listShapes } from "../census/shapes.ts";
+import { isErrorIn, MISSING_TOPIC_ERRORS } from "../model/error-names.ts";
 import { isInvalidRequest } from "../model/plan.ts";
-import { type CheckResult, hasPassed, isErrorRow, OUTCOME, RESPONDED } from "../results/judge.ts";
+import { type CheckResult, hasPassed, isErrorRow, nameError, OUTCOME, RESPONDED } from "../results/judge.ts";
 import type { BrokerHarm } from "../results/symptom.ts";
 
 /** More shapes than this only say that the request is unlike the others. */
@@ -23,6 +25,8 @@ export function findSuspectShapes(
   if (harm === "wrong-error" || !failed.every(isOrdinary)) return [];
   // Wrong data can come from an earlier write.
   if (harm === "wrong-data") return [];
+  // A missing topic or leader is a state too, whatever the request looks like.
+  if (failed.some(lacksPartition)) return [];
   const requests = failed.map(({ request }) => request!);
   const passed = handled.filter(({ api }) => api.name === requests[0]!.api.name);
   const passedVersions = new Set(passed.map(({ version }) => version));
@@ -33,6 +37,11 @@ export function findSuspectShapes(
     (shape) => !passedShapes.has(shape) && otherShapes.every((other) => other.includes(shape)),
   );
   return shapes.length <= MAX_SHAPES ? shapes.filter((shape) => !POSITION.test(shape)) : [];
+}
+
+function lacksPartition({ failure, obstacle }: CheckResult): boolean {
+  const error = obstacle?.symptom.kind === "error" ? obstacle.symptom.error : failure?.rows[failure.row ?? ""];
+  return isErrorIn(nameError(error ?? ""), [...MISSING_TOPIC_ERRORS, errorCodes.NOT_LEADER_OR_FOLLOWER]);
 }
 
 /** Returns the clients of the census that sent each of these shapes, and a failed version. Without a shape, none. */

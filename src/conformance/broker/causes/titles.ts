@@ -1,5 +1,6 @@
 import { capital, counted } from "../../../core/text/index.ts";
 import { splitRequests } from "../../../live/client/index.ts";
+import { UNACKNOWLEDGED_WRITES } from "../checks/first-programs.ts";
 import type { CheckFailure } from "../results/judge.ts";
 import type { BrokerFinding } from "./findings.ts";
 import type { FailedTrait } from "./traits.ts";
@@ -32,6 +33,7 @@ export function formatTraitTitle(
 /** Names a check's own frames in the singular. The details list them. */
 function nameFrames({ request, sent, step }: CheckFailure): string {
   if (step.rule === "acks-0") return "Produce with acks=0";
+  if (step.rule === "many-acks-0") return `After ${UNACKNOWLEDGED_WRITES} writes with acks=0, Metadata`;
   return splitRequests(request).length === 1 ? sent : "One of several requests on a connection";
 }
 

@@ -1,6 +1,6 @@
-import type { BrokerCheck, CheckSeries, ResponseTo, SeriesState } from "../model/check.ts";
+import type { BrokerCheck, CheckSeries, ResponseTo } from "../model/check.ts";
 import * as to from "./bodies.ts";
-import { hasSetting } from "./responses.ts";
+import { hasSetting, keepTopicId } from "./responses.ts";
 import * as shared from "./shared-steps.ts";
 
 /** The settings of a new topic are the cluster's defaults. */
@@ -8,10 +8,6 @@ const NAME_AND_SIZE = /^\w+(?:\.length|\[0\]\.(?:name|errorCode|numPartitions))$
 
 function hasPartitions(count: number): (response: ResponseTo<"Metadata">) => boolean {
   return ({ topics }) => topics[0]?.partitions.filter(({ leaderId }) => leaderId >= 0).length === count;
-}
-
-function keepTopicId({ topics }: ResponseTo<"Metadata">): Partial<SeriesState> {
-  return topics[0]?.topicId ? { topicId: topics[0].topicId } : {};
 }
 
 // biome-ignore format: a table of checks

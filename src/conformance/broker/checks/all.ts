@@ -13,8 +13,9 @@ import { CLIENT_SESSIONS } from "./client-sessions.ts";
 import { ENTRIES } from "./entries.ts";
 import { ADMIN_ENTRIES } from "./entries-admin.ts";
 import { EVERYDAY } from "./everyday.ts";
-import { EXPIRY } from "./expiry.ts";
+import { DEAD_MEMBER, EXPIRY } from "./expiry.ts";
 import { FETCHING } from "./fetching.ts";
+import { FIRST_PROGRAMS } from "./first-programs.ts";
 import { FOUND } from "./found.ts";
 import { GROUPS } from "./groups.ts";
 import { LEADER_MOVE } from "./leader-move.ts";
@@ -35,7 +36,7 @@ import { WAKING } from "./waking.ts";
 import { startWithAllPartitions } from "./without-growth.ts";
 
 /** The number of the suite that has all checks. */
-export const LATEST_BROKER_SUITE = 7;
+export const LATEST_BROKER_SUITE = 8;
 
 /** Returns the series for a broker. */
 export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_BROKER_SUITE): CheckSeries[] {
@@ -71,6 +72,8 @@ export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_B
     ...MEMBER_CHANGES,
     ...VALID_VERSIONS,
     ...TOOL_READS,
+    ...FIRST_PROGRAMS,
+    DEAD_MEMBER,
   ];
   const canGrow = advertised.apiKeys.some(({ apiKey }) => apiKey === defaultCatalog().api("CreatePartitions").apiKey);
   return allSeries

@@ -138,7 +138,12 @@ export function metadataOf(names: string[]): RequestTo<"Metadata"> {
   return { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
 }
 
-/** Such a request for the series' topic. */
+/** A Metadata request that creates a missing topic. */
+export function autoCreate(name: string): RequestTo<"Metadata"> {
+  return { topics: [{ name }], allowAutoTopicCreation: true };
+}
+
+/** A request like {@link metadataOf} for the series' topic. */
 export const describeTopic = ({ name }: SeriesState): RequestTo<"Metadata"> => metadataOf([name]);
 
 /** Such a request for the ID of the series' topic. */

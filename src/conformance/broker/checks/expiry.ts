@@ -24,6 +24,8 @@ const TRANSACTION_MS = 1000;
 const ABORT_INTERVAL_MS = 10_000;
 const MEMBERS_PAGE = "guides/consumer-groups/#member";
 const SHORT_SESSION = { sessionTimeoutMs: SESSION_MS };
+/** The default of `max.poll.interval.ms`. */
+const LONG_REBALANCE = { rebalanceTimeoutMs: 300_000 };
 const SHORT_REBALANCE = { ...LONG_SESSION, rebalanceTimeoutMs: REBALANCE_MS };
 
 function joinWith(check: BrokerCheck<"JoinGroup">, fields: RequestTo<"JoinGroup">): BrokerCheck<"JoinGroup"> {
@@ -166,3 +168,18 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
     ],
   },
 ];
+
+// biome-ignore format: a table of checks
+/** A consumer restarts after a crash, while the session of its former self still runs. */
+export const DEAD_MEMBER: CheckSeries<BrokerCheck> = {
+  id: "behaviour/dead-member", kind: "behaviour", suite: 8, page: MEMBERS_PAGE,
+  steps: [
+    ...joinFirst({ ...SHORT_SESSION, ...LONG_REBALANCE }),
+    shared.sync,
+    joinWith(shared.askSecondId, { ...LONG_SESSION, ...LONG_REBALANCE }),
+    joinWith(shared.joinSecond, { ...LONG_SESSION, ...LONG_REBALANCE }),
+    { name: "takes-over", rule: "join-after-expiry", api: "JoinGroup", body: to.joinGroup, versions: [1],
+      connection: AWAITED, wait: { pauseMs: SESSION_MS + 500 },
+      text: "Once a dead member's session has ended, Kafka completes the rebalance without it." },
+  ],
+};

@@ -65,6 +65,11 @@ export const keepMember = ({ memberId }: ResponseTo<"JoinGroup">): Partial<Serie
 /** Keeps the second member's ID. */
 export const keepSecondMember = ({ memberId }: Body): Partial<SeriesState> => ({ secondMemberId: memberId });
 
+/** Keeps the ID of the first topic, if the version has one. */
+export function keepTopicId({ topics }: ResponseTo<"Metadata">): Partial<SeriesState> {
+  return topics[0]?.topicId ? { topicId: topics[0].topicId } : {};
+}
+
 /** Keeps the generation, and the member's ID if the response has one. */
 export function keepGeneration({ memberId, generationId }: ResponseTo<"JoinGroup">): Partial<SeriesState> {
   return { generation: generationId, ...(memberId && { memberId }) };

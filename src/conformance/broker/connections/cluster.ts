@@ -215,6 +215,11 @@ export class Cluster {
     return advertised.some((broker) => isSameAddress(broker, this.#links.target.endpoint)) ? undefined : advertised[0];
   }
 
+  /** The first broker that Metadata lists. */
+  get firstNodeId(): number | undefined {
+    return this.#brokers.keys().next().value;
+  }
+
   /** Whether the brokers have different addresses, so that a request can reach the wrong one. */
   get hasSeveralBrokers(): boolean {
     return new Set(Array.from(this.#brokers.values(), ({ text }) => text)).size > 1;

@@ -21,6 +21,8 @@ export type Rows = Record<string, string>;
 export interface SeriesState {
   /** The name of its topic, group and transactional ID. */
   readonly name: string;
+  /** The same name, unless the series has a `groupSuffix`. */
+  readonly groupId: string;
   /** A topic and a group that don't exist. */
   readonly missing: string;
   /** Returns another name for a topic. It is removed afterwards. */
@@ -59,6 +61,8 @@ export interface SeriesState {
   sessionId?: number | undefined;
   /** The time that the broker gave its batch. */
   appendTime?: number;
+  /** The brokers that each earlier Metadata response has listed. */
+  addresses?: readonly string[];
   /** When an earlier step got its response, by `performance.now`. */
   lastResponseTime?: number;
   /** When the step before this one began, by `performance.now`. */
@@ -69,7 +73,7 @@ export interface SeriesState {
 export type MakeFrame = (change?: { api?: ApiName; version?: number; body?: Body; header?: Body }) => Uint8Array;
 
 /** Returns the frames of a step. */
-export type MakeFrames = (make: MakeFrame, version: number) => Uint8Array[];
+export type MakeFrames = (make: MakeFrame, version: number, series: SeriesState) => Uint8Array[];
 
 /** What a step does on a connection of its own. `checks/connections.ts` has the usual values. */
 export type OwnConnection =
@@ -132,6 +136,12 @@ interface Action<Api, Request, Response> {
   findMissingFeature?(series: SeriesState): string | undefined;
   /** Returns why the check is absent, if the response is legal but doesn't show the behaviour. */
   findExemption?(response: Response, series: SeriesState): string | undefined;
+  /** The value of `--skip` for a broker that lacks this feature on purpose. */
+  skipToDecline?: string;
+  /** The API that it looks for in ApiVersions. */
+  neededApi?: ApiName;
+  /** Whether its result depends on the size of a batch as its producer sent it. */
+  needsStoredSize?: "compressed" | "uncompressed";
   /** Whether it also runs if the series' topic can't be created. */
   needsNoTopic?: boolean;
   /** What changes for a broker that lacks this API. The first alternative whose API it has runs. */
@@ -180,6 +190,10 @@ export interface CheckSeries<Step = CheckStep> {
   needsSecondTopic?: boolean;
   /** The kind of `neighbours` that it needs. */
   neighbours?: "group" | "transaction";
+  /** Ends the ID of its group. */
+  groupSuffix?: string;
+  /** Whether it is absent unless the broker's settings and the user's rights let Metadata create a topic. */
+  needsAutoCreation?: boolean;
   /** Whether it is absent in a cluster of one broker. */
   needsSecondBroker?: boolean;
   /** Whether it is absent on a port without SASL. */

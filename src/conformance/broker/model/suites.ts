@@ -26,6 +26,8 @@ export const FIRST_SUITES = {
   recordedOutcomes: 6,
   /** The use `write` has each library's default compression. */
   defaultCompression: 7,
+  /** kwire asks for the broker's settings if they may explain a failure. */
+  settingEffects: 8,
 } as const;
 
 /** Whether a suite has a behaviour. */

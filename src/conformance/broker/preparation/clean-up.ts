@@ -12,7 +12,7 @@ const GONE: readonly number[] = [errorCodes.UNKNOWN_TOPIC_OR_PARTITION, errorCod
 
 /** What a series may have left in the cluster. */
 export interface Traces {
-  state: Pick<SeriesState, "name" | "missing" | "memberId" | "secondMemberId" | "neighbours">;
+  state: Pick<SeriesState, "name" | "groupId" | "missing" | "memberId" | "secondMemberId" | "neighbours">;
   apis: Set<ApiName>;
   /** Every topic name that it has used. */
   topics: Set<string>;
@@ -28,7 +28,7 @@ export interface Traces {
 
 /** Returns the traces of a topic and a group with this name, before anything is sent. */
 export function createTraces(name: string): Traces {
-  const state = { name, missing: name, memberId: "", secondMemberId: "" };
+  const state = { name, groupId: name, missing: name, memberId: "", secondMemberId: "" };
   const topics = new Set([name]);
   return { state, apis: new Set(), topics, created: new Set(), groups: new Set(), acls: [], deletedAcls: new Set() };
 }
@@ -42,7 +42,7 @@ export function noteChanges(traces: Traces, api: ApiName, request: Body, respons
   }
   if (api === "DeleteGroups") for (const { groupId } of listAccepted(response.results)) traces.groups.delete(groupId);
   // A name from a response only counts if it is one of the series' own.
-  if (api === "CreateTopics" && !request.validateOnly)
+  if ((api === "CreateTopics" && !request.validateOnly) || request.allowAutoTopicCreation)
     for (const { name } of listAccepted(response.topics)) if (traces.topics.has(name)) traces.created.add(name);
   if (api === "DeleteTopics") for (const { name } of listAccepted(response.responses)) traces.created.delete(name);
   if (api === "CreateAcls") {
@@ -63,6 +63,7 @@ function isSameAcl(created: Body, { patternType = created.resourcePatternType, .
 /** Notes a request before it is sent, because it can have its effect without a response. */
 export function noteRequest(traces: Traces, api: ApiName, request: Body): void {
   traces.apis.add(api);
+  if (request.allowAutoTopicCreation) traces.apis.add("CreateTopics");
   if (api === "CreateAcls") traces.acls = traces.acls.concat(request.creations);
 }
 
@@ -97,7 +98,7 @@ function isGone(response: Body | undefined): boolean {
 }
 
 async function removeGroups(ask: Ask, { state, apis, groups }: Traces): Promise<string[]> {
-  const groupId = state.name;
+  const { groupId } = state;
   for (const memberId of [state.memberId, state.secondMemberId].filter(Boolean)) {
     if (apis.has("JoinGroup")) await ask("LeaveGroup", { groupId, memberId, members: [{ memberId }] }, groupId);
     else await ask("ConsumerGroupHeartbeat", { groupId, memberId, memberEpoch: -1 }, groupId);

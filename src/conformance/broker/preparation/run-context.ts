@@ -1,5 +1,6 @@
 import type { KwireError } from "../../../core/error/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
+import { type BrokerSettings, readBrokerSettings } from "../connections/broker-settings.ts";
 import type { Cluster } from "../connections/cluster.ts";
 import type { Links } from "../connections/links.ts";
 import type { Expectations } from "../model/expectations.ts";
@@ -24,6 +25,8 @@ export interface RunContext {
   creatingVersions?: readonly number[];
   /** A check in which a member got into its group without asking for an ID first. */
   directJoin?: string;
+  /** Is set once a series has needed them. */
+  settings?: Promise<BrokerSettings>;
   /** Whether several series are sending requests at once. */
   isOverlapping?: boolean;
   /** Is set if kwire runs the broker. */
@@ -32,6 +35,12 @@ export interface RunContext {
   suspectedDeath?: KwireError | undefined;
   /** Why the run can't go on. */
   death?: KwireError | undefined;
+}
+
+/** Returns the broker's settings. A run asks for them at most once. */
+export function getSettings(context: RunContext): Promise<BrokerSettings> {
+  context.settings ??= readBrokerSettings(context.links, context.cluster);
+  return context.settings;
 }
 
 /** How the uses and the durability checks talk to their run. */

@@ -22,6 +22,8 @@ export const FACT_TEXTS: Readonly<Record<string, string>> = {
   "(set on the topic)": "lists the wrong settings as the topic's own",
   "(has moved)": "doesn't show the new leader",
   "(names each ID)": "doesn't name each transactional ID",
+  "(partition 0 has a leader)": "lists no partition with a leader for a new topic",
+  "(has the same addresses)": "returns other addresses than before",
   "(handshake)": "follows a valid handshake that was refused",
   "(login)": "follows a wrong password that wasn't refused as on Kafka",
 };

@@ -24,6 +24,8 @@ export const SILENT = "silence";
 export const HAS_WAITED = "(has waited)";
 /** The row that says whether a broker lists a setting that tools need. */
 export const HAS_SETTING = "(has the setting)";
+/** The row that says whether ApiVersions lists the API that a check looks for. */
+export const LISTS_API = "(lists the API)";
 /** The row that says whether a client without a login got what it asked for. */
 export const SERVED = "(serves the request)";
 
@@ -41,6 +43,8 @@ interface Verdict extends MistakeEvidence {
   isIntended?: boolean;
   /** Whether it is skipped because it would change the broker. */
   needsConsent?: true;
+  /** Whether it is absent because the broker's settings or the user's rights rule out auto-creation. */
+  lacksAutoCreation?: true;
   /** The failed check that it is skipped for. */
   blockedBy?: string;
   /** The earlier failures of its series that weren't asked for. */
@@ -143,6 +147,8 @@ export interface Difference extends Omit<ReplyFault, "kind"> {
   /** Whether the wrong value is null. */
   isNull?: boolean;
   culprit?: Culprit | undefined;
+  /** The broker's setting with which Kafka has this difference too, as `name=value`. */
+  setting?: string | undefined;
 }
 
 /** Which differences matter. */

@@ -1,3 +1,4 @@
+import type { BrokerSettings } from "../connections/broker-settings.ts";
 import type { Links } from "../connections/links.ts";
 import { suiteHas } from "../model/suites.ts";
 import type { CheckOutcome } from "./judge.ts";
@@ -28,4 +29,16 @@ export function skipForConsent({ suite }: Links): CheckOutcome {
 /** Returns the result of a check that kwire doesn't wait for. */
 export function skipForSilence(api: string): CheckOutcome {
   return { result: "skipped", reason: `the broker didn't respond to earlier ${api} requests` };
+}
+
+/** Returns the result of a check of auto-creation that doesn't apply. */
+export function omitAutoCreation(reason: string): CheckOutcome {
+  return { result: "absent", reason, lacksAutoCreation: true };
+}
+
+/** Returns that result unless auto-creation is on. A broker that doesn't list the setting should follow its default. */
+export function findAutoCreationObstacle({ values, denial }: BrokerSettings): CheckOutcome | undefined {
+  const name = "auto.create.topics.enable";
+  if (denial) return omitAutoCreation(`you may not read \`${name}\` (${denial})`);
+  return values.get(name)?.toLowerCase() === "false" ? omitAutoCreation(`the broker has \`${name}=false\``) : undefined;
 }

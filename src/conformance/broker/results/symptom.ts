@@ -13,6 +13,7 @@ import {
   HAS_SETTING,
   HAS_WAITED,
   isErrorRow,
+  LISTS_API,
   nameError,
   nameField,
   OUTCOME,
@@ -63,6 +64,7 @@ const OMISSIONS: Readonly<Record<string, string>> = {
   "expire-session": "a silent member stays after its session timeout",
   "expire-rebalance": "a member stays after the rebalance timeout",
   "move-leader": "a reassignment hasn't finished",
+  "auto-creation": "a missing topic doesn't get created",
 };
 
 /** The field of a symptom if a check only compares some fields of an entry, and the entry isn't there. */
@@ -79,6 +81,8 @@ const ERRORS_OF_OMISSIONS: readonly (number | undefined)[] = [errorCodes.NONE, e
 
 /** Describes a failed check. */
 export function findSymptom({ api, failure, request }: CheckResult): FailureSymptom {
+  const { setting } = failure!;
+  if (setting) return { harm: "wrong-data", key: setting, text: `responds as Kafka does with \`${setting}\`` };
   const symptom = describeDifference(api ?? failure!.step.api, failure!, request?.body);
   // Bad bytes and contradictions have nothing to do with the request being invalid.
   const isReaction = !failure!.fault && !failure!.relation;
@@ -165,7 +169,8 @@ function describeDifference(api: string, failure: CheckFailure, request: Body | 
   if (!relation && !(row in rows))
     return { ...ofApi("wrong-data", "leaves out an entry that Kafka returns"), field: MISSING_ENTRY };
   const errorCode = defaultCatalog().findError(nameError(rows[row] ?? ""))?.code;
-  const isInconclusive = isErrorRow(row) && !ERRORS_OF_OMISSIONS.includes(errorCode);
+  const isStillMissing = step.rule === "auto-creation" && errorCode === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+  const isInconclusive = isErrorRow(row) && !ERRORS_OF_OMISSIONS.includes(errorCode) && !isStillMissing;
   const omission = failure.isOverdue && !isInconclusive && OMISSIONS[step.rule];
   if (omission) return { harm: "wrong-data", key: step.rule, text: `shows that ${omission}`, field: step.rule };
   if (isErrorRow(row) && kafka?.rows[row] && rows[row]) {
@@ -183,6 +188,7 @@ function describeDifference(api: string, failure: CheckFailure, request: Body | 
   );
   if ((isAwaited && hasFewerRecords && isPosition) || (row === HAS_WAITED && rows[row] === "false"))
     return { ...ofApi("wrong-data", "responds without waiting for enough records"), field: "earlyResponse" };
+  if (row === LISTS_API) return { ...ofApi("wrong-data", `doesn't list ${step.neededApi}`), field: step.rule };
   if (row === HAS_SETTING) return ofApi("refused", "leaves out a broker setting that tools need");
   if (row.startsWith("(")) {
     if (row === HAS_WAITED)

@@ -10,7 +10,7 @@ import { type Body, type CheckStep, describeCheck, findSplit, type Rows } from "
 import { errorCodesIn, type Observation, observe, showRows } from "../model/observe.ts";
 import { requestFrame } from "../model/request-frame.ts";
 import { suiteHas } from "../model/suites.ts";
-import type { RunContext } from "../preparation/run-context.ts";
+import { getSettings, type RunContext } from "../preparation/run-context.ts";
 import { hasKnownEffect } from "../results/effects.ts";
 import {
   type CheckFailure,
@@ -32,6 +32,7 @@ import type { CheckAttempt } from "./attempt.ts";
 import { findHarmlessDifference, type HarmlessDifference } from "./harmless.ts";
 import type { LogEnds } from "./log-end.ts";
 import { sentText } from "./sent-text.ts";
+import { SettingEffects } from "./setting-effects.ts";
 
 /** The rows that show what a request has done: whether it was accepted, where its records went, and which IDs it got. */
 const EFFECT_ROWS = /errorCode$|baseOffset$|^(?:producerId|memberId|generationId|memberEpoch|\(outcome\))$/i;
@@ -48,6 +49,7 @@ export async function judgeAttempt(
   context: RunContext,
   attempt: CheckAttempt,
   logEnds: LogEnds,
+  settingEffects: SettingEffects,
 ): Promise<CheckOutcome> {
   const { id, series, step, version, requests, reply } = attempt;
   const seen = observeReply(attempt);
@@ -68,6 +70,7 @@ export async function judgeAttempt(
   if (suiteHas(context.links.suite, "detours") && step.api === "Produce" && kafka)
     logEnds.noteWrite(attempt, kafka.rows);
   logEnds.noteResponse(attempt);
+  settingEffects.noteResponse(attempt);
   // At the level `bytes`, any response is right, even in a version that neither recorded release has.
   const expected =
     series.kind === "bytes"
@@ -75,7 +78,7 @@ export async function judgeAttempt(
       : recorded.map((response) => response.rows);
   const harmless = reply.fault ? undefined : findHarmlessDifference(step, rows, listDifferingRows(seen.rows, expected));
   if (harmless?.confirmWith && !attempt.confirms)
-    return judgeAttempt(context, await sendConfirmation(context, attempt, harmless), logEnds);
+    return judgeAttempt(context, await sendConfirmation(context, attempt, harmless), logEnds, settingEffects);
   const differences = listDifferences(reply, seen, expected, {
     isHarmful: (row) => hasKnownEffect(step.api, row),
     harmlessRows: harmless?.listRows(rows),
@@ -85,6 +88,9 @@ export async function judgeAttempt(
   const contradictions = await checkRelations(context, attempt, seen, isTolerant ? differences : [], rightRows);
   if (differences.length + contradictions.length > 0) {
     const faults = [...differences, ...contradictions];
+    for (const fault of suiteHas(context.links.suite, "settingEffects") ? faults : [])
+      if (SettingEffects.mayExplain(attempt, fault))
+        fault.setting = settingEffects.findSetting(await getSettings(context), attempt, seen, fault);
     const needsMissingTransactions =
       Boolean(attempt.body.transactionalId) && context.links.versionsOf("EndTxn").length === 0;
     const evidence = {

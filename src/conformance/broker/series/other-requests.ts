@@ -24,7 +24,10 @@ export class MissingIds {
   note(id: string, { api, keep }: CheckStep, { result, failure }: CheckOutcome): void {
     if (!keep || !OTHER_IDS[api]) return;
     const hasOtherMeaning = failure?.differingRows?.some((row) => DECISIVE_ROWS.includes(row));
-    const isMissing = failure !== undefined && (!failure.canGoOn || hasOtherMeaning);
+    // A client goes on after MEMBER_ID_REQUIRED, but that response has no generation.
+    const isRefusedJoin =
+      api === "JoinGroup" && failure?.row === "errorCode" && failure.kafka?.rows.errorCode === "NONE (0)";
+    const isMissing = failure !== undefined && (!failure.canGoOn || hasOtherMeaning || isRefusedJoin);
     if (isMissing) this.#failedIds.set(api, id);
     else if (result === "pass" || failure) this.#failedIds.delete(api);
   }

@@ -17,17 +17,25 @@ import { findSubject, isReading, listNeeds, type StatePart } from "../model/stat
 import { suiteHas } from "../model/suites.ts";
 import { createTraces, noteChanges, noteRequest, type Traces } from "../preparation/clean-up.ts";
 import { NEEDS_CONNECTIONS } from "../preparation/one-connection.ts";
-import type { RunContext } from "../preparation/run-context.ts";
+import { getSettings, type RunContext } from "../preparation/run-context.ts";
 import { createSeriesTopics } from "../preparation/series-topics.ts";
 import { findBlamedId } from "../process/crash.ts";
 import { type CheckOutcome, type EarlierStep, hasPassed, type NamedOutcome } from "../results/judge.ts";
-import { NEEDS_BROKER, skipFor, skipForConsent, skipForSilence } from "../results/skips.ts";
+import {
+  findAutoCreationObstacle,
+  NEEDS_BROKER,
+  omitAutoCreation,
+  skipFor,
+  skipForConsent,
+  skipForSilence,
+} from "../results/skips.ts";
 import type { CheckAttempt } from "./attempt.ts";
 import { findSecondMember, isAskingForId, isAskingForSecondId } from "./direct-joins.ts";
 import { judgeAttempt } from "./judge-attempt.ts";
 import { LogEnds } from "./log-end.ts";
 import { MissingIds } from "./other-requests.ts";
 import { sentText } from "./sent-text.ts";
+import { SettingEffects } from "./setting-effects.ts";
 
 /** At the level `bytes`, any error code is fine. A run only waits for these APIs, which should succeed. */
 const SUCCEED_AS_BYTES: readonly ApiName[] = ["Produce", "InitProducerId", "OffsetCommit", "OffsetFetch"];
@@ -51,6 +59,7 @@ export class SeriesRun {
   /** The result of the steps that need a part of the state, if that part differs from Kafka's. */
   readonly #lacks = new Map<StatePart, CheckOutcome>();
   readonly #logEnds = new LogEnds();
+  readonly #settingEffects = new SettingEffects();
   readonly #missingIds = new MissingIds();
   #hasIds = true;
   /** Whether its second member joins without an ID. */
@@ -66,6 +75,7 @@ export class SeriesRun {
     };
     this.#state = {
       name,
+      groupId: name + (series.groupSuffix ?? ""),
       named,
       missing: named("missing"),
       topicId: newTopicId(),
@@ -106,6 +116,7 @@ export class SeriesRun {
     this.#rest = await this.#findObstacle();
     const sendsAnything = steps.some((step) => !step.outcome && this.#versionOf(step) !== undefined);
     if (this.#rest || !links.target.write || links.isController || !sendsAnything) return;
+    if (this.series.needsAutoCreation) this.#rest = findAutoCreationObstacle(await getSettings(this.#shared));
     if (topic) {
       const { rest, withoutTopic, lacksId } = await createSeriesTopics(this.#shared, this.series, this.traces);
       this.#rest = rest;
@@ -223,7 +234,7 @@ export class SeriesRun {
     this.#learnFrom(attempt);
     const exemption = response && step.findExemption?.(response, this.#state);
     if (exemption) return { result: "absent", reason: exemption };
-    const outcome = await judgeAttempt(this.#shared, attempt, this.#logEnds);
+    const outcome = await judgeAttempt(this.#shared, attempt, this.#logEnds, this.#settingEffects);
     // No request excuses a crash, or a response that doesn't decode.
     const isOtherResponse = outcome.failure && reply.frame && !reply.fault && !reply.flaws?.length;
     const origin = isOtherResponse && (idOrigin ?? (await this.#findRefusedDirectJoin(attempt)));
@@ -261,7 +272,7 @@ export class SeriesRun {
       const usual = api === step.api ? version : (links.versionsOf(api)[0] ?? 0);
       return requestFrame(api, own.version ?? usual, { ...links.nextHeader(), ...header }, own.body ?? body);
     };
-    const frames = step.connection?.kind === "frames" ? step.connection.frames(make, version) : [make()];
+    const frames = step.connection?.kind === "frames" ? step.connection.frames(make, version, this.#state) : [make()];
     return frames.map((bytes) => outgoingOf(bytes));
   }
 
@@ -304,7 +315,8 @@ export class SeriesRun {
     if (typeof sendTo === "function") return cluster.findNode(sendTo(this.#state));
     // Other checks report a Metadata request that fails.
     if (sendTo === "new-leader") await cluster.describe(this.#state.name).catch(() => {});
-    const responsible = await cluster.find(roleOf(api, body), this.#state.name);
+    const role = roleOf(api, body);
+    const responsible = await cluster.find(role, role === "group" ? this.#state.groupId : this.#state.name);
     return (sendTo === "wrong-broker" && cluster.findOther(responsible)) || responsible;
   }
 
@@ -312,6 +324,8 @@ export class SeriesRun {
   #declineIn({ step, reply }: CheckAttempt): CheckOutcome | undefined {
     const response = readableBodyOf(reply);
     const denial = response && denialIn(response);
+    if (denial && this.series.needsAutoCreation && step.api === "Metadata")
+      return omitAutoCreation(`you may not create topics (${denial})`);
     if (denial) return { result: "skipped", reason: `no permission: ${denial}` };
     const isTurnedOff = this.series.optional && response?.errorCode === errorCodes.UNSUPPORTED_VERSION;
     return isTurnedOff ? { result: "absent", reason: `${step.api} is turned off` } : undefined;

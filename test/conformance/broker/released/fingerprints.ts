@@ -40,7 +40,8 @@ function hash(value: unknown): string {
 
 function listRequests({ api, body, connection, sendTo }: CheckStep): unknown[] {
   const describeFrame: MakeFrame = (change) => Buffer.from(`8 bytes ${formatValue(change ?? {})}`);
-  const frames = connection?.kind === "frames" && [0, 4].map((version) => connection.frames(describeFrame, version));
+  const frames =
+    connection?.kind === "frames" && [0, 4].map((version) => connection.frames(describeFrame, version, STATE));
   // Batches take long to write, and the states have the same producer.
   const states = api === "Produce" ? [STATE] : STATES;
   return [frames, ...states.map((state) => [body(state), typeof sendTo === "function" && sendTo(state)])];

@@ -9,6 +9,7 @@ export const NOW = 100_000;
 /** A series in which every earlier step has kept its values. */
 export const STATE: SeriesState = {
   name: "own",
+  groupId: "own",
   missing: "own-missing",
   named: (suffix) => `own-${suffix}`,
   time: 1_800_000_000_000,

@@ -7,6 +7,7 @@ import {
 } from "../../../../conformance/broker/index.ts";
 import { capital, counted } from "../../../../core/text/index.ts";
 import { ForcedStop } from "../../../io/interruptible.ts";
+import { oneLine } from "../../../io/style.ts";
 import { wrap } from "../../../io/wrap.ts";
 import type { ConformanceFlags } from "../flags.ts";
 import type { FailureNews, Overview, OverviewEntry, PlacedCheck } from "../overview/overview.ts";
@@ -16,7 +17,7 @@ import { describeBlocker, describeShortTimeout, listHints } from "./cause-text.t
 import { describeLeftOut } from "./consent.ts";
 import { describeDeclining } from "./declining.ts";
 import { failureText } from "./failure-text.ts";
-import { describeCommonApis, describeFinishLine } from "./finish-line.ts";
+import { describeCommonApis, describeFinishLine, describeSettings } from "./finish-line.ts";
 import { listProcessCaveats, listUnplayed, quoteOutput, summarizeCrash } from "./process-text.ts";
 import { describeSurvival } from "./survival-text.ts";
 
@@ -73,6 +74,7 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
     entries,
     finishLine: {
       differences,
+      settings: describeSettings(report, causes).map((sentences) => oneLine(sentences)),
       missingApis: describeCommonApis(report, causes, flags),
       ...describeFinishLine(report, causes, flags),
     },
@@ -101,6 +103,7 @@ function explainCause(cause: BrokerCause): string {
   if (example.failedRestart) return effect + quoteOutput(example.failedRestart.output);
   if (example.crashes) return summarizeCrash(example.crashes[0]!);
   if (hasTrait) return effect;
+  if (example.failure?.setting) return "To have these checks judged, remove that setting from your test broker.";
   const { kind, failure } = example;
   const consequence = joinMistakes(example) || effect;
   if (applications.length > 0) return `${effect} ${joinMistakes(example)}`.trim();

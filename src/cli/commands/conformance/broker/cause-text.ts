@@ -1,6 +1,7 @@
 import {
   type BrokerCause,
   findSubject,
+  isAdminApi,
   isInRemovedVersions,
   OUTCOME,
   SILENT,
@@ -15,6 +16,7 @@ const INITIAL_REBALANCE_DELAY_SECONDS = 3;
 /** Returns the sentences that narrow down where a fault is. */
 export function listHints(cause: BrokerCause): string[] {
   const { otherFields, versions, compression, shapes } = cause;
+  const silentRuleCount = countSilentRules(cause);
   return [
     otherFields.length > 0 && `Also wrong: ${otherFields.map((field) => `\`${field}\``).join(", ")}.`,
     versions !== null && describeVersions(cause),
@@ -22,13 +24,31 @@ export function listHints(cause: BrokerCause): string[] {
       `That happens with ${formatCompression(compression.failed)}, but not with ${formatCompression(compression.passed)}.`,
     isInRemovedVersions(cause) && "It only shows with versions that Kafka 4 has removed, which you needn't serve.",
     shapes.length > 0 && compression === null && `Only the failed requests have this: ${shapes.join(", and ")}.`,
+    hasWrongMembers(cause) && "The check's members have the same client ID, so don't tell members apart by it.",
+    silentRuleCount > 1 && `That happens in checks of ${silentRuleCount} rules, so it may be several bugs.`,
   ].filter((hint) => hint !== false);
+}
+
+function hasWrongMembers({ example: { api, failure } }: BrokerCause): boolean {
+  const hasSecondMember = failure?.earlierSteps.some(({ name }) => name.startsWith("second-"));
+  return (
+    api === "JoinGroup" && Boolean(hasSecondMember) && ["leader", "memberId", "members.length"].includes(failure!.row!)
+  );
+}
+
+/** A missing response looks the same whatever a coordinator waits for. */
+function countSilentRules({ checks, example }: BrokerCause): number {
+  const silent = checks.filter(({ api, failure }) => api === example.api && failure?.rows[OUTCOME] === SILENT);
+  const isOfCoordinator = example.api === "JoinGroup" || example.api === "SyncGroup";
+  return isOfCoordinator ? new Set(silent.map(({ failure }) => failure!.step.rule)).size : 0;
 }
 
 /** A cell only shows a group's last error, so this names the failure that blocks the most group checks. */
 export function describeBlocker({ example, harm }: BrokerCause, causes: readonly BrokerCause[]): string | undefined {
   const isOfMembers = (api: string | undefined): boolean => findSubject({ api: api as ApiName }) === "members";
-  if (!example.obstacle || harm === "missing-api" || !isOfMembers(example.api)) return undefined;
+  // A tool that describes a group isn't stopped by what stops a member.
+  const isOfTool = isAdminApi(example.api!);
+  if (!example.obstacle || harm === "missing-api" || !isOfMembers(example.api) || isOfTool) return undefined;
   const blockers = causes.filter(
     (cause) => cause.example.failure && cause.blocked.length > 0 && isOfMembers(cause.example.api),
   );

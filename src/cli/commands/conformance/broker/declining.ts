@@ -29,6 +29,8 @@ export function describeDeclining(
 ): string | undefined {
   if (hasShownHarm(cause)) return describeSkippedCells(listCellsToSkip(cause));
   const { example, brokenRule } = cause;
+  const featureSkip = example.failure?.step.skipToDecline;
+  if (featureSkip && brokenRule?.id === example.failure!.step.rule) return describeSkippedCells([featureSkip]);
   if (!brokenRule?.isUnserved) {
     const isOptional = example.api === "ConsumerGroupHeartbeat" || isAdminApi(example.api!);
     return isOptional ? `To do without it, stop advertising ${example.api}.` : undefined;

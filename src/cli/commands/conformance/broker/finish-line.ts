@@ -48,13 +48,26 @@ export function describeCommonApis(
   { only, verbose }: ConformanceFlags,
 ): string | undefined {
   if (only || report.isController) return undefined;
-  const withEntry = causes.filter((cause) => cause.class === "must-fix" && cause.harm === "missing-api");
-  const apis = listCommonApis().filter(
-    (api) => !report.hasApi(api) && !withEntry.some(({ example }) => example.api === api),
-  );
+  const withEntry = causes
+    .filter((cause) => cause.class === "must-fix")
+    .map(({ harm, example }) => (harm === "missing-api" ? example.api : example.failure?.step.neededApi));
+  const apis = listCommonApis().filter((api) => !report.hasApi(api) && !withEntry.includes(api));
   if (apis.length === 0) return undefined;
   const names = verbose ? apis.join(", ") : nameFirstApis(apis);
   return `It lacks ${apis.length > 1 ? "APIs" : "an API"} that common clients or tools use: ${names}.`;
+}
+
+/** Returns a sentence for each setting of the broker that keeps kwire from judging checks. */
+export function describeSettings({ checks }: BrokerReport, causes: readonly BrokerCause[]): string[] {
+  const sentences = causes.flatMap(({ example, checks: explained }) => {
+    const setting = example.failure?.setting;
+    return setting ? `Your setting \`${setting}\` keeps kwire from judging ${counted(explained.length, "check")}.` : [];
+  });
+  if (sentences.length > 0) sentences.push("Those checks expect the default, so they still count as failed.");
+  const reason = checks.find(({ lacksAutoCreation }) => lacksAutoCreation)?.reason;
+  return reason
+    ? [...sentences, `kwire didn't check that Metadata creates a missing topic, because ${reason}.`]
+    : sentences;
 }
 
 /** Only a whole run with a clear table can say that nothing must be fixed. */

@@ -22,7 +22,9 @@ const LOSS_COLUMNS = ["records", "transactions", "commits"] as const;
 const TIME_COLUMNS = { writes: ["writes", "transactions"], reads: ["reads"], commits: ["commits"] } as const;
 const WIDTHS = [10, 13, 14, 12, 11, 11, 9];
 const LIMITS =
-  "This doesn't test fsync, because SIGKILL leaves the page cache whole. It doesn't test network partitions either.";
+  "A pass can miss narrow races, and the loss of state that no client is using. " +
+  "The restart checks of `kwire test broker ADDRESS -- COMMAND` have such state. " +
+  "This doesn't test network partitions, or fsync, because SIGKILL leaves the page cache whole.";
 
 type Check = Reported<FailoverResult>;
 

@@ -134,6 +134,7 @@ function formatResult(
     : "";
   return [
     style(colour, oneLine(`${subject} ${answer} (${scope}).`)),
+    ...(finishLine?.settings ?? []),
     ...(finishLine?.missingApis ? [finishLine.missingApis] : []),
     ...(finishLine?.limits && lostCount === 0 ? [finishLine.limits] : []),
     `${counts.filter(Boolean).join(", ")}.${strictness}`,

@@ -32,6 +32,8 @@ export interface FinishLine {
   answer: string;
   /** What a run with only differences doesn't prove. */
   limits?: string;
+  /** Paragraphs on the broker's settings that keep kwire from judging checks. */
+  settings?: string[];
   /** A sentence that names the common APIs which the broker lacks. */
   missingApis?: string | undefined;
   /** The command that writes a baseline, if that is the next step. */

@@ -1,0 +1,167 @@
+import { COMPRESSION_TYPES, type CompressionType } from "../../../core/compression/index.ts";
+import type { ApiName } from "../../../core/messages/index.ts";
+import { apiKeys } from "../../../core/messages/index.ts";
+import type { BrokerCheck, CheckSeries, CheckStep, MakeFrames, ResponseTo, Rows, SeriesState } from "../model/check.ts";
+import { LISTS_API } from "../results/judge.ts";
+import * as to from "./bodies.ts";
+import { sendFrames } from "./connections.ts";
+import { keepTopicId } from "./responses.ts";
+import * as shared from "./shared-steps.ts";
+
+const TOPICS_PAGE = "guides/build-a-broker/#topics";
+const AUTO_CREATION = "behaviour/auto-creation";
+const COMMON_APIS = "behaviour/common-apis";
+const NAME_AND_ERROR = /^topics(?:\.length|\[0\]\.(?:name|errorCode))$/;
+/** More than a queue of 256 open requests holds. */
+export const UNACKNOWLEDGED_WRITES = 300;
+
+/** The APIs that no cell of the table needs, each with a program that fails without it. */
+const NEEDED_APIS: readonly (readonly [ApiName, program: string])[] = [
+  ["DeleteGroups", "kafka-consumer-groups --delete"],
+  ["CreatePartitions", "kafka-topics --alter"],
+];
+
+function hasLeader({ topics }: ResponseTo<"Metadata">): boolean {
+  return topics[0]?.partitions.some(({ partitionIndex, leaderId }) => partitionIndex === 0 && leaderId >= 0) ?? false;
+}
+
+/** The number of partitions is the cluster's default. */
+const AWAIT_LEADER = {
+  api: "Metadata",
+  only: NAME_AND_ERROR,
+  until: hasLeader,
+  facts: (response: ResponseTo<"Metadata">): Rows => ({ "(partition 0 has a leader)": String(hasLeader(response)) }),
+} as const;
+
+const CREATE_BY_METADATA = {
+  ...AWAIT_LEADER,
+  rule: "auto-creation",
+  // A wait in vain mustn't shorten the waits of other checks.
+  wait: { pauseMs: 0, extraMs: 1 },
+  skipToDecline: AUTO_CREATION,
+} as const;
+
+// biome-ignore format: a table of checks
+const findApi = ([api, program]: readonly [ApiName, string]): BrokerCheck<"ApiVersions"> => (
+  { name: api, rule: "offer-common-apis", api: "ApiVersions", body: () => ({}), versions: [0, 2], only: /^errorCode$/,
+    facts: (response) => ({ [LISTS_API]: String(response.apiKeys.some(({ apiKey }) => apiKey === apiKeys[api])) }),
+    neededApi: api, skipToDecline: `${COMMON_APIS}/${api}`,
+    text: `Kafka advertises ${api}, which \`${program}\` needs.` });
+
+const nameLookupSeries = (compression: CompressionType): string => `behaviour/lookup-${compression}`;
+/** Returns the ID of the check that looks up a time in a batch with this compression type. */
+export const nameLookupCheck = (compression: CompressionType): string =>
+  `${nameLookupSeries(compression)}/inside-batch`;
+
+// biome-ignore format: a table of checks
+function lookUpInBatch(compression: CompressionType): CheckSeries<BrokerCheck> {
+  const batch = compression === "none" ? "an uncompressed batch" : `a ${compression} batch`;
+  const only = /\.(?:errorCode|offset|timestamp)$/;
+  return {
+    id: nameLookupSeries(compression), kind: "behaviour", suite: 8, topic: "needed", page: "guides/read-records/#where",
+    steps: [
+      { ...shared.writeTwoRecords, body: (series) => to.produceValues(series, ["a", "b", "c"], { compression }),
+        versions: to.findVersionsWith(compression).produce, only: /(?:errorCode|baseOffset)$/ },
+      { name: "inside-batch", rule: "offset-at-time", api: "ListOffsets", only,
+        body: (series) => to.listOffsets(series, series.time + 5),
+        text: `Kafka finds a record by its time in the middle of ${batch}.` },
+    ],
+  };
+}
+
+/** Sends a step to the group with the odd ID. Its topic keeps the series' name. */
+function inOddGroup(step: Omit<CheckStep, "rule" | "text">, only = /errorCode$/): CheckStep {
+  const body = (series: SeriesState) =>
+    step.api === "OffsetCommit"
+      ? { ...step.body(series), groupId: series.groupId }
+      : step.body({ ...series, name: series.groupId });
+  return {
+    ...step,
+    body,
+    only,
+    rule: "any-group-id",
+    text: "Kafka accepts a group ID with a colon, a slash and a space.",
+  };
+}
+
+const writeThenAsk: MakeFrames = (make, _version, series) => [
+  ...Array.from({ length: UNACKNOWLEDGED_WRITES }, () => make()),
+  make({ api: "Metadata", body: to.describeTopic(series) }),
+];
+
+function listAddresses({ brokers }: ResponseTo<"Metadata">): string {
+  const addresses = brokers.map(({ host, port }) => `${host}:${port}`);
+  return addresses.sort().join();
+}
+
+/** A broker may name other nodes in each response, to spread its clients. Then there is nothing to compare. */
+function compareAddresses(response: ResponseTo<"Metadata">, { addresses = [] }: SeriesState): Rows {
+  const isSame = new Set(addresses).size !== 1 || addresses[0] === listAddresses(response);
+  return { "(has the same addresses)": String(isSame) };
+}
+
+// biome-ignore format: a table of checks
+const noteAddresses = (name: string): BrokerCheck<"Metadata"> => (
+  { name, rule: "listener-address", api: "Metadata", body: to.describeTopic, connection: sendFrames(), only: NAME_AND_ERROR,
+    keep: (response, { addresses = [] }) => ({ addresses: [...addresses, listAddresses(response)] }),
+    text: "Kafka lists its brokers on a new connection." });
+
+function hasAllWrites({ topics }: ResponseTo<"ListOffsets">): boolean {
+  return Number(topics[0]?.partitions[0]?.offset) >= UNACKNOWLEDGED_WRITES;
+}
+
+// biome-ignore format: a table of checks
+/** What programs with default settings need, beginning with an empty cluster. */
+export const FIRST_PROGRAMS: readonly CheckSeries[] = [
+  {
+    id: AUTO_CREATION, kind: "behaviour", suite: 8, needsAutoCreation: true, page: TOPICS_PAGE,
+    steps: [
+      { name: "before-v4", ...CREATE_BY_METADATA, versions: [0, 3], body: ({ named }) => to.autoCreate(named("old")),
+        text: "Before v4, every Metadata request creates the missing topics that it names." },
+      { name: "create", ...CREATE_BY_METADATA, versions: [4], body: ({ name }) => to.autoCreate(name),
+        stopsSeries: true, keep: keepTopicId,
+        text: "With allowAutoTopicCreation, Kafka creates a missing topic, and soon lists it with a leader." },
+      { ...shared.writeTwoRecords, sendTo: "new-leader", versions: [3, 12], only: /(?:errorCode|baseOffset)$/,
+        text: "Kafka stores records in a topic that Metadata has created." },
+    ] satisfies BrokerCheck[],
+  },
+  {
+    id: "behaviour/default-partitions", kind: "behaviour", suite: 8, page: TOPICS_PAGE,
+    steps: [
+      { name: "create", rule: "default-topic-size", api: "CreateTopics", versions: [4], only: /\.errorCode$/,
+        body: ({ name }) => to.createTopic(name, { numPartitions: -1, replicationFactor: -1 }), stopsSeries: true,
+        text: "With -1 partitions and replicas, Kafka creates a topic with its defaults." },
+      { name: "metadata", rule: "default-topic-size", ...AWAIT_LEADER, body: to.describeTopic, versions: [4],
+        text: "A topic that was created with -1 partitions has at least one, with a leader." },
+    ] satisfies BrokerCheck[],
+  },
+  { id: COMMON_APIS, kind: "behaviour", suite: 8, page: TOPICS_PAGE, steps: NEEDED_APIS.map(findApi) },
+  ...COMPRESSION_TYPES.map(lookUpInBatch),
+  {
+    id: "behaviour/odd-group-id", kind: "behaviour", suite: 8, topic: "needed", groupSuffix: ":eu/prod 1",
+    page: "guides/consumer-groups/#member",
+    steps: [
+      inOddGroup({ name: "find-coordinator", api: "FindCoordinator", body: to.findCoordinator }),
+      // These versions join in one request.
+      inOddGroup({ ...shared.join, versions: [0, 3] }),
+      inOddGroup(shared.sync),
+      inOddGroup({ ...shared.commitAsMember, stopsSeries: true }),
+      inOddGroup(shared.fetchAllOffsets, /(?:errorCode|\.length|\.name|committedOffset)$/),
+      inOddGroup(shared.leaveAsLeader),
+    ],
+  },
+  {
+    id: "behaviour/many-acks-0", kind: "behaviour", suite: 8, topic: "needed", page: "guides/build-a-broker/#store",
+    steps: [
+      noteAddresses("metadata/1"),
+      noteAddresses("metadata/2"),
+      { name: "metadata-after", rule: "many-acks-0", api: "Produce", connection: sendFrames(writeThenAsk), stopsSeries: true,
+        body: (series) => to.produce(series, to.batchOf(series, ["a"]), { acks: 0 }), only: NAME_AND_ERROR,
+        facts: (response, series) => compareAddresses(response as ResponseTo<"Metadata">, series),
+        text: "Kafka goes on serving the connection, and lists the same brokers as before. A proxy mustn't wait for responses to these writes." },
+      { name: "stored", rule: "many-acks-0", api: "ListOffsets", body: (series) => to.listOffsets(series, to.LATEST),
+        until: (response) => hasAllWrites(response as ResponseTo<"ListOffsets">), only: /\.(?:errorCode|offset)$/,
+        text: `Kafka stores all ${UNACKNOWLEDGED_WRITES} writes with acks=0 of one connection.` },
+    ],
+  },
+];
