@@ -1,11 +1,32 @@
 import { KwireError } from "../../core/error/index.ts";
 import { type Endpoint, endpointOf } from "../../traffic/capture/index.ts";
 
+const FOR_TLS = "For TLS, add --tls, or give startTap the option tls.";
+const FOR_LOGIN = "For a login, add --config FILE, or give startTap the option sasl.";
+const FOR_LISTENER = "For TLS, add --listen-cert and --listen-key, or give startTap the option listenTls.";
+const ADVICE_BY_PROTOCOL: ReadonlyMap<string, string> = new Map([
+  ["SSL", FOR_TLS],
+  ["SASL_PLAINTEXT", FOR_LOGIN],
+]);
+
+/**
+ * Reads an address that may begin with `PLAINTEXT://`, as Testcontainers returns it.
+ * @throws KwireError `usage`, also for another prefix, because it wouldn't turn on TLS or a login
+ */
+export function parseAddress(text: string, location: string): Endpoint {
+  const [prefix = "", name = "PLAINTEXT"] = /^([\w.-]+):\/\//.exec(text) ?? [];
+  const protocol = name.toUpperCase();
+  if (protocol === "PLAINTEXT") return parseHostAndPort(text.slice(prefix.length), location);
+  const advice = location === "listen" ? FOR_LISTENER : (ADVICE_BY_PROTOCOL.get(protocol) ?? `${FOR_TLS} ${FOR_LOGIN}`);
+  const reason = `expected HOST:PORT, got ${JSON.stringify(text)}. Leave out ${JSON.stringify(prefix)}. ${advice}`;
+  throw new KwireError(reason, { code: "usage", location });
+}
+
 /**
  * Reads `host:port` or `[::1]:port`. A port alone means 127.0.0.1.
  * @throws KwireError `usage`
  */
-export function parseAddress(text: string, location: string): Endpoint {
+export function parseHostAndPort(text: string, location: string): Endpoint {
   const [, ipv6, host, port] = /^(?:(?:\[([\w:.%]+)\]|([\w.-]*)):)?(\d{1,5})$/.exec(text) ?? [];
   if (Number(port) <= 65535) return endpointOf(ipv6 ?? (host || "127.0.0.1"), Number(port));
   throw new KwireError(`expected HOST:PORT, got ${JSON.stringify(text)}`, { code: "usage", location });

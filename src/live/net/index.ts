@@ -1,6 +1,6 @@
 /** Sockets and TLS: addresses, connecting, listening, certificates and key stores. @module */
 
-export { isLoopback, isWildcard, parseAddress, parseAddresses, plainAddress } from "./address.ts";
+export { isLoopback, isWildcard, parseAddress, parseAddresses, parseHostAndPort, plainAddress } from "./address.ts";
 /** @internal Its type needs @types/node. */
 export { connect } from "./connect.ts";
 export { ConnectError, type ConnectProgress } from "./connect-error.ts";

@@ -18,12 +18,23 @@ test.each([
   [":0", "127.0.0.1:0"],
   ["a-b.c:65535", "a-b.c:65535"],
   ["[::1]:1", "[::1]:1"],
+  ["PLAINTEXT://localhost:32768", "localhost:32768"],
+  ["plaintext://[::1]:1", "[::1]:1"],
 ])("the address %s is %s", (text, expected) => {
   expect(parseAddress(text, "to").text).toBe(expected);
 });
 
 test.each(["a:65536", "a", "a:1x", "a b:1", "::1:1", ""])("%j isn't an address", (text) => {
   expect(() => parseAddress(text, "to")).toThrow("to: expected HOST:PORT");
+});
+
+test.each([
+  ["SSL://", "to", "For TLS, add --tls, or give startTap the option tls."],
+  ["sasl_plaintext://", "to", "For a login, add --config FILE"],
+  ["SASL_SSL://", "to", "For TLS, add --tls, or give startTap the option tls. For a login, add --config FILE"],
+  ["SSL://", "listen", "For TLS, add --listen-cert"],
+])("the prefix %s is refused in `%s`, with the flag to use instead", (prefix, location, advice) => {
+  expect(() => parseAddress(`${prefix}a:1`, location)).toThrow(`Leave out "${prefix}". ${advice}`);
 });
 
 test("only whole names and addresses are loopback or wildcards", () => {

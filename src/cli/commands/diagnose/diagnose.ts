@@ -42,7 +42,7 @@ Examples:
   kwire diagnose broker.pcap --to localhost:9092               with more names
   kwire diagnose broker.pcap --html report.html                with pictures`;
 
-const ADDRESS = /^(?:\[[\w:.%]+\]|[\w.-]+):\d{1,5}(?:,|$)/;
+const ADDRESS = /^(?:\w+:\/\/)?(?:\[[\w:.%]+\]|[\w.-]+):\d{1,5}(?:,|$)/;
 const MAX_SECONDS = 86_400;
 
 /** Adds `kwire diagnose`. */

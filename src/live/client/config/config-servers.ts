@@ -1,5 +1,5 @@
 import { isIPv6 } from "node:net";
-import { parseAddress } from "../../net/index.ts";
+import { parseHostAndPort } from "../../net/index.ts";
 import type { ConfigFile } from "./config-file.ts";
 
 /** `ssl.key.password:1234` has the form of an address. */
@@ -24,7 +24,7 @@ function addressOf(server: string, isStrict: boolean): string | undefined {
   const mayBeSetting = !hasPort || SECRET_SETTING.test(server);
   if (isStrict && mayBeSetting) return undefined;
   try {
-    return parseAddress(withPort(server.replace(/^[\w.-]+:\/\//, "")), "address").text;
+    return parseHostAndPort(withPort(server.replace(/^[\w.-]+:\/\//, "")), "address").text;
   } catch {
     return undefined;
   }
