@@ -62,6 +62,7 @@ export async function startTap(options: TapOptions): Promise<Tap> {
     if (views) return views;
     throw new KwireError("this tap doesn't watch its traffic: leave out watch: false", { code: "usage" });
   };
+  await views?.watch.noteOutputEnds(logAccessOf(options));
   const close = (): Promise<void> => tap.close();
   return {
     address: tap.address,
@@ -72,7 +73,11 @@ export async function startTap(options: TapOptions): Promise<Tap> {
       const { watch } = watched();
       return watch.report(tap, await watch.conclude(tap, logAccessOf(options)));
     },
-    startTest: (plan = {}) => watched().watch.startTest(tap.faults, plan),
+    startTest(plan = {}) {
+      const { watch } = watched();
+      watch.startTest(tap.faults, plan);
+      void watch.noteOutputEnds(logAccessOf(options));
+    },
     exchanges: (filter = {}) => watched().recent.published(filter),
     close,
     [Symbol.asyncDispose]: close,

@@ -3,6 +3,7 @@ import { named } from "../../core/text/index.ts";
 import type { TrafficEvent } from "../../traffic/dissect/index.ts";
 import { type PartitionReading, positionOf } from "../ledger/index.ts";
 import { groupWorkOf, inputCountOf } from "./groups/group-work.ts";
+import { describeLateStarts } from "./groups/late-starts.ts";
 import type { TapWatch } from "./tap-watch.ts";
 
 const WORK_APIS = /^(?:Produce|EndTxn|InitProducerId|Add\w+ToTxn|JoinGroup|SyncGroup)$/;
@@ -79,6 +80,11 @@ export class IdleWatch {
     if (run.consumers.fetched === this.#fetchedAtRestart) return false;
     const groups = groupWorkOf(ledger, run.consumers, run.history.batches);
     return groups.some((work) => work.outputCount < inputCountOf(work) && work.inputs.some(hasUncommittedRecords));
+  }
+
+  /** Whether a group has skipped all its input. A longer pause doesn't help then. */
+  get hasStartedAtEnd(): boolean {
+    return describeLateStarts(this.#watch.run).length > 0;
   }
 
   /** Describes a write that the service may still finish. */

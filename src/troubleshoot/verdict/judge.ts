@@ -5,6 +5,7 @@ import { namesIn } from "./expectations/expected-ranges.ts";
 import { findSubstitutes } from "./expectations/given-up.ts";
 import { groupRemarks } from "./groups/group-remarks.ts";
 import { groupWorkOf } from "./groups/group-work.ts";
+import { describeLateStarts } from "./groups/late-starts.ts";
 import { Replays } from "./groups/replays.ts";
 import { contradictsFix, followsFromDamage, harmFindingsOf } from "./harm-findings.ts";
 import type { LogComparison } from "./log/log-comparison.ts";
@@ -38,11 +39,13 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
   const evidence = evidenceOf(run, ending.log);
   const records = countsOf(evidence);
   const results = checkExpectations(evidence);
-  const expectations = results.map(({ expectation, verdict, detail }) => ({
+  const expectations = results.map(({ expectation, verdict, detail, bypassed }) => ({
     expectation: expectation.text,
     verdict,
     detail,
+    ...(bypassed && { bypassed }),
   }));
+  const warnings = results.flatMap(({ warning }) => warning ?? []);
   const mayBeMet = results.filter(
     ({ verdict }) => verdict === "passed" || (verdict === "unknown" && restsOnLog(evidence)),
   );
@@ -61,12 +64,14 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
     ...unseenLossRemarks(evidence),
     ...logRemarks(evidence),
     ...ruleRemarks(trial, evidence),
+    ...describeLateStarts(run).map((text): Remark => ["advice", text]),
   ];
   const unread = unreadRemarks(run, trial.rules);
   const { verdict, reasons, checked, limits } = weigh([...unread, ...idleRemarks(evidence, trial), ...remarks]);
   return {
     verdict,
     reasons,
+    ...(warnings.length > 0 && { warnings }),
     basis: restsOnLog(evidence) ? "log" : "wire",
     checked,
     expectations,
@@ -101,10 +106,10 @@ function weigh(remarks: readonly Remark[]): Pick<Judgement, "verdict" | "reasons
     kinds.flatMap((wanted) => remarks.filter(([kind]) => kind === wanted).map(([, text]) => text));
   const checked = textsOf("checked");
   if (textsOf("gap").length === 0 && textsOf("failure").length > 0)
-    return { verdict: "failed", reasons: textsOf("failure"), checked, limits: textsOf("doubt", "limit") };
+    return { verdict: "failed", reasons: textsOf("failure", "advice"), checked, limits: textsOf("doubt", "limit") };
   const reasons = textsOf("gap", "doubt", "failure");
   const limits = textsOf("limit");
-  if (reasons.length > 0) return { verdict: "unknown", reasons, checked, limits };
+  if (reasons.length > 0) return { verdict: "unknown", reasons: [...reasons, ...textsOf("advice")], checked, limits };
   return { verdict: "passed", reasons, checked: textsOf("checked", "conclusion"), limits };
 }
 

@@ -1,9 +1,12 @@
 import { type BrokerAccess, ClusterClient } from "../../live/cluster/index.ts";
 import { wantExpectedRanges, wantExpectedTopics } from "./expectations/expected-ranges.ts";
+import { findBypasses } from "./log/bypasses.ts";
 import { LogComparison } from "./log/log-comparison.ts";
 import { LogCopy } from "./log/log-copy.ts";
 import { readCommits } from "./log/read-commits.ts";
+import { readEnds, type TopicEnds } from "./log/read-ends.ts";
 import { readLog } from "./log/read-log.ts";
+import { listOutputs } from "./plan/expectation.ts";
 import type { TestRun } from "./remarks.ts";
 
 /** How the verdict reaches the brokers without passing the tap. */
@@ -13,6 +16,16 @@ export interface LogAccess extends BrokerAccess {
 }
 
 const NO_LOGIN = "the brokers need a login. Give the tap one with --config FILE, or give startTap the option sasl";
+
+/** Reads where the expected outputs end. Undefined if that fails: only a warning depends on it. */
+export async function readOutputEnds(run: TestRun, access: LogAccess): Promise<TopicEnds | undefined> {
+  const names = run.criteria.expectations.flatMap(listOutputs).filter((pattern) => !pattern.includes("*"));
+  if (names.length === 0) return undefined;
+  const brokers = new ClusterClient(access, run.ledger.cluster.nodes.values());
+  const ends = await readEnds([...new Set(names)], brokers).catch(() => undefined);
+  brokers.close();
+  return ends;
+}
 
 /** Reads what a test has written, and what its expectations need. If that fails, the result says why. */
 export async function lastRead(run: TestRun, access: LogAccess, clientsLogIn: boolean): Promise<LogComparison> {
@@ -30,6 +43,8 @@ export async function lastRead(run: TestRun, access: LogAccess, clientsLogIn: bo
       for (const group of groups) copy.commits.set(group, await readCommits(group, brokers));
       wantExpectedRanges(copy, run);
     });
+    const startEnds = await run.startEnds;
+    if (startEnds) comparison.bypasses = await findBypasses(run, startEnds, copy, brokers).catch(() => []);
   } finally {
     brokers.close();
   }

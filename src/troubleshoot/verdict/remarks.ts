@@ -5,6 +5,7 @@ import type { GroupWatch } from "./groups/group-watch.ts";
 import type { GroupWork } from "./groups/group-work.ts";
 import type { Replays } from "./groups/replays.ts";
 import type { LogComparison } from "./log/log-comparison.ts";
+import type { TopicEnds } from "./log/read-ends.ts";
 import type { Criteria } from "./plan/read-plan.ts";
 import type { RecordHistory } from "./records/record-history.ts";
 import type { Tally } from "./records/tally.ts";
@@ -15,10 +16,14 @@ import type { Tally } from "./records/tally.ts";
  * - `gap`: kwire has missed something that may hide a retry, so even harm is uncertain.
  * - `failure`: the verdict is `failed`.
  * - `doubt`: without a failure, the verdict is `unknown`.
+ * - `advice`: a likely cause. It follows the reasons, if there are any.
  * - `checked`, `limit`: what the verdict covers, and what it doesn't.
  * - `conclusion`: like `checked`, but only true if the verdict is `passed`.
  */
-export type Remark = readonly [kind: "gap" | "failure" | "doubt" | "checked" | "conclusion" | "limit", text: string];
+export type Remark = readonly [
+  kind: "gap" | "failure" | "doubt" | "advice" | "checked" | "conclusion" | "limit",
+  text: string,
+];
 
 /** What the tap has seen since a verdict began. */
 export interface TestRun {
@@ -35,6 +40,8 @@ export interface TestRun {
   hasCheckResult?: boolean;
   /** When it began, in seconds since 1970. */
   start: number;
+  /** Where the expected outputs ended at that time. It never rejects. */
+  startEnds?: Promise<TopicEnds | undefined>;
   /** When the tap began to stop its program, in the same unit. The time limit ends there. */
   stopTime?: number;
   /** How many exchanges the earlier tests had. */

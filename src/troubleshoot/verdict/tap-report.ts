@@ -11,12 +11,20 @@ export interface TapReport extends Required<Pick<Diagnosis, "findings" | "notChe
   verdict: "passed" | "failed" | "unknown";
   /** Why it hasn't passed. Empty if it has. */
   reasons: string[];
+  /** A sentence for each expectation that is only met without the records that bypassed the tap. Absent if there is none. */
+  warnings?: string[];
   /** `log` if the tap has read the log. With `wire`, the verdict rests on requests and responses alone. */
   basis: "log" | "wire";
   /** A sentence for each thing that the verdict covers. */
   checked: string[];
   /** The result of each expectation, with the numbers that the log shows. */
-  expectations: { expectation: string; verdict: TapReport["verdict"]; detail: string }[];
+  expectations: {
+    expectation: string;
+    verdict: TapReport["verdict"];
+    detail: string;
+    /** How many committed records reached its outputs during the test, but not through the tap. Absent if it found none. */
+    bypassed?: number;
+  }[];
   /** A record counts once, however often it was sent. */
   records: {
     /** All that reached the tap. */

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { checkKeys } from "../../core/error/index.ts";
 import type { Faults } from "../../live/faults/index.ts";
@@ -10,7 +11,7 @@ import { GroupWatch } from "./groups/group-watch.ts";
 import { groupWorkOf } from "./groups/group-work.ts";
 import { Replays } from "./groups/replays.ts";
 import { type Judgement, judge } from "./judge.ts";
-import { type LogAccess, lastRead } from "./last-read.ts";
+import { type LogAccess, lastRead, readOutputEnds } from "./last-read.ts";
 import { type Criteria, compileTopicFilter, readPlan, type TypedPlan } from "./plan/read-plan.ts";
 import { PLAN_KEYS } from "./plan/test-plan.ts";
 import { truncationsIn } from "./record-remarks.ts";
@@ -21,6 +22,9 @@ import type { TapReport } from "./tap-report.ts";
 import { noteUnread } from "./unread-requests.ts";
 import { WriteLog } from "./write-log.ts";
 import type { WriteObserver } from "./write-observer.ts";
+
+/** A slow broker must not hold up a test. If the offsets come late, the tap only finds fewer bypasses. */
+const MAX_NOTE_WAIT_MS = 1000;
 
 /** Keeps what a verdict needs of a tap's traffic. To read compressed records, call `loadCodecs` first. */
 export class TapWatch {
@@ -94,6 +98,13 @@ export class TapWatch {
     this.begin(criteria);
   }
 
+  /** Notes where the expected outputs end, to find the records that bypass the tap later. It never rejects. */
+  async noteOutputEnds(access: LogAccess): Promise<void> {
+    if (this.#clientsLogIn && !access.hasLogin) return;
+    this.run.startEnds = readOutputEnds(this.run, access);
+    await Promise.race([this.run.startEnds, sleep(MAX_NOTE_WAIT_MS, undefined, { ref: false })]);
+  }
+
   /** From now on, time doesn't count towards the current test's limit. */
   stopClock(): void {
     this.run.stopTime = Date.now() / 1000;
@@ -115,7 +126,7 @@ export class TapWatch {
 
   /** Returns the same for programs. */
   report(trial: Trial, judgement: Judgement = this.judge(trial)): TapReport {
-    const { verdict, reasons, basis, checked, expectations, records, ...diagnosis } = judgement;
+    const { verdict, reasons, warnings, basis, checked, expectations, records, ...diagnosis } = judgement;
     const { seed } = trial;
     const faults = trial.rules.map(({ id, rule, hits, hitsByClient }) => ({
       id,
@@ -127,6 +138,7 @@ export class TapWatch {
     return {
       verdict,
       reasons,
+      ...(warnings && { warnings }),
       basis,
       checked,
       expectations,

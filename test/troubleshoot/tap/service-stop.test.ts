@@ -92,6 +92,7 @@ const DONE = {
   progress: 0,
   isWaiting: false,
   hasCommits: true,
+  hasStartedAtEnd: false,
   findOpenInput: () => undefined,
   findOpenWrite: () => undefined,
 };
@@ -101,6 +102,7 @@ test.each([
   ["is done", {}, true, "checked", "after 5 s"],
   ["would fail", {}, false, "checked", "after 20 s"],
   ["never commits", { hasCommits: false }, true, "excuse", "no commit"],
+  ["never commits, and may pause", { hasCommits: false }, false, "excuse", "give --stop-when-idle more time"],
   ["has input left", { findOpenInput: () => "it hadn't begun" }, false, "excuse", "after 75 s"],
   ["has committed the input of a failed write", { findOpenWrite: failedWrite }, false, "checked", "after 75 s"],
   ["has a failed write and no commit", { findOpenWrite: failedWrite, hasCommits: false }, false, "excuse", "it failed"],
@@ -114,6 +116,16 @@ test.each([
   const remark = untilIdle({ ...options, ...state, wouldPass: async () => passes }, () => false);
   await vi.runAllTimersAsync();
   expect(await remark).toEqual([kind, expect.stringContaining(text)]);
+});
+
+test("a service that has started at the end of its input gets no advice to pause for longer", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const idle = { ...DONE, hasStartedAtEnd: true, findOpenInput: () => "it hadn't begun" };
+  const options = { idle, trial: { rules: [] }, quietMs: 5000, hasTimeLimit: false, hasExpectations: true };
+  const remark = untilIdle({ ...options, wouldPass: async () => false }, () => false);
+  await vi.runAllTimersAsync();
+  expect(await remark).toEqual(["excuse", expect.stringMatching(/although it hadn't begun\.$/)]);
 });
 
 test.each([

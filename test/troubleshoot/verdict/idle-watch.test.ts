@@ -3,10 +3,10 @@ import { IdleWatch } from "../../../src/troubleshoot/verdict/index.ts";
 import { inTransaction, numbered, scene } from "./scene.ts";
 
 function startService(rules: string[] = []) {
-  const { connect, watch } = scene(rules, 1, [{ add: (event) => idle.add(event) }]);
+  const { connect, watch, broker, report } = scene(rules, 1, [{ add: (event) => idle.add(event) }]);
   const idle: IdleWatch = new IdleWatch(watch);
   connect("test").send(numbered(10));
-  return { idle, service: connect("service") };
+  return { idle, broker, report, service: connect("service") };
 }
 
 test("a service has work until it has committed its input, and again after a restart", () => {
@@ -70,4 +70,18 @@ test("a service isn't idle between the stop by a rule and its restart", () => {
   expect(idle.isWaiting).toBe(true);
   idle.addRestart();
   expect(idle.isWaiting).toBe(false);
+});
+
+test.each([
+  ["without a commit starts at the end", -1, 10, true],
+  ["without a commit starts at the beginning", -1, 0, false],
+  ["without a commit gets the newest records", -1, 5, false],
+  ["goes on at its commit", 10, 10, false],
+])("the advice on auto.offset.reset, for a group that %s", (_name, committed, start, hasAdvice) => {
+  const { idle, service, broker, report } = startService(["Heartbeat error=UNKNOWN_MEMBER_ID skip=9"]);
+  broker.committed = committed;
+  service.join(start);
+  expect(idle.hasStartedAtEnd).toBe(hasAdvice);
+  expect(report().verdict).toBe("failed");
+  expect(report().reasons.at(-1)!.includes("auto.offset.reset=earliest")).toBe(hasAdvice);
 });

@@ -40,8 +40,8 @@ interface Connection {
   metadata(): Connection;
   /** Sends a request as v99, which gets no response. */
   sendNewer(apiKey: number): Connection;
-  /** Becomes a member of group `billing`, and fetches `orders-0` from its commit. */
-  join(): Connection;
+  /** Becomes a member of group `billing`, and fetches `orders-0` from its commit, or from a later offset. */
+  join(start?: number): Connection;
   heartbeat(): Connection;
   leave(): Connection;
   fetch(offset: number): Connection;
@@ -194,10 +194,10 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
       },
       heartbeat: () => step(requests.Heartbeat(4), MEMBER),
       leave: () => step(requests.LeaveGroup(2), MEMBER),
-      join() {
+      join(start = 0) {
         connection.heartbeat();
         step(requests.OffsetFetch(7), { groupId: MEMBER.groupId, topics: null });
-        return connection.fetch(Math.max(broker.committed, 0));
+        return connection.fetch(Math.max(broker.committed, start));
       },
       fetch: (offset) =>
         step(requests.Fetch(12), { topics: [{ topic: "orders", partitions: [{ fetchOffset: BigInt(offset) }] }] }),

@@ -102,7 +102,7 @@ test("without an expectation, a pass says that missing outputs aren't covered", 
 
 test("a sink's pass says that its results weren't checked", async () => {
   const { notChecked } = await play("start commit4 start commit10", { expect: ["lag billing = 0"] }).finalReport();
-  expect(notChecked[0]).toMatch(/wrote nothing to Kafka, and fetched \d+ records again/);
+  expect(notChecked[0]).toMatch(/wrote nothing through the tap, and fetched \d+ records again/);
   expect(notChecked.join()).not.toMatch(/capture|Record /);
 });
 

@@ -10,7 +10,10 @@ const PATIENCE = 4;
 
 /** What `--stop-when-idle` needs to know. */
 export interface IdleOptions {
-  idle: Pick<IdleWatch, "progress" | "isWaiting" | "hasCommits" | "findOpenInput" | "findOpenWrite">;
+  idle: Pick<
+    IdleWatch,
+    "progress" | "isWaiting" | "hasCommits" | "hasStartedAtEnd" | "findOpenInput" | "findOpenWrite"
+  >;
   trial: Pick<Trial, "rules">;
   quietMs: number;
   hasTimeLimit: boolean;
@@ -55,11 +58,11 @@ function describeStop(
   openWork: string | undefined,
 ): StopRemark {
   const stopped = `The tap stopped the program after ${waitMs / 1000} s without work`;
-  const advice = "If it pauses for longer, give --stop-when-idle more time.";
+  const advice = idle.hasStartedAtEnd ? "" : " If it pauses for longer, give --stop-when-idle more time.";
   // An open write is a reason to wait. But nothing reads committed input again, so it's no excuse for a loss.
   if (idle.hasCommits && !idle.findOpenInput()) return ["checked", `${stopped}, at the end of its input.`];
-  if (openWork) return [hasExpectations ? "excuse" : "gap", `${stopped}, although ${openWork}. ${advice}`];
-  return ["excuse", `${stopped}, but no commit showed that it was done. ${advice}`];
+  if (openWork) return [hasExpectations ? "excuse" : "gap", `${stopped}, although ${openWork}.${advice}`];
+  return ["excuse", `${stopped}, but no commit showed that it was done.${advice}`];
 }
 
 /** Whether the time of a rule, such as one with `since=+20s`, has yet to begin. */

@@ -75,6 +75,8 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
     // A person needn't wait for the broker, but a program gets the security protocol at its start.
     const problem = program || flags.readyJson ? await met : undefined;
     if (program && problem) throw new KwireError(problem, { code: "invalid-value" });
+    const noted = met.then(() => views.watch?.noteOutputEnds(logAccessOf(options, flags.config, flags)));
+    if (program || flags.readyJson) await noted;
     // The file comes last, so that a wrong flag leaves none behind.
     const file = flags.write === undefined ? undefined : createRecordingFile(flags.write);
     limitHeap();

@@ -39,7 +39,10 @@ export class ServedVerdicts {
    * @throws KwireError if the plan is wrong. Nothing changes then.
    */
   startTest(plan: TypedPlan): Promise<void> {
-    return this.#inTurn(() => this.#start(plan));
+    return this.#inTurn(() => {
+      this.#start(plan);
+      return this.#watch.noteOutputEnds(this.#logAccess);
+    });
   }
 
   /** Starts a new verdict with the same rules and expectations. The rules count from 0 again. */
@@ -48,6 +51,7 @@ export class ServedVerdicts {
       const { criteria } = this.#watch.run;
       this.#start({ faults: this.#tap.rules.map(({ rule }) => rule) });
       this.#watch.begin(criteria);
+      return this.#watch.noteOutputEnds(this.#logAccess);
     });
   }
 

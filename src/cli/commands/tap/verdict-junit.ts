@@ -2,6 +2,7 @@ import { counted, describeHits } from "../../../core/text/index.ts";
 import { type TapReport, verdictTitle } from "../../../troubleshoot/verdict/index.ts";
 import { type JunitCase, junitXml } from "../../io/junit-xml.ts";
 import { oneLine } from "../../io/style.ts";
+import { warningLines } from "./verdict-text.ts";
 
 /** A skipped case would leave a build green, so `unknown` is an error. */
 const KINDS = { failed: "failure", unknown: "error" } as const;
@@ -26,7 +27,7 @@ function detailsOf(report: TapReport): string {
   const { reasons, checked, notChecked, faults, seed, findings } = report;
   const list = (title: string, lines: readonly string[]): string[] => (lines.length > 0 ? [title, ...lines] : []);
   const paragraphs = [
-    [verdictTitle(report), ...reasons],
+    [verdictTitle(report), ...warningLines(report), ...reasons],
     list("Checked", checked),
     list(`Faults, with seed ${seed}`, faults.map(hitsLine)),
     ...findings.map(({ summary, details, fix }) => [summary, ...details, `Fix: ${fix}`]),

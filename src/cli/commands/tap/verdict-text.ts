@@ -29,7 +29,8 @@ export function withProgram<Result extends Pick<Judgement, "verdict" | "reasons"
  */
 export function verdictText(judgement: Judgement, trial: Trial, recording: string | undefined): string {
   const { verdict, reasons, checked, findings, flows, limits } = judgement;
-  const lines = (verdict === "passed" ? checked : reasons).map(oneLine);
+  const warnings = warningLines(judgement);
+  const lines = [...warnings, ...(verdict === "passed" ? checked : reasons)].map(oneLine);
   const title = style(COLOURS[verdict], verdictTitle(judgement));
   const command = recording === undefined ? undefined : captureCommand([recording]);
   const repeat = trial.rules.some(({ isRandom }) => isRandom)
@@ -46,9 +47,14 @@ export function verdictText(judgement: Judgement, trial: Trial, recording: strin
       ["Notes (the JSON report has their details)", ...notes.map(({ summary }) => oneLine(summary))].join("\n  "),
     verdict !== "passed" && checked.length > 0 && ["Checked", ...checked.map(oneLine)].join("\n  "),
     limits.length > 0 && ["Not checked", ...limits.map(oneLine)].join("\n  "),
-    (findings.length > 0 || repeat) && [title + repeat, ...reasons.map(oneLine)].join("\n  "),
+    (findings.length > 0 || repeat) && [title + repeat, ...[...warnings, ...reasons].map(oneLine)].join("\n  "),
   ];
   return `\n${parts.filter(Boolean).join("\n\n")}`;
+}
+
+/** Returns the lines that go right under the verdict. */
+export function warningLines({ warnings = [] }: Pick<Judgement, "warnings">): string[] {
+  return warnings.map((warning) => `Warning: ${warning}`);
 }
 
 /** Writes a line for each rule. */

@@ -1,9 +1,9 @@
-import { groupsByKey } from "../../../core/collections/index.ts";
+import { groupsByKey, sumOf } from "../../../core/collections/index.ts";
 import { amountOf, capital, named } from "../../../core/text/index.ts";
 import type { GroupWork } from "../groups/group-work.ts";
 import type { LogComparison } from "../log/log-comparison.ts";
 import type { LogCopy } from "../log/log-copy.ts";
-import { type Expectation, listDemandedTopics, patternsOf, type Range } from "../plan/expectation.ts";
+import { type Expectation, listDemandedTopics, listOutputs, patternsOf, type Range } from "../plan/expectation.ts";
 import { fitsAny, unusedName } from "../plan/name-patterns.ts";
 import type { Evidence } from "../remarks.ts";
 import { checkCount, checkKeyCount } from "./count.ts";
@@ -13,10 +13,19 @@ import { type EachComparison, findSharedKey } from "./hidden-loss.ts";
 import { RepeatedWork } from "./repeated-work.ts";
 import { type LogPart, RunRecords } from "./run-records.ts";
 
-type LogEvidence = Evidence & { log: LogComparison; names: UsedNames };
+type LogEvidence = Evidence & { log: LogComparison; names: UsedNames; countsBypasses?: boolean };
 
 /** An expectation with its result. */
-export type CheckedExpectation = { expectation: Expectation; verdict: Result[0]; detail: string; proof: Result[2] };
+export interface CheckedExpectation {
+  expectation: Expectation;
+  verdict: Result[0];
+  detail: string;
+  proof: Result[2];
+  /** How many of its outputs bypassed the tap. */
+  bypassed?: number;
+  /** Set if it is only met without them. */
+  warning?: string;
+}
 
 const NO_LOG: Result = ["unknown", "The expectation needs the log, which only the final report reads."];
 const REMOVED: Result = ["unknown", "Compaction or retention has removed records, so they can't be counted."];
@@ -28,8 +37,28 @@ export function checkExpectations(evidence: Evidence): CheckedExpectation[] {
   const withLog = log && { ...evidence, log, names: namesIn(evidence) };
   return criteria.expectations.map((expectation) => {
     const [verdict, detail, proof] = withLog ? check(expectation, withLog) : NO_LOG;
-    return { expectation, verdict, detail, proof };
+    const result = { expectation, verdict, detail, proof };
+    return withLog ? addBypasses(result, withLog) : result;
   });
+}
+
+/** The records may be another program's, so the verdict stays. */
+function addBypasses(result: CheckedExpectation, evidence: LogEvidence): CheckedExpectation {
+  const { expectation, verdict, detail } = result;
+  const bypasses = evidence.log.bypasses.filter(({ log }) => fitsAny(log.topic, listOutputs(expectation)));
+  if (bypasses.length === 0) return result;
+  const bypassed = sumOf(bypasses, ({ offsets }) => offsets.length);
+  const topics = bypasses.map(({ log }) => log.topic);
+  const records = `${amountOf(bypassed, "record")} in ${named("topic", topics)}`;
+  const advice = `If your service wrote ${bypassed === 1 ? "it" : "them"}, its producer must use the tap.`;
+  const described = { ...result, bypassed, detail: `${detail} ${records} bypassed the tap. ${advice}` };
+  if (verdict !== "passed") return described;
+  const [verdictWithThem] = check(expectation, { ...evidence, countsBypasses: true });
+  if (verdictWithThem === "passed") return described;
+  return {
+    ...described,
+    warning: `"${expectation.text}" is only met without ${records} that bypassed the tap. ${advice}`,
+  };
 }
 
 function check(expectation: Expectation, evidence: LogEvidence): Result {
@@ -49,7 +78,7 @@ function check(expectation: Expectation, evidence: LogEvidence): Result {
   if (history.batches.start > 0) return ["unknown", "The run has too many records to count them. Run a smaller test."];
   if (log.pending > 0) return ["unknown", "The log doesn't show all confirmed records yet."];
   if (expectation.kind === "count") {
-    const records = writtenIn(topicsOf(patterns), evidence);
+    const records = writtenIn(patterns, evidence);
     if (records.hasGaps) return REMOVED;
     return (expectation.isByKey ? checkKeys : checkCount)(records, topicsOf(patterns), expectation, evidence);
   }
@@ -57,7 +86,7 @@ function check(expectation: Expectation, evidence: LogEvidence): Result {
   if (both.length > 0) return ["failed", `${capital(named("topic", both))} can't be both input and output.`];
   const repeated = new RepeatedWork(evidence, topicsOf(expectation.outputs));
   const inputs = inputsIn(topicsOf(expectation.inputs), repeated.services, evidence);
-  const outputs = writtenIn(topicsOf(expectation.outputs), evidence);
+  const outputs = writtenIn(expectation.outputs, evidence);
   if (inputs.hasGaps || outputs.hasGaps) return REMOVED;
   if (inputs.count + outputs.count === 0) return ["unknown", "The run has no input and no output."];
   // Without a failure or a second read, an extra output isn't a duplicate.
@@ -153,8 +182,19 @@ function unreadOf(topics: readonly string[], { log: { copy, doubted } }: LogEvid
   return undefined;
 }
 
-function writtenIn(topics: readonly string[], evidence: LogEvidence): RunRecords {
-  return recordsIn(topics, evidence, (log) => evidence.log.starts.get(log) ?? Number.POSITIVE_INFINITY);
+/** An output begins at the first offset that the run wrote. Records that bypassed the tap can come before it. */
+function writtenIn(patterns: string[], evidence: LogEvidence): RunRecords {
+  const { copy, starts, bypasses } = evidence.log;
+  const topics = evidence.names.topics.filter((topic) => fitsAny(topic, patterns));
+  const logs = copy.partitions.filter(({ topic }) => topics.includes(topic));
+  const parts = new Map(logs.map((log) => [log.name, { log, start: starts.get(log) ?? Number.POSITIVE_INFINITY }]));
+  let uncounted = 0;
+  for (const { log, offsets } of bypasses.filter((bypass) => fitsAny(bypass.log.topic, patterns))) {
+    const start = parts.get(log.name)?.start ?? Number.POSITIVE_INFINITY;
+    if (evidence.countsBypasses) parts.set(log.name, { log, start: Math.min(start, offsets[0]!) });
+    else uncounted += offsets.filter((offset) => offset < start).length;
+  }
+  return new RunRecords([...parts.values()], evidence.tally, uncounted);
 }
 
 /** The input begins at the first offset that the run wrote or read. A partition that nobody used counts as a whole. */

@@ -104,9 +104,11 @@ function totalsOf(inputs: RunRecords, outputs: RunRecords): string {
 }
 
 /** `135 outputs (15 of them extra copies)`. */
-export function countWithCopies({ count, copyCount }: RunRecords, noun: string): string {
+export function countWithCopies({ count, copyCount, uncountedBypasses }: RunRecords, noun: string): string {
   const copies = copyCount === 1 ? "1 of them an extra copy" : `${amount(copyCount)} of them extra copies`;
-  return copyCount > 0 ? `${amountOf(count, noun)} (${copies})` : amountOf(count, noun);
+  const bypasses = `not counting ${amount(uncountedBypasses)} that bypassed the tap`;
+  const remarks = [copyCount > 0 && copies, uncountedBypasses > 0 && bypasses].filter(Boolean);
+  return remarks.length > 0 ? `${amountOf(count, noun)} (${remarks.join(", ")})` : amountOf(count, noun);
 }
 
 function tooMany(count: number): string {

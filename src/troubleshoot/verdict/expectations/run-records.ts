@@ -16,10 +16,13 @@ export class RunRecords {
   readonly copyCount: number;
   /** The copies that aren't retries. They show that repeated work gives equal records. */
   readonly redoneCount: number;
+  /** How many further records bypassed the tap. */
+  readonly uncountedBypasses: number;
   readonly #parts: readonly LogPart[];
   readonly #copies: Tally["copies"];
 
-  constructor(parts: readonly LogPart[], { copies, redoneCopies }: Tally) {
+  constructor(parts: readonly LogPart[], { copies, redoneCopies }: Tally, uncountedBypasses = 0) {
+    this.uncountedBypasses = uncountedBypasses;
     this.#parts = parts;
     this.#copies = copies;
     this.count = sumOf(parts, ({ log, start }) => lengthOf(log.storedFrom(start)));

@@ -111,7 +111,7 @@ function describeSink(work: GroupWork): string {
       ({ records }) => records,
     ) - inputCountOf(work);
   const reread = again > 0 ? `, and fetched ${amountOf(again, "record")} again` : "";
-  return `What ${named("group", work.group)} did with the records that it read. It wrote nothing to Kafka${reread}, so check its results yourself, for example with --check.`;
+  return `What ${named("group", work.group)} did with the records that it read. It wrote nothing through the tap${reread}, so check its results yourself, for example with --check.`;
 }
 
 /** If each output has a new ID or time, its copies differ. Then only the counts can show that work was done once. */

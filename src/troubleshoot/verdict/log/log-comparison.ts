@@ -1,6 +1,7 @@
 import { isIdempotent, type Partition } from "../../ledger/index.ts";
 import type { TryOutcomes } from "../records/outcomes.ts";
 import type { BatchRow, SentBatches } from "../records/sent-batches.ts";
+import type { Bypass } from "./bypasses.ts";
 import type { LogCopy } from "./log-copy.ts";
 import { type PartitionLog, UNOPENED } from "./partition-log.ts";
 import { Unclaimed } from "./unclaimed.ts";
@@ -18,6 +19,8 @@ export class LogComparison {
   pending = 0;
   /** The topics that have none of the run's records. Without an ID, they may have been created again. */
   readonly doubted: Set<string> = new Set();
+  /** The outputs that didn't come through the tap, as far as it could count them. */
+  bypasses: Bypass[] = [];
   readonly #batches: SentBatches;
   /** Later rows and these open ones may have reached the log after it was read. */
   readonly #end: number;

@@ -73,9 +73,14 @@ export class PartitionLog {
     return STATES[this.#states.at(row)]!;
   }
 
+  /** The row of the first record at or after an offset. `length` if there is none. */
+  firstRowFrom(offset: number): number {
+    return firstAtLeast(this.offsets, this.length, offset);
+  }
+
   /** Undefined if no record has the offset. */
   rowAt(offset: number): number | undefined {
-    const row = firstAtLeast(this.offsets, this.length, offset);
+    const row = this.firstRowFrom(offset);
     return row < this.length && this.offsets.at(row) === offset ? row : undefined;
   }
 
@@ -86,8 +91,7 @@ export class PartitionLog {
 
   /** The rows of the records that a read_committed consumer gets from an offset on. */
   *storedFrom(offset: number): Generator<number> {
-    for (let row = firstAtLeast(this.offsets, this.length, offset); row < this.length; row++)
-      if (this.stateOf(row) === "stored") yield row;
+    for (let row = this.firstRowFrom(offset); row < this.length; row++) if (this.stateOf(row) === "stored") yield row;
   }
 
   /**

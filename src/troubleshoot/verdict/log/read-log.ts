@@ -9,8 +9,7 @@ import type { LogCopy } from "./log-copy.ts";
 import type { PartitionLog } from "./partition-log.ts";
 import { describeRefusal } from "./refusal.ts";
 
-const MAX_RECORDS = 5_000_000;
-const MAX_MS = 120_000;
+const LIMITS = { records: 5_000_000, ms: 120_000 };
 const PAUSE_MS = 250;
 /** 20 seconds. By default, a controller needs 9 to notice a dead leader. */
 const MAX_ROUNDS = 80;
@@ -23,8 +22,13 @@ const BUSY_ROUNDS = 20;
  * Reads the ranges of a copy. It waits for new leaders, for followers and for the markers of transactions.
  * @param widen runs once the partitions of each topic are known, and can add ranges
  */
-export async function readLog(copy: LogCopy, brokers: ClusterClient, widen: () => Promise<void>): Promise<void> {
-  const budget = { records: MAX_RECORDS, deadline: performance.now() + MAX_MS };
+export async function readLog(
+  copy: LogCopy,
+  brokers: ClusterClient,
+  widen: () => Promise<void>,
+  limits: { records: number; ms: number } = LIMITS,
+): Promise<void> {
+  const budget = { records: limits.records, deadline: performance.now() + limits.ms };
   let leaders: Map<string, string>;
   try {
     leaders = await findLeaders(copy, brokers);

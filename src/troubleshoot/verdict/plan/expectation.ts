@@ -43,6 +43,11 @@ export function patternsOf(expectation: Expectation): string[] {
   return expectation.kind === "count" ? expectation.topics : [];
 }
 
+/** The patterns of the topics whose new records an expectation counts. */
+export function listOutputs(expectation: Expectation): string[] {
+  return expectation.kind === "each" ? expectation.outputs : patternsOf(expectation);
+}
+
 /** The patterns of the topics in which an expectation demands records. */
 export function listDemandedTopics(expectation: Expectation): string[] {
   if (expectation.kind === "each") return expectation.outputs;

@@ -1,0 +1,23 @@
+import { groupsOf } from "../../../core/collections/index.ts";
+import { capital, named } from "../../../core/text/index.ts";
+import { change } from "../../advice/index.ts";
+import type { PartitionReading } from "../../ledger/index.ts";
+import type { TestRun } from "../remarks.ts";
+
+/** Describes each group that got no record of a topic, because it had no offset and started at the end. */
+export function describeLateStarts({ ledger, isJudged, exchangesBefore }: TestRun): string[] {
+  const readings = ledger.readings.filter((reading) => reading.group !== undefined && isJudged(reading.named.topic));
+  return groupsOf(readings, (reading) => `${reading.named.topic} ${reading.group}`).flatMap((own) => {
+    const late = own.find((reading) => hasStartedLate(reading, exchangesBefore));
+    if (!late || own.some(({ readers }) => readers.some(({ records }) => records > 0))) return [];
+    const start = `${capital(named("group", late.group!))} started at the end of ${named("topic", late.named.topic)}`;
+    const setting = change(late.readers[0]!.client, "auto.offset.reset");
+    return `${start}, because it had no committed offset. To read the records that are already there, ${setting}.`;
+  });
+}
+
+function hasStartedLate({ readers, commit, partition }: PartitionReading, exchangesBefore: number): boolean {
+  const first = readers[0]?.runs[0];
+  if (!first || !commit?.unset || first.exchange <= exchangesBefore) return false;
+  return first.start > (partition.start ?? 0);
+}
