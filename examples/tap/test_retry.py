@@ -1,4 +1,4 @@
-"""Tests that a producer survives a leader change.
+"""Tests that a producer and a service survive a leader change.
 
 Run: pip install pytest confluent-kafka, then KAFKA=127.0.0.1:9092 pytest
 The kwire command must be in your PATH.
@@ -7,13 +7,18 @@ The kwire command must be in your PATH.
 import json
 import os
 import subprocess
+import threading
+import time
 import uuid
+import warnings
 from collections.abc import Iterator
 from dataclasses import dataclass
 from urllib.request import Request, urlopen
 
 import pytest
-from confluent_kafka import Producer
+from confluent_kafka import Consumer, Producer
+
+BROKER = os.environ.get("KAFKA", "127.0.0.1:9092")
 
 
 @dataclass
@@ -27,12 +32,24 @@ class Tap:
         with urlopen(Request(self.url + path, body.encode(), headers, method=method)) as response:
             return json.load(response)
 
+    def wait_for_pass(self, seconds: float = 30) -> dict:
+        """Returns the report after two passes in a row, because a duplicate can follow the last expected record."""
+        deadline = time.monotonic() + seconds
+        passes = 0
+        while True:
+            report = self.call("GET", "/final-report")
+            passes = passes + 1 if report["verdict"] == "passed" else 0
+            if passes == 2 or time.monotonic() >= deadline:
+                for warning in report.get("warnings", []):
+                    warnings.warn(warning)
+                return report
+            time.sleep(1)
+
 
 @pytest.fixture(scope="session")
 def tap() -> Iterator[Tap]:
-    broker = os.environ.get("KAFKA", "127.0.0.1:9092")
     flags = ["--listen", "0", "--control", "0", "--wait", "60s", "--ready-json", "--quiet"]
-    with subprocess.Popen(["kwire", "tap", "--to", broker, *flags], stdout=subprocess.PIPE) as process:
+    with subprocess.Popen(["kwire", "tap", "--to", BROKER, *flags], stdout=subprocess.PIPE) as process:
         try:
             line = process.stdout.readline()
             assert line, "kwire tap didn't start"
@@ -60,3 +77,38 @@ def test_order_is_written_once(tap: Tap) -> None:
     assert report["records"]["stored"] == 1
     exchanges = tap.call("GET", f"/exchanges?api=Produce&topic={topic}")["exchanges"]
     assert {exchange["request"]["acks"] for exchange in exchanges} == {-1}
+
+
+def test_service_bills_each_order_once(tap: Tap) -> None:
+    orders, invoices = f"orders-{uuid.uuid4()}", f"invoices-{uuid.uuid4()}"
+    plan = {"scenario": "leader-change", "expect": [f"each {orders} -> {invoices} by key"]}
+    tap.call("POST", "/test", json.dumps(plan))
+
+    # The input goes straight to the broker, so that only the service gets faults.
+    producer = Producer({"bootstrap.servers": BROKER})
+    for number in range(20):
+        producer.produce(orders, "1 book", key=f"order {number}")
+    producer.flush(60)
+
+    stop = threading.Event()
+    service = threading.Thread(target=bill, args=(tap.address, orders, invoices, stop))
+    service.start()
+    try:
+        report = tap.wait_for_pass()
+    finally:
+        stop.set()
+        service.join()
+    assert report["verdict"] == "passed", report["reasons"]
+
+
+def bill(address: str, orders: str, invoices: str, stop: threading.Event) -> None:
+    """Replace this with your service. Its consumer and its producer both use the tap."""
+    consumer = Consumer({"bootstrap.servers": address, "group.id": f"billing-{orders}", "auto.offset.reset": "earliest"})
+    producer = Producer({"bootstrap.servers": address, "enable.idempotence": True})
+    consumer.subscribe([orders])
+    while not stop.is_set():
+        order = consumer.poll(0.2)
+        if order is not None and not order.error():
+            producer.produce(invoices, "invoice", key=order.key())
+            producer.flush(60)
+    consumer.close()

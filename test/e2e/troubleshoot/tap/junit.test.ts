@@ -28,7 +28,7 @@ longTest(
       (error) => error,
     );
 
-    expect(stdout).toContain("Tests run: 3, Failures: 1, Errors: 0, Skipped: 0");
+    expect(stdout).toContain("Tests run: 4, Failures: 1, Errors: 0, Skipped: 0");
     expect(code).toBe(1);
     const xml = readFileSync(join(cwd, "target/surefire-reports/TEST-OrdersTest.xml"), "utf8");
     const cases = xml.matchAll(/<testcase name="(\w+)"[^>]*>\s*(?:<failure message="([^"]*))?/g);
@@ -39,6 +39,7 @@ longTest(
       ],
       ["idempotentProducerWritesEachOrderOnce", undefined],
       ["plainProducerLosesNoOrder", undefined],
+      ["serviceShipsEachPaymentOnce", undefined],
     ]);
     const taps = readFileSync(join(cwd, "taps"), "utf8").trim().split("\n");
     expect(taps).toHaveLength(1);

@@ -112,7 +112,7 @@ test("the examples pass with the built package", async () => {
   });
   const options = { cwd, env: { ...CLIENT_ENV, KAFKA: cluster.address(), PATH: `${cwd}:${process.env.PATH}` } };
   const run = promisify(execFile);
-  expect((await run("python3", ["-m", "pytest", "test_retry.py"], options)).stdout).toContain("1 passed");
+  expect((await run("python3", ["-m", "pytest", "test_retry.py"], options)).stdout).toContain("2 passed");
   expect((await run(process.execPath, ["node_modules/vitest/vitest.mjs", "run"], options)).stdout).toContain(
     "1 passed",
   );

@@ -11,6 +11,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -30,9 +31,13 @@ public final class KwireTap implements BeforeEachCallback, AfterEachCallback {
     String[] expect() default {};
     String[] allow() default {};
     String[] onlyTopics() default {};
+    /** How long a test with expectations waits for your service, after its method has returned. */
+    int waitSeconds() default 30;
   }
 
   private record Ready(String bootstrap, String control, String token) {}
+
+  private record Report(String verdict, String[] warnings) {}
 
   private static final Gson JSON = new Gson();
   private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -64,10 +69,27 @@ public final class KwireTap implements BeforeEachCallback, AfterEachCallback {
 
   @Override
   public void afterEach(ExtensionContext context) throws Exception {
-    if (context.getStore(ExtensionContext.Namespace.GLOBAL).get(this) == null) return;
+    Plan plan = context.getStore(ExtensionContext.Namespace.GLOBAL).get(this, Plan.class);
+    if (plan == null) return;
+    if (plan.expect().length > 0) waitForPass(plan.waitSeconds());
     HttpResponse<String> report = call("GET", "/final-report?format=text", "");
     call("DELETE", "/faults", "");
     if (!report.headers().firstValue("Kwire-Verdict").orElseThrow().equals("passed")) fail(report.body());
+  }
+
+  /** Waits for two passes in a row, because a duplicate can follow the last expected record. */
+  private void waitForPass(int seconds) throws Exception {
+    Instant deadline = Instant.now().plusSeconds(seconds);
+    int passes = 0;
+    while (true) {
+      Report report = JSON.fromJson(call("GET", "/final-report", "").body(), Report.class);
+      passes = report.verdict().equals("passed") ? passes + 1 : 0;
+      if (passes == 2 || !Instant.now().isBefore(deadline)) {
+        if (report.warnings() != null) System.err.println("kwire tap: " + String.join(" ", report.warnings()));
+        return;
+      }
+      Thread.sleep(1000);
+    }
   }
 
   private synchronized Ready started() {

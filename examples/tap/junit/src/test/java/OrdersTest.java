@@ -1,6 +1,12 @@
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.test.KafkaClusterTestKit;
 import org.apache.kafka.common.test.TestKitNodes;
@@ -13,10 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests what a producer does when responses get lost. Each test has a verdict of its own. */
+/** Tests what a producer and a service do when responses get lost. Each test has a verdict of its own. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OrdersTest {
   static KafkaClusterTestKit kafka;
+  static final Thread shipping = new Thread(OrdersTest::ship);
 
   @RegisterExtension
   static final KwireTap tap = new KwireTap(() -> kafka.bootstrapServers());
@@ -37,6 +44,9 @@ class OrdersTest {
 
   @AfterAll
   static void stopBroker() throws Exception {
+    // The tap waits for the service after @AfterEach, so stop it here.
+    shipping.interrupt();
+    shipping.join();
     if (kafka != null) kafka.close();
   }
 
@@ -60,6 +70,35 @@ class OrdersTest {
   @KwireTap.Plan(scenario = "lost-responses", allow = "duplicates")
   void plainProducerLosesNoOrder() throws Exception {
     sendOrders(false);
+  }
+
+  @Test
+  @Order(4)
+  @KwireTap.Plan(scenario = "lost-responses", expect = "each payments -> shipments by key")
+  void serviceShipsEachPaymentOnce() throws Exception {
+    // The input goes straight to the broker, so that only the service gets faults.
+    Map<String, Object> settings = Map.of("bootstrap.servers", kafka.bootstrapServers());
+    try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      for (int i = 1; i <= 20; i++) producer.send(new ProducerRecord<>("payments", "order " + i, "paid")).get();
+    }
+    shipping.start();
+  }
+
+  /** Replace this with your service. Its consumer and its producer both use the tap. */
+  private static void ship() {
+    Map<String, Object> settings = Map.of(
+        "bootstrap.servers", tap.bootstrapServers(), "group.id", "shipping", "auto.offset.reset", "earliest");
+    try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+        var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      consumer.subscribe(List.of("payments"));
+      while (true)
+        for (var payment : consumer.poll(Duration.ofSeconds(1)))
+          producer.send(new ProducerRecord<>("shipments", payment.key(), "shipped")).get();
+    } catch (InterruptException | InterruptedException stopped) {
+      // The tests are over.
+    } catch (ExecutionException error) {
+      throw new IllegalStateException(error);
+    }
   }
 
   /** Replace this with your application. */
