@@ -38,8 +38,8 @@ const call = (path: string, body?: string): Promise<Response> =>
     ...(body !== undefined && { method: "POST", body }),
   });
 const json = async (path: string, body?: string): Promise<unknown> => (await call(path, body)).json();
-const write = (size: number): Promise<unknown> =>
-  ask(address, requests.Produce(9), {
+const write = (size: number, to = address): Promise<unknown> =>
+  ask(to, requests.Produce(9), {
     acks: -1,
     topicData: [{ name: "orders", partitionData: [{ records: batch(-1, 0, size) }] }],
   });
@@ -64,6 +64,17 @@ test("the final report comes as JSON, plain text and JUnit XML, each with the ve
   expect(text).toMatch(/^Verdict: failed\n {2}1 record was written twice\.\n/);
   expect(text).not.toContain("\u001b");
   expect(xml).toContain('<testsuite name="orders" tests="1" failures="1" errors="0"');
+});
+
+test("a test counts the outputs that bypass the tap", async () => {
+  await call("/test", '{"expect": ["count orders = 1"]}');
+  await write(1, broker.to);
+  await write(1);
+  expect(await json("/final-report")).toMatchObject({
+    verdict: "passed",
+    warnings: [expect.stringContaining("is only met without 1 record")],
+    expectations: [{ bypassed: 1 }],
+  });
 });
 
 test("a file in the working folder doesn't replace a scenario", async () => {

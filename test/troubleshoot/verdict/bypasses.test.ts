@@ -89,9 +89,9 @@ test.each([-1, 0])("the tap's own writes with acks=%i haven't bypassed it", asyn
 
 test.each(["start", "end"])("a failure to count at the %s leaves the verdict as it is", async (moment) => {
   const failure = moment === "start" ? new KwireError("refused", { code: "usage" }) : undefined;
-  const { output, broker, finalReport } = await startService("count invoices = 0", failure);
+  const { output, finalReport } = await startService("count invoices = 0", failure);
   writeDirectly(output, KEYS);
-  if (moment === "end") broker.fetchError = errorCodes.TOPIC_AUTHORIZATION_FAILED;
+  if (moment === "end") output.read = () => ({ errorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED });
   const report = await finalReport();
   expect(report).toMatchObject({ verdict: "passed", basis: "log" });
   expect(report.expectations[0]).not.toHaveProperty("bypassed");
