@@ -1,6 +1,6 @@
 // Finds the committed records that reached an output topic during a test, but not through the tap.
 import type { ClusterClient } from "../../../live/cluster/index.ts";
-import type { TestRun } from "../remarks.ts";
+import type { RecordHistory } from "../records/record-history.ts";
 import { LogCopy } from "./log-copy.ts";
 import type { PartitionLog } from "./partition-log.ts";
 import type { TopicEnds } from "./read-ends.ts";
@@ -13,6 +13,9 @@ export interface Bypass {
   offsets: number[];
 }
 
+/** What the tap knows about a test's writes, and the requests that it couldn't read. */
+type SeenWrites = { history: RecordHistory; unread: ReadonlyMap<number, unknown> };
+
 const LIMITS = { records: 1_000_000, ms: 5000 };
 
 /**
@@ -21,7 +24,7 @@ const LIMITS = { records: 1_000_000, ms: 5000 };
  * @param verdictCopy what the verdict has read
  */
 export async function findBypasses(
-  run: TestRun,
+  run: SeenWrites,
   startEnds: TopicEnds,
   verdictCopy: LogCopy,
   brokers: ClusterClient,
@@ -49,7 +52,7 @@ export async function findBypasses(
 }
 
 /** Marks the rows that came through the tap. It leaves out a log if the tap doesn't know the offset of each write. */
-function markTappedRows({ history, unread }: TestRun, logs: readonly PartitionLog[]): Map<PartitionLog, Uint8Array> {
+function markTappedRows({ history, unread }: SeenWrites, logs: readonly PartitionLog[]): Map<PartitionLog, Uint8Array> {
   if (history.hasMissed || history.hasDamaged || history.batches.start > 0 || unread.size > 0) return new Map();
   const logsByName = new Map(logs.map((log) => [log.name, log]));
   const marks = new Map(logs.map((log) => [log, new Uint8Array(log.length)]));
