@@ -43,7 +43,7 @@ test("a correct broker passes every cell", async () => {
   const { code, stdout } = await run(FEW);
   expect(code).toBe(0);
   expect(stdout).toMatchInlineSnapshot(`
-    "127.0.0.1:1 has no failure (suite 7).
+    "127.0.0.1:1 has no failure (suite 8).
     It lacks APIs that common clients or tools use: DeleteGroups,
     ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
     AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
@@ -74,7 +74,7 @@ test("only what you must fix is listed, and the differences are one line", async
   expect(code).toBe(3);
   expect(stdout).toMatchInlineSnapshot(`
     "127.0.0.1:1 has 1 thing that you must fix, and 2 other differences from Kafka
-    (suite 7).
+    (suite 8).
     It lacks APIs that common clients or tools use: DeleteGroups,
     ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
     AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
@@ -133,7 +133,7 @@ test("differences alone fail the run, until the suggested command has written a 
   expect(code).toBe(3);
   expect(stdout).toMatchInlineSnapshot(`
     "127.0.0.1:1 has nothing that you must fix in the checks that ran, and 2
-    differences from Kafka (suite 7).
+    differences from Kafka (suite 8).
     It lacks APIs that common clients or tools use: DeleteGroups,
     ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
     AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
@@ -190,7 +190,7 @@ test.each<[string, RoughFault]>([
   ],
 ])("the suggested --skip '%s' removes the entry of a missing feature", async (pattern, fault) => {
   const { stdout } = await run(`${COMMAND} --only uses`, fault);
-  expect(stdout).toContain("has 1 thing that you must fix (suite 7).");
+  expect(stdout).toContain("has 1 thing that you must fix (suite 8).");
   expect(/To do without it, add --skip\s+'(\S+)'/.exec(stdout)?.[1]).toBe(pattern);
   expect(await run(`${COMMAND} --only uses --skip ${pattern}`, fault)).toEqual({
     code: 0,

@@ -123,9 +123,10 @@ test("a pass says what it doesn't prove", () => {
     returned  kept         kept          kept        9.3 s      2.5 s      10 s
 
     Settings: 3 replicas, min.insync.replicas=2, acks=all.
-    The load had 6000 records, 120 transactions and 6 commits. This doesn't test
-    fsync, because SIGKILL leaves the page cache whole. It doesn't test network
-    partitions either.
+    The load had 6000 records, 120 transactions and 6 commits. A pass can miss
+    narrow races, and the loss of state that no client is using. The restart checks
+    of kwire test broker ADDRESS -- COMMAND have such state. This doesn't test
+    network partitions, or fsync, because SIGKILL leaves the page cache whole.
     "
   `);
 });

@@ -117,7 +117,7 @@ describe("consent", () => {
     const { stdout } = await testBroker(ONLY);
     expect(stdout).toMatch(/^kwire left out 1 check /);
     expect(stdout).toContain(
-      `${command} --allow-changes\n\n${ADDRESS} has no failure in the checks that ran (suite 7).`,
+      `${command} --allow-changes\n\n${ADDRESS} has no failure in the checks that ran (suite 8).`,
     );
     expect((await testBroker(`${ONLY} --json`)).stderr).toContain(`${command} --json --allow-changes\n`);
   });
@@ -130,7 +130,7 @@ test("with a baseline, the default is that file's suite", async () => {
   const baseline = `--baseline ${file("kwire-baseline 1 broker --suite 2\r\n")}`;
   expect([await findSuite(baseline), await findSuite(`${baseline} --suite 3`)]).toEqual([2, 3]);
   await findSuite(`--baseline ${folder}/new.txt --update-baseline`);
-  expect(readFileSync(`${folder}/new.txt`, "utf8")).toMatch(/^kwire-baseline 1 broker --suite 7\n/);
+  expect(readFileSync(`${folder}/new.txt`, "utf8")).toMatch(/^kwire-baseline 1 broker --suite 8\n/);
   const newer = await testBroker(`--baseline ${file("kwire-baseline 1 broker --suite 99\n")}`);
   expect(newer).toMatchObject({
     code: 2,
@@ -196,7 +196,7 @@ test.each([
 test.each(
   [
     [
-      `--only bytes/ApiVersions --baseline ${file("kwire-baseline 1 broker --suite 7\nbytes/ApiVersions/v4\n")}`,
+      `--only bytes/ApiVersions --baseline ${file("kwire-baseline 1 broker --suite 8\nbytes/ApiVersions/v4\n")}`,
       3,
       "no longer passes 1 check of its baseline",
     ],
@@ -207,7 +207,7 @@ test.each(
   startBroker();
   expect(await testBroker(flags)).toMatchObject({
     code,
-    stdout: expect.stringContaining(`${ADDRESS} ${answer} (suite 7).`),
+    stdout: expect.stringContaining(`${ADDRESS} ${answer} (suite 8).`),
   });
 });
 

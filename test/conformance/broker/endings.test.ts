@@ -139,7 +139,7 @@ describe("--strict", () => {
     expect((await run(denied.to, "--skip", "bytes/ListGroups")).code).toBe(0);
     expect(await run(denied.to, "--known-failures", known)).toMatchObject({
       code: 0,
-      stderr: `warning: ${known}: no check matches "bytes/ListGroup"\nThis was suite 1. For more checks, add --suite 7.\n`,
+      stderr: `warning: ${known}: no check matches "bytes/ListGroup"\nThis was suite 1. For more checks, add --suite 8.\n`,
     });
   });
 });

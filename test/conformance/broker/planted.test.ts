@@ -106,10 +106,10 @@ test("a check of a newer suite needs its flag, which the repeat command keeps", 
     stdout: "",
     stderr: expect.stringContaining("Add --suite 2"),
   });
-  expect((await run()).stderr).toContain("For more checks, add --suite 7.");
-  expect((await run("--only", "manners/null-client-id")).stderr).toContain("For more checks, add --suite 7.");
+  expect((await run()).stderr).toContain("For more checks, add --suite 8.");
+  expect((await run("--only", "manners/null-client-id")).stderr).toContain("For more checks, add --suite 8.");
   const { stdout } = await run("--write", "--suite", "latest", "--only", "manners/acks-0-has-no-response");
-  expect(stdout).toContain("--allow-changes --suite 7 --only manners/acks-0-has-no-response");
+  expect(stdout).toContain("--allow-changes --suite 8 --only manners/acks-0-has-no-response");
 });
 
 test("a response to acks=0 is named as that, by the check and by its commands", async () => {

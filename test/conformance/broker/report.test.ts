@@ -41,7 +41,7 @@ describe("the text", () => {
     expect(await check("bytes/ListGroups")).toMatchInlineSnapshot(`
       {
         "code": 0,
-        "stderr": "This was suite 1. For more checks, add --suite 7.
+        "stderr": "This was suite 1. For more checks, add --suite 8.
       ",
         "stdout": "127.0.0.1:1: 2 checks passed, none failed
 

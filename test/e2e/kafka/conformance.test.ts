@@ -143,7 +143,7 @@ test("if old versions of InitProducerId fail, only the uses of kafkajs that need
   });
   const flags = ["--allow-changes", "--timeout", "30", "--only", "uses"];
   const { code, stdout } = await kwire(["test", "broker", proxy.to, ...flags]);
-  expect(stdout).toContain(`has 1 thing that you must fix (suite 7).
+  expect(stdout).toContain(`has 1 thing that you must fix (suite 8).
 35 checks passed, 3 failed.
 
                        Java    librdkafka  kafkajs     franz-go

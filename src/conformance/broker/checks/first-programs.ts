@@ -86,7 +86,7 @@ function inOddGroup(step: Omit<CheckStep, "rule" | "text">, only = /errorCode$/)
 
 const writeThenAsk: MakeFrames = (make, _version, series) => [
   ...Array.from({ length: UNACKNOWLEDGED_WRITES }, () => make()),
-  make({ api: "Metadata", body: to.describeTopic(series) }),
+  make({ api: "Metadata", takesHighestVersion: true, body: to.describeTopic(series) }),
 ];
 
 function listAddresses({ brokers }: ResponseTo<"Metadata">): string {

@@ -69,8 +69,14 @@ export interface SeriesState {
   previousRequestTime?: number;
 }
 
-/** Writes a request with its own correlation ID. By default, it is the step's. */
-export type MakeFrame = (change?: { api?: ApiName; version?: number; body?: Body; header?: Body }) => Uint8Array;
+/** Writes a request with its own correlation ID. By default, it is the step's. Another API gets its lowest version. */
+export type MakeFrame = (change?: {
+  api?: ApiName;
+  version?: number;
+  takesHighestVersion?: boolean;
+  body?: Body;
+  header?: Body;
+}) => Uint8Array;
 
 /** Returns the frames of a step. */
 export type MakeFrames = (make: MakeFrame, version: number, series: SeriesState) => Uint8Array[];

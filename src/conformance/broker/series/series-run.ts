@@ -269,7 +269,7 @@ export class SeriesRun {
   #requestsOf(step: CheckStep, version: number, body: Body): Outgoing[] {
     const { links } = this.#shared;
     const make: MakeFrame = ({ api = step.api, header, ...own } = {}) => {
-      const usual = api === step.api ? version : (links.versionsOf(api)[0] ?? 0);
+      const usual = api === step.api ? version : (links.versionsOf(api).at(own.takesHighestVersion ? -1 : 0) ?? 0);
       return requestFrame(api, own.version ?? usual, { ...links.nextHeader(), ...header }, own.body ?? body);
     };
     const frames = step.connection?.kind === "frames" ? step.connection.frames(make, version, this.#state) : [make()];

@@ -1,0 +1,104 @@
+// Suite 8 on the scripted cluster. `test/e2e/kafka/first-programs.test.ts` has the same on Kafka.
+import { expect, test } from "vitest";
+import { listHints } from "../../../src/cli/commands/conformance/broker/cause-text.ts";
+import { describeDeclining } from "../../../src/cli/commands/conformance/broker/declining.ts";
+import { describeSettings } from "../../../src/cli/commands/conformance/broker/finish-line.ts";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
+import { edit, editPartitions, hide, offerUpTo, respond } from "./applications/faults.ts";
+import { editBatches } from "./editing-proxy.ts";
+import { type RoughFault, testRoughBroker } from "./rough-broker.ts";
+
+async function run(ids: string, faults: RoughFault[] = [], traits = {}) {
+  const result = await testRoughBroker(ids, faults, { suite: 8, hasAdminApis: true, ...traits });
+  const toFix = result.causes.filter((cause) => cause.class === "must-fix");
+  return {
+    ...result,
+    toFix: toFix.map(({ title }) => title),
+    advice: toFix.map((cause) => describeDeclining(cause, result.checks, {})),
+    sentences: describeSettings(result as never, result.causes),
+  };
+}
+
+function reportSettings(settings: Record<string, string>, errorCode = 0): RoughFault {
+  const configs = Object.entries(settings).map(([name, value]) => ({ name, value }));
+  return respond("DescribeConfigs", ({ resources }) => ({ results: [{ ...resources[0], errorCode, configs }] }));
+}
+
+test("a broker that creates no topic for Metadata gets one entry, which can be declined", async () => {
+  expect((await run("auto-creation")).passed).toHaveLength(3);
+  expect(await run("auto-creation", [], { createsTopics: false })).toMatchObject({
+    toFix: ["Metadata shows that a missing topic doesn't get created."],
+    failed: ["auto-creation/before-v4", "auto-creation/create"],
+    advice: ["To do without it, add --skip 'behaviour/auto-creation'"],
+    sentences: [],
+  });
+});
+
+const denyTopics = edit("Metadata", ({ topics }) => Object.assign(topics[0] ?? {}, { errorCode: 29 }));
+
+test.each([
+  ["the broker has `auto.create.topics.enable=false`", reportSettings({ "auto.create.topics.enable": "false" })],
+  ["you may not read `auto.create.topics.enable` (CLUSTER_AUTHORIZATION_FAILED)", reportSettings({}, 31)],
+  ["you may not create topics (TOPIC_AUTHORIZATION_FAILED)", denyTopics],
+])("auto-creation doesn't apply if %s", async (reason, fault) => {
+  const { checks, sentences } = await run("auto-creation", [fault], { createsTopics: false });
+  expect(checks.map(({ result }) => result)).toEqual(["absent", "absent", "absent"]);
+  expect(sentences).toEqual([`kwire didn't check that Metadata creates a missing topic, because ${reason}.`]);
+});
+
+test("each missing API of a tool gets an entry, which can be declined", async () => {
+  expect(
+    await run("common-apis/*Partitions common-apis/DeleteGroups", [
+      offerUpTo("DeleteGroups", 2),
+      hide("CreatePartitions"),
+    ]),
+  ).toMatchObject({
+    toFix: ["ApiVersions doesn't list CreatePartitions."],
+    advice: ["To do without it, add --skip 'behaviour/common-apis/CreatePartitions'"],
+  });
+});
+
+test("a wrong lookup names its compression types", async () => {
+  let lookupCount = 0;
+  const roundThird = editPartitions("ListOffsets", (partition) => {
+    if (++lookupCount === 3) partition.offset = 0n;
+  });
+  const { causes } = await run("lookup-*", [roundThird]);
+  expect(causes.map(listHints)).toEqual([
+    ["That happens with snappy, but not with uncompressed batches, gzip, lz4 or zstd."],
+  ]);
+});
+
+test("the generation of a refused join is no reason for a failure", async () => {
+  const refuseRestart = (generationId?: number): RoughFault => {
+    let staticJoinCount = 0;
+    return edit("JoinGroup", (body, { groupInstanceId, memberId }) => {
+      if (groupInstanceId && !memberId && ++staticJoinCount > 1)
+        Object.assign(body, { errorCode: 79, generationId: generationId ?? body.generationId });
+    });
+  };
+  const findResult = async (fault: RoughFault) => (await run("static-restart", [fault])).checks.at(-1)!.result;
+  expect([await findResult(refuseRestart(0)), await findResult(refuseRestart())]).toEqual(["skipped", "pass"]);
+});
+
+const recompress = (compression: string): RoughFault =>
+  editPartitions("Fetch", (partition) =>
+    editBatches(partition, (batch: Body) => Object.assign(batch, { compression })),
+  );
+
+test.each([
+  ["gzip", 8, []],
+  ["lz4", 8, ["Fetch returns the wrong `compression`."]],
+  ["producer", 8, ["Fetch returns the wrong `compression`."]],
+  ["gzip", 7, ["Fetch returns the wrong `compression`."]],
+])("with compression.type=%s in suite %i, a batch in gzip leaves %j to fix", async (setting, suite, toFix) => {
+  const faults = [reportSettings({ "compression.type": setting }), recompress("gzip")];
+  expect(await run("records/fetch-all", faults, { suite })).toMatchObject({
+    failed: ["records/fetch-all"],
+    toFix,
+    sentences:
+      toFix.length > 0
+        ? []
+        : [expect.stringContaining("`compression.type=gzip` keeps kwire from judging 1 check."), expect.any(String)],
+  });
+});
