@@ -1,6 +1,6 @@
 import type { Change } from "./change-kinds.ts";
 
-/** The corrections up to 0.4.0 that a stored result shows. CHANGELOG.md has all of them, with their reasons. */
+/** The corrections up to 0.4.0 that a stored result shows. */
 export const RELEASED_CORRECTIONS: Change[] = [
   // The first step is a `kwire diagnose` command.
   {

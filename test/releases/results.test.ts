@@ -59,11 +59,19 @@ test("each listed change still explains a difference", () => {
   expect(patterns.filter((pattern) => !differences.some((text) => pattern.test(text)))).toEqual([]);
 });
 
-test.each(CORRECTIONS)("a stored example and the changelog show the correction $now", ({ since, now, example }) => {
+test.each(CORRECTIONS)("a stored example shows the correction $now", ({ since, example }) => {
   const release = RELEASE_ORDER[RELEASE_ORDER.indexOf(since) - 1]!;
   expect(linesOf(release).flatMap(({ part, line }) => differencesIn(release, part, line))).toContain(example);
-  expect(readFileSync(join(ROOT, "CHANGELOG.md"), "utf8")).toContain(now);
 });
+
+const ON_NPM = RELEASE_ORDER.slice(RELEASE_ORDER.indexOf("0.11.0") + 1);
+
+test.each(CORRECTIONS.filter(({ since }) => ON_NPM.includes(since)))(
+  "the changelog has the correction $now",
+  ({ now }) => {
+    expect(readFileSync(join(ROOT, "CHANGELOG.md"), "utf8")).toContain(now);
+  },
+);
 
 test.each(Object.entries(stored.get("0.3.0")!.live).filter(([line]) => /^tap --scenario [a-z]/.test(line)))(
   "with @0.3, %s gives the result of 0.3.0",

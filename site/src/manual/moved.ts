@@ -22,14 +22,27 @@ export function listSlugs({ slug }: ManualPage): string[] {
 /** The pages that were removed. Each redirects to an address from the site's root. */
 export const REMOVED_PAGES: readonly { slug: string; address: string }[] = [{ slug: "learn", address: "guides/" }];
 
+/** How often the changelog had each heading, at most. A repeated one has a number in its ID. */
+const CHANGELOG_HEADINGS = {
+  unreleased: 1,
+  added: 13,
+  changed: 10,
+  "corrected-results": 11,
+  breaking: 2,
+  fixed: 2,
+  security: 2,
+};
+const CHANGELOG_SECTIONS = Object.entries(CHANGELOG_HEADINGS).flatMap(([id, count]) =>
+  Array.from({ length: count }, (_, index) => (index === 0 ? id : `${id}-${index}`)),
+);
+
 /** The address from the site's root of each section that has moved, by today's slug of its old page, and its ID. */
 const MOVED_SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   captures: {
     "export-exchanges": "docs/output-formats/#exchanges",
     "mistakes-of-a-client-or-a-broker": "docs/captures/#find-mistakes-in-your-traffic",
   },
-  // A release renames this heading.
-  changelog: { unreleased: "docs/changelog/" },
+  changelog: Object.fromEntries(CHANGELOG_SECTIONS.map((id) => [id, "docs/changelog/"])),
   cluster: {
     "scripts-and-programs": "docs/output-formats/#findings",
   },
