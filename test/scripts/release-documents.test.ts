@@ -1,6 +1,8 @@
+import { globSync } from "node:fs";
 import { expect, test } from "vitest";
 import { makeLinksAbsolute } from "../../scripts/lib/packed-documents.ts";
 import { dateChangelog, toPublishedReadme } from "../../scripts/lib/release-documents.ts";
+import { ROOT } from "../../scripts/lib/repository.mjs";
 import { PAGES } from "../../site/src/manual/contents.ts";
 import { fillAddresses } from "../../site/src/manual/fill-addresses.ts";
 import { parseAddresses } from "../../src/core/text/index.ts";
@@ -26,9 +28,21 @@ test("after the launch, the README's first screen has the site and a command for
   expect(firstScreen).toContain("[Open the site](https://example.org/kwire/)");
   expect(firstScreen.match(/(?<=`npx kafka-wire )\w+/g)).toEqual(["show", "explain", "test", "tap"]);
   expect(firstScreen).toContain("`npm install -g kafka-wire`");
+  expect(firstScreen).toContain("With npx, type `npx kafka-wire` wherever you see `kwire`.");
   expect(readme).toContain("The package is called `kafka-wire`. The npm package `kwire` is a different project.");
   expect(readme).not.toMatch(/npm start|npm test|checkout|\.\/kwire|on npm yet|git\+URL/);
   expect(toPublishedReadme(readme, published)).toBe(readme);
+});
+
+test("no text suggests `npx kwire`, which runs another project's package", () => {
+  const texts = [
+    "*.md",
+    "{docs,bench,catalog}/**/*.md",
+    "{src,site/src,scripts,examples,adapters}/**/*.{ts,mjs,astro,md,txt,py,java}",
+  ];
+  const files = globSync(texts, { cwd: ROOT, exclude: (path) => path.includes("node_modules") });
+  expect(files).toContain("README.md");
+  expect(files.filter((file) => /\bnpx (?:-\S+ )*kwire\b/.test(readText(file)))).toEqual([]);
 });
 
 test("without the site's address, the README stays as it is", () => {

@@ -202,19 +202,19 @@ describe.each([
     expect(output).toMatch(`v${major}.`);
   });
 
-  test("`npx kwire` tells its version", async () => {
+  test("`kwire` tells its version", async () => {
     expect((await kwire(["--version"])).trim()).toBe(version);
   });
 
-  test("`npx kwire list` names the APIs", async () => {
+  test("`kwire list` names the APIs", async () => {
     expect(await kwire(["list"])).toMatch(/\bVote\b/);
   });
 
-  test("`npx kwire show Vote 2 --request --tree` shows the first and the last field", async () => {
+  test("`kwire show Vote 2 --request --tree` shows the first and the last field", async () => {
     expect(await kwire(["show", "Vote", "2", "--request", "--tree"])).toMatch(/ClusterId.*PreVote/s);
   });
 
-  test("`npx kwire decode --lines` reads what Kafka wrote", async () => {
+  test("`kwire decode --lines` reads what Kafka wrote", async () => {
     const vectors = someVectors();
     const lines = vectors.map(({ schema, version, body }) => JSON.stringify({ schema, version, hex: body }));
     const answers = (await kwire(["decode", "--lines"], `${lines.join("\n")}\n`)).trim().split("\n");
@@ -222,7 +222,7 @@ describe.each([
     expect(jsons).toEqual(vectors.map(({ json }) => stringify(json)));
   });
 
-  test("`npx kwire generate wireshark` writes the plugin that the Wireshark tests use", async () => {
+  test("`kwire generate wireshark` writes the plugin that the Wireshark tests use", async () => {
     expect(await kwire(["generate", "wireshark"])).toBe(generateWireshark(defaultCatalog()));
   });
 
@@ -235,7 +235,7 @@ describe.each([
     }
   });
 
-  test("`npx kwire capture` reads a capture", async () => {
+  test("`kwire capture` reads a capture", async () => {
     expect(await kwire(["capture", join(ROOT, "examples/broker.pcap.gz")])).toContain("CONCURRENT_TRANSACTIONS");
   });
 
