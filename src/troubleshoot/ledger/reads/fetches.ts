@@ -155,7 +155,7 @@ export class Readers {
     const start = offset ?? fetched?.first?.baseOffset;
     if (start !== undefined) reader.receive(start, fetched, exchange);
     else reader.loseTrack();
-    if (fetched && start !== undefined && reader.rewind?.offset === start)
+    if (start !== undefined && reader.followRewind(start) && fetched)
       reader.rewoundTo = { ...findNextRecord(records!, start, aborted), apiVersion: exchange.apiVersion };
     const readable = Number(reader.isReadCommitted ? lastStableOffset : highWatermark);
     for (const listener of this.listeners) listener(reader, fetched, readable, exchange);

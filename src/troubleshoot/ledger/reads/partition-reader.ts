@@ -70,7 +70,7 @@ export class PartitionReader {
   minBytes = 0;
   /** The offset that it last went back to, although it already had its records, and since when it has been there. */
   rewind: { offset: number; since: number; fetches: Occurrences; onSameConnection: number } | undefined;
-  /** What the last response at that offset had for it, and the version of that Fetch. */
+  /** What it gets from there, and the version of that Fetch. Undefined if it goes on to the end without a record. */
   rewoundTo: (NextRecord & { apiVersion: number }) | undefined;
   /** Its first offset that was out of range, and where it went on. With `isSeek`, it had been reading at another one. */
   reset: (Sighting & { from: number; to: number | undefined; isSeek: boolean; evidence: number[] }) | undefined;
@@ -83,6 +83,8 @@ export class PartitionReader {
   #steadyAt = 0;
   /** The last fetch that returned records. */
   #delivered = { offset: -1, connection: 0, time: 0 };
+  /** The offset of the rewind, or the one after the batches without a record that it has passed from there. */
+  #rewoundAt = -1;
   #connection: OpenConnection | undefined;
   /** The connection that had the partition before another one to the same broker, and when that one took over. */
   #replaced: { connection: OpenConnection; time: number } | undefined;
@@ -189,6 +191,7 @@ export class PartitionReader {
       if (this.rewind?.offset !== offset) {
         const since = offset === this.#delivered.offset ? this.#delivered.time : timeOf(exchange);
         this.rewind = { offset, since, fetches: new Occurrences(), onSameConnection: 0 };
+        this.#rewoundAt = offset;
       }
       this.rewind.fetches.add(exchange);
       if (id === this.#delivered.connection) this.rewind.onSameConnection++;
@@ -196,6 +199,15 @@ export class PartitionReader {
     this.#delivered.offset = offset;
     this.#delivered.connection = id;
     this.#delivered.time = timeOf(exchange);
+  }
+
+  /** Takes the offset of a fetch. Returns whether its response shows what the client gets after its rewind. */
+  followRewind(offset: number): boolean {
+    if (this.rewoundTo?.kind === "none" && offset === this.rewoundTo.end && offset > this.#rewoundAt) {
+      this.#rewoundAt = offset;
+      this.rewoundTo = undefined;
+    }
+    return offset === this.#rewoundAt;
   }
 
   #runAt(offset: number, exchange: Exchange): ReadRun {

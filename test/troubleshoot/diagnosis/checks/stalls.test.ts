@@ -63,12 +63,38 @@ test.each([
   expect(findings.flatMap(({ commands = [] }) => listOffsets(commands)).filter(Boolean)).toEqual(offsets);
 });
 
-test("a bad last record isn't taken for a commit that is one too low", async () => {
-  const script = new Script();
-  const app = beMember(script.connect("app"), { until: 30 }).read(1, 0, 20);
-  for (const offset of range(19)) app.commit(2 + offset / 100, offset + 1);
-  for (const at of range(6)) app.read(5 + 3 * at, 19, 1).commit(6 + 3 * at, 19);
-  const { id, details, commands } = await script.finding();
-  expect([id, listOffsets(commands)]).toEqual(["stuck-consumer", ["20"]]);
-  expect(details.join(" ")).toContain("If it has handled the record, its commit is one too low.");
+test.each([1, 0])(
+  "a bad last record isn't taken for a commit that is one too low, after commits from %i on",
+  async (first) => {
+    const script = new Script();
+    const app = beMember(script.connect("app"), { until: 30 }).read(1, 0, 20);
+    for (const offset of range(20).slice(first)) app.commit(2 + offset / 100, offset);
+    for (const at of range(6)) app.read(5 + 3 * at, 19, 1).commit(6 + 3 * at, 19);
+    const { id, details, commands } = await script.finding();
+    expect([id, listOffsets(commands)]).toEqual(["stuck-consumer", ["20"]]);
+    expect(details.join(" ")).toContain("If it has handled the record, its commit is one too low.");
+  },
+);
+
+describe("a consumer that restarts at an empty batch, and goes on after it,", () => {
+  function restartBefore(records?: Uint8Array): Script {
+    const script = new Script();
+    const app = beMember(script.connect("app"), { until: 12 }).commit(0.5, 7);
+    const end = records ? 30 : 10;
+    const empty = { offset: 7, end, records: compact(batch({ offset: 7, count: 0, size: 61 }), 3) };
+    for (const at of range(10))
+      app.fetch(1 + at, empty).fetch(1.1 + at, { offset: 10, end, ...(records && { records }) });
+    app.fetch(11, empty);
+    return script;
+  }
+
+  test("may fail on the next record", async () => {
+    const { fix, commands } = await restartBefore(batch({ offset: 10, count: 2 })).finding();
+    expect(fix).not.toContain("library");
+    expect(listOffsets(commands)).toEqual(["11"]);
+  });
+
+  test("isn't stuck if no record follows", async () => {
+    expect(await restartBefore().verdict()).not.toContain("stuck-consumer");
+  });
 });

@@ -70,7 +70,9 @@ function faultOf({ commit, partition, readers, isMixed }: PartitionReading, { ga
   // A consumer that commits each record is short by one now and then, but it also commits the last one.
   // While fetches are missing, a commit can look complete that isn't.
   const mayBeWrong = readers.some(({ client }) => gaps.has({ client, work: "reads" })) ? shortByOne / 3 : 0;
-  const isMostlyShort = comparison.beganShort || shortByOne >= commit.offsets.points.length / 2;
+  // A correct consumer can commit its first position too. If it then seeks back, it retries a record.
+  const retries = readers.some(({ rewind }) => (rewind?.onSameConnection ?? 0) >= MIN_SHORT);
+  const isMostlyShort = (comparison.beganShort && !retries) || shortByOne >= commit.offsets.points.length / 2;
   const isAlwaysShort = complete <= mayBeWrong && shortByOne >= MIN_SHORT && isMostlyShort;
   const hasPaused = ({ pace, client }: PartitionReader): boolean =>
     Math.max(pace.longestPause, client.last - pace.last) >= PAUSE_SECONDS;

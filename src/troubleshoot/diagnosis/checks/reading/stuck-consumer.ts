@@ -176,16 +176,16 @@ function restarts({ rewind }: PartitionReader): boolean {
 }
 
 /** A commit that is one too low brings the last record back at each restart. That has its own finding. */
-function repeatsLastRecord({ rewind, dataEnd }: PartitionReader, reading: PartitionReading, ledger: Ledger): boolean {
-  return rewind!.offset + 1 === dataEnd && commitsTooLow(reading, ledger);
+function repeatsLastRecord(reader: PartitionReader, reading: PartitionReading, ledger: Ledger): boolean {
+  return reader.rewind!.offset + 1 === reader.dataEnd && restarts(reader) && commitsTooLow(reading, ledger);
 }
 
 function isStuck(
-  { client, rewind, fetched }: PartitionReader,
+  { client, rewind, rewoundTo, fetched }: PartitionReader,
   { commit, group }: PartitionReading,
   groups: Ledger["groups"],
 ): boolean {
-  if (!rewind || (commit?.offsets.last ?? -1) > rewind.offset) return false;
+  if (!rewind || !rewoundTo || (commit?.offsets.last ?? -1) > rewind.offset) return false;
   const { count, seconds, last } = rewind.fetches;
   const member = groups.members.get(`${client.key} ${group}`);
   // At a rebalance that others cause, a member drops what it has fetched ahead, and fetches it again.
