@@ -56,7 +56,7 @@ function gapsText({ gaps, clients }: Ledger): string {
 
 function listSharedIds({ clients, readers, failures }: Ledger): SeenClient[] {
   const sharedReaders = [...readers.all.values()].filter(({ switches }) => switches > 0);
-  const twinFailures = [...failures.all.values()].filter(({ twin }) => twin !== undefined);
+  const twinFailures = [...failures.all.values()].filter(({ twins }) => twins.length > 0);
   const others = new Set([...sharedReaders, ...twinFailures].map(({ client }) => client));
   return [...clients.all.values()].filter(
     (client) => client.hasSeveralMembers || client.hasSeveralLibraries || others.has(client),

@@ -17,7 +17,7 @@ export interface SeenClient extends FrameworkUse {
   software: string | undefined;
   /** Whether several members of a group have used this client ID at the same time. */
   hasSeveralMembers: boolean;
-  /** Whether it has named different software. Its library is then unknown. */
+  /** Whether it has named different libraries. Its library is then unknown. */
   hasSeveralLibraries: boolean;
   /** The address of the broker that last responded to it. */
   broker: string | undefined;
@@ -155,8 +155,9 @@ function identify(client: SeenClient, { apiName, apiVersion, clientSoftware }: E
   if (apiName === "Metadata") client.metadataVersion = apiVersion;
   if (clientSoftware !== null) {
     if (apiName !== "ApiVersions") return;
-    client.hasSeveralLibraries ||= clientSoftware !== (client.software ?? clientSoftware);
-    client.library = client.hasSeveralLibraries ? undefined : libraryNamed(clientSoftware, null);
+    const library = libraryNamed(clientSoftware, null);
+    client.hasSeveralLibraries ||= library !== libraryNamed(client.software ?? clientSoftware, null);
+    client.library = client.hasSeveralLibraries ? undefined : library;
     client.isLibraryGuessed = false;
     client.software = clientSoftware;
     return;

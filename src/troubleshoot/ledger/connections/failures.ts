@@ -50,10 +50,10 @@ export interface ClientFailure extends EntryError {
   longestSeconds: number;
   /** Tells the last one that failed from another instance with its client ID: its member ID and its API version. */
   sender: string | undefined;
-  /** Another sender whose requests succeed while those of this one keep failing. */
-  twin: string | undefined;
-  /** The run that another sender's success has ended. It goes on if this sender fails again. */
-  endedByOther: { run: NonNullable<ClientFailure["run"]>; other: string } | undefined;
+  /** The other senders whose requests succeed while those of this one keep failing. */
+  twins: string[];
+  /** The run that other senders' successes have ended. It goes on if this sender fails again. */
+  endedByOthers: { run: NonNullable<ClientFailure["run"]>; others: string[] } | undefined;
 }
 
 /** What the failures of one exchange have in common. */
@@ -70,6 +70,7 @@ const NO_RESPONSE: EntryError = { code: 0, name: CLOSED, topic: undefined, parti
 const DELAYED_SECONDS = 0.9;
 /** A member ID ends with a UUID. */
 const MEMBER_ID_END = 36;
+const MAX_TWINS = 32;
 const MAX_FAILURES = 10_000;
 /** Clients retry sooner. After a longer pause, the client may have succeeded at a broker that isn't in the capture. */
 const MAX_PAUSE_SECONDS = 60;
@@ -156,8 +157,8 @@ export class Failures {
       runs: 0,
       run: undefined,
       longestSeconds: 0,
-      twin: undefined,
-      endedByOther: undefined,
+      twins: [],
+      endedByOthers: undefined,
     }));
     if (!this.all.has(key)) return;
     resumeRun(failure, circumstances.sender);
@@ -203,25 +204,30 @@ function identifySender({ sent, apiVersion }: Exchange): string | undefined {
 
 /** Takes a success. Returns whether the run is over for good. */
 function endRun(failure: ClientFailure, success: Exchange): boolean {
-  const { run, sender, twin, responses } = failure;
+  const { run, sender, twins, responses } = failure;
   const other = identifySender(success);
   const isOver = !sender || !other || other === sender || timeOf(success) - responses.last > MAX_PAUSE_SECONDS;
-  if (other === twin && !isOver) return false;
+  if (!isOver && twins.includes(other)) return false;
   failure.run = undefined;
-  if (isOver) failure.endedByOther = undefined;
-  else if (run) failure.endedByOther = { run, other };
+  if (isOver) failure.endedByOthers = undefined;
+  else if (run) failure.endedByOthers = { run, others: [other] };
+  else if (failure.endedByOthers) failure.endedByOthers.others = mergeSenders(failure.endedByOthers.others, [other]);
   return isOver;
 }
 
 /** If a sender fails again after another one's success, that wasn't its successor. */
 function resumeRun(failure: ClientFailure, sender: string | undefined): void {
-  const { endedByOther } = failure;
-  if (endedByOther && sender === failure.sender) {
-    failure.run = endedByOther.run;
-    failure.twin = endedByOther.other;
+  const { endedByOthers } = failure;
+  if (endedByOthers && sender === failure.sender) {
+    failure.run = endedByOthers.run;
+    failure.twins = mergeSenders(failure.twins, endedByOthers.others);
   }
-  failure.endedByOther = undefined;
+  failure.endedByOthers = undefined;
   failure.sender = sender;
+}
+
+function mergeSenders(older: readonly string[], newer: readonly string[]): string[] {
+  return [...new Set([...older, ...newer])].slice(-MAX_TWINS);
 }
 
 function expiredSecondsOf({ session }: OpenConnection, request: ExchangeRow): number | undefined {

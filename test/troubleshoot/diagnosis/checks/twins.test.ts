@@ -63,3 +63,29 @@ test.each([
   expect(JSON.stringify(findings)).not.toContain("for a seek");
   expect(hasNotice(notChecked)).toBe(true);
 });
+
+test("a member that keeps failing is a problem next to two others", async () => {
+  const script = new Script();
+  const [failing, second, third] = [script.connect("app"), script.connect("app"), script.connect("app")];
+  for (const at of range(16)) {
+    commit(failing, at, "old", UNKNOWN_MEMBER_ID);
+    commit(second, at + 0.3, "second", 0);
+    commit(third, at + 0.6, "third", 0);
+  }
+  expect(await script.verdict()).toBe("problem persistent-error");
+});
+
+test.each([
+  ["apache-kafka-java", false],
+  ["sarama", true],
+])("a Java client that comes back as another version of %s counts as several: %s", async (name, isNamed) => {
+  const script = new Script();
+  for (const [at, clientSoftwareName] of ["apache-kafka-java", name].entries())
+    script
+      .connect("app", { at })
+      .speaks({ ApiVersions: 3 })
+      .ask(at, "ApiVersions", { clientSoftwareName, clientSoftwareVersion: `4.${at}.0` }, {})
+      .produce(at)
+      .close(at);
+  expect(hasNotice((await script.report()).notChecked)).toBe(isNamed);
+});
