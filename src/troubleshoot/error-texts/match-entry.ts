@@ -25,7 +25,7 @@ export function matchEntry(catalog: Catalog, entry: Entry): Match[] {
   const [best] = roots;
   if (!best) return [];
   const listed = best.code === undefined ? [best] : roots.filter((own) => own.code && own.depth === best.depth);
-  const finalFailure = clues.find(({ situation }) => situation?.isFinal)?.situation;
+  const finalFailure = clues.find((clue) => clue.situation?.isFinal && !isRetried(clue, clues))?.situation;
   return listed.map((clue) => {
     const same = clues.filter((other) => other === clue || (other.situation && other.situation === clue.situation));
     return {
@@ -126,4 +126,15 @@ function byAddress(situation: Situation, entry: Entry): Situation {
   const source = addressSourceIn(entry.text);
   const id = source && (source.from === "bootstrap" ? atBootstrap : atAdvertised);
   return id === undefined ? situation : findSituation(id)!;
+}
+
+/** A longer message can begin like a final failure, and then announce a retry. */
+function isRetried({ depth, wordCount }: Clue, clues: readonly Clue[]): boolean {
+  return clues.some(
+    (other) =>
+      other.depth === depth &&
+      other.wordCount > wordCount &&
+      other.situation?.wraps &&
+      other.situation.harmless !== "no",
+  );
 }

@@ -4,6 +4,8 @@ import { kwire } from "../../cli/run.ts";
 
 const RETRY =
   "WARN [Producer clientId=producer-1] Got error produce response with correlation id 5 on topic-partition orders-0, retrying (2147483646 attempts left). Error: NOT_LEADER_OR_FOLLOWER";
+const NOT_LEADER =
+  "org.apache.kafka.common.errors.NotLeaderOrFollowerException: For requests intended only for the leader";
 const FINAL_FAILURES = [
   "ERROR o.s.k.support.LoggingProducerListener : Exception thrown when sending a message with key='k' and payload='v' to topic orders:\norg.apache.kafka.common.errors.NotLeaderForPartitionException: This server is not the leader for that topic-partition.",
   "org.springframework.kafka.core.KafkaProducerException: Failed to send; nested exception is org.apache.kafka.common.errors.NetworkException: The server disconnected before a response was received.",
@@ -18,6 +20,15 @@ const FINAL_FAILURES = [
   "ERROR WorkerSourceTask{id=a-0} failed to send record to orders: (org.apache.kafka.connect.runtime.AbstractWorkerSourceTask)\norg.apache.kafka.common.errors.NetworkException: The server disconnected before a response was received.",
   "Confluent.Kafka.ProduceException`2[System.String,System.String]: Broker: Not leader for partition",
   "ERROR Task threw an uncaught and unrecoverable exception. Task is being killed and will not recover until manually restarted\norg.apache.kafka.common.errors.RebalanceInProgressException: The group is rebalancing",
+  "records have timed out before they were able to be produced, last err: NOT_LEADER_FOR_PARTITION: This server is not the leader for that topic-partition.",
+  `org.apache.flink.util.FlinkRuntimeException: Failed to send data to Kafka orders-0@-1\nCaused by: ${NOT_LEADER}`,
+  `ERROR SRMSG18212: Message m from channel 'out' was not sent to Kafka topic 'orders' - nacking message: ${NOT_LEADER}`,
+  "Delivery failed: orders[0]@unset(Broker: Not leader for partition)",
+  'Message delivery failed: KafkaError{code=NOT_LEADER_FOR_PARTITION,val=6,str="Broker: Not leader for partition"}',
+  'Delivery failed for User record 12: KafkaError{code=NOT_LEADER_FOR_PARTITION,val=6,str="Broker: Not leader for partition"}',
+  "KafkaError (Message production error: NotLeaderForPartition (Broker: Not leader for partition))",
+  'Traceback (most recent call last):\n  File "/lib/kafka/producer/future.py", line 65, in get\n    raise self.exception\nkafka.errors.NotLeaderForPartitionError: [Error 6] NotLeaderForPartitionError',
+  'Traceback (most recent call last):\n  File "/lib/aiokafka/producer/producer.py", line 512, in send_and_wait\n    return await future\naiokafka.errors.NotLeaderForPartitionError: [Error 6] NotLeaderForPartitionError',
 ];
 
 async function explain(text: string) {
@@ -38,4 +49,10 @@ test("a retry is often harmless, unless a final failure follows it in the log", 
   expect((await explain(RETRY)).harmless).toBe("often");
   const log = `2027-01-04 10:00:00,000 ${RETRY}\n2027-01-04 10:02:00,000 ${FINAL_FAILURES[0]}\n`;
   expect(await explain(log)).toMatchObject({ id: "leader-moved", harmless: "no" });
+});
+
+test.each(["", `\n${NOT_LEADER}`])("a send that Connect tries again isn't final, with the cause %j", async (cause) => {
+  const retry =
+    "WARN WorkerSourceTask{id=a-0} Failed to send record to topic 'orders' and partition 'null'. Backing off before retrying: ";
+  expect((await explain(retry + cause)).harmless).toBe("often");
 });
