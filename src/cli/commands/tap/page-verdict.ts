@@ -1,6 +1,7 @@
 import { type Trial, verdictTitle } from "../../../troubleshoot/verdict/index.ts";
 import type { JsonReply } from "./json-reply.ts";
 import type { GivenVerdict, ServedVerdicts } from "./served-verdicts.ts";
+import { warningLines } from "./verdict-text.ts";
 
 interface Source {
   verdicts: ServedVerdicts;
@@ -46,5 +47,6 @@ function shownOf({ isFinal, judgement, report: { faults } }: GivenVerdict): obje
   const findings = judgement.findings.filter((finding) => !("picture" in finding));
   findings.sort((a, b) => Number(a.severity === "note") - Number(b.severity === "note"));
   const title = verdictTitle(judgement);
-  return { title, verdict, isFinal, basis, reasons, checked, limits, expectations, faults, findings };
+  const warnings = warningLines(judgement);
+  return { title, verdict, isFinal, basis, warnings, reasons, checked, limits, expectations, faults, findings };
 }

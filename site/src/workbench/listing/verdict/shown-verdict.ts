@@ -10,6 +10,8 @@ export interface ShownVerdict {
   /** Whether the tap has tried to read the log for it. */
   isFinal: boolean;
   basis: "log" | "wire";
+  /** They go right under the title, also after a pass. */
+  warnings: string[];
   reasons: string[];
   checked: string[];
   /** What it hasn't checked. */

@@ -104,7 +104,7 @@ export class VerdictPanel {
     this.#verdict = verdict;
     this.#onChange?.();
     if (!verdict) return this.#details.replaceChildren();
-    const reasons = verdict.reasons.map((reason) => make("li", {}, ...withCode(reason)));
+    const reasons = [...verdict.warnings, ...verdict.reasons].map((line) => make("li", {}, ...withCode(line)));
     this.#findings.showTexts(verdict.findings);
     this.#details.replaceChildren(make("ul", {}, ...reasons), verdictLists(verdict), this.#findings.element);
   }
