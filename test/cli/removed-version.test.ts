@@ -35,6 +35,12 @@ test("a version that came after the release keeps its number too", async () => {
   expect(stdout).toContain("Valid bytes, but Kafka 3.0 doesn't have ApiVersions v4. It was added in 3.9.");
 });
 
+test("a request that breaks a rule keeps its version too", async () => {
+  const { stdout: hex } = await kwire(["encode", "CreateTopics", "1", "--preset", "smallest", "--frame"]);
+  const { stdout } = await kwire(["explain", hex, "--no-tree", "--release", "4.4"]);
+  expect(stdout).toMatch(/^CreateTopics request v1\n.*Kafka 4\.0 removed CreateTopics v1\.\n.*Breaks rule topic-name/);
+});
+
 test("broken bytes of a removed version aren't called valid", async () => {
   const truncated = "00000012 0008 0001 00000007 0004 73686f70 0007 6269";
   for (const flags of [[], ["--release", "4.4"]])

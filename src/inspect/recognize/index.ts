@@ -16,4 +16,10 @@ export { type MistakeAnswer, toMistakeAnswer } from "./mistake-answer.ts";
 export { addPayloads } from "./payloads.ts";
 export { findRecordedVersion } from "./recorded-versions.ts";
 export { explainRequestLog } from "./request-log.ts";
-export { areMessagesValid, describeRemoval, listMessageVerdicts } from "./validity.ts";
+export {
+  areMessagesIntact,
+  areMessagesValid,
+  describeRemoval,
+  describeRemovedVersion,
+  listMessageVerdicts,
+} from "./validity.ts";

@@ -9,23 +9,35 @@ export function listMessageVerdicts({ verdicts, frames }: Explanation): Verdict[
 
 /** Whether kwire has read an input to its end, and found only valid messages. */
 export function areMessagesValid(explanation: Explanation): boolean {
+  return areMessagesIntact(explanation) && listMessageVerdicts(explanation).every(isValidMessage);
+}
+
+/** Whether kwire has read an input to its end without a fault. Its values may still break a rule. */
+export function areMessagesIntact(explanation: Explanation): boolean {
   // A message in JSON has no bytes of its own that kwire could check.
   if (!explanation.bytes) return false;
   const lastFrame = explanation.frames.at(-1);
   const isPartial = lastFrame !== undefined && lastFrame.end < explanation.bytes.length;
   const messages = listMessageVerdicts(explanation);
-  return !isPartial && messages.length > 0 && messages.every(isValidMessage);
+  return !isPartial && messages.length > 0 && messages.every(isIntact);
 }
 
-function isValidMessage({ reading, faults, ruleNotes }: Verdict): boolean {
-  const breaksRule = ruleNotes?.some(({ broken }) => broken) ?? false;
-  return reading !== undefined && faults.length === 0 && !breaksRule;
+function isIntact({ reading, faults }: Verdict): boolean {
+  return reading !== undefined && faults.length === 0;
 }
 
-/** Says so if a valid request has a version that Kafka has removed. A response's bytes don't say their version. */
+function isValidMessage(verdict: Verdict): boolean {
+  return isIntact(verdict) && !verdict.ruleNotes?.some(({ broken }) => broken);
+}
+
+/** Says so if a valid request has a version that Kafka has removed. */
 export function describeRemoval(catalog: Catalog, verdict: Verdict): string | undefined {
-  const { reading } = verdict;
-  if (reading?.kind !== "frame" || reading.direction !== "request" || !isValidMessage(verdict)) return undefined;
+  return isValidMessage(verdict) ? describeRemovedVersion(catalog, verdict.reading) : undefined;
+}
+
+/** The same for bytes that fit a reading. A response's bytes don't say their version. */
+export function describeRemovedVersion(catalog: Catalog, reading: Verdict["reading"]): string | undefined {
+  if (reading?.kind !== "frame" || reading.direction !== "request") return undefined;
   const { api, version } = reading;
   const { request } = catalog.api(api);
   // A fork can keep a version.

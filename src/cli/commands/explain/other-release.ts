@@ -1,9 +1,14 @@
 import { type Catalog, defaultCatalog } from "../../../core/catalog/index.ts";
 import type { Explanation, Verdict } from "../../../inspect/explanation/index.ts";
-import { areMessagesValid, describeRemoval, listMessageVerdicts } from "../../../inspect/recognize/index.ts";
+import {
+  areMessagesIntact,
+  areMessagesValid,
+  describeRemovedVersion,
+  listMessageVerdicts,
+} from "../../../inspect/recognize/index.ts";
 
 /**
- * Explains an input with the messages of one release. A valid request in a version that this release lacks keeps that
+ * Explains an input with the messages of one release. An intact request in a version that this release lacks keeps that
  * version, and has that as its fault.
  */
 export function explainInRelease(catalog: Catalog, explainWith: (catalog: Catalog) => Explanation): Explanation {
@@ -11,7 +16,7 @@ export function explainInRelease(catalog: Catalog, explainWith: (catalog: Catalo
   const isRelease = catalog.release !== undefined && catalog.history === undefined;
   if (!isRelease || !inRelease.bytes || areMessagesValid(inRelease)) return inRelease;
   const inAllReleases = explainWith(defaultCatalog());
-  if (!areMessagesValid(inAllReleases)) return inRelease;
+  if (!areMessagesIntact(inAllReleases)) return inRelease;
   const verdicts = listMessageVerdicts(inAllReleases);
   const faults = verdicts.map((verdict) => describeLackingVersion(catalog, verdict));
   for (const [i, fault] of faults.entries()) if (fault) verdicts[i]!.faults = [fault];
@@ -26,6 +31,6 @@ function describeLackingVersion(catalog: Catalog, verdict: Verdict): string | un
   if (catalog.findHeaderVersion("request", apiKey, version) !== undefined) return undefined;
   const { first } = defaultCatalog().releasesOf(request.name, version)!;
   const isNewer = first !== undefined && first.localeCompare(catalog.release!, "en", { numeric: true }) > 0;
-  if (!isNewer) return describeRemoval(defaultCatalog(), verdict);
+  if (!isNewer) return describeRemovedVersion(defaultCatalog(), reading);
   return `Valid bytes, but Kafka ${catalog.release} doesn't have ${api} v${version}. It was added in ${first}.`;
 }
