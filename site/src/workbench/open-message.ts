@@ -136,15 +136,17 @@ export class OpenMessage {
     if (!wrong) this.#addRuleNotes(verdict);
   }
 
-  /** The rules aren't in the page's first load. */
+  /** Adds what the rules say, and whether Kafka has removed the version. Neither is in the page's first load. */
   #addRuleNotes(verdict: VerdictText): void {
     const { doc, view } = this.editor;
-    whenLoaded("Checking the rules", import("./later.ts"), async ({ findFullerSample, findRuleNotes }) => {
-      const ruleNotes = verdict.ruleNotes ?? findRuleNotes(view.root);
-      const fuller = ruleNotes.some(({ broken }) => broken) && (await findFullerSample(this.#host.catalog, doc));
+    whenLoaded("Checking the rules", import("./later.ts"), async (later) => {
+      const { catalog } = this.#host;
+      const ruleNotes = verdict.ruleNotes ?? later.findRuleNotes(view.root);
+      const breaksRule = ruleNotes.some(({ broken }) => broken);
+      const fuller = breaksRule && (await later.findFullerSample(catalog, doc));
       const isCurrent =
         this.#isOpen && this.editor.doc === doc && this.editor.view.missing.length === view.missing.length;
-      if (!isCurrent || ruleNotes.length === 0) return;
+      if (!isCurrent) return;
       if (fuller) {
         const action = {
           text: `Open the ${fuller.kind} sample`,
@@ -152,7 +154,11 @@ export class OpenMessage {
           run: () => this.#correct(fuller.doc, "fix"),
         };
         this.#host.tell({ ...verdict, ruleNotes, sentences: [ABOUT_SMALLEST], action });
-      } else if (!verdict.ruleNotes) this.#host.tell({ ...verdict, ruleNotes });
+      } else if (!verdict.ruleNotes) {
+        const removal = !breaksRule && later.describeRemovedVersion(catalog, doc.subject);
+        if (removal) this.#host.tell({ ...verdict, ruleNotes, state: "unsure", sentences: [removal] });
+        else if (ruleNotes.length > 0) this.#host.tell({ ...verdict, ruleNotes });
+      }
     });
   }
 

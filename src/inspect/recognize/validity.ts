@@ -1,6 +1,9 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import type { Explanation, Verdict } from "../explanation/index.ts";
 
+/** The part of a reading that names a frame's message. */
+type MessageKind = { kind: "frame"; api: string; direction: string; version: number } | { kind: "message" | "records" };
+
 /** Returns the likeliest verdict about each message of an input. */
 export function listMessageVerdicts({ verdicts, frames }: Explanation): Verdict[] {
   if (frames.length === 0) return verdicts.slice(0, 1);
@@ -36,7 +39,7 @@ export function describeRemoval(catalog: Catalog, verdict: Verdict): string | un
 }
 
 /** The same for bytes that fit a reading. A response's bytes don't say their version. */
-export function describeRemovedVersion(catalog: Catalog, reading: Verdict["reading"]): string | undefined {
+export function describeRemovedVersion(catalog: Catalog, reading: MessageKind | undefined): string | undefined {
   if (reading?.kind !== "frame" || reading.direction !== "request") return undefined;
   const { api, version } = reading;
   const { request } = catalog.api(api);

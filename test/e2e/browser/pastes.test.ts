@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { locatePaste } from "../../inspect/recognize/paste-forms.ts";
 import { open, useSite } from "./open-site.ts";
+import { type } from "./workbench-page.ts";
 
 useSite();
 
@@ -34,6 +35,13 @@ test("a valid log gets a check mark, and the next steps", async () => {
 
 test("a request in a removed version says so, and gets no check mark", async () => {
   const page = await paste(readFileSync("test/cli/data/offset-commit-v1.hex", "utf8"));
+  await page.getByText("Valid bytes, but Kafka 4.0 removed OffsetCommit v1.").waitFor();
+  expect(await page.locator("#verdict i.fits").count()).toBe(0);
+});
+
+test("it still says so after an edit", async () => {
+  const page = await paste(readFileSync("test/cli/data/offset-commit-v1.hex", "utf8"));
+  await type(page, "GroupId", "refunds");
   await page.getByText("Valid bytes, but Kafka 4.0 removed OffsetCommit v1.").waitFor();
   expect(await page.locator("#verdict i.fits").count()).toBe(0);
 });
