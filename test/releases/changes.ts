@@ -21,6 +21,13 @@ export const RELEASE_ORDER: string[] = [
 export const CORRECTIONS: Correction[] = [
   {
     since: "next",
+    now: "Broker suite 8",
+    example:
+      "conformance BROKER --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].latestSuite: 7 → 8",
+    covers: [/^(?:conformance|test broker) .*\.latestSuite: [2-7] → 8$/],
+  },
+  {
+    since: "next",
     now: "a removed member whose commits keep failing",
     example: "diagnose IN/two-members.pcapng.gz | exit: .code: 0 → 3",
     covers: [/^diagnose IN\/two-members\.pcapng\.gz \| exit: \.code: 0 → 3$/],

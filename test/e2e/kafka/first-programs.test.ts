@@ -51,6 +51,20 @@ test.each<[string, string, string, Edit]>([
   ["OffsetFetch returns the wrong number of `topics`.", "odd-group-id", "OffsetFetch", ({ groups }) => groups[0].topics.pop()],
   ["ListOffsets returns the wrong `offset`.", "many-acks-0", "ListOffsets",
     (body) => Object.assign(firstPartition(body), { offset: 256n })],
+  ["CreateTopics returns INVALID_TOPIC_EXCEPTION.", "usual-topic-name", "CreateTopics",
+    ({ topics }) => /[A-Z]/.test(topics[0].name) && Object.assign(topics[0], { errorCode: 17 })],
+  ["JoinGroup returns the wrong `metadata`.", "own-assignor", "JoinGroup", ({ members }) => members[0].metadata.fill(0, 12)],
+  ["SyncGroup returns the wrong `assignment`.", "own-assignor", "SyncGroup", ({ assignment }) => assignment.fill(0, 36)],
+  ["JoinGroup returns UNKNOWN_MEMBER_ID.", "emptied-group", "JoinGroup",
+    (body) => body.generationId > 1 && Object.assign(body, { errorCode: 25 })],
+  ["ListOffsets returns the wrong `offset`.", "empty-log", "ListOffsets", (body) => Object.assign(firstPartition(body), { offset: -1n })],
+  ["ListOffsets returns REQUEST_TIMED_OUT.", "empty-log", "ListOffsets",
+    (body, { timeoutMs }) => timeoutMs === 0 && Object.assign(firstPartition(body), { errorCode: 7 })],
+  ["Produce returns INVALID_RECORD.", "changelog-topic", "Produce",
+    ({ responses }) => Object.assign(responses[0].partitionResponses[0], { errorCode: 87 })],
+  ["Fetch returns the wrong number of `records`.", "repartition-topic", "Fetch",
+    (body) => Object.assign(firstPartition(body), { records: new Uint8Array(0) })],
+  ["ListOffsets returns the wrong number of `partitions`.", "many-partitions", "ListOffsets", ({ topics }) => topics[0].partitions.splice(8)],
 ])("%s is the only entry of %s", async (title, series, api, edit) => {
   expect(await runBehindProxy(series, api, edit)).toMatchObject({ code: 3, toFix: [title] });
 });

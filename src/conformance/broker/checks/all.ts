@@ -4,6 +4,7 @@ import type { CheckSeries, CheckStep } from "../model/check.ts";
 import { suiteHas } from "../model/suites.ts";
 import { ACCESS } from "./access.ts";
 import { ADMIN } from "./admin.ts";
+import { APPLICATION_NEEDS } from "./application-needs.ts";
 import { BATCHES } from "./batches.ts";
 import { createBytesSeries } from "./bytes.ts";
 import { CLIENT_ADMIN } from "./client-admin.ts";
@@ -74,6 +75,7 @@ export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_B
     ...TOOL_READS,
     ...FIRST_PROGRAMS,
     DEAD_MEMBER,
+    ...APPLICATION_NEEDS,
   ];
   const canGrow = advertised.apiKeys.some(({ apiKey }) => apiKey === defaultCatalog().api("CreatePartitions").apiKey);
   return allSeries

@@ -7,31 +7,21 @@ import * as to from "./bodies.ts";
 import { sendFrames } from "./connections.ts";
 import { keepTopicId } from "./responses.ts";
 import * as shared from "./shared-steps.ts";
+import { AWAIT_LEADER, NAME_AND_ERROR } from "./topic-steps.ts";
 
 const TOPICS_PAGE = "guides/build-a-broker/#topics";
 const AUTO_CREATION = "behaviour/auto-creation";
 const COMMON_APIS = "behaviour/common-apis";
-const NAME_AND_ERROR = /^topics(?:\.length|\[0\]\.(?:name|errorCode))$/;
 /** More than a queue of 256 open requests holds. */
 export const UNACKNOWLEDGED_WRITES = 300;
 
-/** The APIs that no cell of the table needs, each with a program that fails without it. */
-const NEEDED_APIS: readonly (readonly [ApiName, program: string])[] = [
-  ["DeleteGroups", "kafka-consumer-groups --delete"],
-  ["CreatePartitions", "kafka-topics --alter"],
+/** The APIs that no cell of the table needs, each with one of Kafka's tools that fails without it. */
+const NEEDED_APIS: readonly (readonly [ApiName, need: string])[] = [
+  ["DeleteTopics", "kafka-topics needs to delete a topic"],
+  ["DeleteGroups", "kafka-consumer-groups needs to delete a group"],
+  ["CreatePartitions", "kafka-topics needs to add partitions"],
+  ["DeleteRecords", "kafka-delete-records needs"],
 ];
-
-function hasLeader({ topics }: ResponseTo<"Metadata">): boolean {
-  return topics[0]?.partitions.some(({ partitionIndex, leaderId }) => partitionIndex === 0 && leaderId >= 0) ?? false;
-}
-
-/** The number of partitions is the cluster's default. */
-const AWAIT_LEADER = {
-  api: "Metadata",
-  only: NAME_AND_ERROR,
-  until: hasLeader,
-  facts: (response: ResponseTo<"Metadata">): Rows => ({ "(partition 0 has a leader)": String(hasLeader(response)) }),
-} as const;
 
 const CREATE_BY_METADATA = {
   ...AWAIT_LEADER,
@@ -42,11 +32,11 @@ const CREATE_BY_METADATA = {
 } as const;
 
 // biome-ignore format: a table of checks
-const findApi = ([api, program]: readonly [ApiName, string]): BrokerCheck<"ApiVersions"> => (
+const findApi = ([api, need]: readonly [ApiName, string]): BrokerCheck<"ApiVersions"> => (
   { name: api, rule: "offer-common-apis", api: "ApiVersions", body: () => ({}), versions: [0, 2], only: /^errorCode$/,
     facts: (response) => ({ [LISTS_API]: String(response.apiKeys.some(({ apiKey }) => apiKey === apiKeys[api])) }),
     neededApi: api, skipToDecline: `${COMMON_APIS}/${api}`,
-    text: `Kafka advertises ${api}, which \`${program}\` needs.` });
+    text: `Kafka advertises ${api}, which ${need}.` });
 
 const nameLookupSeries = (compression: CompressionType): string => `behaviour/lookup-${compression}`;
 /** Returns the ID of the check that looks up a time in a batch with this compression type. */
@@ -80,7 +70,7 @@ function inOddGroup(step: Omit<CheckStep, "rule" | "text">, only = /errorCode$/)
     body,
     only,
     rule: "any-group-id",
-    text: "Kafka accepts a group ID with a colon, a slash and a space.",
+    text: "Kafka accepts a group ID with a colon, a slash, a space, an underscore and capital letters.",
   };
 }
 
@@ -138,7 +128,7 @@ export const FIRST_PROGRAMS: readonly CheckSeries[] = [
   { id: COMMON_APIS, kind: "behaviour", suite: 8, page: TOPICS_PAGE, steps: NEEDED_APIS.map(findApi) },
   ...COMPRESSION_TYPES.map(lookUpInBatch),
   {
-    id: "behaviour/odd-group-id", kind: "behaviour", suite: 8, topic: "needed", groupSuffix: ":eu/prod 1",
+    id: "behaviour/odd-group-id", kind: "behaviour", suite: 8, topic: "needed", groupSuffix: ":EU/prod_orders 1",
     page: "guides/consumer-groups/#member",
     steps: [
       inOddGroup({ name: "find-coordinator", api: "FindCoordinator", body: to.findCoordinator }),

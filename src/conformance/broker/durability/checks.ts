@@ -169,6 +169,9 @@ const CASES: readonly DurabilityCase[] = [
     text: "Topics that several connections have created at once are all kept.",
     running: { rule: "concurrent-changes", text: "Several connections can create topics at once." },
     phases: [[{ do: "create-topics", times: 32 }, WRITE], [], []] },
+  { name: "automatic-topic", suite: 8, data: "topics", rule: "keep-topics", hasAutomaticTopic: true,
+    text: "A topic that a Metadata request has created keeps its records.",
+    phases: [[WRITE], [WRITE], []] },
 ];
 
 /** Each ID with SIGKILL is below `kill`, so that one `--skip` leaves them all out. */

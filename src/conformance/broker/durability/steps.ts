@@ -56,6 +56,8 @@ export interface DurabilityScript {
   duringStop?: readonly DurabilityStep[];
   /** Whether the steps after a restart come before any reading, as with a log that is only loaded on demand. */
   readsLast?: boolean;
+  /** Whether a Metadata request creates its topic. */
+  hasAutomaticTopic?: true | undefined;
   /** Whether it only writes a few ordinary records. Their loss explains a lost transaction marker. */
   hasPlainWrites?: true;
   /** If it also makes a check without restarts: its rule, its text, and how its failure's title begins. */
@@ -111,7 +113,7 @@ export function makeControl(script: DurabilityScript): DurabilityScript {
     times: step.do === "create-topics" ? 1 : Math.min(step.times ?? 1, 2),
     ...("valueBytes" in step && { valueBytes: 10 }),
   });
-  return { phases: [script.control ?? listSteps(script).map(shrink)] };
+  return { phases: [script.control ?? listSteps(script).map(shrink)], hasAutomaticTopic: script.hasAutomaticTopic };
 }
 
 /** Whether each record gets the offset after the one before: no marker and no other connection comes between. */

@@ -1,3 +1,4 @@
+import { KwireError } from "../../../core/error/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { counted } from "../../../core/text/index.ts";
 import { ZERO_UUID } from "../../../core/wire/index.ts";
@@ -9,7 +10,7 @@ import { DurabilityFault } from "../results/durability-fault.ts";
 import { LogModel } from "./model.ts";
 import { findErrorCodeOf, isMissingTopic, LOST_PARTITIONS, NoVerdict } from "./patience.ts";
 import { type Scene, type ScenePartition, settleAll } from "./scene.ts";
-import type { DurabilityStep, PartitionName } from "./steps.ts";
+import { type DurabilityScript, listSteps, type PartitionName } from "./steps.ts";
 
 /** Kafka 4 accepts no smaller segments. */
 const SMALL_SEGMENTS = { "segment.bytes": `${1 << 20}` };
@@ -42,10 +43,13 @@ export class TopicSteps {
   }
 
   /** Creates the partitions that some steps need. If a topic can't have two, another topic stands in for the second. */
-  async prepare(steps: readonly DurabilityStep[]): Promise<void> {
+  async prepare(script: DurabilityScript): Promise<void> {
+    const steps = listSteps(script);
     const names = [...new Set<PartitionName>(["a0", ...steps.flatMap(({ at }) => at ?? [])])];
     const needsSegments = steps.some((step) => "valueBytes" in step);
-    const { partitionCount } = await this.#create("a", names.includes("a1") ? 2 : 1, needsSegments);
+    const { partitionCount } = script.hasAutomaticTopic
+      ? await this.#createByMetadata("a")
+      : await this.#create("a", names.includes("a1") ? 2 : 1, needsSegments);
     const places = names
       .map((name) => ({ name, letter: name[0]!, index: Number(name[1]) }))
       .map((place) => (place.index < partitionCount ? place : { ...place, letter: "c", index: 0 }));
@@ -207,6 +211,22 @@ export class TopicSteps {
         if (wish === wishes.at(-1)) throw new NoVerdict(withoutTopic.reason, { cause: withoutTopic });
       }
     });
+    this.#topics.set(name, { letter, ...(await this.#ask(name)), isDeleted: false });
+    return this.#topics.get(name)!;
+  }
+
+  /** `behaviour/auto-creation` reports a broker that can't do this. */
+  async #createByMetadata(letter: string): Promise<KnownTopic> {
+    const { context, traces } = this.#scene;
+    const name = this.#nameTopic(letter);
+    traces.topics.add(name);
+    const options = { versions: [], onCreated: (): void => void traces.created.add(name) };
+    await context.topicChanges
+      .run(() => context.run.cluster.createTopic(name, options))
+      .catch((error) => {
+        if (!(error instanceof KwireError)) throw error;
+        throw new NoVerdict(`needs automatic topics: ${error.reason}`, { cause: { result: "absent" } });
+      });
     this.#topics.set(name, { letter, ...(await this.#ask(name)), isDeleted: false });
     return this.#topics.get(name)!;
   }

@@ -196,7 +196,9 @@ export interface CheckSeries<Step = CheckStep> {
   needsSecondTopic?: boolean;
   /** The kind of `neighbours` that it needs. */
   neighbours?: "group" | "transaction";
-  /** Ends the ID of its group. */
+  /** Ends its name. */
+  nameSuffix?: string;
+  /** Ends the ID of its group, after that name. */
   groupSuffix?: string;
   /** Whether it is absent unless the broker's settings and the user's rights let Metadata create a topic. */
   needsAutoCreation?: boolean;

@@ -153,7 +153,7 @@ function relateHeader(claims: Claims, batch: MessageField, sent: MessageField | 
   const { offset } = records.at(-1)!;
   const latest = records.reduce((max, { timestamp }) => Math.max(max, Number(timestamp)), -1);
   const lastOffset = batch.get("lastOffsetDelta").as(batch.value.lastOffset);
-  // No check fetches from a compacted topic.
+  // No check writes enough for a topic to be compacted.
   claims.require(BATCH, lastOffset, `the last offset ${offset}`, (value) => value === offset);
   claims.require(BATCH, batch.get("maxTimestamp"), `${latest}`, (value) => Number(value) === latest);
   if (sent) claims.match(BATCH, lastOffset, sent.get("fetchOffset"), AT_LEAST);

@@ -150,7 +150,7 @@ class SeriesPlayer {
 
   async #start(series: CheckSeries): Promise<SeriesRun> {
     const name = await this.#chooseName(series);
-    const run = new SeriesRun(this.#context, series, name);
+    const run = new SeriesRun(this.#context, series, name + (series.nameSuffix ?? ""));
     this.#hooks.onRun(run);
     const { crash } = await this.#attempt(series.id, () => run.prepare());
     if (crash) this.#context.noTopics = undefined;

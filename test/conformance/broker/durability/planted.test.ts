@@ -25,6 +25,7 @@ const ENTRIES: readonly [bug: string, cases: string, title: string][] = [
   ["new-topic-id", "topic", "After a restart, a topic has another ID."],
   ["forgets-partition-count", "topic batches", "After a restart, a topic has another number of partitions."],
   ["forgets-empty-topics", "topic", "After a restart, a topic is gone."],
+  ["forgets-automatic-topics", "records automatic-topic", "After a restart, a topic is gone."],
   ["forgets-added-partitions", "added-partition", "After a restart, a topic has another number of partitions."],
   ["new-topic-gets-old-log", "new-topic", "After a restart, a partition has a record that wasn't written there."],
   ["forgets-log-start", "deleted-records", "After SIGTERM, a log starts before its deleted records again."],

@@ -24,6 +24,8 @@ export interface StorageBug {
 }
 
 const FLUSH_DELAY_MS = 1000;
+/** The names that CreateTopics has got. Each run has its own names. */
+const CREATED_TOPICS = new Set<string>();
 
 /** The bugs by name. The first eleven imitate bugs of public brokers. */
 export const STORAGE_BUGS: Readonly<Record<string, StorageBug>> = {
@@ -93,6 +95,15 @@ export const STORAGE_BUGS: Readonly<Record<string, StorageBug>> = {
     recover({ topics }) {
       for (const [name, { partitions }] of topics)
         if (partitions.every(({ endOffset }) => endOffset === 0n)) topics.delete(name);
+    },
+  },
+  "forgets-automatic-topics": {
+    plant: ({ script }) =>
+      script.after("CreateTopics", "each", ({ topics = [] }) => {
+        for (const { name } of topics) CREATED_TOPICS.add(name!);
+      }),
+    recover({ topics }) {
+      for (const name of topics.keys()) if (!CREATED_TOPICS.has(name)) topics.delete(name);
     },
   },
   "forgets-added-partitions": dropEntries("topic-growth"),
