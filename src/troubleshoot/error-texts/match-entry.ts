@@ -14,8 +14,16 @@ export interface Match extends Pick<Clue, "situation" | "code" | "size" | "progr
   /** The ID that programs get, if the situation was split from several. */
   releasedId?: string | undefined;
   /** The wrapper that says that the client has given up, if the situation alone may be harmless. */
-  finalFailure?: Situation | undefined;
+  finalFailure?: Pick<Situation, "title" | "impact" | "harmless"> | undefined;
 }
+
+/** Java only passes a retriable error to a future or a thread's handler after its last retry. */
+const IN_APPLICATION = /\bExecutionException: |\bException in thread "/;
+const FAILED_CALL = {
+  title: "The error has reached your application",
+  impact: "The call has failed, and the client won't repeat it.",
+  harmless: "no",
+} as const;
 
 /** Returns what an entry tells of: its root cause, as far as that is known. There are several if it lists error codes. */
 export function matchEntry(catalog: Catalog, entry: Entry): Match[] {
@@ -25,7 +33,9 @@ export function matchEntry(catalog: Catalog, entry: Entry): Match[] {
   const [best] = roots;
   if (!best) return [];
   const listed = best.code === undefined ? [best] : roots.filter((own) => own.code && own.depth === best.depth);
-  const finalFailure = clues.find((clue) => clue.situation?.isFinal && !isRetried(clue, clues))?.situation;
+  const finalWrapper = clues.find((clue) => clue.situation?.isFinal && !isRetried(clue, clues))?.situation;
+  const hasFailedCall = catalog.findError(best.code ?? 0)?.retriable && IN_APPLICATION.test(entry.text);
+  const finalFailure = finalWrapper ?? (hasFailedCall ? FAILED_CALL : undefined);
   return listed.map((clue) => {
     const same = clues.filter((other) => other === clue || (other.situation && other.situation === clue.situation));
     return {
