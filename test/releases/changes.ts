@@ -24,7 +24,11 @@ export const CORRECTIONS: Correction[] = [
     now: "Broker suite 8",
     example:
       "conformance BROKER --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].latestSuite: 7 → 8",
-    covers: [/^(?:conformance|test broker) .*\.latestSuite: [2-7] → 8$/],
+    covers: [
+      /^(?:conformance|test broker) .*\.latestSuite: [2-7] → 8$/,
+      // A suggested command names its suite, unless that is the latest.
+      /^test broker TAP --suite 5 .*\.command: "kwire test broker TAP (.*)" → "kwire test broker TAP --suite 5 \1"$/,
+    ],
   },
   {
     since: "next",
@@ -65,17 +69,6 @@ export const CORRECTIONS: Correction[] = [
     example:
       'show Produce 13 --preset recorded --request --json: .output[0].request.topicData[0].partitionData[0].records: "" → [{"baseOffset":0,"partitionLeaderEpoch":-1,"magic":2,"compression":"none","timestampType":"CreateTime","transactional":false,"control":false,"deleteHorizonMs":null,"lastOffset":1,"baseTimestamp":1798820992842,"maxTimestamp":1798820993089,"producerId":1000,"producerEpoch":0,"baseSequence":0,"records":[{"offset":0,"timestamp":1798820992842,"key":"order-1001","value":"2 coffees","headers":[]},{"offset":1,"timestamp":1798820993089,"key":"order-1002","value":"1 tea","headers":[]}]}]',
     covers: [/^show Produce 13 --preset recorded .*\.records: "" → /],
-  },
-  {
-    since: "0.10.0",
-    now: "`latestSuite` is 7",
-    example:
-      "conformance BROKER --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].latestSuite: 6 → 7",
-    covers: [
-      /^(?:conformance|test broker) .*\.latestSuite: [2-6] → 7$/,
-      // A suggested command names its suite, unless that is the latest.
-      /^test broker TAP --suite 5 .*\.command: "kwire test broker TAP (.*)" → "kwire test broker TAP --suite 5 \1"$/,
-    ],
   },
   {
     since: "0.10.0",
