@@ -17,6 +17,8 @@ import { type DefaultRows, type DefaultRuns, packDefaults } from "./pack-default
 export interface ProblemReport {
   conditions: string[];
   mainCondition?: string;
+  /** All that its run injected or changed, or a sentence that begins with `None`. A loss must have it. */
+  fault?: string;
   documented?: NonNullable<KnownProblem["documented"]>;
   remedies: Pick<Remedy, "id" | "text" | "cost">[];
   /** How the problem did its harm on real Kafka. */
@@ -51,6 +53,8 @@ export function packLibraries(files: ClientFiles): KnownLibrary[] {
     const untestedCount = listOutcomes(checks, name, "absent", "skipped").length;
     const causes = files.confirmations[`${name} ${version}`] ?? [];
     const checkedProblems = causes.flatMap((cause) => packProblem(files, library, cause));
+    const problems = [...checkedProblems, ...packProgramProblems(files, name)].sort(compareProblems);
+    for (const problem of problems) checkFault(problem);
     const defaults = files.defaults[name]!;
     return {
       name,
@@ -67,9 +71,17 @@ export function packLibraries(files: ClientFiles): KnownLibrary[] {
         defaults,
         files.defaultRuns[name] ?? {},
       ),
-      problems: [...checkedProblems, ...packProgramProblems(files, name)].sort(compareProblems),
+      problems,
     };
   });
+}
+
+/** Without its fault, a problem on a library's first screen looks more likely than it is. */
+function checkFault({ id, harm, mainCondition, fault }: KnownProblem): void {
+  if (fault || (harm !== "lost" && !mainCondition)) return;
+  throw new Error(
+    `catalog/clients/reports/${id}.json: expected "fault", got none. Say what its run injected or changed, or write "None is needed."`,
+  );
 }
 
 /** Returns the little that a finding needs of each confirmed problem, by its ID. */
@@ -147,15 +159,16 @@ function packProgramProblems(files: ClientFiles, libraryName: string): KnownProb
 function packReport(
   files: ClientFiles,
   id: string,
-  { conditions, mainCondition, documented, remedies, how, program }: ProblemReport,
+  { conditions, mainCondition, fault, documented, remedies, how, program }: ProblemReport,
 ): Pick<
   KnownProblem,
-  "conditions" | "mainCondition" | "documented" | "remedies" | "releases" | "realKafka" | "program"
+  "conditions" | "mainCondition" | "fault" | "documented" | "remedies" | "releases" | "realKafka" | "program"
 > {
   const trials = files.trials[id] ?? [];
   return {
     conditions,
     ...(mainCondition && { mainCondition }),
+    ...(fault && { fault }),
     ...(documented && { documented }),
     remedies: remedies.map((remedy) => packRemedy(id, remedy, trials)),
     releases: trials.filter(({ remedy }) => remedy === undefined),

@@ -20,15 +20,15 @@ async function readLines(words: string[]): Promise<string[]> {
 }
 
 describe("kwire show with a client library", () => {
-  test("begins with its defaults, and gives the main condition and the best remedy of each loss", async () => {
+  test("begins with its defaults, and gives the main condition, the fault and the best remedy of each loss", async () => {
     const text = await readText("librdkafka");
     expect(text).toMatch(/^With its defaults, librdkafka 2\.16\.1 can lose and repeat records\./);
     expect(text).toMatch(/not bugs Acks .* Retries .* Send .* Exit .* Commits .* Start .* Slow .* Lost records/);
     expect(text).toMatch(
-      /A consumer that closes skips the rest of a transaction When You read a topic written in transactions.* Remedy Set enable\.auto\.offset\.store=false/,
+      /A consumer that closes skips the rest of a transaction When You read a topic written in transactions.* Fault None .* Remedy Set enable\.auto\.offset\.store=false/,
     );
     expect(text).toContain("some lose more: kwire show confluent-kafka-go and kwire show rust-rdkafka");
-    expect(text).toContain("others may cause the same harm");
+    expect(text).toContain("Other triggers may exist.");
     expect(text).not.toMatch(/Only seen on the simulated cluster|Releases|StoreMessage/);
   });
 
@@ -49,7 +49,7 @@ describe("kwire show with a client library", () => {
     );
   });
 
-  test.each(NAMES)("%s has each loss on one screen", async (name) => {
+  test.each(NAMES)("%s has each loss with its fault on one screen", async (name) => {
     const lines = await readLines([name]);
     const { problems, wrapper } = JSON.parse((await show(`${name} --json`)).stdout) as KnownLibrary;
     const replacedIds = problems.map(({ replaces }) => wrapper && replaces);
@@ -59,13 +59,24 @@ describe("kwire show with a client library", () => {
         problem.wrapper === (problem.wrapper && wrapper?.name) &&
         !replacedIds.includes(problem.id),
     );
-    for (const { title } of losses) expect(lines.join("\n")).toContain(title.replaceAll("`", ""));
+    const text = lines.join(" ").replace(/\s+/g, " ");
+    for (const { title, fault, inWrapper } of losses) {
+      const [, rest] = text.split(title.replaceAll("`", ""));
+      if (inWrapper?.applies === false) expect(rest).toMatch(/^ Avoided /);
+      else expect(rest?.match(/ Fault (.*?) Remedy /)?.[1]).toBe(fault!.replaceAll("`", ""));
+    }
+    expect(text.match(/maintainers haven't reviewed/g)).toHaveLength(1);
+    expect(text.split("injected the faults")).toHaveLength(text.includes("confirmed on real Kafka") ? 2 : 1);
     expect(lines.length).toBeLessThanOrEqual(40);
     expect(
       [...lines, ...(await readLines([name, "--verbose"]))].filter(
         (line) => line.length > 80 && !line.includes("https://"),
       ),
     ).toEqual([]);
+  });
+
+  test.each(["java", "java --verbose"])("%s names both faults of its loss", async (line) => {
+    expect(await readText(line)).toContain("Fault A response is lost, and the topic's max.message.bytes is lowered");
   });
 
   test("a confirmed duplicate is on the first screen if that has room", async () => {

@@ -11,6 +11,7 @@ import {
   describeRemedies,
   describeWrapperFinding,
   describeWrappers,
+  FAULTS_NOTE,
   findBestRemedy,
   type KnownLibrary,
   type KnownProblem,
@@ -44,7 +45,9 @@ export function renderLibraryScreen(library: KnownLibrary, askedRelease: string 
   const lossCount = confirmed.filter(({ harm }) => harm === "lost").length;
   for (let count = confirmed.length; ; count--) {
     const screen = renderScreen(library, askedRelease, confirmed.slice(0, count));
-    if (count === lossCount || wrap(screen, SCREEN.columns).trimEnd().split("\n").length <= SCREEN.lines) return screen;
+    if (wrap(screen, SCREEN.columns).trimEnd().split("\n").length <= SCREEN.lines) return screen;
+    // No loss may be left out, so the empty lines go instead.
+    if (count === lossCount) return screen.replaceAll("\n\n", "\n");
   }
 }
 
@@ -60,7 +63,7 @@ function renderScreen(library: KnownLibrary, askedRelease: string | undefined, s
   ]);
   const hasLoss = shown.some(({ harm }) => harm === "lost");
   const caveat = hasLoss
-    ? "These are only the main conditions, and others may cause the same harm."
+    ? "Other triggers may exist."
     : "kwire found no other way to lose records, but it may have missed one.";
   const otherCount = problems.length - shown.length;
   const rest = `Add --verbose for the details${otherCount > 0 ? `, and ${counted(otherCount, "more problem")}` : ""}.`;
@@ -68,18 +71,19 @@ function renderScreen(library: KnownLibrary, askedRelease: string | undefined, s
     [prose(describeLead(library, askedRelease))],
     [style("bold", DEFAULTS_HEADING), ...rows],
     ...sections,
-    [prose(`${caveat} ${rest}`)],
+    [prose(`${shown.length > 0 ? FAULTS_NOTE : "The maintainers haven't reviewed these results."} ${caveat} ${rest}`)],
   ]);
 }
 
 function summarizeProblem(problem: KnownProblem): string[] {
-  const { title, mainCondition, documented, inWrapper } = problem;
+  const { title, mainCondition, fault, documented, inWrapper } = problem;
   const heading = `  ${prose(documented ? `${title} (documented)` : title)}`;
   if (inWrapper?.applies === false) return [heading, ...formatRows("Avoided", [inWrapper.finding])];
   const remedy = findBestRemedy(problem) ?? NO_WRAPPER_REMEDY;
   return [
     heading,
     ...formatRows("When", [inWrapper?.mainCondition ?? mainCondition!]),
+    ...formatRows("Fault", [fault!]),
     ...formatRows("Remedy", [remedy]),
   ];
 }
@@ -142,7 +146,7 @@ function warnOfRelease({ release, problems, wrapper }: KnownLibrary, asked: stri
 }
 
 function renderProblem(problem: KnownProblem, library: KnownLibrary): string[] {
-  const { title, conditions, realKafka, documented, wrapper, inWrapper } = problem;
+  const { title, conditions, fault, realKafka, documented, wrapper, inWrapper } = problem;
   const heading = `  ${prose(wrapper ? `${wrapper}: ${title}` : title)}`;
   if (!realKafka)
     return [
@@ -152,6 +156,7 @@ function renderProblem(problem: KnownProblem, library: KnownLibrary): string[] {
   return [
     heading,
     ...formatRows("When", conditions, "    ", "- "),
+    ...(fault ? formatRows("Fault", [fault]) : []),
     ...(inWrapper ? formatRows("Wrapper", [describeWrapperFinding(inWrapper)]) : []),
     ...describeRemedies(problem).flatMap(([label, text]) => formatRows(label, [text])),
     ...formatRows("Releases", [describeReleases(problem, library)]),

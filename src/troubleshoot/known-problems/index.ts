@@ -12,6 +12,7 @@ export {
   describeRemedies,
   describeWrapperFinding,
   describeWrappers,
+  FAULTS_NOTE,
   findBestRemedy,
   labelThread,
   NO_WRAPPER_REMEDY,

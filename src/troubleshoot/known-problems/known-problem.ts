@@ -85,6 +85,8 @@ export interface KnownProblem {
   conditions: string[];
   /** The one that tells users whether they're exposed. Only for confirmed losses and duplicates. */
   mainCondition?: string;
+  /** What its run on real Kafka injected or changed. Begins with `None` if it needs no fault. Each loss has it. */
+  fault?: string;
   /** Only if the library's manual describes it. `says` continues "Its manual". */
   documented?: { url: string; says: string };
   /** Only if its cause is in this wrapper. */

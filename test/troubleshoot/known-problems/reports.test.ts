@@ -26,6 +26,8 @@ test("real Kafka has confirmed thirteen losses, in six libraries and their wrapp
 describe.each(losses)("$id", ({ library, problem }) => {
   test("has conditions, a tried remedy, three releases and a search", () => {
     expect(problem.mainCondition).toMatch(/\.$/);
+    expect(problem.fault).toMatch(/\.$/);
+    expect(problem.fault!.startsWith("None")).toBe(problem.realKafka!.includes("without a fault"));
     expect(problem.conditions.length).toBeGreaterThan(1);
     expect(problem.remedies.length).toBeGreaterThan(0);
     expect(problem.releases.length).toBeGreaterThanOrEqual(3);
