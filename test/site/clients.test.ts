@@ -163,15 +163,22 @@ test("a summary counts a cause for each of its harms, and only as repeated if re
   expect(describeOverview(rows)).toEqual([["A: real", "B: simulated"], ["A: real"], [], ["C: simulated"]]);
   expect(rows.at(-1)).toMatchObject({ id: "latent", problems: [{ isRepeated: false }] });
   const unrepeated = summarizeChecks([checks[0]!], [{ title: "A", place: "", cause: "", checks: ["loss"] }]);
-  expect(describeLosses([rows, unrepeated, summarizeChecks([])])).toBe(
-    "In kwire's tests, 2 of 3 Kafka client libraries lost records through a fault in their code. 1 of the 3 losses below happened on real Kafka.",
+  expect(describeLosses([rows, unrepeated, summarizeChecks([])])).toContain(
+    "Some losses below only happened on a simulated cluster.",
   );
 });
 
 test("each published loss also happened on real Kafka", () => {
   expect(describeLosses(listClientPages().map(({ summary }) => summary))).toBe(
-    "In kwire's tests, 6 of 9 Kafka client libraries lost records through a fault in their code. Each loss below happened on real Kafka.",
+    "Look up the known problems of your library, and what triggers them. Each loss below happened on real Kafka.",
   );
+});
+
+test("each loss in a library's summary has its fault", () => {
+  for (const { summary, known } of listClientPages()) {
+    const faults = known.problems.filter(({ harm }) => harm === "lost").map(({ fault }) => fault!);
+    expect(summary.find(({ id }) => id === "lost")!.problems.map(({ fault }) => fault)).toEqual(faults);
+  }
 });
 
 test("the Java client's page has its full name, at its adapter's address", () => {

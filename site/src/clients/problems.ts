@@ -17,6 +17,8 @@ export interface ClientProblem {
   sectionIds: ProblemSection["id"][];
   /** Whether real Kafka showed one of its causes. */
   isRepeated: boolean;
+  /** What that run on real Kafka injected or changed. */
+  fault?: string;
 }
 
 /** The problems with one kind of harm. */

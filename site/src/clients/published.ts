@@ -33,6 +33,10 @@ export function listClientPages(): ClientPage[] {
     const title = `${known.title} ${version}`;
     const sections = listProblemSections(RESULTS.checks, name, listConfirmations(CONFIRMATIONS, library));
     for (const section of sections) section.problems = [...section.problems, ...listProgramProblems(known, section.id)];
+    for (const problem of sections.flatMap(({ problems }) => problems)) {
+      const fault = known.problems.find(({ id }) => problem.causes.some((cause) => cause.id === id))?.fault;
+      if (fault && problem.isRepeated) problem.fault = fault;
+    }
     const rank = ({ id }: ClientProblem): number => known.problems.findIndex(({ page }) => page.endsWith(`#${id}`));
     for (const { problems } of sections) problems.sort((a, b) => rank(a) - rank(b));
     return {

@@ -89,15 +89,11 @@ export function groupOverviewRows<Row extends { findings: Findings }>(rows: read
   return groups.map((group) => [...group.filter((row) => !isEmpty(row)), ...group.filter(isEmpty)]);
 }
 
-/** Says how many libraries lost records, and how many of those losses real Kafka confirmed. */
+/** Introduces the losses, and says whether real Kafka confirmed them. A count of libraries would read as a ranking. */
 export function describeLosses(summaries: readonly (readonly SummaryRow[])[]): string {
-  const lossesByLibrary = summaries.map((rows) => rows.find(({ id }) => id === "lost")!.problems);
-  const libraryCount = lossesByLibrary.filter(({ length }) => length > 0).length;
-  const losses = lossesByLibrary.flat();
-  const confirmedCount = losses.filter(({ isRepeated }) => isRepeated).length;
-  const confirmed = confirmedCount === losses.length ? "Each loss" : `${confirmedCount} of the ${losses.length} losses`;
-  return (
-    `In kwire's tests, ${libraryCount} of ${summaries.length} Kafka client libraries lost records through a fault in their code. ` +
-    `${confirmed} below happened on real Kafka.`
-  );
+  const losses = summaries.flatMap((rows) => rows.find(({ id }) => id === "lost")!.problems);
+  const confirmed = losses.every(({ isRepeated }) => isRepeated)
+    ? "Each loss below happened on real Kafka."
+    : "Some losses below only happened on a simulated cluster.";
+  return `Look up the known problems of your library, and what triggers them. ${confirmed}`;
 }

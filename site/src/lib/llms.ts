@@ -1,6 +1,6 @@
 // The site's index for language models, llms.txt.
 import { allGotchas } from "kafka-wire/internal/gotchas";
-import { findBestRemedy, type KnownLibrary, listKnownLibraries } from "kafka-wire/internal/known-problems";
+import { FAULTS_NOTE, findBestRemedy, type KnownLibrary, listKnownLibraries } from "kafka-wire/internal/known-problems";
 import { listRuleAreas } from "kafka-wire/internal/rules";
 import { BACKGROUND, PARTS, type PageLink } from "../manual/contents.ts";
 import { apis, otherMessages } from "./catalog.ts";
@@ -21,7 +21,7 @@ function linkLosses({ name, problems }: KnownLibrary): string[] {
     .filter(({ harm, realKafka }) => harm === "lost" && realKafka)
     .map((problem) => {
       const remedy = findBestRemedy(problem);
-      return `- [${problem.wrapper ?? name}: ${problem.title}](${problem.page})${remedy ? `: ${remedy}` : ""}`;
+      return `- [${problem.wrapper ?? name}: ${problem.title}](${problem.page}): Fault: ${problem.fault}${remedy ? ` Remedy: ${remedy}` : ""}`;
     });
 }
 
@@ -59,7 +59,7 @@ ${areas.map(({ id, title, about }) => `- [${title}](rules/${id}/index.md): ${abo
 
 ## How client libraries lose records, and how to avoid it
 
-Default settings can lose records, and each library's page begins with them. The faults below happened on real Kafka. The page has the conditions of each, its remedy and the tested releases, and so has \`kwire show LIBRARY --json\`.
+Default settings can lose records, and each library's page begins with them. The losses below happened on real Kafka. ${FAULTS_NOTE} The page has the conditions of each, its remedy and the tested releases, and so has \`kwire show LIBRARY --json\`.
 
 ${listKnownLibraries().flatMap(linkLosses).join("\n")}
 

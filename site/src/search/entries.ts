@@ -168,7 +168,7 @@ function pageEntries(): Entry[] {
       "incidents",
     ]),
     page("Rules", "What clients and brokers must do.", "rules/", ["protocol rules", "specification"]),
-    page("Client libraries", "Which rules each library follows.", "clients/", [
+    page("Client libraries", "The defaults and known problems of each library.", "clients/", [
       "client conformance",
       "client bugs",
       "which clients lose records",

@@ -1,5 +1,6 @@
 /// <reference lib="dom" />
 import { expect, test } from "vitest";
+import { listKnownLibraries } from "../../../src/troubleshoot/known-problems/index.ts";
 import { isInView, open, useSite } from "./open-site.ts";
 
 useSite();
@@ -18,15 +19,46 @@ test("the home page leads to a library's losses, with a command to copy", async 
   );
 });
 
-test("the first screen has each loss with its conditions, and a headline leads to its evidence", async () => {
+test("the overview has each loss with its fault, and a headline leads to its evidence", async () => {
   const page = await open("clients/", { viewport: { width: 1440, height: 900 } });
   const headline = "Without transaction.version 2, a rejected retry can lose a later record";
   const loss = page.locator('#lost + dl > div:has(a[href="java/"]) li');
-  expect((await loss.textContent())!.trim().replace(/\s+/g, " ")).toBe(`${headline} Confirmed on real Kafka`);
+  expect((await loss.textContent())!.trim().replace(/\s+/g, " ")).toContain(
+    `${headline} Confirmed on real Kafka Fault: A response is lost, and`,
+  );
   expect(await page.textContent("#lost + dl > div:first-child")).not.toContain("None found");
-  expect(await isInView(page, "#lost + dl > div:last-child")).toBe(true);
+  expect(await page.locator("#lost + dl li:has(a):not(:has(.client-fault))").count()).toBe(0);
   await loss.locator("a").click();
   expect(await page.textContent(":target h3")).toBe(headline);
+});
+
+test.each(["clients/", "clients/java/"])(
+  "%s is under Troubleshoot, and says once where its faults came from",
+  async (path) => {
+    const page = await open(path);
+    expect(await page.locator('header a[href$="troubleshoot/"][aria-current]').count()).toBeGreaterThan(0);
+    const text = (await page.textContent("main"))!;
+    expect(text.match(/injected the faults|maintainers haven't reviewed/g)).toHaveLength(2);
+    expect(text).not.toMatch(/\d+ of \d+ (Kafka )?(client )?libraries/);
+  },
+);
+
+test.each(listKnownLibraries())("the first screen of $name has the fault of each loss", async ({ name, problems }) => {
+  const page = await open(`clients/${name}/`, { viewport: { width: 1440, height: 900 } });
+  const faults = await page.locator('.client-summary dt:text-is("Lost records") + dd .client-fault').all();
+  expect(faults).toHaveLength(problems.filter(({ harm }) => harm === "lost").length);
+  for (const fault of faults) {
+    const { y, height } = (await fault.boundingBox())!;
+    expect(y + height).toBeLessThanOrEqual(900);
+  }
+  expect(await isInView(page, "#defaults")).toBe(true);
+  expect(await isInView(page, "#problems + p")).toBe(true);
+});
+
+test("Troubleshoot leads to the libraries", async () => {
+  const page = await open("troubleshoot/");
+  await page.click("#libraries a");
+  await page.waitForURL("**/clients/");
 });
 
 test("a library without a protection says so in the overview and in its summary, and marks unrepeated headlines", async () => {
