@@ -13,6 +13,7 @@ import uuid
 import warnings
 from collections.abc import Iterator
 from dataclasses import dataclass
+from urllib.error import HTTPError
 from urllib.request import Request, urlopen
 
 import pytest
@@ -29,8 +30,11 @@ class Tap:
 
     def call(self, method: str, path: str, body: str = "") -> dict:
         headers = {"Authorization": f"Bearer {self.token}"}
-        with urlopen(Request(self.url + path, body.encode(), headers, method=method)) as response:
-            return json.load(response)
+        try:
+            with urlopen(Request(self.url + path, body.encode(), headers, method=method)) as response:
+                return json.load(response)
+        except HTTPError as error:
+            raise RuntimeError(error.read().decode()) from None
 
     def wait_for_pass(self, seconds: float = 30) -> dict:
         """Returns the report after two passes in a row, because a duplicate can follow the last expected record."""

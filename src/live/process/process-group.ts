@@ -80,7 +80,7 @@ function reasonOf(command: string, cause: unknown): string {
   if (!/[/\\]/.test(command) && existsSync(command))
     return "no such program in PATH. For a file in this folder, put ./ in front";
   const isShellText = /[\s=|&;]/.test(command);
-  return `no such program${isShellText ? ". kwire uses no shell: put sh -c in front, or env for a variable" : ""}`;
+  return `no such program${isShellText ? ". kwire uses no shell: put sh -c in front, and the command in single quotes" : ""}`;
 }
 
 async function supervise(child: ChildProcess, tree: ProcessTree, marker: string): Promise<number> {

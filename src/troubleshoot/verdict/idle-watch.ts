@@ -82,7 +82,7 @@ export class IdleWatch {
     return groups.some((work) => work.outputCount < inputCountOf(work) && work.inputs.some(hasUncommittedRecords));
   }
 
-  /** Whether a group has skipped all its input. A longer pause doesn't help then. */
+  /** Whether a group has started after all its input. A longer pause doesn't help then. */
   get hasStartedAtEnd(): boolean {
     return describeLateStarts(this.#watch.run).length > 0;
   }

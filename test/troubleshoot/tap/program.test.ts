@@ -44,6 +44,20 @@ test("an error that the producer handles passes, with hits and flows", async () 
   expect(code).toBe(0);
 });
 
+posixTest("a program that exits after a fault is told of --restart", async () => {
+  const { code, stderr } = await run(
+    "--scenario",
+    "leader-change",
+    "--",
+    "sh",
+    "-c",
+    '"$@"; exit 9',
+    "sh",
+    ...PRODUCER,
+  );
+  expect([code, stderr.trimEnd().split("\n").at(-1)]).toEqual([9, expect.stringContaining("add --restart")]);
+});
+
 test("a record that is written twice fails, and the report has the same", async () => {
   const file = join(folder, "report.json");
   const { code, stderr } = await run("--scenario", "lost-responses", "--report", file, "--", ...PRODUCER);
@@ -63,6 +77,7 @@ test("a rule that never hits fails, but the program's own failure comes first", 
     [0, 9].map((code) => run("--fault", "silence", ...script(`process.exit(${code})`))),
   );
   expect(results.map(({ code }) => code)).toEqual([3, 9]);
+  expect(results[1]!.stderr).not.toContain("--restart");
   expect(results[1]!.stderr).toContain("exit code 9.\n  The rule `silence` never hit: no client used the tap.");
 });
 

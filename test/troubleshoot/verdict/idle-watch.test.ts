@@ -76,7 +76,7 @@ test.each([
   ["without a commit starts at the end", -1, 10, true],
   ["without a commit starts at the beginning", -1, 0, false],
   ["without a commit gets the newest records", -1, 5, false],
-  ["goes on at its commit", 10, 10, false],
+  ["goes on at its commit", 5, 5, false],
 ])("the advice on auto.offset.reset, for a group that %s", (_name, committed, start, hasAdvice) => {
   const { idle, service, broker, report } = startService(["Heartbeat error=UNKNOWN_MEMBER_ID skip=9"]);
   broker.committed = committed;
@@ -84,4 +84,14 @@ test.each([
   expect(idle.hasStartedAtEnd).toBe(hasAdvice);
   expect(report().verdict).toBe("failed");
   expect(report().reasons.at(-1)!.includes("auto.offset.reset=earliest")).toBe(hasAdvice);
+});
+
+test("a group that has committed all its input before is told to get new input", () => {
+  const { idle, service, broker, report } = startService(["Heartbeat error=UNKNOWN_MEMBER_ID skip=9"]);
+  broker.committed = 10;
+  service.join(10);
+  expect([idle.hasStartedAtEnd, report().reasons.at(-1)]).toEqual([
+    true,
+    "Group `billing` had already committed all records of topic `orders`. Write new input, or use a new group.",
+  ]);
 });

@@ -100,6 +100,11 @@ test("without an expectation, a pass says that missing outputs aren't covered", 
   );
 });
 
+test("a tester who counts keys isn't advised an expectation that a filter fails", async () => {
+  const { notChecked } = await play("start 0-8 commit10", { expect: ["keys invoices = 8"] }).finalReport();
+  expect(notChecked[0]).toContain('add an expectation such as "count invoices = N", or --allow duplicates.');
+});
+
 test("a sink's pass says that its results weren't checked", async () => {
   const { notChecked } = await play("start commit4 start commit10", { expect: ["lag billing = 0"] }).finalReport();
   expect(notChecked[0]).toMatch(/wrote nothing through the tap, and fetched \d+ records again/);

@@ -48,6 +48,9 @@ export async function giveVerdict(
   );
   const judgement = addStopRemarks(concluded, check ? [...remarks, check] : remarks, hasLastingHarm);
   terminal.note(verdictText(judgement, tap, flags.write));
+  const hasCrashed = stop.programCode && !stop.signal && stop.exceededMs === undefined;
+  if (hasCrashed && flags.restart === undefined && tap.rules.some(({ hits }) => hits > 0))
+    terminal.note("If your service exits on purpose, so that a supervisor starts it again, add --restart.");
   if (flags.report !== undefined) writeReport(flags.report, judgement);
   if (flags.junit !== undefined)
     writeReportFile(flags.junit, verdictJunit(watch.report(tap, judgement), flags.scenario?.join(", ") ?? "kwire tap"));

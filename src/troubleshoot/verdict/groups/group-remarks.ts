@@ -98,7 +98,13 @@ function* outputRemarks(work: GroupWork, evidence: Evidence): Generator<Remark> 
       `Whether ${named("topic", outputs)} got the right number of records: no expectation covers that.`,
     ];
   const fanOut = Math.round(tally.storedIn(outputs[0]!) / Math.max(inputCountOf(work), 1));
-  const advice = `Add an expectation such as "each ${work.topics[0]} -> ${fanOut > 1 ? `${fanOut} ` : ""}${outputs[0]}".`;
+  // A tester who counts keys has a service that filters, which would fail `each`.
+  const countsKeys = criteria.expectations.some(
+    (expectation) => expectation.kind === "count" && expectation.isByKey && fitsAny(outputs[0]!, expectation.topics),
+  );
+  const advice = countsKeys
+    ? `Keys don't show duplicates, so add an expectation such as "count ${outputs[0]} = N", or --allow duplicates.`
+    : `Add an expectation such as "each ${work.topics[0]} -> ${fanOut > 1 ? `${fanOut} ` : ""}${outputs[0]}".`;
   if (!criteria.allowed.has("writtenTwice") && mayHaveWorkedTwice(work, evidence))
     yield ["doubt", `${capital(group)} read input again, and may have repeated or skipped work. ${counts} ${advice}`];
   else yield ["limit", `Whether each input of ${group} has its output. ${counts} ${advice}`];

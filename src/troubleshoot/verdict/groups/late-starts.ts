@@ -4,10 +4,13 @@ import { change } from "../../advice/index.ts";
 import type { PartitionReading } from "../../ledger/index.ts";
 import type { TestRun } from "../remarks.ts";
 
-/** Describes each group that got no record of a topic, because it had no offset and started at the end. */
-export function describeLateStarts({ ledger, isJudged, exchangesBefore }: TestRun): string[] {
+/** Describes each group that got no record of a topic, because it started at the end. */
+export function describeLateStarts({ ledger, consumers, isJudged, exchangesBefore }: TestRun): string[] {
   const readings = ledger.readings.filter((reading) => reading.group !== undefined && isJudged(reading.named.topic));
   return groupsOf(readings, (reading) => `${reading.named.topic} ${reading.group}`).flatMap((own) => {
+    const [{ group, named: partition }] = own;
+    if (consumers.fetched === 0 && hasCommittedAll(own))
+      return `${capital(named("group", group!))} had already committed all records of ${named("topic", partition.topic)}. Write new input, or use a new group.`;
     const late = own.find((reading) => hasStartedLate(reading, exchangesBefore));
     if (!late || own.some(({ readers }) => readers.some(({ records }) => records > 0))) return [];
     const start = `${capital(named("group", late.group!))} started at the end of ${named("topic", late.named.topic)}`;
@@ -20,4 +23,11 @@ function hasStartedLate({ readers, commit, partition }: PartitionReading, exchan
   const first = readers[0]?.runs[0];
   if (!first || !commit?.unset || first.exchange <= exchangesBefore) return false;
   return first.start > (partition.start ?? 0);
+}
+
+function hasCommittedAll(readings: readonly PartitionReading[]): boolean {
+  const withRecords = readings.filter(({ partition }) => (partition.end.last ?? 0) > 0);
+  const isAtEnd = ({ commit, readers, partition }: PartitionReading): boolean =>
+    commit !== undefined && !commit.unset && readers[0]?.runs[0]?.start === partition.end.last;
+  return withRecords.length > 0 && withRecords.every(isAtEnd);
 }
