@@ -41,7 +41,7 @@ test.for<[string, string[]]>([
   ["Produce after bef", []],
   ["Produce times=1 tim", []],
   ["Produce for=1s for", ["before"]],
-  ["Produce topic=orders top", ["topic=NAME"]],
+  ["Produce topic=orders top", ["topic=NAME", "stop"]],
   ["Produce Fet", []],
   ["lost-responses ", []],
   ["lost| disconnect", []],

@@ -30,7 +30,14 @@ function scripted(respond: (api: ApiName, body: Body) => Body, { death = "", wri
 }
 
 function tracesOf(apis: ApiName[], more: Partial<Traces> = {}, members: Partial<SeriesState> = {}): Traces {
-  const state = { name: "n", missing: "m", memberId: "", secondMemberId: "", ...members } as SeriesState;
+  const state = {
+    name: "n",
+    groupId: members.name ?? "n",
+    missing: "m",
+    memberId: "",
+    secondMemberId: "",
+    ...members,
+  } as SeriesState;
   return {
     state,
     apis: new Set(apis),

@@ -329,7 +329,7 @@ test("--json has the evidence of a failure", async () => {
         "skipped": 0,
       },
       "error": null,
-      "latestSuite": 7,
+      "latestSuite": 8,
       "leftovers": [],
       "prefix": "PREFIX",
       "suite": 1,

@@ -200,7 +200,7 @@ export const BATCHES: readonly CheckSeries<BrokerCheck>[] = [
       { name: "too-large", rule: "limit-batch-size",
         ...produceBatch((series) => to.batchOf(series, ["a".repeat(500), "b".repeat(500)])),
         text: "Kafka rejects a batch above max.message.bytes, although each record fits." },
-      { name: "fits-compressed", rule: "limit-batch-size", needsStoredSize: "compressed",
+      { name: "fits-compressed", rule: "limit-batch-size",
         ...produceBatch((series) => to.batchOf(series, ["a".repeat(2000)], { compression: "gzip" })),
         text: "Kafka accepts a batch that only fits max.message.bytes because it is compressed." },
     ],

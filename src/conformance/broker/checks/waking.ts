@@ -64,7 +64,7 @@ export const WAKING: readonly CheckSeries<BrokerCheck>[] = [
       { ...shared.writeTwoRecords, name: "produce-more",
         body: (series) => to.produceValues(series, ["a".repeat(MIN_BYTES)]) },
       { name: "at-min-bytes", rule: "end-the-wait", api: "Fetch", body: (series) => to.fetchFrom(series, 4),
-        connection: AWAITED, findExemption: exemptShortWait, needsStoredSize: "uncompressed",
+        connection: AWAITED, findExemption: exemptShortWait,
         text: "Only the write that completes minBytes ends the wait of the other Fetch request." },
     ],
   },

@@ -146,8 +146,6 @@ interface Action<Api, Request, Response> {
   skipToDecline?: string;
   /** The API that it looks for in ApiVersions. */
   neededApi?: ApiName;
-  /** Whether its result depends on the size of a batch as its producer sent it. */
-  needsStoredSize?: "compressed" | "uncompressed";
   /** Whether it also runs if the series' topic can't be created. */
   needsNoTopic?: boolean;
   /** What changes for a broker that lacks this API. The first alternative whose API it has runs. */

@@ -6,12 +6,16 @@ import { MAX_TIMESTAMP } from "../checks/bodies.ts";
 import type { BrokerSettings } from "../connections/broker-settings.ts";
 import { readableBodyOf } from "../connections/exchange.ts";
 import type { Body } from "../model/check.ts";
+import { isErrorIn } from "../model/error-names.ts";
 import type { Observation } from "../model/observe.ts";
-import { type Difference, nameField, OUTCOME, SILENT } from "../results/judge.ts";
+import { type Difference, nameError, nameField, OUTCOME, SILENT } from "../results/judge.ts";
 import type { CheckAttempt } from "./attempt.ts";
 
 const COMPRESSION = "compression.type";
 const APPEND_TIME = "log.message.timestamp.type=LogAppendTime";
+/** These checks depend on the size of a batch as its producer sent it. */
+const NEEDS_SMALL_BATCH = "behaviour/batch-size/fits-compressed";
+const NEEDS_LARGE_BATCH = "behaviour/waking/at-min-bytes";
 /** How far a broker's clock may be from kwire's. */
 const CLOCK_SKEW_MS = 3_600_000;
 /** The fields in which one of the settings shows. kwire only asks for the settings if one of them differs. */
@@ -128,17 +132,17 @@ export class SettingEffects {
 
 /** Whether a row has the value that Kafka gives it if it compresses every batch again. */
 function followsCompression(
-  { step, version }: CheckAttempt,
+  { id, step, version }: CheckAttempt,
   { rows }: Observation,
   row: string,
   type: string,
 ): boolean {
-  const hasError = (name: keyof typeof errorCodes): boolean => rows[row] === `${name} (${errorCodes[name]})`;
+  const hasError = (code: number): boolean => isErrorIn(nameError(rows[row] ?? ""), [code]);
   if (nameField(row) === "compression") return rows[row] === JSON.stringify(type === "uncompressed" ? "none" : type);
   // Kafka 3.7 and earlier refuse a consumer that may not know zstd.
-  if (step.api === "Fetch" && version < 10 && type === "zstd") return hasError("UNSUPPORTED_COMPRESSION_TYPE");
-  if (step.needsStoredSize === "compressed") return type === "uncompressed" && hasError("MESSAGE_TOO_LARGE");
-  return step.needsStoredSize === "uncompressed" && type !== "uncompressed" && row === OUTCOME && rows[row] === SILENT;
+  if (step.api === "Fetch" && version < 10 && type === "zstd") return hasError(errorCodes.UNSUPPORTED_COMPRESSION_TYPE);
+  if (type === "uncompressed") return id === NEEDS_SMALL_BATCH && hasError(errorCodes.MESSAGE_TOO_LARGE);
+  return id === NEEDS_LARGE_BATCH && row === OUTCOME && rows[row] === SILENT;
 }
 
 function isRecent(time: bigint | number | undefined): boolean {
