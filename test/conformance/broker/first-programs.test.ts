@@ -102,3 +102,16 @@ test.each([
         : [expect.stringContaining("`compression.type=gzip` keeps kwire from judging 1 check."), expect.any(String)],
   });
 });
+
+test.each([
+  ["zstd", 76, []],
+  ["zstd", 1, ["Fetch returns null for `records`."]],
+  ["gzip", 76, ["Fetch returns null for `records`."]],
+])(
+  "with compression.type=%s, null records with error %i in Fetch v4 leave %j to fix",
+  async (setting, errorCode, toFix) => {
+    const refuse = editPartitions("Fetch", (partition) => Object.assign(partition, { errorCode, records: null }));
+    const faults = [reportSettings({ "compression.type": setting }), refuse];
+    expect(await run("bytes/Fetch/v4", faults)).toMatchObject({ failed: ["bytes/Fetch/v4"], toFix });
+  },
+);

@@ -47,9 +47,11 @@ export class SettingEffects {
   }
 
   /** Whether a setting could explain a difference at all. */
-  static mayExplain({ step }: CheckAttempt, { row = "", fault }: Difference): boolean {
+  static mayExplain({ step }: CheckAttempt, { row = "", fault, relation }: Difference): boolean {
     const isAboutRecords = ["Produce", "Fetch", "ListOffsets", "DescribeProducers"].includes(step.api);
-    return isAboutRecords && !fault && AFFECTED_FIELDS.test(nameField(row));
+    return (
+      isAboutRecords && !fault && (AFFECTED_FIELDS.test(nameField(row)) || relation?.ruleId === "records-not-null")
+    );
   }
 
   /** Returns the setting with which Kafka has this difference too, as `name=value`. */
@@ -137,9 +139,10 @@ function followsCompression(
   row: string,
   type: string,
 ): boolean {
-  const hasError = (code: number): boolean => isErrorIn(nameError(rows[row] ?? ""), [code]);
+  const errorRow = row.replace(/\.records$/, ".errorCode");
+  const hasError = (code: number): boolean => isErrorIn(nameError(rows[errorRow] ?? ""), [code]);
   if (nameField(row) === "compression") return rows[row] === JSON.stringify(type === "uncompressed" ? "none" : type);
-  // Kafka 3.7 and earlier refuse a consumer that may not know zstd.
+  // Kafka 3 refuses a consumer that may not know zstd, and sends null records with that error.
   if (step.api === "Fetch" && version < 10 && type === "zstd") return hasError(errorCodes.UNSUPPORTED_COMPRESSION_TYPE);
   if (type === "uncompressed") return id === NEEDS_SMALL_BATCH && hasError(errorCodes.MESSAGE_TOO_LARGE);
   return id === NEEDS_LARGE_BATCH && row === OUTCOME && rows[row] === SILENT;
