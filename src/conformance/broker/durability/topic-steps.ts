@@ -225,6 +225,8 @@ export class TopicSteps {
       .run(() => context.run.cluster.createTopic(name, options))
       .catch((error) => {
         if (!(error instanceof KwireError)) throw error;
+        // The topic may exist without a leader, so the clean-up has to try it.
+        traces.apis.add("CreateTopics");
         throw new NoVerdict(`needs automatic topics: ${error.reason}`, { cause: { result: "absent" } });
       });
     this.#topics.set(name, { letter, ...(await this.#ask(name)), isDeleted: false });
