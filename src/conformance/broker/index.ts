@@ -5,6 +5,7 @@ export { listSymptomKeys } from "./causes/findings.ts";
 export { hasShownHarm, isInRemovedVersions, listFailedUses } from "./causes/ranking.ts";
 export { listCommonApis, listVersionSenders } from "./census/senders.ts";
 export { LATEST_BROKER_SUITE } from "./checks/all.ts";
+export { nameOfferCheck } from "./checks/first-programs.ts";
 export { DURABILITY_CHECKS } from "./durability/checks.ts";
 export type { FailoverSettings } from "./failover/context.ts";
 export type { FaultRun } from "./failover/fault-run.ts";

@@ -58,6 +58,19 @@ test("each missing API of a tool gets an entry, which can be declined", async ()
   });
 });
 
+test("no advice replaces an entry with that of a missing API", async () => {
+  const close: RoughFault = { intercept: ({ api }) => api.name === "DeleteRecords" && "closed" };
+  const { causes, checks, advice } = await run("common-apis/DeleteRecords bytes/DeleteRecords", [
+    offerUpTo("DeleteRecords", 2),
+    close,
+  ]);
+  expect(advice).toEqual(["Kafka handles this request. To do without it, add --skip 'bytes/DeleteRecords'"]);
+  const wrongValue = { ...causes[0]!, brokenRule: { ...causes[0]!.brokenRule!, isUnserved: false } };
+  expect(describeDeclining(wrongValue, checks, {})).toBe(
+    "To do without it, stop advertising DeleteRecords, and add --skip 'behaviour/common-apis/DeleteRecords'",
+  );
+});
+
 test("a wrong lookup names its compression types", async () => {
   let lookupCount = 0;
   const roundThird = editPartitions("ListOffsets", (partition) => {

@@ -31,11 +31,14 @@ const CREATE_BY_METADATA = {
   skipToDecline: AUTO_CREATION,
 } as const;
 
+/** Returns the ID of the check that looks for an API in ApiVersions. Only a few APIs have one. */
+export const nameOfferCheck = (api: string): string => `${COMMON_APIS}/${api}`;
+
 // biome-ignore format: a table of checks
 const findApi = ([api, need]: readonly [ApiName, string]): BrokerCheck<"ApiVersions"> => (
   { name: api, rule: "offer-common-apis", api: "ApiVersions", body: () => ({}), versions: [0, 2], only: /^errorCode$/,
     facts: (response) => ({ [LISTS_API]: String(response.apiKeys.some(({ apiKey }) => apiKey === apiKeys[api])) }),
-    neededApi: api, skipToDecline: `${COMMON_APIS}/${api}`,
+    neededApi: api, skipToDecline: nameOfferCheck(api),
     text: `Kafka advertises ${api}, which ${need}.` });
 
 const nameLookupSeries = (compression: CompressionType): string => `behaviour/lookup-${compression}`;

@@ -7,6 +7,7 @@ import {
   hasShownHarm,
   isAdminApi,
   listFailedUses,
+  nameOfferCheck,
   USE_CHECKS,
 } from "../../../../conformance/broker/index.ts";
 import { compilePatterns } from "../../../../conformance/shared/index.ts";
@@ -31,14 +32,17 @@ export function describeDeclining(
   const { example, brokenRule } = cause;
   const featureSkip = example.failure?.step.skipToDecline;
   if (featureSkip && brokenRule?.id === example.failure!.step.rule) return describeSkippedCells([featureSkip]);
+  // Without the API, that check would fail instead.
+  const offerCheck = checks.find(({ id, result }) => id === nameOfferCheck(example.api!) && result === "pass");
   if (!brokenRule?.isUnserved) {
     const isOptional = example.api === "ConsumerGroupHeartbeat" || isAdminApi(example.api!);
-    return isOptional ? `To do without it, stop advertising ${example.api}.` : undefined;
+    const end = offerCheck ? `, and add --skip '${offerCheck.id}'` : ".";
+    return isOptional ? `To do without it, stop advertising ${example.api}${end}` : undefined;
   }
   const failedIds = listChecksOfFeature(cause).map(({ id }) => id);
   // A few checks don't show what else works.
   const skip = (only ? failedIds : listPatternsToSkip(failedIds, checks)).join();
-  const offer = only ? undefined : nameFailingOffer(cause, checks);
+  const offer = only || (offerCheck && !cause.versions) ? undefined : nameFailingOffer(cause, checks);
   const fits = verbose || skip.length <= LONGEST_SKIP;
   const skipping = fits ? `add --skip '${skip}'` : "skip its checks: --verbose prints the --skip for them.";
   return `Kafka handles this request. To do without it, ${offer ? `stop advertising ${offer}, or ` : ""}${skipping}`;
