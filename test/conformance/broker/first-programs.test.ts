@@ -71,6 +71,34 @@ test("no advice replaces an entry with that of a missing API", async () => {
   );
 });
 
+test.each(["auto-creation", "usual-topic-name"])(
+  "%s waits for a leader that doesn't know the topic yet",
+  async (id) => {
+    let writeCount = 0;
+    const partitionResponses = [{ index: 0, errorCode: 3, baseOffset: -1n }];
+    const lag = respond(
+      "Produce",
+      ({ topicData }) => ++writeCount < 3 && { responses: [{ name: topicData[0].name, partitionResponses }] },
+    );
+    expect(await run(id, [lag])).toMatchObject({ failed: [], skipped: [] });
+  },
+);
+
+test("writes with acks=0 wait until the leader is ready", async () => {
+  let lookupCount = 0;
+  let earlyWriteCount = 0;
+  const lag = editPartitions(
+    "ListOffsets",
+    (partition) => ++lookupCount < 3 && Object.assign(partition, { errorCode: 6 }),
+  );
+  const countEarlyWrites = respond("Produce", () => {
+    if (lookupCount < 3) earlyWriteCount++;
+    return false;
+  });
+  await run("many-acks-0", [lag, countEarlyWrites]);
+  expect([earlyWriteCount, lookupCount >= 3]).toEqual([0, true]);
+});
+
 test("a wrong lookup names its compression types", async () => {
   let lookupCount = 0;
   const roundThird = editPartitions("ListOffsets", (partition) => {

@@ -5,7 +5,7 @@ import type { BrokerCheck, CheckSeries, RequestTo, SeriesState } from "../model/
 import * as to from "./bodies.ts";
 import { hasNoError, keepTopicId } from "./responses.ts";
 import * as shared from "./shared-steps.ts";
-import { AWAIT_LEADER, NAME_AND_ERROR } from "./topic-steps.ts";
+import { AWAIT_LEADER, NAME_AND_ERROR, WRITE_TO_NEW_TOPIC } from "./topic-steps.ts";
 
 const TOPICS_PAGE = "guides/build-a-broker/#topics";
 const MEMBERS_PAGE = "guides/consumer-groups/#member";
@@ -14,7 +14,6 @@ const CONNECT_PARTITIONS = 25;
 const ALL_PARTITIONS = Array.from({ length: CONNECT_PARTITIONS }, (_, index) => index);
 const USER_DATA = encodeUtf8("tasks 0 and 1");
 const OWN_ASSIGNOR = "stream";
-const WRITTEN = /(?:errorCode|baseOffset)$/;
 const FETCHED = /\.(?:errorCode|records\.length|key|value)$/;
 const LOOKED_UP = /\.(?:length|partitionIndex|errorCode|offset)$/;
 
@@ -39,8 +38,7 @@ function produceWithKey(series: SeriesState): RequestTo<"Produce"> {
 
 // biome-ignore format: a table of checks
 const writeAndRead = (rule: string, topic: string): BrokerCheck[] => [
-  { ...shared.writeTwoRecords, rule, body: produceWithKey, sendTo: "new-leader", versions: [3, 12], only: WRITTEN,
-    text: `Kafka stores a record with a key in ${topic}.` },
+  { ...WRITE_TO_NEW_TOPIC, rule, body: produceWithKey, text: `Kafka stores a record with a key in ${topic}.` },
   { name: "fetch", rule, api: "Fetch", body: (series) => to.fetchFrom(series, 0), versions: [4, 12],
     only: FETCHED, text: `Kafka returns the record of ${topic}.` },
 ];

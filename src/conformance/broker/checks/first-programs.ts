@@ -5,9 +5,9 @@ import type { BrokerCheck, CheckSeries, CheckStep, MakeFrames, ResponseTo, Rows,
 import { LISTS_API } from "../results/judge.ts";
 import * as to from "./bodies.ts";
 import { sendFrames } from "./connections.ts";
-import { keepTopicId } from "./responses.ts";
+import { hasNoError, keepTopicId } from "./responses.ts";
 import * as shared from "./shared-steps.ts";
-import { AWAIT_LEADER, NAME_AND_ERROR } from "./topic-steps.ts";
+import { AWAIT_LEADER, NAME_AND_ERROR, WRITE_TO_NEW_TOPIC } from "./topic-steps.ts";
 
 const TOPICS_PAGE = "guides/build-a-broker/#topics";
 const AUTO_CREATION = "behaviour/auto-creation";
@@ -114,8 +114,7 @@ export const FIRST_PROGRAMS: readonly CheckSeries[] = [
       { name: "create", ...CREATE_BY_METADATA, versions: [4], body: ({ name }) => to.autoCreate(name),
         stopsSeries: true, keep: keepTopicId,
         text: "With allowAutoTopicCreation, Kafka creates a missing topic, and soon lists it with a leader." },
-      { ...shared.writeTwoRecords, sendTo: "new-leader", versions: [3, 12], only: /(?:errorCode|baseOffset)$/,
-        text: "Kafka stores records in a topic that Metadata has created." },
+      { ...WRITE_TO_NEW_TOPIC, text: "Kafka stores records in a topic that Metadata has created." },
     ] satisfies BrokerCheck[],
   },
   {
@@ -146,6 +145,9 @@ export const FIRST_PROGRAMS: readonly CheckSeries[] = [
   {
     id: "behaviour/many-acks-0", kind: "behaviour", suite: 8, topic: "needed", page: "guides/build-a-broker/#store",
     steps: [
+      // A write with acks=0 can't be repeated, and Kafka lists a leader before that is ready.
+      { name: "leader-ready", rule: "latest-offset", api: "ListOffsets", body: (series) => to.listOffsets(series, to.LATEST),
+        until: hasNoError, only: /\.errorCode$/, text: "The leader of a new topic soon serves it." },
       noteAddresses("metadata/1"),
       noteAddresses("metadata/2"),
       { name: "metadata-after", rule: "many-acks-0", api: "Produce", connection: sendFrames(writeThenAsk), stopsSeries: true,
