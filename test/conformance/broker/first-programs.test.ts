@@ -99,6 +99,11 @@ test("writes with acks=0 wait until the leader is ready", async () => {
   expect([earlyWriteCount, lookupCount >= 3]).toEqual([0, true]);
 });
 
+test("a group ID that only Heartbeat refuses gets an entry", async () => {
+  const refuse = edit("Heartbeat", (body) => Object.assign(body, { errorCode: 24 }));
+  expect((await run("odd-group-id", [refuse])).toFix).toEqual(["Heartbeat returns INVALID_GROUP_ID."]);
+});
+
 test("a wrong lookup names its compression types", async () => {
   let lookupCount = 0;
   const roundThird = editPartitions("ListOffsets", (partition) => {

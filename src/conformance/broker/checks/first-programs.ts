@@ -137,6 +137,7 @@ export const FIRST_PROGRAMS: readonly CheckSeries[] = [
       // These versions join in one request.
       inOddGroup({ ...shared.join, versions: [0, 3] }),
       inOddGroup(shared.sync),
+      inOddGroup({ name: "heartbeat", api: "Heartbeat", body: to.memberOf }),
       inOddGroup({ ...shared.commitAsMember, stopsSeries: true }),
       inOddGroup(shared.fetchAllOffsets, /(?:errorCode|\.length|\.name|committedOffset)$/),
       inOddGroup(shared.leaveAsLeader),
