@@ -53,7 +53,7 @@ export class Bench implements MessageHost {
   /** The input, or the message that it became. */
   get input(): Pasted {
     const state = this.#state;
-    const isEdited = state.kind === "message" && !state.message.chosen;
+    const isEdited = state.kind === "message" && !state.message.recognized;
     return isEdited ? { input: state.message.editor.doc.bytes } : state.pasted;
   }
 
@@ -113,7 +113,7 @@ export class Bench implements MessageHost {
 
   /** Shows one opinion about the input, with its message if it has one. */
   openOpinion(recognized: Recognized, opinion: Opinion | undefined, expected?: ExpectedMessage): void {
-    const { pasted } = this.#state;
+    const pasted = this.input;
     const wanted = expected ?? this.expecting.expected ?? {};
     if (opinion?.message) {
       const message = new OpenMessage(this, { ...opinion.message, locks: [] }, undefined, { opinion, recognized });

@@ -38,7 +38,7 @@ export interface MessageHost {
   /** The message on the screen. */
   readonly message: OpenMessage | undefined;
   tell(verdict: VerdictText): void;
-  showInput(): void;
+  showInput(recognized?: Recognized): void;
   recognize(status: string, input: Uint8Array, expected: ExpectedMessage, answered: (answer: Answer) => void): void;
   openOpinion(recognized: Recognized, opinion: Opinion): void;
 }
@@ -47,6 +47,8 @@ export interface MessageHost {
 export class OpenMessage {
   readonly editor: Editor;
   readonly #host: MessageHost;
+  /** The opinion about the input, before any edit. */
+  readonly #first: (ChosenOpinion & { bytes: Uint8Array }) | undefined;
   /** The last opinion. It only holds while the editor has these bytes. */
   #judged: (ChosenOpinion & { bytes: Uint8Array }) | undefined;
   /** The bytes that the verdict's button made. */
@@ -63,6 +65,12 @@ export class OpenMessage {
       : new Editor(host.catalog, doc, events, selected);
     this.#shown = this.editor.view;
     this.#judged = chosen && { ...chosen, bytes: this.editor.doc.bytes };
+    this.#first = this.#judged;
+  }
+
+  /** What was recognized in the input, as long as the editor has the input's bytes. */
+  get recognized(): Recognized | undefined {
+    return this.#first?.bytes === this.editor.doc.bytes ? this.#first.recognized : undefined;
   }
 
   /** The opinion about the bytes that the editor has now. */
@@ -115,8 +123,8 @@ export class OpenMessage {
 
   /** Says what the message is and whether it fits. */
   #showVerdict(): void {
+    this.#host.showInput(this.recognized);
     if (this.chosen) return this.#tellOpinion(this.chosen);
-    this.#host.showInput();
     const { doc, view } = this.editor;
     const [finding] = view.findings;
     const [member] = listUnreadableMembers(this.#host.catalog, view.root);

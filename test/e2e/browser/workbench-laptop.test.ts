@@ -201,3 +201,16 @@ test("kwire encode turns the copied JSON into the edited bytes", async () => {
   expect(JSON.parse(json).request.topicData[0].name).toBe("refunds");
   expect(await kwire(["encode"], json)).toEqual({ stdout: `${await bytesOf(page)}\n`, stderr: "", code: 0 });
 });
+
+test("the line of the input follows Undo and Redo", async () => {
+  const page = await pasted("00000027000b000500000000000000016700002710ffffffff0000ffff0008636f6e73756d657200000000");
+  const readLine = (): Promise<string[]> => page.locator("#input-is, #input-text").allTextContents();
+  const original = await readLine();
+  await type(page, "SessionTimeoutMs", "45000");
+  const edited = await readLine();
+  expect(edited[1]).toContain("af c8");
+  await page.click('.changes button:text-is("Undo")');
+  expect(await readLine()).toEqual(original);
+  await page.click('.changes button:text-is("Redo")');
+  expect(await readLine()).toEqual(edited);
+});
