@@ -151,3 +151,17 @@ test("without scripts, the former address of a page shows its section, and names
   expect(await page.textContent("h2#exchanges")).toBe("Exchanges");
   expect(await page.getAttribute("link[rel=canonical]", "href")).toBe("../output-formats/");
 });
+
+test.each([
+  ["docs/library/", 1280],
+  ["docs/library/", 800],
+  ["gotchas/", 1280],
+  ["rules/produce/", 1280],
+  ["troubleshoot/null-records/", 1280],
+])("in %s at %i px, a heading that you jump to is below the bar of contents", async (path, width) => {
+  const page = await open(path, { viewport: { width, height: 720 }, reducedMotion: "reduce" });
+  await page.locator(".toc a").nth(1).click();
+  const bar = (await page.locator(".toc").boundingBox())!;
+  const heading = (await page.locator(":target").boundingBox())!;
+  expect(heading.y).toBeGreaterThanOrEqual(bar.y + bar.height);
+});
