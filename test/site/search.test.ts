@@ -143,3 +143,13 @@ test.each([
       .join("\n"),
   ).toContain(answer);
 });
+
+test.each([
+  ["__consumer_offsets", ["OffsetCommitKey", "OffsetCommitValue", "GroupMetadataKey"]],
+  ["__transaction_state", ["TransactionLogKey", "TransactionLogValue"]],
+  ["__share_group_state", ["ShareSnapshotKey", "ShareSnapshotValue"]],
+  ["__cluster_metadata", ["guides", "RegisterBrokerRecord"]],
+])("%s finds the formats of its records first", (topic, folders) => {
+  const found = search(topic).slice(0, folders.length);
+  expect(found.map(({ url }) => url.split("/")[0])).toEqual(folders);
+});

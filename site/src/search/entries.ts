@@ -1,5 +1,6 @@
 import { nameApi, nameError } from "kafka-wire/internal/catalog";
 import { findBestRemedy, listLibraryNames } from "kafka-wire/internal/known-problems";
+import { LOG_TOPICS } from "kafka-wire/internal/protocol";
 import { type Situation, stepsOf, withSettings } from "kafka-wire/internal/situations";
 import { indexNames, type ReferenceName } from "kafka-wire/internal/specification";
 import { type ClientPage, listClientPages } from "../clients/published.ts";
@@ -95,11 +96,13 @@ const NAME_KINDS: ReadonlySet<Kind> = new Set(["APIs", "Messages", "Errors", "Ty
 /** What the search finds while it loads the rest, without the texts that only the index needs. */
 export const nameEntries: readonly Entry[] = searchEntries
   .filter(({ kind }) => NAME_KINDS.has(kind))
-  .map(({ passages, more, ...entry }) => entry);
+  .map(({ passages, more, stored, ...entry }) => entry);
 
 function subjectEntry(subject: Subject): Entry {
   const { name, api, about, newest, versions, isLive, rename, schemas } = subject;
   const fate = rename ? `, now ${rename.api.name}` : ", removed";
+  const topic = Object.keys(LOG_TOPICS).find((topic) => LOG_TOPICS[topic]!.artifact === catalog.artifactOf(name));
+  const type = schemas[0]!.apiKey;
   return {
     kind: api ? "APIs" : "Messages",
     title: name,
@@ -109,6 +112,7 @@ function subjectEntry(subject: Subject): Entry {
     ...(api ? { number: api.apiKey, naming: nameApi(catalog, api) } : {}),
     ...(api && isLive ? { passages: listApiPassages(subject) } : {}),
     ...(api && !isLive ? { isPast: true } : {}),
+    ...(topic && type !== undefined ? { stored: [topic, type] } : {}),
     versions,
   };
 }

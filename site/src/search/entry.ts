@@ -53,6 +53,8 @@ export interface Entry {
   answerUrl?: string;
   /** The key of an API or the code of an error. */
   number?: number;
+  /** Kafka's own topic that stores this message, and its record type there. */
+  stored?: readonly [topic: string, type: number];
   /** Whether an API was removed or renamed. */
   isPast?: boolean;
   /** The first version that has a field. */

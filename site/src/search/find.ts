@@ -160,7 +160,13 @@ export async function createFind(entries: readonly Entry[]): Promise<Find> {
     const incident = ranked
       .slice(0, 1)
       .filter(({ symptoms }) => text.endsWith("Exception") && symptoms?.includes(text));
-    return unique([...incident, ...findPages(entries, text), ...errorsIn(entries, text), ...ranked]);
+    return unique([
+      ...incident,
+      ...byTopic(entries, text),
+      ...findPages(entries, text),
+      ...errorsIn(entries, text),
+      ...ranked,
+    ]);
   };
 }
 
@@ -260,6 +266,15 @@ function byNumber(entries: readonly Entry[], text: string): Entry[] {
   const found = entries.filter((entry) => entry.number === number && !entry.isPast);
   const wanted = found.filter(({ kind }) => (kind === "APIs") === isApi);
   return word === "" ? [...wanted, ...found.filter((entry) => !wanted.includes(entry))] : wanted;
+}
+
+/** `__consumer_offsets`: the guide to one of Kafka's own topics, then the formats of its records. Legacy ones come last. */
+function byTopic(entries: readonly Entry[], text: string): Entry[] {
+  const records = entries.filter(({ stored }) => stored?.[0] === text);
+  if (records.length === 0) return [];
+  const guides = entries.filter(({ kind, aliases }) => kind === "Guides" && aliases?.includes(text));
+  const rank = ({ title, stored }: Entry): number => (title.startsWith("Legacy") ? Number.MAX_VALUE : stored![1]);
+  return [...guides, ...records.sort((a, b) => rank(a) - rank(b))];
 }
 
 /** `got error code 3 from produce`, `errorCode=3`: the errors that a sentence names by their number. */
