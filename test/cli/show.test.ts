@@ -61,3 +61,11 @@ test("in a terminal, a page ends with the flag for its fields", async () => {
   expect((await onScreen("show Fetch --tree")).stdout).not.toContain(hint);
   expect((await kwire(["show", "Fetch"])).stdout).not.toContain(hint);
 });
+
+test.each([
+  ["apis", "kwire list"],
+  ["errors", "kwire errors"],
+])("kwire show %s names the command with the table, but only in a terminal", async (kind, command) => {
+  expect((await kwire(["show", kind], "", { isTTY: true })).stderr).toContain(`run: ${command}\n`);
+  expect((await show(kind)).stderr).toBe("");
+});

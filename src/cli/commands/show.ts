@@ -64,6 +64,12 @@ interface Sample {
 
 const PARTS = ["fields", "tree", "hex", "json", "schema", "bytes", "gotchas", "rules"] as const;
 
+/** These lists only have commands, and another command prints them as a table. */
+const TABLES: ReadonlyMap<string, string> = new Map([
+  ["apis", "For a table with keys and versions, run: kwire list"],
+  ["errors", "For a table with codes, run: kwire errors"],
+]);
+
 const EXAMPLES = `
 The default is the newest version, request and response, with the smallest valid values.
 --preset recorded shows a successful exchange with a real Kafka, and refused shows one that Kafka refused.
@@ -139,6 +145,8 @@ export function addShow(program: Command, terminal: Terminal, programFor: (name:
       if (options.preset) throw usage("show", `--preset needs an API or a message, got "${args.join(" ")}"`);
       if (typeof found === "string") await terminal.print(found);
       else if (found[0] !== "show") await (await programFor(found[0]!)).parseAsync(found, { from: "user" });
+      const table = TABLES.get(args.join(" ").toLowerCase());
+      if (table) terminal.noteOnScreen(table);
     });
 }
 
