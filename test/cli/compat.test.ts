@@ -98,3 +98,8 @@ describe("wrong use", () => {
     expect(run.code).toBe(code);
   });
 });
+
+test.each([80, 60])("the legend fits a terminal of %i columns", async (columns) => {
+  const { stdout } = await kwire(["show", "3.6"], "", { columns });
+  expect(stdout.split("\n").filter(({ length }) => length > columns)).toEqual([]);
+});

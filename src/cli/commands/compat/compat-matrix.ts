@@ -1,6 +1,7 @@
 import type { MatrixCell, MatrixRow } from "../../../core/catalog/index.ts";
 import { style } from "../../io/style.ts";
 import { widest } from "../../io/table.ts";
+import { wrap } from "../../io/wrap.ts";
 
 /**
  * Returns the lines of the table. If it is wider than the terminal, it omits the oldest releases and names them.
@@ -27,7 +28,8 @@ export function matrixText(
         pad(texts[i]!, widths).map((text, j) => paint(text, cells[j]!)),
       ),
     );
-  return `${[...lines, "", ...legend(ranges, releases.slice(0, first))].join("\n")}\n`;
+  const notes = legend(ranges, releases.slice(0, first)).map((line) => wrap(line, width));
+  return `${[...lines, "", ...notes].join("\n")}\n`;
 }
 
 function firstThatFits(widths: readonly number[], room: number | undefined): number {
@@ -57,7 +59,7 @@ function legend(ranges: boolean, hidden: readonly string[]): string[] {
     : "Each cell has the highest version. --ranges adds the lowest.";
   return [
     cell,
-    "* means that the versions changed; . means that the release doesn't have the API.",
+    "* means that the versions changed; . means that the API isn't in the release.",
     ...(hidden.length === 0
       ? []
       : [`${hidden[0]} to ${hidden.at(-1)} don't fit on this screen. Choose columns with --from and --to.`]),
