@@ -7,6 +7,7 @@ import { decodeFrame, encodeFrame, type FrameValue, headerLayout } from "./frame
 import { rawOf, withRaw } from "./raw-bytes.ts";
 import { recordsAsJson } from "./records-json.ts";
 import { decodeMessage, encodeMessage, withOwnVersion } from "./stored.ts";
+import { withValueHint } from "./value-hint.ts";
 
 /** A message with its framing. */
 export interface MessageParts {
@@ -21,7 +22,15 @@ export interface MessageParts {
 }
 
 /** Writes a message with its framing. */
-export function encodeParts(catalog: Catalog, { layout, header, body, sizePrefix, stored }: MessageParts): Uint8Array {
+export function encodeParts(catalog: Catalog, parts: MessageParts): Uint8Array {
+  try {
+    return writeParts(catalog, parts);
+  } catch (error) {
+    throw withValueHint(catalog, parts.layout, parts.body, error);
+  }
+}
+
+function writeParts(catalog: Catalog, { layout, header, body, sizePrefix, stored }: MessageParts): Uint8Array {
   if (!header) return encodeMessage(layout, body, { stored });
   const frame = encodeFrame(catalog, { ...frameOf(catalog, layout), header, body });
   return sizePrefix ? frame : frame.subarray(4);

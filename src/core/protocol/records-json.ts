@@ -37,6 +37,8 @@ const BATCH_FIELDS: readonly FieldName[] = [
   "baseSequence",
 ];
 
+const BATCH_HINT = 'Write a batch like this: {"magic": 2, "records": [{"key": "k", "value": "v"}]}';
+
 /** The fields of a message with magic 0 or 1. */
 const MESSAGE_FIELDS: readonly FieldName[] = ["baseOffset", "magic", "compression", "timestampType", "maxTimestamp"];
 
@@ -120,8 +122,11 @@ function batchFromJson(json: JsonValue, path: string, toJson: (raw: Uint8Array) 
   const raw = rawOf(batch, `${path}.`, toJson);
   if (raw) return raw;
   const { magic, records, lastOffset = null, maxTimestamp = null } = batch;
+  if (magic === undefined && ("key" in batch || "value" in batch))
+    throw new WireError("expected a batch, got a record", { code: "invalid-value", path, hint: BATCH_HINT });
   checkKeys(batch, [...fieldsOf(magic), "records", "valid", "error", "raw"], path);
-  if (magic !== 0 && magic !== 1 && magic !== 2) throw invalid("expected 0, 1 or 2", `${path}.magic`);
+  if (magic !== 0 && magic !== 1 && magic !== 2)
+    throw new WireError("expected 0, 1 or 2", { code: "invalid-value", path: `${path}.magic`, hint: BATCH_HINT });
   if (!Array.isArray(records)) throw invalid("expected an array", `${path}.records`);
   const content = records.map((record, i) => recordFromJson(record, `${path}.records[${i}]`));
   try {
