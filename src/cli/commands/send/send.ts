@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
-import { KwireError } from "../../../core/error/index.ts";
+import { KwireError, WireError } from "../../../core/error/index.ts";
 import { decodeFrame } from "../../../core/protocol/index.ts";
 import { Reader, toHex } from "../../../core/wire/index.ts";
 import { PRESETS } from "../../../inspect/edit/index.ts";
@@ -164,16 +164,28 @@ function negotiated(
   { api, encode }: Exclude<RequestSource, Uint8Array>,
 ): Uint8Array {
   const versions = commonVersions(api, offered, catalog);
-  let first: unknown;
+  const errors: unknown[] = [];
   for (const version of versions.reverse()) {
     try {
       return encode(version);
     } catch (error) {
-      first ??= error;
+      errors.push(error);
     }
   }
   const reason = `the broker advertises no known version of ${api.name}. To send it anyway, name a version`;
-  throw first ?? new KwireError(reason, { code: "unknown-version", location: channel.address });
+  throw findFurthest(errors) ?? new KwireError(reason, { code: "unknown-version", location: channel.address });
+}
+
+/** Returns the error of the newest version that has the fields, or else that of the newest version. */
+function findFurthest(errors: readonly unknown[]): unknown {
+  const absentPaths = new Set<string | undefined>();
+  for (const error of errors) {
+    if (!(error instanceof WireError)) return error;
+    if (error.code === "unsupported-field") absentPaths.add(error.path);
+    // The schema of a removed version doesn't know the later fields at all.
+    else if (!absentPaths.has(error.path)) return error;
+  }
+  return errors[0];
 }
 
 /** Returns the request that has the response's correlation ID. If none has it, returns the expected request. */
