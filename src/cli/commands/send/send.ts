@@ -30,6 +30,7 @@ import { type OutputForm, type Printing, printMessages, printMistakes } from "..
 import { addBrokerFlags, type BrokerFlags } from "./broker-flags.ts";
 import { targetOfFlags } from "./flag-target.ts";
 import { describeRequestMistakes } from "./request-mistakes.ts";
+import { explainErrorCode, explainSilence } from "./request-notes.ts";
 import { type RequestFlags, type RequestSource, readRequestSource } from "./request-source.ts";
 import { renderValues } from "./values-text.ts";
 
@@ -140,6 +141,8 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
     }
   } catch (error) {
     report(terminal, await explainMissing(target, awaited, error));
+    const cause = explainSilence(awaited, error);
+    if (cause) terminal.note(cause);
     if (lastVersions && !channel) {
       const { version, response } = lastVersions;
       const malformed = toMalformedFrame(
@@ -215,13 +218,15 @@ async function printResponse(
   const frame = decodeResponse(request, bytes, catalog);
   if (frame) {
     const isTree = !flags.json && !flags.kafkaJson;
-    const errors = isTree && !frame.error ? errorCodesOf(frame.root) : undefined;
+    const errors = frame.error ? undefined : errorCodesOf(frame.root);
     // Only the tree shows where a response is broken or unusual.
     if (flags.values && !frame.error && frame.findings.length === 0)
       await printLines(terminal, renderValues(catalog, frame, bytes));
     else await printMessages(printing, { split: () => [bytes], read: () => ({ frame }) }, bytes);
     // It comes last, so that it is still on the screen after a long tree.
-    if (errors) terminal.note(`The broker returned ${errorCodesText(catalog, errors)}.`);
+    if (errors && isTree) terminal.note(`The broker returned ${errorCodesText(catalog, errors)}.`);
+    const cause = errors && explainErrorCode(catalog, request, errors.code);
+    if (cause) terminal.note(cause);
     if (asksForNoTopic(request))
       terminal.note("The response has no topic, because the request's list is empty. For all, add --set topics=null");
   } else {
