@@ -161,3 +161,43 @@ test.each([
     expect(await run("bytes/Fetch/v4", faults)).toMatchObject({ failed: ["bytes/Fetch/v4"], toFix });
   },
 );
+
+/** Gives every batch the same append time. One API may get it wrong. */
+function appendAt(time: number, wrongApi = ""): RoughFault[] {
+  const timeIn = (api: string): bigint => BigInt(time + Number(api === wrongApi));
+  return [
+    reportSettings({ "log.message.timestamp.type": "LogAppendTime" }),
+    edit("Produce", ({ responses }) => {
+      responses[0].partitionResponses[0].logAppendTimeMs = timeIn("Produce");
+    }),
+    editPartitions("Fetch", (partition) =>
+      editBatches(partition, (batch: Body) =>
+        Object.assign(batch, { timestampType: "LogAppendTime", maxTimestamp: timeIn("Fetch") }),
+      ),
+    ),
+    editPartitions("ListOffsets", (partition, { timestamp }) => {
+      if (timestamp >= 0n)
+        Object.assign(partition, { offset: wrongApi === "ListOffsets" ? 4n : 0n, timestamp: BigInt(time) });
+    }),
+  ];
+}
+
+test.each([
+  ["", []],
+  ["Fetch", ["Fetch returns the wrong `timestamp`."]],
+  ["ListOffsets", ["ListOffsets returns the wrong `offset`."]],
+])("with LogAppendTime, a wrong value in %j keeps its own entry", async (wrongApi, titles) => {
+  const result = await run("records/fetch-all records/offset-at-time", appendAt(Date.now(), wrongApi));
+  expect(result.failed).toEqual(["records/fetch-all", "records/offset-at-time"]);
+  expect(result.titles.filter((title) => !title.includes("responds as Kafka does")).slice(0, 1)).toEqual(titles);
+});
+
+test.each([
+  [4, []],
+  [11, ["ApiVersions doesn't list Produce v3 or Fetch v4."]],
+])("a broker whose Fetch begins at v%i has %j to fix", async (minVersion, toFix) => {
+  const raise = edit("ApiVersions", ({ apiKeys }) => {
+    apiKeys.find(({ apiKey }: Body) => apiKey === 1).minVersion = minVersion;
+  });
+  expect((await run("batch-versions", [raise])).toFix).toEqual(toFix);
+});

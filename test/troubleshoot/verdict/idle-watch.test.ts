@@ -95,3 +95,16 @@ test("a group that has committed all its input before is told to get new input",
     "Group `billing` had already committed all records of topic `orders`. Write new input, or use a new group.",
   ]);
 });
+
+test("a group that has committed only a part of its input isn't told that it has committed all", () => {
+  const { idle, service, broker } = startService();
+  broker.committed = 5;
+  service.join(10);
+  expect(idle.hasStartedAtEnd).toBe(false);
+});
+
+test("a group of an empty topic isn't told that it has committed all records", () => {
+  const { connect, watch } = scene([], 1);
+  connect("service").join(0);
+  expect(new IdleWatch(watch).hasStartedAtEnd).toBe(false);
+});

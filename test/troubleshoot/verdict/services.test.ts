@@ -105,6 +105,11 @@ test("a tester who counts keys isn't advised an expectation that a filter fails"
   expect(notChecked[0]).toContain('add an expectation such as "count invoices = N", or --allow duplicates.');
 });
 
+test("a count of another kind doesn't change the advice", async () => {
+  const { notChecked } = await play("start 0-8 commit10", { expect: ["count invoices >= 8"] }).finalReport();
+  expect(notChecked[0]).toContain('Add an expectation such as "each orders -> invoices".');
+});
+
 test("a sink's pass says that its results weren't checked", async () => {
   const { notChecked } = await play("start commit4 start commit10", { expect: ["lag billing = 0"] }).finalReport();
   expect(notChecked[0]).toMatch(/wrote nothing through the tap, and fetched \d+ records again/);

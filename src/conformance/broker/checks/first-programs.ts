@@ -41,6 +41,13 @@ const findApi = ([api, need]: readonly [ApiName, string]): BrokerCheck<"ApiVersi
     neededApi: api, skipToDecline: nameOfferCheck(api),
     text: `Kafka advertises ${api}, which ${need}.` });
 
+/** A broker may lack writing or reading altogether. Other checks report that. */
+function describeBatchVersions(response: ResponseTo<"ApiVersions">): Rows {
+  const lacks = (apiKey: number, version: number): boolean =>
+    response.apiKeys.some((api) => api.apiKey === apiKey && (api.minVersion > version || api.maxVersion < version));
+  return { "(lists Produce v3 and Fetch v4)": String(!lacks(apiKeys.Produce, 3) && !lacks(apiKeys.Fetch, 4)) };
+}
+
 const nameLookupSeries = (compression: CompressionType): string => `behaviour/lookup-${compression}`;
 /** Returns the ID of the check that looks up a time in a batch with this compression type. */
 export const nameLookupCheck = (compression: CompressionType): string =>
@@ -129,6 +136,14 @@ export const FIRST_PROGRAMS: readonly CheckSeries[] = [
   },
   { id: COMMON_APIS, kind: "behaviour", suite: 8, page: TOPICS_PAGE, steps: NEEDED_APIS.map(findApi) },
   ...COMPRESSION_TYPES.map(lookUpInBatch),
+  {
+    id: "behaviour/batch-versions", kind: "behaviour", suite: 8, page: "guides/build-a-broker/#versions",
+    steps: [
+      { name: "advertised", rule: "advertise-batch-versions", api: "ApiVersions", body: () => ({}), versions: [0, 2],
+        only: /^errorCode$/, facts: describeBatchVersions,
+        text: "Kafka advertises Produce v3 and Fetch v4, by which librdkafka before 2.11.1 detects record batches." },
+    ] satisfies BrokerCheck[],
+  },
   {
     id: "behaviour/odd-group-id", kind: "behaviour", suite: 8, topic: "needed", groupSuffix: ":EU/prod_orders 1",
     page: "guides/consumer-groups/#member",

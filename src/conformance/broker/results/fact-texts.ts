@@ -24,6 +24,7 @@ export const FACT_TEXTS: Readonly<Record<string, string>> = {
   "(names each ID)": "doesn't name each transactional ID",
   "(partition 0 has a leader)": "lists no partition with a leader for a new topic",
   "(has the same addresses)": "returns other addresses than before",
+  "(lists Produce v3 and Fetch v4)": "doesn't list Produce v3 or Fetch v4",
   "(handshake)": "follows a valid handshake that was refused",
   "(login)": "follows a wrong password that wasn't refused as on Kafka",
 };

@@ -28,6 +28,6 @@ function hasStartedLate({ readers, commit, partition }: PartitionReading, exchan
 function hasCommittedAll(readings: readonly PartitionReading[]): boolean {
   const withRecords = readings.filter(({ partition }) => (partition.end.last ?? 0) > 0);
   const isAtEnd = ({ commit, readers, partition }: PartitionReading): boolean =>
-    commit !== undefined && !commit.unset && readers[0]?.runs[0]?.start === partition.end.last;
+    readers.length > 0 && commit?.reported?.offset === partition.end.last;
   return withRecords.length > 0 && withRecords.every(isAtEnd);
 }
