@@ -124,6 +124,7 @@ describe("encode starts with JSON that is piped in", () => {
 
   test.each([
     [["encode", "Vote", "2"], "3 4\n", /^standard input, line 1, column 3: invalid JSON/],
+    [["encode", "Vote", "2"], "{} x", /^standard input, .*invalid JSON/],
     [["encode", "Vote", "2"], "[1]", /^standard input: expected a JSON object\n {2}.*<\/dev\/null/],
     [["encode"], "", /^standard input, line 1, column 1: invalid JSON/],
     [["encode"], '{"voterId": 3}', /expected "message" \(its name\) and "version"/],

@@ -46,3 +46,10 @@ test("broken bytes of a removed version aren't called valid", async () => {
   for (const flags of [[], ["--release", "4.4"]])
     expect((await kwire(["explain", truncated, ...flags])).stdout).not.toContain("Valid bytes");
 });
+
+test("a response doesn't name its version, so it says nothing of a removal", async () => {
+  // OffsetCommit v1, with correlation ID 1 and no topics.
+  const { stdout } = await kwire(["explain", "00000008 00000001 00000000", "--as", "OffsetCommit response v1"]);
+  expect(stdout).toMatch(/^OffsetCommit response v1\n/);
+  expect(stdout).not.toContain("removed");
+});
