@@ -53,3 +53,12 @@ test("a response doesn't name its version, so it says nothing of a removal", asy
   expect(stdout).toMatch(/^OffsetCommit response v1\n/);
   expect(stdout).not.toContain("removed");
 });
+
+test.each(["Produce 0", "Produce 2", "ControlledShutdown 1"])(
+  "%s with default values isn't taken for a response",
+  async (name) => {
+    const { stdout: hex } = await kwire(["encode", ...name.split(" "), "--frame"], "{}");
+    const { stdout } = await kwire(["explain", hex, "--no-tree", "--release", "4.4"]);
+    expect(stdout.split("\n")[0]).toBe(name.replace(" ", " request v"));
+  },
+);
