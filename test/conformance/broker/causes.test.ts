@@ -12,6 +12,7 @@ import {
   type CheckResult,
   CRASHED,
   HAS_SETTING,
+  LISTS_API,
   OUTCOME,
   RESPONDED,
   SERVED,
@@ -421,7 +422,9 @@ test("each fact of a check has its own sentence", async () => {
     with: { type: "json" },
   });
   const facts = new Set(recordings.flatMap(({ rows }) => Object.keys(rows).filter((row) => row.startsWith("("))));
-  expect([...facts].sort()).toEqual([...Object.keys(FACT_TEXTS), OUTCOME, HAS_SETTING, SERVED, "(has waited)"].sort());
+  expect([...facts].sort()).toEqual(
+    [...Object.keys(FACT_TEXTS), OUTCOME, HAS_SETTING, LISTS_API, SERVED, "(has waited)"].sort(),
+  );
 });
 
 test("a use that gets no records joins a short log, but not null records", () => {

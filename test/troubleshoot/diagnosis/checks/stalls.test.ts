@@ -98,3 +98,11 @@ describe("a consumer that restarts at an empty batch, and goes on after it,", ()
     expect(await restartBefore().verdict()).not.toContain("stuck-consumer");
   });
 });
+
+test("a consumer that has committed whole polls, and restarts at a bad last record, is stuck", async () => {
+  const script = new Script();
+  const app = beMember(script.connect("app"), { until: 30 }).read(1, 0, 10);
+  app.commit(1.1, 0).commit(1.2, 1).commit(1.3, 10).read(2, 10, 10).commit(2.1, 19);
+  for (const at of range(6)) beMember(script.connect("app"), { until: 30 }).read(5 + 3 * at, 19, 1);
+  expect(await script.verdict()).toContain("problem stuck-consumer");
+});
