@@ -27,7 +27,8 @@ describe.each([80, 120])("in %i columns", (columns) => {
 test.each(COMMANDS)("%s has the same words in a terminal and in a pipe", async (command) => {
   const { stdout, code } = await kwire(command.split(" "));
   expect(code).toBe(0);
-  expect((await printed(command, 80)).split(/[\s|]+/)).toEqual(stdout.split(/[\s|]+/));
+  const hint = command.startsWith("show ") ? /\s*To see only the fields, add --fields\.(?=\n$)/ : /^/;
+  expect((await printed(command, 80)).replace(hint, "").split(/[\s|]+/)).toEqual(stdout.split(/[\s|]+/));
 });
 
 test("JSON isn't wrapped", async () => {

@@ -48,12 +48,15 @@ test("each library's name of an error opens its row, or the page that its own na
 
 test.each([
   ["api keys", "api-keys/"],
-  ["Error: Connection refused (111)", "troubleshoot/connection-refused/"],
   ["FetchRequest v12 max_wait_ms", "Fetch/v12/#request.MaxWaitMs"],
   ["FetchRequestData.maxWaitMs", "Fetch/v18/#request.MaxWaitMs"],
   ["RequestHeaderData", "RequestHeader/v2/"],
 ])("%s finds %s first", (text, url) => {
   expect(search(text).found[0]?.url).toBe(url);
+});
+
+test("the number of a system's error isn't taken for an error code", () => {
+  expect(search("Error: Connection refused (111)").found[0]?.url).toBe("troubleshoot/advertised-address/");
 });
 
 test("a version that an API lacks is said, and isn't opened", () => {

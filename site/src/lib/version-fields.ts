@@ -32,7 +32,7 @@ export function renderVersionFields(specimen: Specimen, { name: page, rules, sto
     const noteTexts = notes.map((note) => `${escapeHtml(capital(note))}.`);
     const description = [escapeHtml(schema.about.replaceAll("`", "")), ...noteTexts].join(" ");
     const type = wireType.replace(" of struct", "");
-    const lastColumn = value ? renderValue(value) : `<span class="about">${description}</span>`;
+    const lastColumn = value ? renderValue(value) : `<span class="field-about">${description}</span>`;
     const summary = `<summary><span><b>${escapeHtml(name)}</b>${marks}</span> <i>${type}</i> ${lastColumn}</summary>`;
     const path = value ? value.path : pathsWithBytes.get(schemaPath);
     const sentences = [

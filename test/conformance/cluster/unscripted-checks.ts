@@ -1,6 +1,6 @@
 /**
  * The series that the scripted cluster fails, mostly after a long wait.
- * It has no patterns or settings, a consumer group has one member, and nothing expires. `comparison/known-differences.ts` says why.
+ * It has no patterns, settings or APIs for tools, a consumer group has one member, and nothing expires. `comparison/known-differences.ts` says why.
  */
 export const UNSCRIPTED_CHECKS = [
   "clients-pattern",
@@ -12,6 +12,7 @@ export const UNSCRIPTED_CHECKS = [
   "sync-timeout",
   "release-timeout",
   "handover",
+  "common-apis",
 ].map((id) => `behaviour/${id}`);
 
 /** It lacks the APIs of three rows. And its rebalance waits 2 s, which is less than the time between two heartbeats. */

@@ -122,7 +122,7 @@ test.each([1440, 1280, 700, 390])(
   "at %i px, each field has its whole description, the response below the request",
   async (width) => {
     const page = await open("Fetch/v18/#fields", { viewport: { width, height: 720 } });
-    const descriptions = page.locator("#fields .about:visible");
+    const descriptions = page.locator("#fields .field-about:visible");
     expect(await descriptions.count()).toBe(55);
     expect(await descriptions.nth(2).textContent()).toMatch(/^Maximum size.{150,}Default 2147483647\.$/);
     const cutCount = await descriptions.evaluateAll(

@@ -15,7 +15,7 @@ test("each command goes on to the first address that responds", async () => {
     ["--to", to],
     ["--config", file(`bootstrap.servers=${to}`)],
   ]) {
-    expect(await kwire(["send", "Metadata", ...args])).toMatchObject({ code: 0, stderr: "" });
+    expect(await kwire(["send", "Metadata", "--set", "topics=null", ...args])).toMatchObject({ code: 0, stderr: "" });
     expect((await kwire(["compat", ...args])).stdout).toContain(`${broker.to} has `);
   }
   await using connection = await connect({ to });

@@ -113,7 +113,8 @@ export class SettingEffects {
   #listLookupPaths(attempt: CheckAttempt, { key, path, value }: PartitionEntry): string[] {
     const asked = listPartitions(attempt, attempt.body).find((partition) => partition.key === key)?.value.timestamp;
     const batches = [...(this.#appendTimes.get(key) ?? [])];
-    const time = asked === MAX_TIMESTAMP ? Math.max(...batches.map(([, appendTime]) => Number(appendTime))) : asked;
+    const latestTime = batches.reduce((latest, [, appendTime]) => Math.max(latest, Number(appendTime)), -1);
+    const time = asked === MAX_TIMESTAMP ? latestTime : asked;
     const found = time >= 0 && batches.find(([, appendTime]) => appendTime >= time);
     if (!found || value.errorCode) return [];
     // The start of the log can be inside a batch.
