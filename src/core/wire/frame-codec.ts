@@ -71,7 +71,10 @@ export function makeFrameCodec<Body>(codec: MessageCodec<Body>, facts: ApiFacts)
       const { length } = bytes;
       const size = length < 4 ? -1 : new DataView(bytes.buffer, bytes.byteOffset).getInt32(0);
       if (size !== length - 4) {
-        const reason = describeWrongSize(size, length);
+        const reason =
+          length < 4
+            ? `expected at least 4 bytes, got ${length}`
+            : `expected ${size} bytes after the size, got ${length - 4}`;
         throw new WireError(reason, { code: "malformed", byteOffset: 0, message: codec.subject });
       }
       const header = head.decodeAt(bytes, 4, length);
@@ -80,13 +83,6 @@ export function makeFrameCodec<Body>(codec: MessageCodec<Body>, facts: ApiFacts)
       return { header: header.value, body: body.value };
     },
   };
-}
-
-function describeWrongSize(size: number, length: number): string {
-  if (length < 4) return `expected at least 4 bytes, got ${length}`;
-  if (size < 0) return `expected a size of 0 or more, got ${size}`;
-  const extra = length - 4 - size;
-  return `expected a frame of ${size + 4} bytes, got ${length}: ${Math.abs(extra)} ${extra < 0 ? "missing" : "left over"}`;
 }
 
 /**
