@@ -213,9 +213,17 @@ test("the README's figures are those of bench/README.md", () => {
   expect(read("README.md")).toContain(
     `${Math.min(...ratios)} to ${Math.max(...ratios)} times as fast as tshark, in at most ${memory} MB`,
   );
-  const means = /bytes, geometric mean.*/.exec(read("bench/README.md"))![0].match(/[\d.]+/g)!;
+  // Each group has a simple and a fast column for Produce, and then for Fetch.
+  const means = read("bench/README.md")
+    .match(/^\| \*\*(?:bytes|strings|other), geometric mean.*/gm)!
+    .map((row) => row.split("|").slice(2).map(Number));
+  const formatRange = (column: number): string => {
+    const values = means.flatMap((cells) => [cells[column]!, cells[column + 4]!]);
+    return `${Math.min(...values)} to ${Math.max(...values)}`;
+  };
+  expect(means).toHaveLength(3);
   expect(read("README.md")).toContain(
-    `${means[1]} times as fast as Java, and reads them ${means[5]} times as fast. Its simple calls reach ${means[0]} and ${means[4]} times Java's speed`,
+    `${formatRange(1)} times Java's speed, on tuned workloads and on others. Its simple calls reach ${formatRange(0)} `,
   );
 });
 
