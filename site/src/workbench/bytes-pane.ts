@@ -5,7 +5,8 @@ import type { Node } from "kafka-wire/internal/trace";
 import { byteLayoutHtml, HALF, HEADS, layoutRowsHtml, ROW } from "../message/byte-layout.ts";
 import { tracedBytes } from "../message/traced.ts";
 import { type ByteRange, lightUp, rangeOf } from "../scripts/fields.ts";
-import { button, make, onLostClick } from "./dom.ts";
+import { button, make } from "./dom.ts";
+import { onLostClick } from "./editing-dom.ts";
 import type { PlaceMarks } from "./mistakes/place-marks.ts";
 
 /** What the byte layout shows. */

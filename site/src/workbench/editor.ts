@@ -22,7 +22,8 @@ import { counted, findingText, nameOf, readingOf } from "kafka-wire/internal/ren
 import { isFault, type Node, nodesAt } from "kafka-wire/internal/trace";
 import type { ByteRange } from "../scripts/fields.ts";
 import { BytesPane } from "./bytes-pane.ts";
-import { button, hasPendingText, make } from "./dom.ts";
+import { button, make } from "./dom.ts";
+import { hasPendingText } from "./editing-dom.ts";
 import { FieldPanel } from "./field-panel.ts";
 import type { KnownMistakes } from "./mistakes/known-mistakes.ts";
 import type { CorrectedView } from "./mistakes/open-corrected.ts";

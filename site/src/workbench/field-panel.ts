@@ -17,7 +17,8 @@ import { kindOf } from "kafka-wire/internal/trace";
 import { spacedHex } from "kafka-wire/internal/wire";
 import { describeNullable } from "../message/nullable.ts";
 import { anatomyDetails } from "./anatomy.ts";
-import { button, make, replaceKeepingFocus, withCode } from "./dom.ts";
+import { button, make, withCode } from "./dom.ts";
+import { replaceKeepingFocus } from "./editing-dom.ts";
 import { typedBytes, valueControl } from "./value-input.ts";
 
 const MAX_HEX = 8;

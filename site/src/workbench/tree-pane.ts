@@ -2,7 +2,8 @@ import type { Catalog } from "kafka-wire/internal/catalog";
 import { type Place, rootOf, type View } from "kafka-wire/internal/edit";
 import type { Node } from "kafka-wire/internal/trace";
 import { INNER, liveTreeHtml } from "../message/live-tree.ts";
-import { make, onLostClick } from "./dom.ts";
+import { make } from "./dom.ts";
+import { onLostClick } from "./editing-dom.ts";
 
 /** What the tree tells its owner. */
 export interface TreeEvents {
