@@ -12,7 +12,7 @@ const CHECKOUT_ONLY = /`\.\/kwire|on npm yet/;
 export function toPublishedReadme(readme: string, addresses: ProjectAddresses): string {
   if (!addresses.isPublished) return readme;
   const siteLink = `**[Open the site](${addresses.homepage})**`;
-  const installation = `With npx, type \`npx kafka-wire\` wherever you see \`kwire\`. To get that command, run \`${formatInstallCommand(addresses)}\`. There are [other ways to install it]`;
+  const installation = `With npx, type \`npx kafka-wire\` wherever you see \`kwire\`. To install \`kwire\`, run \`${formatInstallCommand(addresses)}\`. There are [other ways to install it]`;
   const launched = fillAddresses(readme, addresses)
     .replace(/^```shell\nnpm start .*?```/ms, `${siteLink}, which needs no installation, or run a command:`)
     .replace(/^\*\*\[Open the site\]\(.*?\)\*\*/m, siteLink)

@@ -38,7 +38,7 @@ export function describeRemoval(catalog: Catalog, verdict: Verdict): string | un
   return isValidMessage(verdict) ? describeRemovedVersion(catalog, verdict.reading) : undefined;
 }
 
-/** The same for bytes that fit a reading. A response's bytes don't say their version. */
+/** Says if the bytes fit a version that Kafka has removed. A response doesn't carry its version. */
 export function describeRemovedVersion(catalog: Catalog, reading: MessageKind | undefined): string | undefined {
   if (reading?.kind !== "frame" || reading.direction !== "request") return undefined;
   const { api, version } = reading;

@@ -11,7 +11,7 @@ export interface TapReport extends Required<Pick<Diagnosis, "findings" | "notChe
   verdict: "passed" | "failed" | "unknown";
   /** Why it hasn't passed. Empty if it has. */
   reasons: string[];
-  /** A sentence for each expectation that is only met without the records that bypassed the tap. Absent if there is none. */
+  /** Warns when an expectation would fail if we counted the records that bypassed the tap. Only set when that happens. */
   warnings?: string[];
   /** `log` if the tap has read the log. With `wire`, the verdict rests on requests and responses alone. */
   basis: "log" | "wire";

@@ -14,9 +14,10 @@ import {
 export function explainInRelease(catalog: Catalog, explainWith: (catalog: Catalog) => Explanation): Explanation {
   const inRelease = explainWith(catalog);
   const isRelease = catalog.release !== undefined && catalog.history === undefined;
+  if (!isRelease || !inRelease.bytes) return inRelease;
   // A request of mostly zeros also fits some response.
   const isCertain = listMessageVerdicts(inRelease).every(({ certainty }) => certainty === "certain");
-  if (!isRelease || !inRelease.bytes || (isCertain && areMessagesValid(inRelease))) return inRelease;
+  if (isCertain && areMessagesValid(inRelease)) return inRelease;
   const inAllReleases = explainWith(defaultCatalog());
   if (!areMessagesIntact(inAllReleases)) return inRelease;
   const verdicts = listMessageVerdicts(inAllReleases);

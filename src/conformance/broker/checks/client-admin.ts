@@ -1,3 +1,4 @@
+import { BROKER_RESOURCE } from "../connections/broker-settings.ts";
 import type {
   Body,
   BrokerCheck,
@@ -15,7 +16,7 @@ import * as shared from "./shared-steps.ts";
 
 const page = "guides/build-a-broker/#topics";
 const { timeoutMs } = to;
-const SETTINGS_OF = { broker: 4, loggers: 8, clientMetrics: 16, group: 32 };
+const SETTINGS_OF = { broker: BROKER_RESOURCE, loggers: 8, clientMetrics: 16, group: 32 };
 const ACL_OF = { group: 3, transactionalId: 5 };
 const QUOTA_MATCH = { exact: 0, default: 1, any: 2 };
 const DELETE_RETENTION = { name: "retention.ms", configOperation: 1, value: "" };

@@ -170,7 +170,7 @@ export const EXPIRY: readonly CheckSeries<BrokerCheck>[] = [
 ];
 
 // biome-ignore format: a table of checks
-/** A consumer restarts after a crash, while the session of its former self still runs. */
+/** A consumer restarts after a crash, before its old session has expired. */
 export const DEAD_MEMBER: CheckSeries<BrokerCheck> = {
   id: "behaviour/dead-member", kind: "behaviour", suite: 8, page: MEMBERS_PAGE,
   steps: [

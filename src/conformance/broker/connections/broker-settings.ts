@@ -5,7 +5,7 @@ import { type Cluster, denialIn } from "./cluster.ts";
 import { ignoreKwireError, type Links } from "./links.ts";
 
 /** The resource type of a broker, in DescribeConfigs. */
-const BROKER = 4;
+export const BROKER_RESOURCE = 4;
 
 /** What a broker says of its settings. */
 export interface BrokerSettings {
@@ -20,7 +20,7 @@ export async function readBrokerSettings(links: Links, cluster: Cluster): Promis
   const nodeId = cluster.firstNodeId;
   const canAsk = nodeId !== undefined && links.versionsOf("DescribeConfigs").length > 0;
   if (!canAsk) return { values: new Map(), denial: undefined };
-  const resources = [{ resourceType: BROKER, resourceName: String(nodeId), configurationKeys: null }];
+  const resources = [{ resourceType: BROKER_RESOURCE, resourceName: String(nodeId), configurationKeys: null }];
   const response = await links.ask("DescribeConfigs", { resources }, cluster.findNode(nodeId)).catch(ignoreKwireError);
   const configs: Body[] = response?.results[0]?.configs ?? [];
   return { values: new Map(configs.map(({ name, value }) => [name, value])), denial: response && denialIn(response) };

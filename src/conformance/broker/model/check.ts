@@ -194,9 +194,9 @@ export interface CheckSeries<Step = CheckStep> {
   needsSecondTopic?: boolean;
   /** The kind of `neighbours` that it needs. */
   neighbours?: "group" | "transaction";
-  /** Ends its name. */
+  /** Is appended to the series' name. */
   nameSuffix?: string;
-  /** Ends the ID of its group, after that name. */
+  /** Is appended to that name to make the group's ID. */
   groupSuffix?: string;
   /** Whether it is absent unless the broker's settings and the user's rights let Metadata create a topic. */
   needsAutoCreation?: boolean;

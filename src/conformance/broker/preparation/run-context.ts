@@ -25,7 +25,7 @@ export interface RunContext {
   creatingVersions?: readonly number[];
   /** A check in which a member got into its group without asking for an ID first. */
   directJoin?: string;
-  /** Is set once a series has needed them. */
+  /** The broker's settings, which are read the first time a series needs them. */
   settings?: Promise<BrokerSettings>;
   /** Whether several series are sending requests at once. */
   isOverlapping?: boolean;

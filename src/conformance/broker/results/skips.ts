@@ -36,7 +36,7 @@ export function omitAutoCreation(reason: string): CheckOutcome {
   return { result: "absent", reason, lacksAutoCreation: true };
 }
 
-/** Returns that result unless auto-creation is on. A broker that doesn't list the setting should follow its default. */
+/** Says why a check that needs auto-creation can't run. A broker that doesn't list the setting should follow its default. */
 export function findAutoCreationObstacle({ values, denial }: BrokerSettings): CheckOutcome | undefined {
   const name = "auto.create.topics.enable";
   if (denial) return omitAutoCreation(`you may not read \`${name}\` (${denial})`);

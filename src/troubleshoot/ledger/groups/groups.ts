@@ -205,7 +205,7 @@ export function memberHeartbeatOf(exchange: Exchange): Bodies<"ConsumerGroupHear
   return bodiesOf(exchange, api) as Bodies<"ConsumerGroupHeartbeat">;
 }
 
-/** A member that goes on after a newer one of its client has come is a second instance, and not its former self. */
+/** If the older member is still active after a newer one joins, the client has two instances and didn't restart. */
 function noteMemberId(member: GroupMember, since: number | undefined, exchange: Exchange): void {
   if (since === undefined) member.newestSince = timeOf(exchange);
   else member.client.hasSeveralMembers ||= since < member.newestSince && startOf(exchange) > member.newestSince;

@@ -7,12 +7,12 @@ import type { TestRun } from "../remarks.ts";
 /** Describes each group that got no record of a topic, because it started at the end. */
 export function describeLateStarts({ ledger, consumers, isJudged, exchangesBefore }: TestRun): string[] {
   const readings = ledger.readings.filter((reading) => reading.group !== undefined && isJudged(reading.named.topic));
-  return groupsOf(readings, (reading) => `${reading.named.topic} ${reading.group}`).flatMap((own) => {
-    const [{ group, named: partition }] = own;
-    if (consumers.fetched === 0 && hasCommittedAll(own))
+  return groupsOf(readings, (reading) => `${reading.named.topic} ${reading.group}`).flatMap((ofGroup) => {
+    const [{ group, named: partition }] = ofGroup;
+    if (consumers.fetched === 0 && hasCommittedAll(ofGroup))
       return `${capital(named("group", group!))} had already committed all records of ${named("topic", partition.topic)}. Write new input, or use a new group.`;
-    const late = own.find((reading) => hasStartedLate(reading, exchangesBefore));
-    if (!late || own.some(({ readers }) => readers.some(({ records }) => records > 0))) return [];
+    const late = ofGroup.find((reading) => hasStartedLate(reading, exchangesBefore));
+    if (!late || ofGroup.some(({ readers }) => readers.some(({ records }) => records > 0))) return [];
     const start = `${capital(named("group", late.group!))} started at the end of ${named("topic", late.named.topic)}`;
     const setting = change(late.readers[0]!.client, "auto.offset.reset");
     return `${start}, because it had no committed offset. To read the records that are already there, ${setting}.`;

@@ -73,7 +73,7 @@ export class PartitionLog {
     return STATES[this.#states.at(row)]!;
   }
 
-  /** The row of the first record at or after an offset. `length` if there is none. */
+  /** Finds the row of the first record at or after an offset. Returns `length` if the log ends before that offset. */
   firstRowFrom(offset: number): number {
     return firstAtLeast(this.offsets, this.length, offset);
   }
