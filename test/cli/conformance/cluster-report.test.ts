@@ -124,9 +124,9 @@ test("a pass says what it doesn't prove", () => {
 
     Settings: 3 replicas, min.insync.replicas=2, acks=all.
     The load had 6000 records, 120 transactions and 6 commits. A pass can miss
-    narrow races, and the loss of state that no client is using. The restart checks
-    of kwire test broker ADDRESS -- COMMAND have such state. This doesn't test
-    network partitions, or fsync, because SIGKILL leaves the page cache whole.
+    narrow races, and the loss of state that no client is using. To test that state,
+    run kwire test broker ADDRESS -- COMMAND. This doesn't test network partitions,
+    or fsync, because SIGKILL leaves the page cache whole.
     "
   `);
 });

@@ -23,7 +23,7 @@ const TIME_COLUMNS = { writes: ["writes", "transactions"], reads: ["reads"], com
 const WIDTHS = [10, 13, 14, 12, 11, 11, 9];
 const LIMITS =
   "A pass can miss narrow races, and the loss of state that no client is using. " +
-  "The restart checks of `kwire test broker ADDRESS -- COMMAND` have such state. " +
+  "To test that state, run `kwire test broker ADDRESS -- COMMAND`. " +
   "This doesn't test network partitions, or fsync, because SIGKILL leaves the page cache whole.";
 
 type Check = Reported<FailoverResult>;
