@@ -24,3 +24,12 @@ test.each([[{ key: "k" }], [{ records: [{ key: "k" }] }]])(
     expect((await kwire(["encode", "Produce", "12"], json)).stderr).toContain('{"magic": 2, "records": [{"key"');
   },
 );
+
+test.each([
+  ["ShareFetch 1 --set maxRecords=many", "maxRecords"],
+  ["FetchSnapshotResponse 1 --set topics[0].partitions[0].unalignedRecords=null", "unalignedRecords"],
+])("kwire encode %s doesn't explain how to write batches", async (line, key) => {
+  const { stderr } = await kwire(["encode", ...line.split(" ")]);
+  expect(stderr).toContain(`${key}: `);
+  expect(stderr).not.toContain("base64");
+});

@@ -1,7 +1,7 @@
 /** Tells a codec's legal choices from its faults. @module */
 
 import { valuesEqual } from "../../core/codec/index.ts";
-import { type FieldLayout, presentFields, type StructValue, structOf, type Value } from "../../core/layout/index.ts";
+import { findFields, type StructValue, type Value } from "../../core/layout/index.ts";
 import { counted } from "../../core/text/index.ts";
 import { toHex, ZERO_UUID } from "../../core/wire/index.ts";
 import { readRecordsValue, type Vector, type VectorSet } from "../vectors/index.ts";
@@ -38,7 +38,7 @@ export function weighDifference(
   keptTags: readonly string[] = [],
 ): Deviation | undefined {
   const { path, expected, actual, swappedWith } = difference;
-  const fields = findFields(set, path);
+  const fields = findFields(set.struct, path);
   const field = fields.at(-1);
   if (field?.type.kind === "records" && haveSameRecords(vector, expected, actual)) return undefined;
   // An encoder may compute it from the password, which isn't in the message.
@@ -84,7 +84,7 @@ export function weighDifference(
 export function hasChangedField(set: VectorSet, { path }: Vector, value: StructValue): boolean {
   const keys = path.split(/[.[\]]+/).filter(Boolean);
   const inner = keys.reduce<unknown>((outer, key) => (outer as StructValue | undefined)?.[key], value);
-  return !valuesEqual(inner as Value, findFields(set, path).at(-1)?.makeDefault());
+  return !valuesEqual(inner as Value, findFields(set.struct, path).at(-1)?.makeDefault());
 }
 
 /** Whether the change leaves an element with nothing to say: a topic without partitions, or without a name. */
@@ -92,19 +92,6 @@ function isPointless({ schema }: VectorSet, { change, fieldType }: Vector): bool
   return change === "empty"
     ? fieldType?.kind === "array"
     : change === "null" && CLIENT_DEFAULTS.includes(`${schema}.TopicId`);
-}
-
-/** Returns the fields along a path, the outermost first. */
-function findFields({ struct: root }: VectorSet, path: string): FieldLayout[] {
-  const fields: FieldLayout[] = [];
-  let struct = root;
-  for (const key of stripIndexes(path).split(".")) {
-    const field = struct && presentFields(struct).find((candidate) => candidate.key === key);
-    if (!field) return [];
-    fields.push(field);
-    struct = structOf(field.type);
-  }
-  return fields;
 }
 
 /** A codec may put the records of a message into new batches. The vectors of `records` test the rest. */

@@ -5,6 +5,7 @@
  */
 
 export { defaultStruct, zeroValue } from "./default-value.ts";
+export { findFields } from "./find-fields.ts";
 export { FIXED_SIZES } from "./fixed-sizes.ts";
 export type {
   ArrayLayout,
