@@ -15,3 +15,26 @@ test.concurrent.each([
   const exited = sleep(SLOW_EXIT_MS).then(() => closes && service.close("client"));
   expect(await outlivesKill(watch, "service", exited)).toBe(outlives);
 });
+
+/** Returns a watch with one connection, which waits for a response and closes after two polls. Times are seconds from now. */
+function watchConnection(requestTime: number, waitsUntil: number) {
+  const now = Date.now() / 1000;
+  const connection = {
+    client: { name: "service" },
+    waiting: 1,
+    lastRequest: now + requestTime,
+    busyUntil: now + waitsUntil,
+  };
+  let pollCount = 0;
+  const writes = { hasClientAt: () => ++pollCount <= 2 };
+  return { ledger: { connections: { open: new Map([[1, connection]]) } }, writes } as never;
+}
+
+test.concurrent.each([
+  ["a long poll from before the exit proves nothing", -60, 60, false],
+  ["a request that a rule has held back until after the exit proves nothing", 60, 0, false],
+  ["a long poll after the exit shows a surviving client", 60, 90, true],
+])("%s", async (_, requestTime, waitsUntil, outlives) => {
+  const watch = watchConnection(requestTime, waitsUntil);
+  expect(await outlivesKill(watch, "service", Promise.resolve())).toBe(outlives);
+});
