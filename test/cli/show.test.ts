@@ -44,6 +44,7 @@ test.each([
   ["what's the format of record batches", "RecordBatch"],
   ["what does a fetch request look like", "FetchRequest"],
   ["what is an api versions request", "ApiVersionsRequest"],
+  ["kmsg.FetchRequest", "FetchRequest"],
   ["my fetch request is slow", undefined],
 ])("explain points from '%s' to the page %s", async (question, page) => {
   expect(/kwire show (.*)/.exec((await kwire(["explain", question])).stdout)?.[1]).toBe(page);

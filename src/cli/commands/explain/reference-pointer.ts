@@ -1,4 +1,4 @@
-import type { Catalog } from "../../../core/catalog/index.ts";
+import { type Catalog, resolveMessageName } from "../../../core/catalog/index.ts";
 import { listRules } from "../../../core/rules/index.ts";
 import { findFormatPage, findRecordPage, findTypePage } from "../../../inspect/encodings/index.ts";
 import { style } from "../../io/style.ts";
@@ -12,7 +12,11 @@ const ENCODING_WORDS =
 
 /** Gives the rule or the page of `kwire show` that a question names. Returns undefined if it says anything more. */
 export function pointToReference(catalog: Catalog, question: string): string | undefined {
-  const page = findPage(catalog, question.replace(QUESTION_WORDS, "").replace(ENCODING_WORDS, "").replace(/\s/g, ""));
+  const subject = question.replace(QUESTION_WORDS, "").replace(ENCODING_WORDS, "").replace(/\s/g, "");
+  const copied = resolveMessageName(catalog, question.trim());
+  // A name with a version gets a whole command as its hint instead.
+  const copiedName = copied?.version === undefined ? copied?.name : undefined;
+  const page = findPage(catalog, subject) ?? (copiedName && findPage(catalog, copiedName));
   if (!page) {
     const ruleId = question.trim().toLowerCase().replace(/\s+/g, "-");
     return (
