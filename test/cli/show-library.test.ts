@@ -27,7 +27,7 @@ describe("kwire show with a client library", () => {
     expect(text).toMatch(
       /A consumer that closes skips the rest of a transaction When You read a topic written in transactions.* Fault None .* Remedy Set enable\.auto\.offset\.store=false/,
     );
-    expect(text).toContain("some lose more: kwire show confluent-kafka-go and kwire show rust-rdkafka");
+    expect(text).toContain("more can be lost with confluent-kafka-go and rust-rdkafka.");
     expect(text).toContain("Other triggers may exist.");
     expect(text).not.toMatch(/Only seen on the simulated cluster|Releases|StoreMessage/);
   });
@@ -66,7 +66,7 @@ describe("kwire show with a client library", () => {
       else expect(rest?.match(/ Fault (.*?) Remedy /)?.[1]).toBe(fault!.replaceAll("`", ""));
     }
     expect(text.match(/maintainers haven't reviewed/g)).toHaveLength(1);
-    expect(text.split("injected the faults")).toHaveLength(text.includes("confirmed on real Kafka") ? 2 : 1);
+    expect(text.split("injected the named faults")).toHaveLength(text.includes("confirmed on real Kafka") ? 2 : 1);
     expect(lines.length).toBeLessThanOrEqual(40);
     expect(
       [...lines, ...(await readLines([name, "--verbose"]))].filter(
@@ -83,7 +83,17 @@ describe("kwire show with a client library", () => {
     expect(await readText("platformatic")).toContain(
       "Duplicates: confirmed on real Kafka A consumer delivers records twice",
     );
-    expect(await readText("librdkafka")).toMatch(/details, and 6 more problems\.\s*$/);
+    expect(await readText("librdkafka")).toMatch(/Add --verbose for duplicates and other problems\.\s*$/);
+    expect(await readText("platformatic")).toMatch(/details, and \d+ more problems\.\s*$/);
+  });
+
+  test("the details also say that the faults were injected, unless they name none", async () => {
+    expect(await readText("java --verbose")).toContain("We injected the named faults");
+    expect(await readText("sarama --verbose")).not.toContain("We injected the named faults");
+  });
+
+  test("a loss that needed a lowered size limit names the setting", async () => {
+    expect(await readText("librdkafka")).toContain("a late batch exceeds max.message.bytes=500");
   });
 
   test("a behaviour that its manual describes is called documented", async () => {

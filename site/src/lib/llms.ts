@@ -59,7 +59,7 @@ ${areas.map(({ id, title, about }) => `- [${title}](rules/${id}/index.md): ${abo
 
 ## How client libraries lose records, and how to avoid it
 
-Default settings can lose records, and each library's page begins with them. The losses below happened on real Kafka. ${FAULTS_NOTE} The page has the conditions of each, its remedy and the tested releases, and so has \`kwire show LIBRARY --json\`.
+Default settings can lose records, and each library's page begins with them. The losses below happened on real Kafka. ${FAULTS_NOTE} The libraries' maintainers haven't reviewed the results. The page has the conditions of each, its remedy and the tested releases, and so has \`kwire show LIBRARY --json\`.
 
 ${listKnownLibraries().flatMap(linkLosses).join("\n")}
 

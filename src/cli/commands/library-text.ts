@@ -17,6 +17,7 @@ import {
   type KnownProblem,
   NO_WRAPPER_REMEDY,
   nameLibrary,
+  REVIEW_NOTE,
   summarizeDefaults,
 } from "../../troubleshoot/known-problems/index.ts";
 import { formatSiteLink } from "../io/served-site.ts";
@@ -44,14 +45,19 @@ export function renderLibraryScreen(library: KnownLibrary, askedRelease: string 
   );
   const lossCount = confirmed.filter(({ harm }) => harm === "lost").length;
   for (let count = confirmed.length; ; count--) {
-    const screen = renderScreen(library, askedRelease, confirmed.slice(0, count));
+    const screen = renderScreen(library, askedRelease, confirmed.slice(0, count), count < confirmed.length);
     if (wrap(screen, SCREEN.columns).trimEnd().split("\n").length <= SCREEN.lines) return screen;
     // No loss may be left out, so the empty lines go instead.
     if (count === lossCount) return screen.replaceAll("\n\n", "\n");
   }
 }
 
-function renderScreen(library: KnownLibrary, askedRelease: string | undefined, shown: readonly KnownProblem[]): string {
+function renderScreen(
+  library: KnownLibrary,
+  askedRelease: string | undefined,
+  shown: readonly KnownProblem[],
+  omitsDuplicates: boolean,
+): string {
   const { defaults, problems, wrapper } = library;
   const rows = defaults.flatMap((row) => formatRows(DEFAULT_LABELS[row.id], [describeDefault(row)], "  "));
   const tested = wrapper
@@ -66,12 +72,14 @@ function renderScreen(library: KnownLibrary, askedRelease: string | undefined, s
     ? "Other triggers may exist."
     : "kwire found no other way to lose records, but it may have missed one.";
   const otherCount = problems.length - shown.length;
-  const rest = `Add --verbose for the details${otherCount > 0 ? `, and ${counted(otherCount, "more problem")}` : ""}.`;
+  const others = otherCount > 0 ? `, and ${counted(otherCount, "more problem")}` : "";
+  const rest = `Add --verbose for ${omitsDuplicates ? "duplicates and other problems" : `the details${others}`}.`;
+  const notes = [shown.length > 0 && FAULTS_NOTE, REVIEW_NOTE, caveat, rest];
   return joinBlocks([
     [prose(describeLead(library, askedRelease))],
     [style("bold", DEFAULTS_HEADING), ...rows],
     ...sections,
-    [prose(`${shown.length > 0 ? FAULTS_NOTE : "The maintainers haven't reviewed these results."} ${caveat} ${rest}`)],
+    [prose(notes.filter(Boolean).join(" "))],
   ]);
 }
 
@@ -101,6 +109,7 @@ export function renderLibraryDetails(library: KnownLibrary, askedRelease: string
   const origin =
     "A language model wrote these texts from the library's source, and its maintainers haven't reviewed them.";
   const notes = [
+    problems.some(({ fault }) => fault) && FAULTS_NOTE,
     CONDITIONS_NOTE,
     !library.wrapper && describeWrappers(library),
     describeChecks(library),
@@ -129,8 +138,7 @@ function describeOrigin(library: KnownLibrary): string {
   if (wrapper)
     return `It's built on ${nameLibrary(library)}.${wrapper.wasRun ? "" : " We read its source, but didn't run it."}`;
   const owners = problems.flatMap((problem) => problem.wrapper ?? []);
-  if (owners.length > 0)
-    return `Wrappers differ, and some lose more: ${listed(owners.map((owner) => `\`kwire show ${owner}\``))}`;
+  if (owners.length > 0) return `Wrappers differ, and more can be lost with ${listed(owners)}.`;
   return wrappers.length > 0 ? `Wrappers differ: \`kwire show ${wrappers[0]}\`` : "";
 }
 

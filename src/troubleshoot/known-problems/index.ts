@@ -17,5 +17,6 @@ export {
   labelThread,
   NO_WRAPPER_REMEDY,
   nameLibrary,
+  REVIEW_NOTE,
 } from "./problem-text.ts";
 export { applyWrapper, listWrappers } from "./wrappers.ts";

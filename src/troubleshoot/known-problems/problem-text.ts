@@ -14,8 +14,11 @@ export const NO_WRAPPER_REMEDY = "We don't know one for this wrapper.";
 /** What a list of conditions proves. */
 export const CONDITIONS_NOTE = "A problem's conditions are enough to cause it, and others may cause it too.";
 
-/** Where the faults came from, and who hasn't checked the results. */
-export const FAULTS_NOTE = "Our tests injected the faults, and the maintainers haven't reviewed the results.";
+/** Where the faults came from. Some problems need none. */
+export const FAULTS_NOTE = "We injected the named faults.";
+
+/** Who hasn't checked the results of a library. */
+export const REVIEW_NOTE = "The library's maintainers haven't reviewed this page.";
 
 /** A paragraph with its label: `Cost`. */
 export type LabelledText = readonly [label: string, text: string];

@@ -38,7 +38,7 @@ test.each(["clients/", "clients/java/"])(
     const page = await open(path);
     expect(await page.locator('header a[href$="troubleshoot/"][aria-current]').count()).toBeGreaterThan(0);
     const text = (await page.textContent("main"))!;
-    expect(text.match(/injected the faults|maintainers haven't reviewed/g)).toHaveLength(2);
+    expect(text.match(/injected the named faults|maintainers haven't reviewed/g)).toHaveLength(2);
     expect(text).not.toMatch(/\d+ of \d+ (Kafka )?(client )?libraries/);
   },
 );
