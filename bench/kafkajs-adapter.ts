@@ -17,7 +17,7 @@ const rounds = Number(process.argv[2] ?? 5);
 const cwd = await installPackage(["kafkajs@2.2.4"], ROOT);
 process.on("exit", () => rmSync(cwd, { recursive: true }));
 cpSync(join(cwd, "node_modules/kafkajs"), join(cwd, "client"), { recursive: true });
-await outputOf("npx", ["kwire", "generate", "runtime", "--out", "client/src/kwire"], { cwd });
+await outputOf("npx", ["--no-install", "kwire", "generate", "runtime", "--out", "client/src/kwire"], { cwd });
 new GuideReader(cwd, {}).saveFiles("docs/existing-client.md");
 
 await using cluster = new Cluster();

@@ -63,7 +63,7 @@ function printTable(heading: string, rows: Row[], baselineOf: (index: number) =>
 const folder = await install(ROOT);
 const baselines = writePrograms(folder, BASELINES);
 const imports = writePrograms(folder, PROGRAMS);
-await outputOf("npx", ["kwire", "generate", "runtime", "--out", "kwire"], { cwd: folder });
+await outputOf("npx", ["--no-install", "kwire", "generate", "runtime", "--out", "kwire"], { cwd: folder });
 const runtimes = writePrograms(folder, RUNTIME_PROGRAMS);
 const otherImports = values.package ? writePrograms(await install(values.package), PROGRAMS) : [];
 // `./kwire` always takes the checkout's own Node, so the installed command gets it too.

@@ -34,15 +34,19 @@ test("after the launch, the README's first screen has the site and a command for
   expect(toPublishedReadme(readme, published)).toBe(readme);
 });
 
+const RUNS_OTHER_PACKAGE = /\b(?:npx|bunx|dlx|npm (?:exec|i|install)) (?:-\S+ )*kwire(?![\w-]|@file:)/;
+
 test("no text suggests `npx kwire`, which runs another project's package", () => {
   const texts = [
     "*.md",
     "{docs,bench,catalog}/**/*.md",
-    "{src,site/src,scripts,examples,adapters}/**/*.{ts,mjs,astro,md,txt,py,java}",
+    "catalog/**/*.json",
+    ".github/**/*.{yml,md}",
+    "{src,site/src,scripts,examples,adapters}/**/*.{ts,mjs,astro,md,txt,py,java,go,rs}",
   ];
   const files = globSync(texts, { cwd: ROOT, exclude: (path) => path.includes("node_modules") });
   expect(files).toContain("README.md");
-  expect(files.filter((file) => /\bnpx (?:-\S+ )*kwire\b/.test(readText(file)))).toEqual([]);
+  expect(files.filter((file) => RUNS_OTHER_PACKAGE.test(readText(file)))).toEqual([]);
 });
 
 test("without the site's address, the README stays as it is", () => {
