@@ -223,7 +223,7 @@ test("the README's figures are those of bench/README.md", () => {
   };
   expect(means).toHaveLength(3);
   expect(read("README.md")).toContain(
-    `${formatRange(1)} times Java's speed, on tuned workloads and on others. Its simple calls reach ${formatRange(0)} `,
+    `${formatRange(1)} times Java's speed, including workloads that we didn't tune it for. Its simple calls reach ${formatRange(0)} `,
   );
 });
 
