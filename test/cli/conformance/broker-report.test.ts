@@ -48,7 +48,7 @@ test("a correct broker passes every cell", async () => {
     ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
     AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
     AlterClientQuotas, DescribeUserScramCredentials, DescribeProducers and 4 more.
-    57 checks passed, 1547 skipped, 127 not applicable.
+    57 checks passed, 1554 skipped, 127 not applicable.
 
                            Java    librdkafka  kafkajs  franz-go
     write                  passed  passed      passed   passed
@@ -79,7 +79,7 @@ test("only what you must fix is listed, and the differences are one line", async
     ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
     AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
     AlterClientQuotas, DescribeUserScramCredentials, DescribeProducers and 4 more.
-    54 checks passed, 3 failed, 1546 skipped, 127 not applicable.
+    54 checks passed, 3 failed, 1553 skipped, 127 not applicable.
 
                            Java        librdkafka  kafkajs  franz-go
     write                  passed      passed      passed   passed
@@ -140,7 +140,7 @@ test("differences alone fail the run, until the suggested command has written a 
     AlterClientQuotas, DescribeUserScramCredentials, DescribeProducers and 4 more.
     That doesn't prove that an application works: kwire ran none, and a program can
     depend on any difference.
-    55 checks passed, 2 failed, 1547 skipped, 127 not applicable.
+    55 checks passed, 2 failed, 1554 skipped, 127 not applicable.
 
                            Java    librdkafka  kafkajs  franz-go
     write                  passed  passed      passed   passed

@@ -4,6 +4,7 @@ import { listHints } from "../../../src/cli/commands/conformance/broker/cause-te
 import { describeDeclining } from "../../../src/cli/commands/conformance/broker/declining.ts";
 import { describeSettings } from "../../../src/cli/commands/conformance/broker/finish-line.ts";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
+import { ValueSightings } from "../../../src/conformance/broker/relations/sightings.ts";
 import { edit, editPartitions, hide, offerUpTo, respond } from "./applications/faults.ts";
 import { editBatches } from "./editing-proxy.ts";
 import { type RoughFault, testRoughBroker } from "./rough-broker.ts";
@@ -200,4 +201,14 @@ test.each([
     apiKeys.find(({ apiKey }: Body) => apiKey === 1).minVersion = minVersion;
   });
   expect((await run("batch-versions", [raise])).toFix).toEqual(toFix);
+});
+
+test("deleting a topic only forgets that topic's records", () => {
+  const seen = new ValueSightings();
+  const partitions = ["orders-0", "orders-12", "orders-1-0", "old-orders-0"];
+  const listSubjects = (name: string) => [seen.nextOffset(name), seen.record(name, 0n, "value")];
+  for (const subject of partitions.flatMap(listSubjects)) subject.add({ value: 2, text: "2", place: "" });
+  seen.forgetLogs("orders");
+  const counts = partitions.map((name) => listSubjects(name).filter((subject) => subject.has("2")).length);
+  expect(counts).toEqual([0, 0, 2, 2]);
 });

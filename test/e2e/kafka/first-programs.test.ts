@@ -65,6 +65,8 @@ test.each<[string, string, string, Edit]>([
   ["Fetch returns the wrong number of `records`.", "repartition-topic", "Fetch",
     (body) => Object.assign(firstPartition(body), { records: new Uint8Array(0) })],
   ["ListOffsets returns the wrong number of `partitions`.", "many-partitions", "ListOffsets", ({ topics }) => topics[0].partitions.splice(8)],
+  ["Produce returns the wrong `baseOffset`.", "reused-topic-name", "Produce",
+    ({ responses }, _, history) => history.some(({ topicData }) => topicData) && Object.assign(responses[0].partitionResponses[0], { baseOffset: 2n })],
 ])("%s is the only entry of %s", async (title, series, api, edit) => {
   expect(await runBehindProxy(series, api, edit)).toMatchObject({ code: 3, toFix: [title] });
 });
@@ -76,6 +78,16 @@ test("a proxy that stops rewriting addresses after writes with acks=0 gets an en
   });
   const { toFix } = await runChecks(proxy.to, "many-acks-0");
   expect(toFix).toEqual(["After 300 writes with acks=0, Metadata returns other addresses than before."]);
+});
+
+test("old records that return to a recreated topic get an entry", async () => {
+  const returnOldRecords: Edit = (body, _, history) => {
+    const { records } = history.find(({ topicData }) => topicData)!.topicData[0].partitionData[0];
+    Object.assign(firstPartition(body), { records, highWatermark: 2n, lastStableOffset: 2n });
+  };
+  const { code, causes } = await runBehindProxy("reused-topic-name", "Fetch", returnOldRecords);
+  expect([code, causes[0].class]).toEqual([3, "must-fix"]);
+  expect(await runBehindProxy("reused-topic-name")).toMatchObject({ code: 0, causes: [], leftovers: [] });
 });
 
 test("a join that waits on after a dead member's session gets an entry", async () => {

@@ -26,7 +26,7 @@ import { MEMBER_CHANGES } from "./member-changes.ts";
 import { MEMBERS } from "./members.ts";
 import { PRODUCER_CHANGES } from "./producer-changes.ts";
 import { PRODUCERS } from "./producers.ts";
-import { READ_BACK } from "./read-back.ts";
+import { READ_BACK, REUSED_TOPIC_NAME } from "./read-back.ts";
 import { RECORDS } from "./records.ts";
 import { TOOL_READS } from "./tool-reads.ts";
 import { TOPIC_CHANGES } from "./topic-changes.ts";
@@ -76,6 +76,7 @@ export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_B
     ...FIRST_PROGRAMS,
     DEAD_MEMBER,
     ...APPLICATION_NEEDS,
+    REUSED_TOPIC_NAME,
   ];
   const canGrow = advertised.apiKeys.some(({ apiKey }) => apiKey === defaultCatalog().api("CreatePartitions").apiKey);
   return allSeries

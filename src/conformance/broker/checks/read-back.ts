@@ -3,7 +3,9 @@ import * as to from "./bodies.ts";
 import { hasNoError, hasSetting, keepChange, requireChange } from "./responses.ts";
 import * as shared from "./shared-steps.ts";
 import { describeOverrides } from "./topic-changes.ts";
+import { WRITE_TO_NEW_TOPIC } from "./topic-steps.ts";
 
+const LOST_PAGE = "guides/read-records/#lost";
 const APPEND = 2;
 const SUBTRACT = 3;
 
@@ -27,6 +29,34 @@ function hasEitherRetention({ results }: ResponseTo<"DescribeConfigs">): boolean
 
 const isEmptyLog = ({ topics }: ResponseTo<"ListOffsets">) => topics[0]?.partitions[0]?.offset === 0n;
 const hasNoCommit = ({ topics }: ResponseTo<"OffsetFetch">) => topics?.[0]?.partitions[0]?.committedOffset === -1n;
+
+// biome-ignore format: a table of checks
+const RECREATE_TOPIC: readonly BrokerCheck[] = [
+  { ...shared.deleteTopic, only: /errorCode$/ },
+  { ...shared.awaitDeletion, name: "gone", stopsSeries: true },
+  { name: "create", rule: "create-topic-once", api: "CreateTopics", body: (series) => to.createTopic(series.name),
+    stopsSeries: true, until: hasNoError, only: /\.errorCode$/,
+    text: "Kafka creates a topic with the name of a deleted one." },
+  { name: "no-old-records", rule: "changes-read-back", api: "ListOffsets",
+    body: (series) => to.listOffsets(series, to.LATEST), sendTo: "new-leader", until: isEmptyLog,
+    text: "The new topic has none of the old one's records." },
+];
+
+// biome-ignore format: a table of checks
+/** A broker can report an empty log for a recreated topic, and find the old records again at the first write. */
+export const REUSED_TOPIC_NAME: CheckSeries<BrokerCheck> = {
+  id: "behaviour/reused-topic-name", kind: "behaviour", suite: 8, topic: "needed", page: LOST_PAGE,
+  steps: [
+    { ...shared.writeTwoRecords, only: /(?:errorCode|baseOffset)$/ },
+    ...RECREATE_TOPIC,
+    { ...WRITE_TO_NEW_TOPIC, name: "produce-again", rule: "changes-read-back", page: LOST_PAGE,
+      body: (series) => to.produceValues(series, ["c"]),
+      text: "The first write to a topic with the name of a deleted one gets offset 0." },
+    { name: "only-new-records", rule: "changes-read-back", api: "Fetch", body: (series) => to.fetchFrom(series, 0),
+      versions: [4, 12], only: /\.(?:errorCode|records\.length|value)$/,
+      text: "After a write, the new topic still has none of the old one's records." },
+  ],
+};
 
 // biome-ignore format: a table of checks
 /** Whether a change has happened, and not only been accepted. */
@@ -63,20 +93,13 @@ export const READ_BACK: readonly CheckSeries<BrokerCheck>[] = [
   },
   {
     id: "behaviour/recreated-topic", kind: "behaviour", suite: 3, topic: "needed", settings: { "retention.bytes": "1000000001" },
-    page: "guides/read-records/#lost",
+    page: LOST_PAGE,
     steps: [
       shared.findLeader,
       shared.writeTwoRecords,
       { ...shared.commitWithoutMember, body: (series) => to.commit(series, 2), stopsSeries: false, until: hasNoError,
         keep: keepChange },
-      { ...shared.deleteTopic, only: /errorCode$/ },
-      { ...shared.awaitDeletion, name: "gone", stopsSeries: true },
-      { name: "create", rule: "create-topic-once", api: "CreateTopics", body: (series) => to.createTopic(series.name),
-        stopsSeries: true, until: hasNoError, only: /\.errorCode$/,
-        text: "Kafka creates a topic with the name of a deleted one." },
-      { name: "no-old-records", rule: "changes-read-back", api: "ListOffsets",
-        body: (series) => to.listOffsets(series, to.LATEST), sendTo: "new-leader", until: isEmptyLog,
-        text: "The new topic has none of the old one's records." },
+      ...RECREATE_TOPIC,
       { name: "no-old-settings", rule: "changes-read-back", ...describeOverrides(0),
         text: "The new topic has none of the old one's settings." },
       { name: "no-old-offsets", rule: "changes-read-back", api: "OffsetFetch", body: to.fetchOffsets, versions: [1, 7],

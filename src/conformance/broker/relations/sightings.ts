@@ -21,6 +21,9 @@ export interface ValueSubject {
   forget(): void;
 }
 
+/** For each subject, its sightings by their text. */
+type SightingsByKey = Map<string, Map<string, ValueSighting>>;
+
 /** Finds a subject by what identifies it. */
 type Subjects<Key extends unknown[]> = (...key: Key) => ValueSubject;
 
@@ -35,6 +38,8 @@ const FIELD_LABELS: Readonly<Record<string, string>> = {
 
 /** The values that a run has seen. A partition is given by a name such as `orders-0`. */
 export class ValueSightings {
+  /** The sightings of `nextOffset` and `record`. Each key begins with a partition. */
+  readonly #logs = { nextOffsets: new Map() as SightingsByKey, records: new Map() as SightingsByKey };
   readonly brokerId: ValueSubject = this.#map<[]>(() => "a broker's ID")();
   readonly brokerCount: ValueSubject = this.#map<[]>(() => "the number of brokers")();
   readonly clusterId: ValueSubject = this.#map<[]>(() => "the cluster's ID")();
@@ -52,10 +57,14 @@ export class ValueSightings {
   );
   readonly leader: Subjects<[partition: string]> = this.#map(([name]) => `the leader of ${name}`);
   readonly leaderEpoch: Subjects<[partition: string]> = this.#map(([name]) => `the leader epoch of ${name}`);
-  readonly nextOffset: Subjects<[partition: string]> = this.#map(([name]) => `the next offset of ${name}`);
+  readonly nextOffset: Subjects<[partition: string]> = this.#map(
+    ([name]) => `the next offset of ${name}`,
+    this.#logs.nextOffsets,
+  );
   readonly writer: Subjects<[partition: string]> = this.#map(([name]) => `a producer of ${name}`);
   readonly record: Subjects<[partition: string, offset: bigint, field: string]> = this.#map(
     ([name, offset, field]) => `the ${FIELD_LABELS[field] ?? field} at offset ${offset} of ${name}`,
+    this.#logs.records,
   );
   readonly producerId: Subjects<[transactionalId: string]> = this.#map(([id]) => `the producer ID of ${id}`);
   readonly usedProducerId: Subjects<[producerId: bigint]> = this.#map(([id]) => `the ID of the earlier producer ${id}`);
@@ -80,9 +89,17 @@ export class ValueSightings {
     return this.#count > MAX_SIGHTINGS;
   }
 
+  /** Forgets what was written to a deleted topic, because a new one may get its name. */
+  forgetLogs(topic: string): void {
+    for (const byKey of Object.values(this.#logs))
+      for (const key of byKey.keys()) {
+        const [partition] = key.split("\n");
+        if (partition!.replace(/-\d+$/, "") === topic) byKey.delete(key);
+      }
+  }
+
   /** Makes the map for one kind of subject. */
-  #map<Key extends unknown[]>(describe: (key: Key) => string): Subjects<Key> {
-    const byKey = new Map<string, Map<string, ValueSighting>>();
+  #map<Key extends unknown[]>(describe: (key: Key) => string, byKey: SightingsByKey = new Map()): Subjects<Key> {
     return (...parts) => {
       const key = parts.map(String).join("\n");
       return {

@@ -57,9 +57,7 @@ export function relateTopics(claims: Claims): void {
   if (api === "CreateTopics") for (const topic of topics) relateCreation(claims, topic);
   if (api === "AlterPartitionReassignments" && request.search(/^replicas$/).some(({ value }) => value !== null))
     for (const topic of request.list("topics")) seen.reassignedTopics.add(topic.value.name);
-  // With ZooKeeper, a deleted topic has the ID zero.
-  if (api === "DeleteTopics")
-    for (const topic of topics) if (topic.value.topicId !== ZERO_UUID) relateId(claims, topic);
+  if (api === "DeleteTopics") for (const topic of topics) relateDeletion(claims, topic);
   if (!/^(?:Metadata|DescribeTopicPartitions|Produce|Fetch|ListOffsets)$/.test(api)) return;
   for (const topic of request.list("topics", "topicData")) claims.topics.add(nameTopic(claims, topic));
   if (api === "Metadata" || api === "DescribeTopicPartitions") {
@@ -95,6 +93,12 @@ function relateCreation(claims: Claims, topic: MessageField): void {
     CREATED,
     topic.list("configs").map((config) => config.get("name")),
   );
+}
+
+function relateDeletion(claims: Claims, topic: MessageField): void {
+  claims.seen.forgetLogs(topic.value.name);
+  // With ZooKeeper, a deleted topic has the ID zero.
+  if (topic.value.topicId !== ZERO_UUID) relateId(claims, topic);
 }
 
 function relateId(claims: Claims, topic: MessageField): void {
