@@ -27,7 +27,9 @@ export function wireFindingsOf(
     kills.length > 0 ||
     hit.some(
       ({ parsed }) =>
-        parsed.kind.link?.ends === "outage" || parsed.apis?.some(({ name }) => name.endsWith("Heartbeat")),
+        parsed.kind.stopsProgram ||
+        parsed.kind.link?.ends === "outage" ||
+        parsed.apis?.some(({ name }) => name.endsWith("Heartbeat")),
     );
   const rulesIn = (finding: WrittenFinding): string[] =>
     finding.evidence.flatMap((number) => ledger.injected.get(number) ?? []);
