@@ -14,6 +14,7 @@ import type { StructValue, Value } from "../../../src/core/layout/index.ts";
 import { decodeFrame, encodeFrame } from "../../../src/core/protocol/index.ts";
 import { encodeBatch, readBatches } from "../../../src/core/records/index.ts";
 import { joinBytes } from "../../../src/core/wire/index.ts";
+import { until } from "./cluster.ts";
 
 const run = promisify(execFile);
 const BROKER = fileURLToPath(new URL("broker.sh", import.meta.url));
@@ -38,6 +39,13 @@ beforeAll(async () => {
   const created = await ask("CreateTopics", 7, {}, { topics, timeoutMs: 10_000 });
   for (const { name, topicId } of created.topics as StructValue[])
     known.set(TOPIC_IDS[String(name)], topicId as string);
+  // Kafka confirms a new topic before its leader is ready.
+  const partitions = [{ partitionIndex: 0, timestamp: -1n }];
+  const lookup = { replicaId: -1, topics: topics.map(({ name }) => ({ name, partitions })) };
+  await until("the leaders", async () => {
+    const errors = errorsIn(await ask("ListOffsets", 7, {}, lookup));
+    return errors.every((error) => error.endsWith("errorCode 0"));
+  });
 }, 300_000);
 afterAll(async () => {
   socket?.destroy();
