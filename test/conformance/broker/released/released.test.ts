@@ -8,18 +8,20 @@ import { readSuites } from "../../../releases/release.ts";
 import { type Fingerprints, formatFingerprints, PARTS, takeFingerprints } from "./fingerprints.ts";
 import { NOW } from "./situations.ts";
 
-const releasedFlags = readSuites().flatMap(([, { checks }]) => Object.keys(checks));
-const LAST_RELEASED_SUITE = releasedFlags.reduce(
-  (highest, flags) => Math.max(highest, Number(/^--list --suite (\d+)$/.exec(flags)?.[1] ?? 0)),
-  0,
-);
-const ADVICE = `A released suite must not change. Put a new step into a new series with "suite: ${LAST_RELEASED_SUITE + 1}", at the end of listSeries.
-After a release, or to correct a wrong step, copy the lines of .cache/broker-fingerprints.txt into fingerprints.txt.`;
-
 const lines = readFileSync(new URL("fingerprints.txt", import.meta.url), "utf8").trimEnd();
 const released: Fingerprints = Object.fromEntries(
   lines.split("\n").map((line) => [line.split(", ")[0], line.split(", ").slice(1)]),
 );
+
+const releasedFlags = readSuites().flatMap(([, { checks }]) => Object.keys(checks));
+const recordedSuites = releasedFlags.map((flags) => Number(/^--list --suite (\d+)$/.exec(flags)?.[1] ?? 0));
+// A finished suite can get its fingerprints before its release.
+const fingerprintedSuites = listSeries({ errorCode: 0, apiKeys: [] })
+  .filter(({ id }) => Object.keys(released).some((series) => series.endsWith(` ${id}`)))
+  .map(({ suite = 1 }) => suite);
+const LAST_RELEASED_SUITE = Math.max(...recordedSuites, ...fingerprintedSuites);
+const ADVICE = `A released suite must not change. Put a new step into a new series with "suite: ${LAST_RELEASED_SUITE + 1}", at the end of listSeries.
+After a release, or to correct a wrong step, copy the lines of .cache/broker-fingerprints.txt into fingerprints.txt.`;
 
 async function takeCurrent(): Promise<Fingerprints> {
   await loadCodecs();
