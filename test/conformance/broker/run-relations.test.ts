@@ -101,6 +101,14 @@ test("in suite 1, a topic may have the ID zero in some responses", async () => {
   expect(await findContradiction([withId(OTHER_ID), withId(topicId)], 1)).toMatch(/topicId: /);
 });
 
+test("a deleted topic has its own ID or the ID zero, and its offsets begin again", async () => {
+  const deleted = (id: string): Turn => ["DeleteTopics", {}, { responses: [{ name, topicId: id }] }];
+  expect(await findContradiction([LED_TOPIC, deleted(OTHER_ID)], 2)).toMatch(/topicId: /);
+  expect(await findContradiction([LED_TOPIC, deleted(ZERO_UUID)], 2)).toBeUndefined();
+  expect(await findContradiction([LED_TOPIC, produce(0), produce(0)], 2)).toMatch(/baseOffset: /);
+  expect(await findContradiction([LED_TOPIC, produce(0), deleted(topicId), produce(0)], 2)).toBeUndefined();
+});
+
 test("a run only keeps 100,000 values, and then compares none", () => {
   const seen = new ValueSightings();
   const add = (value: number): void => seen.brokerId.add({ value, text: `${value}`, place: "" });
