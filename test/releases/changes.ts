@@ -15,12 +15,13 @@ export const RELEASE_ORDER: string[] = [
   "0.9.0",
   "0.10.0",
   "0.11.0",
+  "0.12.0",
   "next",
 ];
 
 export const CORRECTIONS: Correction[] = [
   {
-    since: "next",
+    since: "0.12.0",
     now: "Broker suite 8",
     example:
       "conformance BROKER --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].latestSuite: 7 → 8",
@@ -31,13 +32,13 @@ export const CORRECTIONS: Correction[] = [
     ],
   },
   {
-    since: "next",
+    since: "0.12.0",
     now: "a removed member whose commits keep failing",
     example: "diagnose IN/two-members.pcapng.gz | exit: .code: 0 → 3",
     covers: [/^diagnose IN\/two-members\.pcapng\.gz \| exit: \.code: 0 → 3$/],
   },
   {
-    since: "next",
+    since: "0.12.0",
     now: "Compressed input may be truncated after that exchange",
     example: "capture IN/truncated.pcap.gz --tree 3 | exit: .code: 1 → 0",
     covers: [/^capture IN\/truncated\.pcap\.gz --tree 3 \| exit: \.code: 1 → 0$/],
