@@ -5,9 +5,8 @@
 export function cleaned(text: string): { text: string; notes: string[] } {
   const notes: string[] = [];
   let clean = text.replaceAll("\r\n", "\n").replaceAll("\r", "\n");
-  // Spaces of other widths, and marks that have no width.
-  if (/[\u00a0\u2000-\u200d\u2028\u202f\u205f\u3000\ufeff]/.test(clean) && !/["'\\]/.test(clean))
-    clean = clean.replace(/[\u200b-\u200d\ufeff]/g, "").replace(/[\u00a0\u2000-\u200a\u2028\u202f\u205f\u3000]/g, " ");
+  // In a string, these characters are data.
+  if (!/["'\\]/.test(clean)) clean = withPlainSpaces(clean);
   // biome-ignore lint/suspicious/noControlCharactersInRegex: what terminals colour with
   if (clean.includes("\u001b")) clean = clean.replace(/\u001b\[[0-9;]{0,20}[A-Za-z]/g, "");
   if (clean.includes("```")) clean = insideFences(clean);
@@ -24,6 +23,11 @@ export function cleaned(text: string): { text: string; notes: string[] } {
   const trimmed = clean.trim();
   if (/^`[^`]+`$/.test(trimmed)) clean = clean.replaceAll("`", " ");
   return { text: clean, notes };
+}
+
+/** Replaces spaces of other widths, and removes marks that have no width. */
+export function withPlainSpaces(text: string): string {
+  return text.replace(/[\u200b-\u200d\ufeff]/g, "").replace(/[\u00a0\u2000-\u200a\u2028\u202f\u205f\u3000]/g, " ");
 }
 
 /** The text inside fences; all other lines are blank, so that lines keep their numbers. */

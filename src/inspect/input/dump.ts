@@ -57,7 +57,7 @@ export function readDump(text: string): Spelled | undefined {
 /** Whether `od` or `hexdump` printed octal, decimal or character cells: all of their dumps end with an offset. */
 function isOtherDump(text: string): boolean {
   const lines = text.trim().split("\n");
-  return lines.length > 1 && /^0{6,8}\s/.test(lines[0]!) && /^[0-9a-f]{6,8}$/.test(lines.at(-1)!);
+  return lines.length > 1 && /^0{6,8}\s/.test(lines[0]!) && /^ ?[0-9a-f]{6,8}$/.test(lines.at(-1)!);
 }
 
 function readRows(lines: readonly string[]): Spelled | undefined {

@@ -3,7 +3,7 @@ import { isSameBytes, Reader } from "../../core/wire/index.ts";
 import { readBase64 } from "./base64.ts";
 import { readBitSyntax } from "./bit-syntax.ts";
 import { readByteList } from "./byte-list.ts";
-import { cleaned } from "./clean.ts";
+import { cleaned, withPlainSpaces } from "./clean.ts";
 import { findMisencoding, textOfBytes } from "./decode-text.ts";
 import { readDump } from "./dump.ts";
 import { readEncodedLiteral, readEncodedStrings } from "./encoded-strings.ts";
@@ -50,7 +50,8 @@ export function findExpectedBytes(found: InputReading): InputReading {
 
 /** Readers in the order in which they are believed. */
 const READERS: readonly ((text: string, tokens: readonly Token[]) => Spelled | undefined)[] = [
-  readDump,
+  // The quotes in a dump's column of characters open no string.
+  (text) => readDump(withPlainSpaces(text)),
   readSystemCalls,
   readBitSyntax,
   readEncodedLiteral,
