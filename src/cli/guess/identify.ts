@@ -1,5 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { type Catalog, defaultCatalog } from "../../core/catalog/index.ts";
+import { readInput } from "../../inspect/input/index.ts";
 import { isVersion } from "../commands/arguments.ts";
 import { type FileKind, findFileKind, HEAD_BYTES } from "../io/file-kind.ts";
 import { readBytesArgument, readHexDigits } from "../io/input.ts";
@@ -14,6 +15,8 @@ export interface Identified {
   /** What a name can mean. */
   meanings?: readonly Meaning[];
   content?: FileKind | "folder" | "program" | undefined;
+  /** Whether it is JSON that spells no bytes. */
+  isPlainJson?: boolean;
 }
 
 const ADDRESS = /^(?:(?:\w[\w.-]*|\[[\da-f:]+\]):\d{2,5}|localhost|\d{1,3}(?:\.\d{1,3}){3})$/i;
@@ -62,7 +65,7 @@ function identifyOne(catalog: Catalog, text: string): Identified {
   if (content && (meanings.length === 0 || /[./\\]/.test(text))) return { kind: "file", text, ...content };
   if (meanings.length > 0 && !/^(?:latest$|\.{0,2}\/)/i.test(text)) return { kind: "name", text, meanings };
   if (looksLikeVersion(text) || /^latest$/i.test(text)) return { kind: "version", text };
-  if (/^\s*\{/.test(text)) return { kind: "json", text };
+  if (/^\s*\{/.test(text)) return identifyObject(text);
   const hosts = text.replace(/^(?:kafka|tcp|plaintext):\/\//i, "").split(",");
   if (hosts.every((host) => ADDRESS.test(host)))
     return { kind: "address", text: hosts.map((host) => (host.includes(":") ? host : `${host}:9092`)).join(",") };
@@ -74,8 +77,14 @@ function identifyOne(catalog: Catalog, text: string): Identified {
     : { kind: "word", text };
 }
 
+/** Node's Buffers and C's arrays have braces too. JSON that lost its quotes in a shell is still JSON. */
+function identifyObject(text: string): Identified {
+  const isBytes = /^\s*\{\s*(?:"type"|"?\d)/.test(text) && readBytesArgument(text) !== undefined;
+  return { kind: isBytes ? "bytes" : "json", text, isPlainJson: readInput(text).kind === "json" };
+}
+
 /** Returns undefined if there is no such file. A pipe or a device isn't opened, because that can block. */
-function inspectFile(path: string): Pick<Identified, "content"> | undefined {
+function inspectFile(path: string): Pick<Identified, "content" | "isPlainJson"> | undefined {
   try {
     const stats = statSync(path);
     if (!stats.isFile()) return { content: stats.isDirectory() ? "folder" : undefined };
@@ -83,7 +92,9 @@ function inspectFile(path: string): Pick<Identified, "content"> | undefined {
     const file = openSync(path, "r");
     const length = readSync(file, head);
     closeSync(file);
-    return { content: findFileKind(head.subarray(0, length)) ?? (stats.mode & 0o100 ? "program" : undefined) };
+    const start = head.subarray(0, length);
+    const content = findFileKind(start) ?? (stats.mode & 0o100 ? "program" : undefined);
+    return { content, isPlainJson: readInput(start).kind === "json" };
   } catch {
     return undefined;
   }

@@ -40,6 +40,14 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
       : build("send", bytes, "--to", broker)),
   ];
   const encoding = withJson(build("encode", message, version[0] ?? newest));
+  // `decode` looks like a typo of `encode`, which can't read bytes.
+  const mayEncode =
+    command?.name() !== "decode" || values.some(({ content, isPlainJson }) => isPlainJson || content === "json");
+  const encodings = [
+    ...(json ? [...encoding, ...withJson(build("encode"))] : ifAsked(encoding)),
+    ...ifAsked(build("encode", message, version[0] ?? newest, fileOf(undefined, "json"))),
+    ...build("encode", fileOf("json")),
+  ];
   const expected = message && { ...message, text: [message, ...version].map(({ text }) => text).join(" ") };
   return [
     ...build("show", message, version),
@@ -80,9 +88,7 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
           trialArgs: proposal.args.with(0, "show"),
         }))
       : []),
-    ...(json ? [...encoding, ...withJson(build("encode"))] : ifAsked(encoding)),
-    ...ifAsked(build("encode", message, version[0] ?? newest, fileOf(undefined, "json"))),
-    ...build("encode", fileOf("json")),
+    ...(mayEncode ? encodings : []),
     ...build("capture", capture),
     ...build("diagnose", capture),
     ...build("log", fileOf("segment")),

@@ -12,6 +12,7 @@ import { limitHeapFor } from "../../io/limit-heap.ts";
 import { answerLines } from "../../io/lines.ts";
 import { printHex, printTree } from "../../io/print-pieces.ts";
 import { BAD_INPUT, report } from "../../io/report.ts";
+import { shellWord } from "../../io/shell-word.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import {
   ADD_SCHEMAS_OPTION,
@@ -24,7 +25,7 @@ import {
 import { decodeLine, LINE_KEYS } from "../json-lines.ts";
 import { addPayloadOptions, namesSchemas, openPayloads, type PayloadFlags } from "../payloads/payload-options.ts";
 import { expectBinary, expectMessage } from "./long-input.ts";
-import { type Framing, type MessageReader, messageReader } from "./message-reader.ts";
+import { type Framing, hasRequestHeader, type MessageReader, messageReader } from "./message-reader.ts";
 import type { Printing } from "./print-messages.ts";
 import { type OutputForm, printMessages, printMistakes } from "./print-messages.ts";
 import { readArguments } from "./read-arguments.ts";
@@ -136,6 +137,11 @@ async function decodeCommand(
     limitHeapFor(bytes);
     await (isRecords(bytes) ? printRecords(printing, bytes) : printMessages(printing, reader, bytes));
   }
+  const first = pieces[0]!;
+  if (name !== undefined || terminal.exitCode !== BAD_INPUT || isRecords(first)) return;
+  if (hasRequestHeader(catalog, reader.split(first)[0]!, options.sizePrefix)) return;
+  const step = file === "-" ? "give them to kwire explain" : `run kwire explain ${shellWord(file)}`;
+  terminal.note(`  to learn more about these bytes, ${step}`);
 }
 
 async function readPieces(

@@ -93,7 +93,7 @@ export function sizeAt(input: Uint8Array, start: number): number | undefined {
 }
 
 /** A small correlation ID is also the API key and version of a Produce request, so the rest of the header decides. */
-function hasRequestHeader(catalog: Catalog, bytes: Uint8Array, sizePrefix: boolean): boolean {
+export function hasRequestHeader(catalog: Catalog, bytes: Uint8Array, sizePrefix: boolean): boolean {
   try {
     const { error, header } = decodeRequest(catalog, bytes, { sizePrefix });
     return !error || (typeof header.clientId === "string" && /^[ -~]+$/.test(header.clientId));
