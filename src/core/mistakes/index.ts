@@ -1,6 +1,6 @@
 /** The mistakes of people who implement the protocol, as `explain` and captures name them. @module */
 
-export { hasRightCrc, isWholeBatches } from "./batch-size.ts";
+export { hasRightCrc, isWholeBatches, saidSize } from "./batch-size.ts";
 export { firstSelfCount } from "./in-records.ts";
 export type { LengthKind, Mistake, SelfCount } from "./mistake.ts";
 export { mistakeLabel, mistakeText, versionsText } from "./mistake-text.ts";

@@ -91,9 +91,11 @@ export interface Verdict {
   isTruncated?: boolean | undefined;
   /** Set if the faults depend on a framing that kwire has assumed. */
   assumedFraming?: Expected["framing"];
+  /** @internal The sentence of `why` that says that the fix depends on a guess. */
+  guess?: string | undefined;
   /** The APIs or messages with this layout, the likeliest first. The reading has the first one. */
   names?: readonly string[];
-  /** The versions of the first one that have this layout. */
+  /** The versions of the first one in which the bytes fit. With a fault, the likely ones that have this layout. */
   versions?: readonly number[];
   /** The bits that it takes to explain the bytes like this. The fewer, the likelier. */
   bits?: number;

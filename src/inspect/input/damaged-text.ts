@@ -23,11 +23,12 @@ export class TextStream {
     const start = zeroCount >= ZERO_RUN ? bytes.subarray(zeroCount) : bytes;
     const encoding = encodingOf(start);
     this.#decoder = new TextDecoder(encoding === "utf-32" ? "utf-8" : encoding);
-    const text = this.#decoder.decode(start, { stream: true }).replace(ZERO_RUNS, "");
+    const withZeros = this.#decoder.decode(start, { stream: true });
+    const text = withZeros.replace(ZERO_RUNS, "");
     const sample = text.slice(0, SAMPLE_LENGTH);
     const controlCount = sample.match(CONTROL)?.length ?? 0;
     this.isBinary =
-      sample.slice(0, HEADER_LENGTH).includes("\0") ||
+      withZeros.slice(0, HEADER_LENGTH).includes("\0") ||
       CHARACTERS_PER_CONTROL * controlCount >= sample.length ||
       // Any bytes are some characters in UTF-16.
       (encoding !== "utf-8" && !sample.includes(" "));

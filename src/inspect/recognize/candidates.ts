@@ -2,10 +2,12 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import type { Expected } from "../explanation/index.ts";
 import type { VersionSource } from "./encoder/explain-fields.ts";
 import type { SearchScope } from "./encoder/search.ts";
+import { textLength } from "./fixes.ts";
 import type { Pattern } from "./make-patterns.ts";
 import { Meter } from "./meter.ts";
 import { modelOf } from "./model.ts";
 import type { PricedBytes } from "./priced-bytes.ts";
+import { isMember } from "./prices.ts";
 import { type Candidate, type MistakePricer, Ranking } from "./ranking.ts";
 
 /** Prices in bits of the parts before a body. */
@@ -13,8 +15,13 @@ const FRAMING = { frame: 0.6, "no-size-prefix": 3, body: 3 };
 /** A frame after a request with a size mostly has one too. */
 const OTHER_FRAMING = 12;
 const UNKNOWN_VERSION = 10;
+/** The price of a subscription or an assignment that has topics, but lacks its version. */
+const NO_VERSION = 6;
 /** Bits that a message saves if somebody expects its name, direction or version. */
 const EXPECTED = { name: 50, direction: 15, version: 18 };
+
+/** A difference of prices that is too small to rule out a reading. */
+const TIED = 0.5;
 
 const SMALLEST_FRAME = 8;
 
@@ -48,6 +55,7 @@ export function findCandidates(
   const ranking = new Ranking(new Meter(model, bytes, budget), bytes, priceMistakes);
   const all: Candidate[] = [];
   const givenBy = findVersionSource(hint, model.patterns);
+  const hasRecords = ({ steps }: Pattern): boolean => steps.some((step) => model.steps[step]!.kind === "records");
   const add = (pattern: Pattern, framing: Candidate["framing"], at: number, possible = pattern.versions): void => {
     if (framing !== (hint.framing ?? framing)) return;
     if (hint.scope && pattern.name !== hint.name) return;
@@ -58,6 +66,7 @@ export function findCandidates(
     if (allowed.length === 0) return;
     const isInHeader = hasVersion && pattern.type === "request" && allowed[0]![0] === bytes.int(at - 2, 2);
     const source = isInHeader ? "header" : isGiven ? givenBy : undefined;
+    if (bytes.overlapsBatch() && !source && pattern.name !== hint.name && !hasRecords(pattern)) return;
     const versions = hint.name || hint.direction ? allowed.map((entry) => hinted(hint, pattern, entry)) : allowed;
     const other = hint.isOfRequest && !hint.framing && framing !== "frame" ? OTHER_FRAMING : 0;
     const bits = FRAMING[framing] + other - Math.log2(versions.reduce((sum, entry) => sum + 2 ** -entry[1], 0));
@@ -95,6 +104,10 @@ export function findCandidates(
     if (!starts.includes(0) && pattern.name !== hint.name) continue;
     if (pattern.type === "message") add(pattern, "no-size-prefix", 0);
     if (pattern.type !== "message" || pattern.name === hint.name) add(pattern, "body", 0);
+    else if (isMember(pattern.name) && !hint.framing && bytes.int(0, 4) > 0) {
+      const versions = pattern.versions.map(([version, bits]): [number, number] => [version, bits + NO_VERSION]);
+      add(pattern, "body", 0, versions);
+    }
   }
   // If a header or the user names a message and it fits, its values don't matter.
   const isNamed = ({ pattern, framing, versions }: Candidate): boolean => {
@@ -106,10 +119,31 @@ export function findCandidates(
     const named = hasHeader && isSized ? bytes.int(6, 2) : isTold && hint.version;
     return (framing === "frame") === isSized && versions.some(([version]) => version === named);
   };
-  const mayBeBroken = (candidate: Candidate): boolean =>
-    !isSized || candidate.framing === "frame" || ranking.fits(candidate);
+  const mayBeBroken = (candidate: Candidate): boolean => {
+    const { pattern, framing } = candidate;
+    const lacksVersion = pattern.type === "message" && framing === "body" && pattern.name !== hint.name;
+    return (!lacksVersion && (!isSized || framing === "frame")) || ranking.fits(candidate);
+  };
   const intact = all.filter((candidate) => isNamed(candidate) && ranking.fits(candidate));
-  return (intact.length > 0 ? intact : ranking.run(all.filter(mayBeBroken))).sort((a, b) => a.bits - b.bits);
+  if (intact.length === 0) return ranking.run(all.filter(mayBeBroken)).sort(byPrice);
+  const request = intact.find(({ source }) => source === "header");
+  const isRequestExpected = hint.direction === "request" || (hint.name === "Produce" && !hint.direction);
+  if (!request || isRequestExpected || !mayBeCorrelationId(bytes)) return intact.sort(byPrice);
+  const isResponse = ({ pattern, framing }: Candidate): boolean => pattern.type === "response" && framing === "frame";
+  const responses = all.filter((candidate) => isResponse(candidate) && ranking.fits(candidate)).sort(byPrice);
+  // If both fit, prices only decide their order.
+  if (responses[0]) request.bits = responses[0].bits + Math.sign(request.bits - responses[0].bits) * TIED;
+  return [request, ...responses].sort(byPrice);
+}
+
+function byPrice(a: Candidate, b: Candidate): number {
+  return a.bits - b.bits;
+}
+
+/** A small correlation ID reads as Produce, whose key is 0, and a version. Only a client ID then shows a request. */
+function mayBeCorrelationId(frame: PricedBytes): boolean {
+  const clientIdLength = frame.int(12, 2);
+  return frame.int(4, 2) === 0 && (clientIdLength <= 0 || textLength(frame, 14) < clientIdLength);
 }
 
 /** Words around the bytes bind no version, and neither does one that doesn't exist. */

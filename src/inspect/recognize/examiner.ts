@@ -81,7 +81,11 @@ export function priceMistakes(
   return Math.min(isRead ? state.bits : Infinity, isGiven ? report.bits : Infinity);
 }
 
-function chooseReading(catalog: Catalog, { pattern: { name, type }, framing, versions }: Candidate): MessageReading {
+/** Returns the reading of a candidate in its likeliest version. */
+export function chooseReading(
+  catalog: Catalog,
+  { pattern: { name, type }, framing, versions }: Candidate,
+): MessageReading {
   const [version] = versions.reduce((a, b) => (b[1] < a[1] ? b : a));
   if (type === "message") return { kind: "message", name, version, stored: framing !== "body" };
   const api = catalog.api(name);

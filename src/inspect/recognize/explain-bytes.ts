@@ -8,10 +8,11 @@ import { describeFallback, isApiVersionsFallback } from "./expectation.ts";
 import { foreignVerdict, unknownBytes } from "./foreign.ts";
 import { settleFraming } from "./framing.ts";
 import { withholdHarmfulFix } from "./leftover-text.ts";
+import { requireMemberVersion } from "./member-mistakes.ts";
 import { type AnswerContext, messageAnswers } from "./message-answer.ts";
 import { modelOf } from "./model.ts";
 import { otherAnswers, recordsVerdict } from "./other-answers.ts";
-import { MAX_PRICED_BYTES, PricedBytes } from "./priced-bytes.ts";
+import { PricedBytes } from "./priced-bytes.ts";
 import { MARGIN } from "./ranking.ts";
 
 /** An answer is likely if the next one costs this many bits more. With {@link MARGIN} more, it is certain. */
@@ -27,31 +28,32 @@ export function explainBytes(catalog: Catalog, bytes: Uint8Array, budget: Budget
     ? undefined
     : (explainFewBytes(catalog, bytes) ?? (hasOwnSize(bytes) ? undefined : foreignVerdict(bytes)));
   if (plain) return [plain];
-  const priced = new PricedBytes(modelOf(catalog).prices, bytes.subarray(0, MAX_PRICED_BYTES));
-  const context = { catalog, bytes, budget, hint, examine: createExaminer(catalog, bytes, priced, { ...budget }) };
+  const priced = new PricedBytes(modelOf(catalog).prices, bytes);
+  const examine = createExaminer(catalog, bytes, priced, { ...budget });
+  const context = { catalog, bytes, priced, budget, hint, examine };
   const nodesLeft = budget.left;
   // The framings share their steps. Only the largest tree is charged, because the others are mostly dropped.
   const rank = (framing?: Hint["framing"], scope?: SearchScope): Verdict[] => {
     const share = { ...budget, left: nodesLeft };
-    const verdicts = rankVerdicts(priced, { ...context, budget: share, hint: { ...hint, framing, scope } });
+    const verdicts = rankVerdicts({ ...context, budget: share, hint: { ...hint, framing, scope } });
     budget.steps = share.steps;
     budget.left = Math.min(budget.left, share.left);
     return verdicts;
   };
   const verdicts = hint.framing ? rank(hint.framing) : settleFraming(context, rank);
-  return verdicts.map(withholdHarmfulFix);
+  return verdicts.map((verdict) => requireMemberVersion(withholdHarmfulFix(verdict), context));
 }
 
 function isTold({ name, trust, framing }: Hint): boolean {
   return framing !== undefined || (name !== undefined && trust === 1);
 }
 
-function rankVerdicts(priced: PricedBytes, context: AnswerContext): Verdict[] {
-  const { catalog, bytes, budget, hint, examine } = context;
+function rankVerdicts(context: AnswerContext): Verdict[] {
+  const { catalog, bytes, priced, budget, hint, examine } = context;
   const isSized = hasOwnSize(bytes) && (hint.framing ?? "frame") === "frame";
   const unexplained = NOT_KAFKA + (isSized ? MARGIN : -1.5 * Math.log2(1 + priced.size)) + priced.rawBits();
   // Guessed messages would use up the steps that the batches need.
-  const skipsSearch = !isSized && (hint.isShortened || (!isTold(hint) && priced.batchBits(0, priced.size) < 0));
+  const skipsSearch = !isSized && (hint.isShortened || (!isTold(hint) && priced.batchBits(0, bytes.length) < 0));
   const candidates = findCandidates(catalog, priced, isSized, hint, budget, (candidate, winningBits) =>
     skipsSearch ? Infinity : priceMistakes(catalog, candidate, bytes, examine(candidate, hint.scope), winningBits),
   );

@@ -7,8 +7,10 @@ import { holdToExpected } from "./expectation.ts";
 import { explainUnpaired } from "./explain-bytes.ts";
 import { MAX_SEARCH_STEPS } from "./find-mistakes.ts";
 import { explainFrames, framesVerdict } from "./frames.ts";
+import { MAX_COMMON_NUMBER } from "./framing.ts";
 import { checkFirstOffset } from "./missing-start.ts";
 import { splitDumps } from "./split-dumps.ts";
+import { isIntact } from "./validity.ts";
 
 /** Maximum work for an explanation. A node takes about 100 bytes. */
 const MAX_NODES = 500_000;
@@ -39,10 +41,10 @@ export function explainPieces(catalog: Catalog, reading: BytesReading, expected:
     return { format, notes, bytes, verdicts: addRest(catalog, checked, rest, budget), frames: [] };
   }
   const frames = explainFrames(catalog, pieces, budget, hint);
-  if (dumps.length === 1 && !hint.framing && frames[0]!.verdicts[0]!.faults.length > 0) {
-    // A correlation ID and some later number can look like two sizes.
-    const verdicts = explainUnpaired(catalog, bytes, budget, hint);
-    if (verdicts[0]!.reading && verdicts[0]!.faults.length === 0)
+  if (dumps.length === 1 && !hint.framing && isSplitDoubtful(frames)) {
+    // The frames may have used up the budget. A valid message needs no search.
+    const verdicts = explainUnpaired(catalog, bytes, { left: MAX_NODES, steps: MAX_STEPS, search: { steps: 0 } }, hint);
+    if (isIntact(verdicts[0]!))
       return { format, notes, bytes, verdicts: verdicts.map((verdict) => holdToExpected(verdict, hint)), frames: [] };
   }
   for (const [i, frame] of frames.entries())
@@ -50,6 +52,13 @@ export function explainPieces(catalog: Catalog, reading: BytesReading, expected:
   if (frames.length < pieces.length)
     notes.push(`Explained only the first ${frames.at(-1)!.end} of ${bytes.length} bytes.`);
   return { format, notes, bytes, verdicts: [framesVerdict(frames)], frames };
+}
+
+/** A correlation ID and some later number can look like two sizes. After a small one, some response fits by chance. */
+function isSplitDoubtful(frames: Explanation["frames"]): boolean {
+  const [first, ...later] = frames.map(({ verdicts }) => verdicts[0]!);
+  const isSmallResponse = first!.kind !== "request" && frames[0]!.end - 4 <= MAX_COMMON_NUMBER;
+  return first!.faults.length > 0 || (isSmallResponse && !later.every(isIntact));
 }
 
 /** The message that a text names, as logs do: `Response Fetch(key: 1, version: 11)`. */

@@ -18,7 +18,7 @@ const FRAMING_NAMES: Readonly<Record<PasteFraming, string>> = {
   records: "record batches",
 };
 /** Counts and node IDs often equal such a small correlation ID, so it can't overrule a valid reading. */
-const MAX_COMMON_NUMBER = 100;
+export const MAX_COMMON_NUMBER = 100;
 /** The size of a larger message hardly ever equals its correlation ID. */
 const MAX_COMPARED_NODES = 5000;
 
@@ -41,12 +41,14 @@ export function settleFraming(
   if (framingOfId) return framingOfId === findFraming(first) ? cheapest : rank(framingOfId);
   if (isValid) return cheapest;
   const isNamed = hint.name !== undefined && (hint.trust === 1 || hint.isOfRequest === true);
-  if (hasOwnSize(bytes))
-    return isNamed && decodesWithoutSize(context, first)
-      ? [{ ...first, certainty: first.fix ? "likely" : first.certainty }, doubt(rank("no-size-prefix")[0]!)].map(
-          markAssumed,
-        )
-      : cheapest;
+  if (hasOwnSize(bytes)) {
+    const mayStartWithId = isNamed ? decodesWithoutSize(context, first) : bytes.length - 4 <= MAX_COMMON_NUMBER;
+    const unsized = mayStartWithId ? rank("no-size-prefix")[0]! : undefined;
+    if (!unsized || !(isNamed || isBelievableResponse(unsized, first))) return cheapest;
+    const certainty = first.fix && (isNamed || first.certainty === "certain") ? "likely" : first.certainty;
+    const others = isNamed ? [] : cheapest.slice(1);
+    return [{ ...first, certainty }, doubt(unsized), ...others].map(markAssumed);
+  }
   // Without a name, each framing has another message. So only a number that is unlike a size reopens the question.
   if (!isNamed && rateSize(first) >= 0) return cheapest.map(markAssumed);
 
@@ -96,6 +98,10 @@ function locateCorrelationId(bytes: Uint8Array, { correlationId }: Hint): Messag
 function decodesWithoutSize({ catalog, bytes }: AnswerContext, { reading }: Verdict): boolean {
   if (reading?.kind !== "frame" || reading.direction !== "response" || !reading.sizePrefix) return false;
   return !decodeReading(catalog, { ...reading, sizePrefix: false }, bytes, { left: MAX_COMPARED_NODES }).error;
+}
+
+function isBelievableResponse({ kind, faults, bits }: Verdict, rival: Verdict): boolean {
+  return kind === "response" && faults.length === 0 && bits! < rival.bits! + MARGIN;
 }
 
 function doubt(verdict: Verdict): Verdict {

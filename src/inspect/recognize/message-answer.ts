@@ -8,12 +8,16 @@ import type { Hint } from "./candidates.ts";
 import { decodeReading } from "./decode-reading.ts";
 import type { Budget, Examiner } from "./examiner.ts";
 import { faultsOf, hideNewerBody } from "./faults.ts";
+import { listFittingVersions } from "./fitting-versions.ts";
 import { modelOf } from "./model.ts";
+import type { PricedBytes } from "./priced-bytes.ts";
 import type { Candidate } from "./ranking.ts";
 
-/** Versions that cost this many bits more than the likeliest one aren't named. */
+/** If bytes have a fault, versions that cost this many bits more than the likeliest one aren't named. */
 const FAR = 8;
 const MAX_NAMES = 3;
+const GUESS =
+  "A response doesn't name its API or version, so kwire guessed them. Another version would have other mistakes.";
 
 /** What a verdict says about bytes that aren't a whole frame. */
 export const FRAMING_FACTS = { body: "This is a body without size and header.", noSize: "It has no size in front." };
@@ -22,6 +26,7 @@ export const FRAMING_FACTS = { body: "This is a body without size and header.", 
 export interface AnswerContext {
   catalog: Catalog;
   bytes: Uint8Array;
+  priced: PricedBytes;
   budget: Budget;
   hint: Hint;
   examine: Examiner;
@@ -51,23 +56,22 @@ function namesItself({ pattern, framing }: Candidate): boolean {
 }
 
 function messageVerdict(group: readonly Candidate[], certainty: Certainty, context: AnswerContext): Verdict {
-  const { catalog, bytes, budget, hint, examine } = context;
+  const { catalog, bytes, priced, budget, hint, examine } = context;
   const best = group[0]!;
   const { type, layout } = best.pattern;
   const near = [...new Set(group.map(({ pattern }) => pattern.name))];
   const alike = namesItself(best) ? [] : modelOf(catalog).patterns.filter((pattern) => pattern.layout === layout);
   const names = [...new Set([...near, ...alike.map(({ name }) => name)])];
   const [version, least] = best.versions.reduce((a, b) => (b[1] < a[1] ? b : a));
-  const versions = group
-    .filter(({ pattern, framing }) => pattern.name === near[0] && pattern.layout === layout && framing === best.framing)
-    .flatMap((own) => own.versions.flatMap(([version, bits]) => (bits < least + FAR ? version : [])))
-    .sort((a, b) => a - b);
   const examination = examine(best, hint.scope);
   const { reading, report } = examination;
   const isTruncated = best.faults.size === "truncated" && !report?.fix;
   const decoded = isTruncated ? decodeReading(catalog, reading, bytes, budget) : { ...examination.decoded, bytes };
   if (!isTruncated) budget.left -= examination.nodeCount;
   if (best.framing === "frame") decoded.root.children[0]!.children[0]!.value = new Reader(bytes).int32();
+  const isVersionOpen = !best.source && !namesItself(best) && best.faults.rest === 0 && fitsAsItIs(best, decoded);
+  const fittingVersions = isVersionOpen ? listFittingVersions(catalog, best, priced, decoded) : undefined;
+  const versions = (fittingVersions ?? listLikelyVersions(group, least + FAR)).sort((a, b) => a - b);
   const title = [
     eitherOf(near),
     (type !== "message" || near.length > MAX_NAMES) && type,
@@ -83,16 +87,13 @@ function messageVerdict(group: readonly Candidate[], certainty: Certainty, conte
   const isCut = hint.isShortened === true && !hasOwnSize(bytes);
   const { faults, mistakes, fix, ...truncation } = faultsOf(catalog, best, examination, decoded, isCut);
   const hasGuessedFix = fix && decoded.error && !best.source && type === "response";
-  if (hasGuessedFix)
-    why.push(
-      "A response doesn't name its API or version, so kwire guessed them. Another version would have other mistakes.",
-    );
+  if (hasGuessedFix) why.push(GUESS);
   const fits = fix !== undefined || fitsAsItIs(best, decoded);
   const isGuess = !fits && !namesItself(best);
   // Only a few messages are searched for more than one edit, so a better one may be missing.
   const isDoubtful = !fits || (hasGuessedFix && mistakes!.flatMap(({ places }) => places).length > 1);
   const isSound = faults.length === 0 && !decoded.error && !isGuess && near.length === 1;
-  const possibleVersions = version === hint.version ? [version] : listPossibleVersions(group);
+  const possibleVersions = version === hint.version ? [version] : versions;
   const ruleNotes = isSound ? findRuleNotes(decoded.root, possibleVersions) : [];
   return {
     ...verdictOf(type, isGuess ? "possible" : isDoubtful && certainty === "certain" ? "likely" : certainty, title, why),
@@ -100,6 +101,7 @@ function messageVerdict(group: readonly Candidate[], certainty: Certainty, conte
     ...truncation,
     ...(mistakes && { mistakes }),
     ...(ruleNotes.length > 0 && { ruleNotes }),
+    ...(hasGuessedFix && { guess: GUESS }),
     fix,
     reading,
     names,
@@ -115,11 +117,13 @@ function fitsAsItIs({ faults: { edit, rest } }: Candidate, { bytes, error }: Dec
   return edit === undefined && (rest === 0 || (rest < 0 && !hasOwnSize(bytes)));
 }
 
-/** Returns all versions that read the bytes as the best candidate does, however rare they are. */
-function listPossibleVersions(group: readonly Candidate[]): number[] {
+/** Returns the versions that read the bytes as the best candidate does, and cost less than `maxBits`. */
+function listLikelyVersions(group: readonly Candidate[], maxBits: number): number[] {
+  const best = group[0]!;
   return group
-    .filter(({ pattern, framing }) => pattern.layout === group[0]!.pattern.layout && framing === group[0]!.framing)
-    .flatMap(({ versions }) => versions.map(([version]) => version));
+    .filter(({ pattern }) => pattern.name === best.pattern.name && pattern.layout === best.pattern.layout)
+    .filter(({ framing }) => framing === best.framing)
+    .flatMap(({ versions }) => versions.flatMap(([version, bits]) => (bits < maxBits ? version : [])));
 }
 
 /** Returns the IDs in the header and the first error of a message, up to a position. */

@@ -1,7 +1,7 @@
 import { classOf, classOf64, openBits } from "./classes.ts";
 import type { Pattern } from "./make-patterns.ts";
 import type { PriceModel } from "./model.ts";
-import type { PricedBytes } from "./priced-bytes.ts";
+import { CRC_BITS, type PricedBytes } from "./priced-bytes.ts";
 import type { Step } from "./steps.ts";
 
 /** State of a reading: the next step, the position, the bits so far, and the elements left in each open array. */
@@ -72,8 +72,11 @@ export class Meter {
         else state.at += state.left.pop()! * step.value;
       } else if (hasBytes) {
         visit?.(state);
+        const start = state.at;
         const bits = this.#take(pattern, step, state, limits);
-        state.bits += bits;
+        // No number or string explains the bytes of a batch, which would have to look like one by chance.
+        const isMisread = step.kind !== "records" && step.kind !== "bytes" && this.#bytes.overlapsBatch(start, state.at);
+        state.bits += isMisread ? Math.max(bits, this.#bytes.rawBits(start, state.at)) + CRC_BITS : bits;
       } else {
         state.at += step.size;
         state.next += step.span;

@@ -24,7 +24,7 @@ const ONLY_UUID = 10;
 export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8Array, budget: Budget): Answer[] {
   const answers: Answer[] = [];
   const add = (bits: number, describe: Answer["describe"]): unknown => answers.push({ bits, describe });
-  const batch = priced.batchBits(0, priced.size);
+  const batch = priced.batchBits(0, bytes.length);
   if (batch < 0) add(batch + priced.rawBits(), (certainty) => recordsVerdict(catalog, bytes, budget, certainty));
   const start = bytes.length > 4 && hasOwnSize(bytes) ? 4 : 0;
   const token = saslVerdict(bytes, start);

@@ -1,5 +1,6 @@
 import { hasRightCrc } from "../../core/mistakes/index.ts";
 import { BATCH, LOG_OVERHEAD, SMALLEST_MESSAGE } from "../../core/records/index.ts";
+import { type BatchPlace, locateBatches, TIME_PREFIX } from "./locate-batches.ts";
 import type { Prices } from "./prices.ts";
 
 /** The most bytes that are priced. Their prices take 16 times as much memory. */
@@ -11,12 +12,11 @@ const UUID_VERSION_BITS = 6;
 /** Bits that a plausible batch header saves, and that an implausible one costs. */
 const LIKE_BATCH = 25;
 const NO_BATCH = 15;
-const CRC_BITS = 32;
+/** The weight of a right CRC as evidence. */
+export const CRC_BITS = 32;
 /** Prices of a batch whose length counts itself, and of a few bytes after a batch that are too few for another length. */
 const COUNTS_ITSELF = 7;
 const SCRAP = 10;
-/** The first 3 bytes of a time from 2004 to 2039, in milliseconds. */
-const TIME_PREFIX = 1;
 /** How far a missing or wider field moves the magic of a batch. */
 const HEAD_SHIFTS = [0, -4, 4];
 const MAGIC_AT = BATCH.magic.at;
@@ -31,8 +31,15 @@ export class PricedBytes {
   readonly #sums: Record<"raw" | "text", Float64Array>;
   /** The size with which the batch at a position has the right CRC, or 0. */
   readonly #batches = new Map<number, number>();
+  /** How many bytes before each position are known to belong to a batch. Undefined if none are. */
+  readonly #batchByteCounts: Int32Array | undefined;
 
-  constructor(prices: Prices, bytes: Uint8Array) {
+  /** Only the first {@link MAX_PRICED_BYTES} get a price. The others can still prove a batch. */
+  constructor(prices: Prices, allBytes: Uint8Array) {
+    const bytes = allBytes.subarray(0, MAX_PRICED_BYTES);
+    const places = locateBatches(allBytes, bytes.length);
+    for (const { start, end, hasRightCrc } of places) if (hasRightCrc) this.#batches.set(start, end - start);
+    this.#batchByteCounts = places.length > 0 ? countCoveredBytes(places, bytes.length) : undefined;
     this.size = bytes.length;
     this.#bytes = new Uint8Array(this.size + 2 * ROOM);
     this.#bytes.set(bytes, ROOM);
@@ -94,6 +101,12 @@ export class PricedBytes {
     return 8 * seen + (isRandom ? -UUID_VERSION_BITS : UUID_VERSION_BITS);
   }
 
+  /** Whether some of these bytes are known to belong to a batch. */
+  overlapsBatch(start = 0, end: number = this.size): boolean {
+    const counts = this.#batchByteCounts;
+    return counts !== undefined && counts[this.#inside(end)]! > counts[this.#inside(start)]!;
+  }
+
   /** Returns the extra price of bytes that should be records. It's negative if they look like a batch. */
   batchBits(at: number, length: number): number {
     const bits = this.#headBits(at, length);
@@ -144,4 +157,12 @@ export class PricedBytes {
   #inside(at: number): number {
     return Math.min(Math.max(at, 0), this.size);
   }
+}
+
+/** Returns for each position how many bytes before it are inside the places. */
+function countCoveredBytes(places: readonly BatchPlace[], length: number): Int32Array {
+  const counts = new Int32Array(length + 1);
+  for (const { start, end } of places) counts.fill(1, start + 1, end + 1);
+  for (let at = 1; at <= length; at++) counts[at]! += counts[at - 1]!;
+  return counts;
 }

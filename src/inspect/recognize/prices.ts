@@ -31,6 +31,8 @@ const UNUSUAL_CHARACTER = 20;
 /** After this many equal bytes, another one costs almost nothing. */
 const RUN = 12;
 const RUN_BITS = 0.01;
+/** After this many visible characters, the next one costs as much as in a string. So no string saves more by being longer. */
+const LONG_TEXT = 128;
 /** The chance that random bytes, such as compressed ones, start or end at a byte. */
 const SWITCH = 0.0001;
 /** The kind of visible characters. */
@@ -41,6 +43,11 @@ export function groupsOf(kind: string, name: string): string[] {
   return [kind, `${kind} *${/[A-Z][^A-Z]*$/.exec(name) ?? ""}`, `${kind} ${name}`];
 }
 
+/** Whether a message is the subscription or the assignment of a consumer. */
+export function isMember(name: string): boolean {
+  return name.startsWith("ConsumerProtocol");
+}
+
 /** How rare an API or a stored message is at one of its versions. */
 export function messageBits(
   { apis }: Traffic,
@@ -49,8 +56,7 @@ export function messageBits(
   version: number,
   versions: readonly number[],
 ): number {
-  if (type === "message")
-    return (name.startsWith("ConsumerProtocol") ? MEMBER_MESSAGE : STORED_MESSAGE) + Math.log2(versions.length);
+  if (type === "message") return (isMember(name) ? MEMBER_MESSAGE : STORED_MESSAGE) + Math.log2(versions.length);
   const ofApi = (api: string): number => sum(Object.values(apis[api] ?? {})) ** FLATTENED;
   const ofVersion = (own: number): number => (apis[name]?.[own] ?? 0) ** FLATTENED + 1 + ANY_VERSION * ofApi(name);
   const chance = (ofApi(name) + UNSEEN_API) / (sum(Object.keys(apis).map(ofApi)) + 100 * UNSEEN_API);
@@ -103,13 +109,15 @@ export class Prices {
     const text = new Float64Array(bytes.length + 1);
     // The chance that the next byte is random.
     let random = 0.1;
-    for (let i = 0, run = 0, before = 0; i < bytes.length; i++) {
+    for (let i = 0, run = 0, textRun = 0, before = 0; i < bytes.length; i++) {
       const byte = bytes[i]!;
       const kind = kindOfByte(byte);
       const character = kind === TEXT ? this.#characters[byte]! : 2 ** -UNUSUAL_CHARACTER;
       // In text, some letters are more common, even if no field says that it's text.
-      const usual =
+      const ofPair =
         this.#pairs[before * 5 + kind]! * (before === TEXT && kind === TEXT ? character * KIND_SIZES[TEXT]! : 1);
+      textRun = kind === TEXT ? textRun + 1 : 0;
+      const usual = textRun > LONG_TEXT ? character : ofPair;
       const chance = (1 - random) * usual + random / 256;
       random = SWITCH + ((1 - 2 * SWITCH) * random) / 256 / chance;
       run = i > 0 && byte === bytes[i - 1] ? run + 1 : 0;

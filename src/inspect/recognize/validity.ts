@@ -25,7 +25,8 @@ export function areMessagesIntact(explanation: Explanation): boolean {
   return !isPartial && messages.length > 0 && messages.every(isIntact);
 }
 
-function isIntact({ reading, faults }: Verdict): boolean {
+/** Whether a verdict reads a message or records without a fault. */
+export function isIntact({ reading, faults }: Verdict): boolean {
   return reading !== undefined && faults.length === 0;
 }
 

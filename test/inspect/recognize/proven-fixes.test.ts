@@ -30,8 +30,9 @@ describe("a fix is only offered if the changed bytes decode", () => {
     const value = Buffer.from("An order for two blue chairs, paid. ".repeat(15).slice(0, 507)).toString("hex");
     const partition = "00000000 0000 0000000000000001 00000215";
     const message = `0000000000000000 00000209 12345678 00 00 ffffffff 000001fb ${value}`;
-    const { certainty, fix } = first(`00000009 00000001 0006 6f7264657273 00000001 ${partition} ${message}`);
-    expect({ certainty, fix }).toEqual({ certainty: "possible", fix: undefined });
+    const { title, faults, fix } = first(`00000009 00000001 0006 6f7264657273 00000001 ${partition} ${message}`);
+    expect({ title, fix }).toEqual({ title: "Fetch response v0", fix: undefined });
+    expect(faults).toEqual([expect.stringContaining("records[0].crc: the CRC is wrong")]);
   });
 
   test("a wrong length of records is replaced with that of all batches", () => {

@@ -12,7 +12,7 @@ function formerKeys({ title, fix, reading }: Verdict): object {
 
 /** Returns what `explain --json` prints. */
 export function jsonOf({ format, notes, bytes, verdicts, frames }: Explanation): unknown {
-  const verdict = ({ decoded, fix, ...rest }: Verdict): unknown => ({
+  const verdict = ({ decoded, fix, guess: _guess, ...rest }: Verdict): unknown => ({
     ...rest,
     ...formerKeys({ ...rest, fix }),
     ...(fix ? { fix: { ...fix, edits: fix.edits.map((edit) => ({ ...edit, insert: toHex(edit.insert) })) } } : {}),
