@@ -10,6 +10,7 @@ export { type Doc, openDoc, type Subject, type View } from "./doc.ts";
 export { formatDocJson } from "./doc-json.ts";
 export { type Editing, editingOf, type Ghost, ghostsOf } from "./editing.ts";
 export type { Edit } from "./edits.ts";
+export { excuseHiddenRecords, FILLER, restoreFaults } from "./hidden-records.ts";
 export { History } from "./history.ts";
 export { atVersion } from "./new-doc.ts";
 export { openBroken } from "./open-broken.ts";

@@ -14,10 +14,9 @@ import {
 import { crcSplices } from "./crcs.ts";
 import type { Doc, View } from "./doc.ts";
 import { isDerived, writtenAs } from "./fields.ts";
+import { FILLER } from "./hidden-records.ts";
 import { idOf, type Place, partsOf, pathAt, placeAt, rootOf } from "./place.ts";
 import { spliced } from "./splice.ts";
-
-const FILLER = 0x78;
 
 /** Bytes that were blanked. The elements of an array are counted together: `topics[].configs[].value`. */
 export interface Blanked {
@@ -38,7 +37,7 @@ interface Secret {
  * Overwrites everything that isn't known to be harmless: passwords, tokens, records, configuration values, and bytes
  * that weren't decoded. Sizes stay the same and CRCs are updated, so the message decodes as before. If compressed
  * records contain anything that may be a secret, all of their bytes are blanked, and they can't be decompressed
- * anymore.
+ * anymore. `hidden-records.ts` shows them without that error.
  * @param requestHasSecret for a response, whether its request had a secret that an error message could quote
  */
 export function blankSecrets(

@@ -5,7 +5,7 @@ import { KwireError } from "../../../core/error/index.ts";
 import { mistakeText } from "../../../core/mistakes/index.ts";
 import type { PayloadSchemas } from "../../../core/payload/index.ts";
 import { HIDDEN, traceRequestHeader } from "../../../core/protocol/index.ts";
-import { blankSecrets, openDoc } from "../../../inspect/edit/index.ts";
+import { blankSecrets, openDoc, restoreFaults } from "../../../inspect/edit/index.ts";
 import { nameMistakes, toMalformed } from "../../../inspect/malformed/index.ts";
 import { renderTree } from "../../../inspect/render/index.ts";
 import { apiTitle } from "../../../traffic/analysis/index.ts";
@@ -104,6 +104,7 @@ export class TreeOutput implements CaptureOutput {
     const isOpen = showSecrets || (records && isForRecords);
     const secrets = isOpen ? undefined : blankSecrets(this.#catalog, view, hasSecret(this.#catalog, exchange.sent));
     const shown = secrets ? openDoc(this.#catalog, secrets.doc) : openDoc(this.#catalog, doc, { payloads });
+    if (secrets) restoreFaults(shown.root, view);
     await printTree(this.#terminal, shown.root, { catalog: this.#catalog });
     await this.#terminal.write("\n");
     if (secrets?.blanked.length)
