@@ -54,7 +54,7 @@ export class Bench implements MessageHost {
   get input(): Pasted {
     const state = this.#state;
     const isEdited = state.kind === "message" && !state.message.recognized;
-    return isEdited ? { input: state.message.editor.doc.bytes } : state.pasted;
+    return isEdited ? { input: state.message.editor.doc.bytes, isFromLink: state.pasted.isFromLink } : state.pasted;
   }
 
   /** Recognizes an input and opens the likeliest message. The page stays usable meanwhile. */
@@ -77,22 +77,23 @@ export class Bench implements MessageHost {
   ): void {
     this.#recognizing.show(status);
     const loading = loadOpinions();
-    this.recognizer.ask(input, expected, async (answer) => {
+    const show = async (answer: Answer): Promise<void> => {
       const isLoaded = await loading;
       this.#recognizing.hide();
       answered(isLoaded ? answer : { error: NOT_LOADED });
-    });
+    };
+    this.recognizer.ask(input, expected, show, this.#state.pasted.isFromLink);
   }
 
   /** Opens a message that is known. */
-  openDoc(doc: Doc, expected: ExpectedMessage = {}, selected?: string): void {
+  openDoc(doc: Doc, expected: ExpectedMessage = {}, selected?: string, isFromLink = false): void {
     this.#begin();
-    this.#showMessage({ input: doc.bytes }, new OpenMessage(this, doc, selected), expected);
+    this.#showMessage({ input: doc.bytes, isFromLink }, new OpenMessage(this, doc, { selected, isFromLink }), expected);
   }
 
   /** Asks before it decodes a large message, because a short link can keep the tab busy for minutes. */
   openShared({ doc, expected, select }: Shared): void {
-    const run = (): void => this.openDoc(doc, expected, select);
+    const run = (): void => this.openDoc(doc, expected, select, true);
     if (doc.bytes.length <= MAX_LINK_BYTES) return run();
     const warning: BenchVerdict = {
       state: "unsure",
@@ -116,7 +117,8 @@ export class Bench implements MessageHost {
     const pasted = this.input;
     const wanted = expected ?? this.expecting.expected ?? {};
     if (opinion?.message) {
-      const message = new OpenMessage(this, { ...opinion.message, locks: [] }, undefined, { opinion, recognized });
+      const doc = { ...opinion.message, locks: [] };
+      const message = new OpenMessage(this, doc, { chosen: { opinion, recognized }, isFromLink: pasted.isFromLink });
       return this.#showMessage(pasted, message, wanted);
     }
     const verdict: BenchVerdict = opinion

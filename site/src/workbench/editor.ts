@@ -6,6 +6,7 @@ import {
   type Doc,
   type Edit,
   editingOf,
+  excuseHiddenRecords,
   History,
   idOf,
   openDoc,
@@ -36,8 +37,10 @@ import { loadWords } from "./words.ts";
 /** Longer values aren't quoted above the tree, where they would take its room. */
 const MAX_CHANGE_TEXT = 100;
 
-/** What an editor tells its owner. */
-export interface EditorEvents {
+/** What an editor tells its owner, and knows of it. */
+export interface EditorOwner {
+  /** Whether the message came in a share link, which may have hidden its compressed records. */
+  readonly isFromLink?: boolean | undefined;
   /**
    * The message or the selection is another one. The editor isn't drawn yet, in case something above it changes.
    * It's also called after compressed records were read and drawn.
@@ -49,7 +52,7 @@ export interface EditorEvents {
 export class Editor {
   readonly element: HTMLElement = make("div", { className: "panes" });
   readonly #catalog: Catalog;
-  readonly #events: EditorEvents;
+  readonly #owner: EditorOwner;
   readonly #bytes: BytesPane;
   readonly #tree: TreePane;
   readonly #panel: FieldPanel;
@@ -59,7 +62,7 @@ export class Editor {
   readonly #line: HTMLElement = make("div", { className: "changes", hidden: true }, this.#said, this.#undo, this.#redo);
   readonly #note: HTMLElement = make("div");
   #history: History<Doc>;
-  #view: View;
+  #view: View & { hasHiddenRecords?: boolean };
   #selected: Place;
   /** The ID of what the reader selected or edited last. A mistake before it can hide it for a while. */
   #wanted = "";
@@ -76,12 +79,12 @@ export class Editor {
   constructor(
     catalog: Catalog,
     doc: Doc,
-    events: EditorEvents,
+    owner: EditorOwner,
     select?: string | ((view: View) => string | undefined),
     correction?: KnownMistakes,
   ) {
     this.#catalog = catalog;
-    this.#events = events;
+    this.#owner = owner;
     this.#bytes = new BytesPane({
       point: (range) => this.#bytes.point(range),
       select: (offset) => this.#selectByte(offset),
@@ -123,6 +126,11 @@ export class Editor {
 
   get view(): View {
     return this.#view;
+  }
+
+  /** Whether a share link has hidden compressed records, so that they aren't checked. */
+  get hasHiddenRecords(): boolean {
+    return this.#view.hasHiddenRecords === true;
   }
 
   /** The mistakes in the bytes that the editor has now, if they are known. */
@@ -191,7 +199,7 @@ export class Editor {
     this.#take(this.#open(doc), [], what);
     this.#reselect();
     this.#say(said);
-    this.#events.changed();
+    this.#owner.changed();
     this.show();
     void this.#loadMissing();
   }
@@ -200,13 +208,14 @@ export class Editor {
   edit(edit: Edit): string | undefined {
     const before = this.#view;
     try {
-      const { view, changes, select } = applyEdit(this.#catalog, before, edit);
+      const { view: edited, changes, select } = applyEdit(this.#catalog, before, edit);
+      const view = this.#excuseHidden(edited);
       this.#wrong = wrongIn(view);
       this.#take(view, changes, edit.kind === "bytes" ? `byte ${edit.start}` : edit.id);
       this.#wanted = select;
       this.#reselect();
       this.#say(this.#whatChanged(before));
-      this.#events.changed();
+      this.#owner.changed();
       this.show();
       void this.#loadMissing();
       return undefined;
@@ -279,10 +288,15 @@ export class Editor {
   #open(doc: Doc): View {
     const options = { payloads: loadedSchemas()?.payloads };
     const correction = this.#known?.bytes === doc.bytes ? this.#known : undefined;
-    this.#corrected = correction?.open(this.#catalog, doc, options);
-    const view = this.#corrected?.view ?? openDoc(this.#catalog, doc, options);
-    this.#wrong = this.#corrected?.remarks ?? wrongIn(view);
+    const corrected = correction?.open(this.#catalog, doc, options);
+    const view = this.#excuseHidden(corrected?.view ?? openDoc(this.#catalog, doc, options));
+    this.#corrected = corrected && { ...corrected, view };
+    this.#wrong = corrected?.remarks ?? wrongIn(view);
     return view;
+  }
+
+  #excuseHidden(view: View): View {
+    return this.#owner.isFromLink ? excuseHiddenRecords(view) : view;
   }
 
   /** The fault, or the first field of the body. */
@@ -304,7 +318,7 @@ export class Editor {
     this.#changes = [];
     this.#reselect();
     this.#say(said);
-    this.#events.changed();
+    this.#owner.changed();
     this.show();
   }
 
@@ -354,7 +368,7 @@ export class Editor {
     if (isElsewhere) this.#showBytes();
     else this.#bytes.select(place.node, this.#covered());
     this.#showPanel();
-    this.#events.changed();
+    this.#owner.changed();
   }
 
   #selectByte(offset: number): void {
@@ -440,7 +454,7 @@ export class Editor {
     await withStatus("Decoding the records", Promise.allSettled([loadCodecs(missing), loadSchemas()]));
     if (this.doc !== doc) return;
     this.refresh();
-    if (missing.length > 0) this.#events.changed();
+    if (missing.length > 0) this.#owner.changed();
   }
 }
 

@@ -3,14 +3,17 @@ import { readShare, type Shared, shareFragment } from "kafka-wire/internal/edit"
 import { resetAddress } from "./page.ts";
 
 const STORE = "workbench";
+/** Says whether that message came in a share link. */
+const LINK_STORE = "workbench-from-link";
 const MAX_KEPT_BYTES = 16 << 20;
 
 /** Keeps a message for a reload of the tab. */
-export function keepMessage(message: Shared): void {
+export function keepMessage(message: Shared, isFromLink: boolean): void {
   let fragment = "";
   try {
     fragment = shareFragment(message, MAX_KEPT_BYTES);
     sessionStorage.setItem(STORE, fragment);
+    sessionStorage.setItem(LINK_STORE, String(isFromLink));
   } catch {
     // The tab's storage is full or disabled. A reload then starts empty.
   }
@@ -23,9 +26,10 @@ export function keepMessage(message: Shared): void {
  * Returns the message that the tab had before a reload.
  * @throws KwireError if it can't be read
  */
-export function keptMessage(): Shared | undefined {
+export function keptMessage(): (Shared & { isFromLink: boolean }) | undefined {
   const stored = sessionStorage.getItem(STORE);
-  return stored === null ? undefined : readShare(stored, MAX_KEPT_BYTES);
+  const message = stored === null ? undefined : readShare(stored, MAX_KEPT_BYTES);
+  return message && { ...message, isFromLink: sessionStorage.getItem(LINK_STORE) === "true" };
 }
 
 /** Lets a reload start empty. */

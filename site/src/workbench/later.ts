@@ -1,10 +1,8 @@
 /** What isn't needed to show a message. The page loads it when it's idle, or when it's needed first. */
 export { atVersion, formatDocJson, presetDoc } from "kafka-wire/internal/edit";
 export { readInput } from "kafka-wire/internal/input";
-export { describeRemovedVersion } from "kafka-wire/internal/recognize";
-export { findRuleNotes } from "kafka-wire/internal/rules";
 export { formatDecodeCommand } from "./decode-command.ts";
 export { findRepair } from "./find-repair.ts";
+export { withRuleNotes } from "./rule-verdict.ts";
 export { fetchServedFile } from "./served-file.ts";
 export { openShareDialog } from "./share-dialog.ts";
-export { findFullerSample } from "./smallest-sample.ts";

@@ -1,10 +1,8 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
 import type { Doc, ExpectedMessage, Subject, View } from "kafka-wire/internal/edit";
 import { listUnreadableMembers } from "kafka-wire/internal/protocol";
-import type { Fix } from "kafka-wire/internal/recognize";
 import { foundText } from "kafka-wire/internal/render";
 import { grouped } from "kafka-wire/internal/text";
-import { editedBytes } from "kafka-wire/internal/wire";
 import { Editor } from "./editor.ts";
 import type { ExpectedFields } from "./expected-fields.ts";
 import { keepMessage } from "./kept-message.ts";
@@ -19,8 +17,6 @@ import { toolsOf } from "./tools.ts";
 import type { VerdictText } from "./verdict.ts";
 
 const KEEP_AFTER_MS = 400;
-const ABOUT_SMALLEST =
-  "This is the smallest instance, which only shows the layout. Its encoding is legal, but its zeros and empty values break these rules.";
 
 /** It isn't in the page's first load. */
 let findRepair: typeof import("./later.ts").findRepair | undefined;
@@ -29,6 +25,14 @@ let findRepair: typeof import("./later.ts").findRepair | undefined;
 export interface ChosenOpinion {
   opinion: Opinion;
   recognized: Recognized;
+}
+
+/** How a message came to the page. */
+interface Origin {
+  /** The ID of the place to select. */
+  selected?: string | undefined;
+  chosen?: ChosenOpinion;
+  isFromLink: boolean | undefined;
 }
 
 /** The page around a message. */
@@ -47,6 +51,7 @@ export interface MessageHost {
 export class OpenMessage {
   readonly editor: Editor;
   readonly #host: MessageHost;
+  readonly #isFromLink: boolean;
   /** The opinion about the input, before any edit. */
   readonly #first: (ChosenOpinion & { bytes: Uint8Array }) | undefined;
   /** The last opinion. It only holds while the editor has these bytes. */
@@ -57,12 +62,13 @@ export class OpenMessage {
   #shown: View;
   #keeping: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(host: MessageHost, doc: Doc, selected?: string, chosen?: ChosenOpinion) {
+  constructor(host: MessageHost, doc: Doc, { selected, chosen, isFromLink = false }: Origin) {
     this.#host = host;
-    const events = { changed: () => this.#changed() };
+    this.#isFromLink = isFromLink;
+    const owner = { isFromLink, changed: () => this.#changed() };
     this.editor = chosen
-      ? loadedOpinions().createEditor(host.catalog, doc, events, chosen.opinion)
-      : new Editor(host.catalog, doc, events, selected);
+      ? loadedOpinions().createEditor(host.catalog, doc, owner, chosen.opinion)
+      : new Editor(host.catalog, doc, owner, selected);
     this.#shown = this.editor.view;
     this.#judged = chosen && { ...chosen, bytes: this.editor.doc.bytes };
     this.#first = this.#judged;
@@ -111,7 +117,10 @@ export class OpenMessage {
     clearTimeout(this.#keeping);
     this.#keeping = setTimeout(() => {
       if (!this.#isOpen) return;
-      keepMessage({ doc: editor.doc, select: editor.selected, expected: this.#host.expecting.expected });
+      keepMessage(
+        { doc: editor.doc, select: editor.selected, expected: this.#host.expecting.expected },
+        this.#isFromLink,
+      );
     }, KEEP_AFTER_MS);
   }
 
@@ -125,7 +134,7 @@ export class OpenMessage {
   #showVerdict(): void {
     this.#host.showInput(this.recognized);
     if (this.chosen) return this.#tellOpinion(this.chosen);
-    const { doc, view } = this.editor;
+    const { doc, view, hasHiddenRecords } = this.editor;
     const [finding] = view.findings;
     const [member] = listUnreadableMembers(this.#host.catalog, view.root);
     const inMember = member?.isOfConsumers ? `${member.path} doesn't decode: ${member.reason}.` : undefined;
@@ -133,8 +142,12 @@ export class OpenMessage {
     const verdict: VerdictText = {
       state: isOnlyOverLimit(view) ? "unsure" : wrong ? "wrong" : "fits",
       title: titleOf(doc.subject),
-      sentences: [wrong ?? `All ${grouped(doc.bytes.length)} bytes fit.`],
+      sentences: [
+        wrong ??
+          (hasHiddenRecords ? "The bytes around the records fit." : `All ${grouped(doc.bytes.length)} bytes fit.`),
+      ],
       missingCodecs: view.missing,
+      hasHiddenRecords,
       hasMessage: true,
     };
     if (doc.bytes === this.#fixed && !member)
@@ -147,26 +160,11 @@ export class OpenMessage {
   /** Adds what the rules say, and whether Kafka has removed the version. Neither is in the page's first load. */
   #addRuleNotes(verdict: VerdictText): void {
     const { doc, view } = this.editor;
-    whenLoaded("Checking the rules", import("./later.ts"), async (later) => {
-      const { catalog } = this.#host;
-      const ruleNotes = verdict.ruleNotes ?? later.findRuleNotes(view.root);
-      const breaksRule = ruleNotes.some(({ broken }) => broken);
-      const fuller = breaksRule && (await later.findFullerSample(catalog, doc));
+    whenLoaded("Checking the rules", import("./later.ts"), async ({ withRuleNotes }) => {
+      const checked = await withRuleNotes(this.#host.catalog, view, verdict, (sample) => this.#correct(sample, "fix"));
       const isCurrent =
         this.#isOpen && this.editor.doc === doc && this.editor.view.missing.length === view.missing.length;
-      if (!isCurrent) return;
-      if (fuller) {
-        const action = {
-          text: `Open the ${fuller.kind} sample`,
-          isMain: true,
-          run: () => this.#correct(fuller.doc, "fix"),
-        };
-        this.#host.tell({ ...verdict, ruleNotes, sentences: [ABOUT_SMALLEST], action });
-      } else if (!verdict.ruleNotes) {
-        const removal = !breaksRule && later.describeRemovedVersion(catalog, doc.subject);
-        if (removal) this.#host.tell({ ...verdict, ruleNotes, state: "unsure", sentences: [removal] });
-        else if (ruleNotes.length > 0) this.#host.tell({ ...verdict, ruleNotes });
-      }
+      if (checked && isCurrent) this.#host.tell(checked);
     });
   }
 
@@ -204,13 +202,7 @@ export class OpenMessage {
       this.editor,
     );
     const { fix } = opinion;
-    if (fix)
-      verdict.action = {
-        text: "Apply fix",
-        about: `${fix.text}.`,
-        isMain: true,
-        run: () => this.#correct(this.#withFix(fix), "fix"),
-      };
+    if (fix) verdict.action = loadedOpinions().fixAction(this.editor, fix, (doc) => this.#correct(doc, "fix"));
     else if (verdict.state === "wrong" && opinion.faults.length > 0) verdict.action = this.#repairAction();
     this.#host.tell(verdict);
     if (opinion.faults.length === 0 && verdict.ruleNotes?.length) this.#addRuleNotes(verdict);
@@ -226,13 +218,8 @@ export class OpenMessage {
       });
       return undefined;
     }
-    const better = findRepair(this.#host.catalog, this.editor.doc);
+    const better = findRepair(this.#host.catalog, this.editor.doc, this.#isFromLink);
     return better && { text: "Correct lengths and CRCs", isMain: true, run: () => this.#correct(better, "repair") };
-  }
-
-  #withFix({ edits }: Fix): Doc {
-    const { doc } = this.editor;
-    return { ...doc, bytes: editedBytes(doc.bytes, edits) };
   }
 
   #correct(doc: Doc, step: "fix" | "repair"): void {

@@ -4,8 +4,9 @@ import { badgeOf, headlineOf } from "../troubleshoot/headline.ts";
 import { make } from "./dom.ts";
 import { createFaultList, type MistakeDisplay } from "./mistakes/fault-list.ts";
 import { whenLoaded } from "./notice.ts";
+import { type Choice, createReadingList } from "./reading-list.ts";
 import type { Opinion, Recognized } from "./recognition.ts";
-import type { Choice, VerdictText } from "./verdict.ts";
+import type { VerdictText } from "./verdict.ts";
 
 /**
  * What to say about an opinion, without a button.
@@ -19,7 +20,7 @@ export function opinionVerdict(
   choose: (other: Opinion) => void,
   display?: MistakeDisplay,
 ): VerdictText {
-  const { title, faults, why, advice, page, message, situation, lead } = opinion;
+  const { title, faults, why, advice, page, message, situation, lead, guess, hasHiddenRecords } = opinion;
   const isAboutText = !message && (situation ?? lead) !== undefined;
   const faultyCount = frames.filter((frame) => hasFault(frame.opinion)).length;
   const isWrong = faultyCount > 0 || hasFault(opinion);
@@ -34,6 +35,7 @@ export function opinionVerdict(
       : [...faults.slice(0, 1), ...notes, ...why, ...advice, ...faults.slice(1, 4)],
     ruleNotes: opinion.ruleNotes,
     missingCodecs: opinion.missingCodecs,
+    hasHiddenRecords,
     hasMessage: message !== undefined,
   };
   const mistakeCount = countMistakes(opinion);
@@ -42,14 +44,17 @@ export function opinionVerdict(
     verdict.faultList = createFaultList(opinion, display);
     verdict.sentences = [...notes, ...why, ...advice];
   }
+  const isAllRead = opinion.missingCodecs.length === 0 && !hasHiddenRecords;
   const framing = nameAssumedFraming(opinion);
-  if (framing) verdict.remark = make("p", {}, `kwire assumed ${framing}. You can choose another framing below.`);
+  const remarks: HTMLElement[] = guess ? [make("p", {}, guess)] : [];
+  if (framing) remarks.push(make("p", {}, `kwire assumed ${framing}. You can choose another framing below.`));
   else if (faultyCount > 0 && !hasFault(opinion))
-    verdict.remark = make("p", {}, "Another message in this input has a fault.");
-  else if (opinion.uncheckedMember) verdict.remark = make("p", {}, opinion.uncheckedMember);
-  else if (opinion.removal) verdict.remark = make("p", {}, opinion.removal);
-  else if (message && opinion.missingCodecs.length === 0 && !isWrong && areFramesValid && faults.length === 0)
-    verdict.remark = createNextSteps(opinion);
+    remarks.push(make("p", {}, "Another message in this input has a fault."));
+  else if (opinion.uncheckedMember) remarks.push(make("p", {}, opinion.uncheckedMember));
+  else if (opinion.removal) remarks.push(make("p", {}, opinion.removal));
+  else if (message && isAllRead && !isWrong && areFramesValid && faults.length === 0)
+    remarks.push(createNextSteps(opinion));
+  verdict.remarks = remarks;
   if (isAboutText) verdict.answer = { badges: badgeOf(opinion), advice: adviceOf(opinion), notes };
   if (page) verdict.page = { href: `../${page}`, text: "Troubleshoot this" };
   const choice = (other: Opinion, about: string): Choice => ({
@@ -63,20 +68,14 @@ export function opinionVerdict(
       ...choice(frame.opinion, `${frame.end - frame.start} bytes at 0x${formatOffset(frame.start)}`),
       hasFault: hasFault(frame.opinion),
     }));
-    return {
-      ...verdict,
-      readings: {
-        title: `${frames.length} messages${faultyCount > 0 ? `, ${faultyCount} with a fault` : ""}`,
-        choices,
-      },
-    };
+    const legend = `${frames.length} messages${faultyCount > 0 ? `, ${faultyCount} with a fault` : ""}`;
+    return { ...verdict, readings: createReadingList(legend, choices) };
   }
   const certain = opinions.filter((other) => other.certainty === "certain");
-  if (certain.length > 1)
-    return {
-      ...verdict,
-      readings: { title: "Found in this text", choices: certain.map((other) => choice(other, "")) },
-    };
+  if (certain.length > 1) {
+    const choices = certain.map((other) => choice(other, ""));
+    return { ...verdict, readings: createReadingList("Found in this text", choices) };
+  }
   const isFramingOpen = new Set(opinions.flatMap(({ assumedFraming }) => assumedFraming ?? [])).size > 1;
   if (!isFramingOpen && (opinions[0]?.certainty !== "possible" || opinions.length < 2)) return verdict;
   const choices = opinions.map((other) => {
@@ -84,7 +83,7 @@ export function opinionVerdict(
     const otherFraming = isFramingOpen && nameAssumedFraming(other);
     return choice(other, otherFraming ? `As ${otherFraming}: ${problem ?? "valid"}` : (problem ?? other.why[0] ?? ""));
   });
-  return { ...verdict, readings: { title: "Possible readings", choices } };
+  return { ...verdict, readings: createReadingList("Possible readings", choices) };
 }
 
 /** Returns the opinion to open. Of several messages, that is the first one with a fault. */

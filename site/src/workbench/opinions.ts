@@ -2,15 +2,24 @@
 // It imports the whole editor: with only parts of it, the bundler splits the editor's files, which enlarges the first load.
 import type { Catalog } from "kafka-wire/internal/catalog";
 import type { Doc } from "kafka-wire/internal/edit";
-import { Editor, type EditorEvents } from "./editor.ts";
+import type { Fix } from "kafka-wire/internal/recognize";
+import { editedBytes } from "kafka-wire/internal/wire";
+import { Editor, type EditorOwner } from "./editor.ts";
 import { toKnownMistakes } from "./mistakes/known-mistakes.ts";
 import type { Opinion } from "./recognition.ts";
+import type { VerdictText } from "./verdict.ts";
 
 export { chooseFirstOpinion, opinionVerdict } from "./opinion-verdict.ts";
 
 /** Creates an editor that shows the mistakes of an opinion. */
-export function createEditor(catalog: Catalog, doc: Doc, events: EditorEvents, opinion: Opinion): Editor {
-  return new Editor(catalog, doc, events, undefined, toKnownMistakes(doc.bytes, opinion));
+export function createEditor(catalog: Catalog, doc: Doc, owner: EditorOwner, opinion: Opinion): Editor {
+  return new Editor(catalog, doc, owner, undefined, toKnownMistakes(doc.bytes, opinion));
+}
+
+/** Returns the button that applies a fix. */
+export function fixAction(editor: Editor, { text, edits }: Fix, replace: (fixed: Doc) => void): VerdictText["action"] {
+  const run = (): void => replace({ ...editor.doc, bytes: editedBytes(editor.doc.bytes, edits) });
+  return { text: "Apply fix", about: `${text}.`, isMain: true, run };
 }
 
 /** Shows the mistakes of an opinion about the bytes that an editor has now. */

@@ -8,15 +8,16 @@ import { type Recognized, recognize } from "./recognition.ts";
 export interface Question {
   input: string | Uint8Array;
   expected: ExpectedMessage;
+  isFromLink: boolean;
 }
 
 /** What the page gets back: what the input is, or why it can't be read. */
 export type Answer = { recognized: Recognized } | { error: string };
 
-addEventListener("message", async ({ data: { input, expected } }: MessageEvent<Question>) => {
+addEventListener("message", async ({ data: question }: MessageEvent<Question>) => {
   let answer: Answer;
   try {
-    answer = { recognized: await recognizeWithCodecs(input, expected) };
+    answer = { recognized: await recognizeWithCodecs(question) };
   } catch (error) {
     // A rejected promise wouldn't reach the page, which would wait forever.
     if (!(error instanceof KwireError)) return reportError(error);
@@ -26,11 +27,11 @@ addEventListener("message", async ({ data: { input, expected } }: MessageEvent<Q
 });
 
 /** Few inputs have compressed records, so a codec is only downloaded for an input that needs it. */
-async function recognizeWithCodecs(input: string | Uint8Array, expected: ExpectedMessage): Promise<Recognized> {
-  const recognized = recognize(input, expected);
+async function recognizeWithCodecs({ input, expected, isFromLink }: Question): Promise<Recognized> {
+  const recognized = recognize(input, expected, isFromLink);
   const opinions = [...recognized.opinions, ...recognized.frames.map(({ opinion }) => opinion)];
   const missing = new Set(opinions.flatMap(({ missingCodecs }) => missingCodecs));
   if (missing.size === 0) return recognized;
   await Promise.allSettled([...missing].map((type) => loadCodecs(type)));
-  return recognize(input, expected);
+  return recognize(input, expected, isFromLink);
 }

@@ -1,6 +1,6 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import type { CompressionType } from "kafka-wire/internal/compression";
-import type { ExpectedMessage, Subject } from "kafka-wire/internal/edit";
+import { type ExpectedMessage, excuseHiddenRecords, type Subject } from "kafka-wire/internal/edit";
 import { explain } from "kafka-wire/internal/explain";
 import {
   areMessagesValid,
@@ -9,6 +9,7 @@ import {
   findRecordedVersion,
   type Verdict,
 } from "kafka-wire/internal/recognize";
+import { foundText } from "kafka-wire/internal/render";
 import { findSituation, HARMLESS_LABELS, type Harmless } from "kafka-wire/internal/situations";
 import { isOnlyOverLimit } from "./over-limit.ts";
 
@@ -16,6 +17,8 @@ import { isOnlyOverLimit } from "./over-limit.ts";
 export interface Opinion extends Pick<Verdict, "title" | "certainty" | "faults" | "why" | "advice" | "fix"> {
   mistakes: Verdict["mistakes"];
   assumedFraming: Verdict["assumedFraming"];
+  /** Says that its API and version are a guess. `why` doesn't repeat that. */
+  guess: Verdict["guess"];
   /** The page with a recorded exchange of its version, from the site's root. */
   recordedPage: string | undefined;
   /** Names a subscription or an assignment that may be broken. */
@@ -32,6 +35,8 @@ export interface Opinion extends Pick<Verdict, "title" | "certainty" | "faults" 
   page: string | undefined;
   /** The compression types whose records weren't checked, because their codecs aren't loaded. */
   missingCodecs: readonly CompressionType[];
+  /** Whether a share link has hidden compressed records, so that they aren't checked. */
+  hasHiddenRecords: boolean;
   /** Whether its only fault is that it has more fields than kwire decodes. */
   isOverLimit: boolean;
   /** The message, if the input has one. */
@@ -54,9 +59,14 @@ export interface Recognized {
 
 const MAX_OPINIONS = 4;
 const MAX_FRAMES = 200;
+const MAX_FINDINGS = 3;
 
-/** Tells what an input is. */
-export function recognize(input: string | Uint8Array, expected: ExpectedMessage): Recognized {
+/**
+ * Tells what an input is.
+ * @param isFromLink whether it came in a share link, which may have hidden its compressed records
+ */
+export function recognize(input: string | Uint8Array, expected: ExpectedMessage, isFromLink = false): Recognized {
+  const toOpinion = isFromLink ? opinionOfLink : opinionOf;
   const explanation = explain(defaultCatalog(), input, { as: expected });
   const { format, notes, bytes, verdicts, frames } = explanation;
   const isFromJson = bytes === undefined && verdicts[0]?.reading !== undefined;
@@ -65,13 +75,13 @@ export function recognize(input: string | Uint8Array, expected: ExpectedMessage)
     byteCount: bytes?.length ?? 0,
     areFramesValid: (frames.length === 0 && !isFromJson) || areMessagesValid(explanation),
     notes,
-    opinions: verdicts.filter(({ seen }, i) => i < MAX_OPINIONS || seen).map(opinionOf),
+    opinions: verdicts.filter(({ seen }, i) => i < MAX_OPINIONS || seen).map(toOpinion),
     frames: frames
       .filter(
         ({ verdicts: [best] }, i) =>
           i < MAX_FRAMES || best!.faults.length > 0 || best!.ruleNotes?.some(({ broken }) => broken),
       )
-      .flatMap(({ start, end, verdicts: [best] }) => (best ? [{ start, end, opinion: opinionOf(best) }] : [])),
+      .flatMap(({ start, end, verdicts: [best] }) => (best ? [{ start, end, opinion: toOpinion(best) }] : [])),
   };
 }
 
@@ -86,11 +96,14 @@ function opinionOf(verdict: Verdict): Opinion {
     faults,
     mistakes: verdict.mistakes,
     assumedFraming: verdict.assumedFraming,
+    guess: verdict.guess,
     recordedPage: recorded && `${recorded.api}/v${recorded.version}-recorded/#${verdict.kind}`,
     uncheckedMember: describeUncheckedMember(defaultCatalog(), verdict),
     removal: describeRemoval(defaultCatalog(), verdict),
     ruleNotes,
-    why: why.map((text) => (text.startsWith(label) ? text.slice(label.length) : text)),
+    why: why
+      .filter((text) => text !== verdict.guess)
+      .map((text) => (text.startsWith(label) ? text.slice(label.length) : text)),
     advice,
     page: situation && pageOf(situation.variant ?? situation.id),
     fix,
@@ -99,9 +112,24 @@ function opinionOf(verdict: Verdict): Opinion {
     seen,
     harm,
     missingCodecs: [...(decoded?.missing ?? [])],
+    hasHiddenRecords: false,
     isOverLimit: decoded !== undefined && isOnlyOverLimit(decoded),
     message: reading && decoded && { subject: reading, bytes: decoded.bytes },
   };
+}
+
+/** Leaves out the faults of records that a link has hidden. */
+function opinionOfLink(verdict: Verdict): Opinion {
+  const { decoded, faults, mistakes } = verdict;
+  const excused = decoded && excuseHiddenRecords(decoded);
+  if (!excused?.hasHiddenRecords) return opinionOf(verdict);
+  // The findings of decoding are the last faults. Without known mistakes, its error comes before them.
+  const findingTexts = new Set(decoded!.findings.map(foundText));
+  const firstFinding = faults.findIndex((fault) => findingTexts.has(fault));
+  const isErrorHidden = excused.error !== decoded!.error && !mistakes;
+  const others = isErrorHidden ? [] : faults.slice(0, firstFinding < 0 ? undefined : firstFinding);
+  const remaining = [...others, ...excused.findings.slice(0, MAX_FINDINGS).map(foundText)];
+  return { ...opinionOf({ ...verdict, decoded: excused, faults: remaining }), hasHiddenRecords: true };
 }
 
 function pageOf(id: string): string {

@@ -10,30 +10,23 @@ export interface VerdictText {
   sentences: readonly string[];
   /** The mistakes in the message. They take the place of the first sentence. */
   faultList?: HTMLElement | undefined;
-  /** What kwire has assumed, or what to do next. It is never folded away. */
-  remark?: HTMLElement | undefined;
+  /** What kwire has assumed, or what to do next. They are never folded away. */
+  remarks?: readonly HTMLElement[] | undefined;
   /** Values that fit, but that a rule forbids or warns of. */
   ruleNotes?: readonly RuleNote[] | undefined;
   /** The compression types whose records weren't checked. */
   missingCodecs?: readonly string[] | undefined;
+  /** Whether a share link has hidden compressed records. */
+  hasHiddenRecords?: boolean | undefined;
   /** For an error message: what follows its title, and what follows its sentences. */
   answer?: { badges: readonly HTMLElement[]; advice: HTMLElement; notes: readonly string[] } | undefined;
   /** The page that explains the message. */
   page?: { href: string; text: string } | undefined;
   action?: { text: string; about?: string; isMain: boolean; run(): void } | undefined;
   /** Other things that the input may be, or its frames. */
-  readings?: { title: string; choices: readonly Choice[] } | undefined;
+  readings?: HTMLElement | undefined;
   /** Whether a message is shown below. */
   hasMessage: boolean;
-}
-
-/** A reading to choose. */
-export interface Choice {
-  title: string;
-  about: string;
-  isChosen: boolean;
-  hasFault?: boolean;
-  choose(): void;
 }
 
 /** Shows what the input is, what is wrong with it and what corrects it. */
@@ -55,11 +48,13 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
   else if (first || page) words.append(text);
   for (const type of missingCodecs)
     words.append(make("p", {}, `The records aren't checked, because the code for ${type} hasn't loaded.`));
+  if (verdict.hasHiddenRecords)
+    words.append(make("p", {}, "The compressed records are hidden, not checked. The link has x in their place."));
   for (const note of ruleNotes) {
     const link = make("a", { href: `../${note.page}` }, `Rule ${note.rule}`);
     words.append(make("p", { className: "rule-note" }, ...withCode(note.text), " ", link));
   }
-  if (verdict.remark) words.append(verdict.remark);
+  words.append(...(verdict.remarks ?? []));
   const rest = others.map((sentence) => make("p", {}, ...withCode(sentence)));
   if (faultList && page) rest.push(text);
   if (hasMessage && rest.length > 0)
@@ -75,9 +70,8 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
     if (focused === "do") button.focus();
   }
   if (!readings) return;
-  const list = readingList(readings.title, readings.choices);
-  box.append(list);
-  if (focused === "readings") list.querySelector<HTMLElement>(":checked")?.focus();
+  box.append(readings);
+  if (focused === "readings") readings.querySelector<HTMLElement>(":checked")?.focus();
 }
 
 /** Removes the verdict, with its button and its readings. */
@@ -91,27 +85,13 @@ function removeControls(box: HTMLElement): void {
 }
 
 /** A message only gets a tick if all of it was read, and it breaks no rule. */
-function chooseState({ state, ruleNotes = [], missingCodecs = [] }: VerdictText): VerdictText["state"] {
+function chooseState({
+  state,
+  ruleNotes = [],
+  missingCodecs = [],
+  hasHiddenRecords,
+}: VerdictText): VerdictText["state"] {
   if (state !== "fits") return state;
   if (ruleNotes.some(({ broken }) => broken)) return "wrong";
-  return missingCodecs.length > 0 ? "unsure" : "fits";
-}
-
-function readingList(title: string, choices: readonly Choice[]): HTMLElement {
-  const list = make("fieldset", { className: "readings" }, make("legend", {}, title));
-  for (const { title, about, isChosen, hasFault, choose } of choices) {
-    const input = make("input", { type: "radio", name: "reading", checked: isChosen });
-    input.addEventListener("change", choose);
-    const mark = hasFault ? make("strong", {}, "Has a fault. ") : "";
-    list.append(
-      make(
-        "label",
-        { className: hasFault ? "faulty" : "" },
-        input,
-        make("b", {}, title),
-        make("span", {}, mark, about),
-      ),
-    );
-  }
-  return list;
+  return missingCodecs.length > 0 || hasHiddenRecords ? "unsure" : "fits";
 }

@@ -1,10 +1,8 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
-import { blankSecrets, type Doc, openDoc } from "kafka-wire/internal/edit";
+import { blankSecrets, type Doc, FILLER, openDoc } from "kafka-wire/internal/edit";
 import { LONGEST_NUMBER, mayBeText } from "kafka-wire/internal/protocol";
 import { editedBytes, isSameBytes } from "kafka-wire/internal/wire";
 import type { Correction } from "./correction.ts";
-
-const FILLER = 0x78;
 
 /**
  * Blanks the secrets of a wrong message, and keeps its mistakes. Only the corrected message shows where the secrets are.
