@@ -21,6 +21,26 @@ export const RELEASE_ORDER: string[] = [
 
 export const CORRECTIONS: Correction[] = [
   {
+    since: "next",
+    now: "no longer takes an assignment or another body for a truncated batch",
+    example: "decode 00000000000100066f726465727300000002000000000000000100000000 | exit: .code: 0 → 1",
+    covers: [/^decode 00000000000100066f\w+ \| exit: \.code: 0 → 1$/],
+  },
+  {
+    since: "next",
+    now: "without its version is only valid with `--body`",
+    example:
+      "explain --as ConsumerProtocolAssignment 0000000100066f726465727300000002000000000000000100000000 --json: .output[0].verdicts[0].repairs: 0 elements → 1 elements",
+    covers: [/^explain --as ConsumerProtocolAssignment .*\.(?:faults|reading\.stored|versions|repairs): /],
+  },
+  {
+    since: "next",
+    now: "names every version that fits",
+    example:
+      "explain 000000350000000f0002076f7264657273020000000000000000000000000056ffffffffffffffff0000000000000000010000000000000000 --json: .output[0].verdicts[0].versions: [10,11,12] → [9,10,11,12]",
+    covers: [/^explain 000000350000000f\w+ --json: .*\.versions: \[10,11,12\] → \[9,10,11,12\]$/],
+  },
+  {
     since: "0.12.0",
     now: "Broker suite 8",
     example:

@@ -2,6 +2,7 @@
 
 const REQUEST = "0000000e0012000000000001000464656d6f";
 const SHORTENED = "0009000100000007000464656d6f000762696c6c696e670000000100066f7264657273000000010000";
+const ASSIGNMENT = "0000000100066f726465727300000002000000000000000100000000";
 const BROKER = "capture IN/broker.pcap.gz";
 const GROUP = "capture IN/kafkajs-group.pcap.gz";
 const LATE = "capture IN/consumer-lag-java-late.pcap.gz";
@@ -67,6 +68,9 @@ const MESSAGES = [
   "encode FetchResponse 12 --preset realistic --frame | decode Fetch 12 --response --json",
   "encode FetchResponse 12 --preset realistic --frame | decode Fetch 12 --response | tree",
   `hex ${SEGMENT}.log | decode --records --json`,
+  `decode 0000${ASSIGNMENT} | exit`,
+  `explain --as ConsumerProtocolAssignment ${ASSIGNMENT} --json`,
+  "explain 000000350000000f0002076f7264657273020000000000000000000000000056ffffffffffffffff0000000000000000010000000000000000 --json",
   "explain 369295617 --json",
   `explain ${REQUEST} --json`,
   `explain ${REQUEST.slice(0, -4)} | exit`,

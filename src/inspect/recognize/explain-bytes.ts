@@ -8,7 +8,7 @@ import { describeFallback, isApiVersionsFallback } from "./expectation.ts";
 import { foreignVerdict, unknownBytes } from "./foreign.ts";
 import { settleFraming } from "./framing.ts";
 import { withholdHarmfulFix } from "./leftover-text.ts";
-import { requireMemberVersion } from "./member-mistakes.ts";
+import { requireMemberVersion } from "./member-version.ts";
 import { type AnswerContext, messageAnswers } from "./message-answer.ts";
 import { modelOf } from "./model.ts";
 import { otherAnswers, recordsVerdict } from "./other-answers.ts";

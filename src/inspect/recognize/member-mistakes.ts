@@ -2,13 +2,9 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import { listUnreadableMembers, readConsumerMember, type UnreadableMember } from "../../core/protocol/index.ts";
 import { joinBytes, toHex } from "../../core/wire/index.ts";
 import type { DecodedBytes, Reading, Verdict } from "../explanation/index.ts";
-import { decodeReading } from "./decode-reading.ts";
 import { applyChanges, type ByteChange, listMistakes, measureGrowth } from "./encoder/change.ts";
 import type { FieldsAnswer } from "./encoder/explain-fields.ts";
 import { encodeLength } from "./encoder/length-ways.ts";
-import { createFix } from "./fix.ts";
-import type { AnswerContext } from "./message-answer.ts";
-import { isMember } from "./prices.ts";
 
 /** Runs the search for an encoder's mistakes on the content of a field. */
 type Search = (reading: Reading, content: Uint8Array, intended: Uint8Array | undefined) => FieldsAnswer | undefined;
@@ -27,7 +23,8 @@ const EFFECTS = {
     "A classic group's coordinator accepts such an assignment, but Java's consumers can't read it, and its tools can't describe the group.",
 };
 const ASSUMPTION = "The message doesn't name its protocol type, so kwire assumed `consumer`.";
-const MISSING_VERSION = "The version is missing. Write it first, as an int16.";
+/** The mistake of a subscription or an assignment that starts with its first field. */
+export const MISSING_VERSION = "The version is missing. Write it first, as an int16.";
 const VERSION_0 = new Uint8Array(2);
 const NULL_BYTES = Uint8Array.of(255, 255, 255, 255);
 
@@ -82,25 +79,6 @@ export function describeUncheckedMember(catalog: Catalog, { decoded, faults }: V
     member &&
     `A consumer can't read ${member.path} (${member.reason}). That is a mistake, unless the group uses another protocol type.`
   );
-}
-
-/** A subscription or an assignment always starts with its version. So one that only reads as a body lacks it. */
-export function requireMemberVersion(verdict: Verdict, { catalog, bytes, budget, hint }: AnswerContext): Verdict {
-  const { reading, faults } = verdict;
-  const isMemberBody = reading?.kind === "message" && !reading.stored && isMember(reading.name);
-  if (!isMemberBody || hint.framing === "body") return verdict;
-  if (faults.length > 0) return { ...verdict, faults: [...faults, MISSING_VERSION] };
-  const withVersion = { ...reading, stored: true };
-  const changes = [{ at: 0, remove: 0, insert: Uint8Array.of(0, reading.version), mistake: MISSING_VERSION }];
-  return {
-    ...verdict,
-    faults: [MISSING_VERSION],
-    mistakes: listMistakes(changes),
-    fix: createFix(bytes, changes, false),
-    why: ["If you left it out on purpose, read the bytes as a body (--body)."],
-    reading: withVersion,
-    decoded: decodeReading(catalog, withVersion, bytes, budget),
-  };
 }
 
 function correctContent(

@@ -75,7 +75,8 @@ export class Meter {
         const start = state.at;
         const bits = this.#take(pattern, step, state, limits);
         // No number or string explains the bytes of a batch, which would have to look like one by chance.
-        const isMisread = step.kind !== "records" && step.kind !== "bytes" && this.#bytes.overlapsBatch(start, state.at);
+        const isMisread =
+          step.kind !== "records" && step.kind !== "bytes" && this.#bytes.overlapsBatch(start, state.at);
         state.bits += isMisread ? Math.max(bits, this.#bytes.rawBits(start, state.at)) + CRC_BITS : bits;
       } else {
         state.at += step.size;
