@@ -76,3 +76,10 @@ describe.each([0, 1, 2])("a segment that begins with magic %i", (magic) => {
     }
   });
 });
+
+test("a segment that ends in zeros after the start of a batch is still a truncated one", async () => {
+  const torn = Buffer.concat([Buffer.from("000000000000000000004e5c0000000002", "hex"), Buffer.alloc(4000)]);
+  const { code, stdout } = await kwire(["decode"], torn);
+  expect(code).toBe(0);
+  expect(stdout).toContain("truncated");
+});

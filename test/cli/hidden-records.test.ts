@@ -59,11 +59,10 @@ test.each([
   expect(tree).not.toContain("decompressed");
 });
 
-test("a wrong CRC is compared with the records that were sent", async () => {
+test("a wrong CRC keeps its mark, but the right one stays hidden", async () => {
   const tree = await printTree(captureOf(lz4Batch().fill(0, CRC, ATTRIBUTES)));
-  expect(listMarks(tree)).toEqual([
-    `(warning: the CRC is wrong: computed 0x${lz4Batch().toString("hex", CRC, ATTRIBUTES)})`,
-  ]);
+  expect(listMarks(tree)).toEqual([expect.stringContaining("the CRC is wrong")]);
+  expect(tree).not.toContain(lz4Batch().toString("hex", CRC, ATTRIBUTES));
 });
 
 test("an error doesn't quote a value that was sent in place of zstd's data", async () => {

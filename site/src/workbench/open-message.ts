@@ -144,7 +144,7 @@ export class OpenMessage {
       title: titleOf(doc.subject),
       sentences: [
         wrong ??
-          (hasHiddenRecords ? "The bytes around the records fit." : `All ${grouped(doc.bytes.length)} bytes fit.`),
+          (hasHiddenRecords ? "Apart from the records, all bytes fit." : `All ${grouped(doc.bytes.length)} bytes fit.`),
       ],
       missingCodecs: view.missing,
       hasHiddenRecords,

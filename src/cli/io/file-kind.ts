@@ -26,6 +26,7 @@ export const HEAD_BYTES: number = 1 << 13;
 /** A truncated batch that claims more is probably text or other fields. */
 const MAX_BATCH_BYTES = 256 << 20;
 const MAX_KEY_BYTES = 1 << 16;
+const TORN_BYTES = 64;
 
 /**
  * Checks that a file isn't for another command. A file of unknown kind passes.
@@ -54,6 +55,8 @@ export function isLogSegment(bytes: Uint8Array): boolean {
   const end = findBatchEnd(bytes);
   if (end === undefined) return false;
   if (end === bytes.length || findBatchEnd(bytes.subarray(end)) !== undefined) return true;
+  // After a crash, zeros can take the place of the rest.
+  if (end <= MAX_BATCH_BYTES && bytes.length > TORN_BYTES && !bytes.subarray(-TORN_BYTES).some(Boolean)) return true;
   return bytes[BATCH.magic.at] === 2 ? hasBatchHeader(bytes, end) : hasMessageHeader(bytes, end);
 }
 

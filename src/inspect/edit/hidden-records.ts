@@ -1,7 +1,7 @@
 // Compressed records that `blankSecrets` has overwritten can't be decompressed. That is no fault of their sender.
 import { type KwireError, WireError } from "../../core/error/index.ts";
 import { mayBeText } from "../../core/protocol/index.ts";
-import { type DescribedPart, faultsIn, type Node, note, notesOf, walk } from "../../core/trace/index.ts";
+import { type DescribedPart, faultsIn, findingOf, type Node, note, notesOf, walk } from "../../core/trace/index.ts";
 import { hex32 } from "../../core/wire/index.ts";
 import type { View } from "./doc.ts";
 
@@ -47,7 +47,9 @@ export function restoreFaults(blanked: Node, original: View): void {
     const parts = batches.get(batch.start)?.children ?? [];
     const content = parts[batch.children.indexOf(leaf)];
     if (!content) continue;
-    for (const [index, part] of batch.children.entries()) part.notes = parts[index]?.notes;
+    // The true CRC would give away a short value. A wrong one has stayed wrong.
+    for (const [index, part] of batch.children.entries())
+      if (!findingOf(part, "wrong-crc")) part.notes = parts[index]?.notes;
     markHidden(leaf, "hidden");
     const finding = faultsIn(content)[0]?.finding;
     if (finding?.code === "error") notesOf(leaf).error = withoutQuote(finding.error, content, original.doc.bytes);

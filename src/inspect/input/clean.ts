@@ -25,9 +25,11 @@ export function cleaned(text: string): { text: string; notes: string[] } {
   return { text: clean, notes };
 }
 
-/** Replaces spaces of other widths, and removes marks that have no width. */
+/** Replaces spaces of other widths, also as HTML writes them, and removes marks that have no width. */
 export function withPlainSpaces(text: string): string {
-  return text.replace(/[\u200b-\u200d\ufeff]/g, "").replace(/[\u00a0\u2000-\u200a\u2028\u202f\u205f\u3000]/g, " ");
+  return text
+    .replace(/[\u200b-\u200d\ufeff]/g, "")
+    .replace(/[\u00a0\u2000-\u200a\u2028\u202f\u205f\u3000]|&nbsp;/g, " ");
 }
 
 /** The text inside fences; all other lines are blank, so that lines keep their numbers. */

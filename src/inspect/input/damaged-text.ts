@@ -5,6 +5,8 @@ const ZERO_RUN = 8;
 const ZERO_RUNS = new RegExp(`\\0{${ZERO_RUN},}`, "g");
 /** Messages, segments and captures have a zero within this many bytes. */
 const HEADER_LENGTH = 16;
+// biome-ignore lint/suspicious/noControlCharactersInRegex: the magic and the CRC of a batch, whose next zeros can be a run
+const BATCH_START = /\x02.{1,4}\0/s;
 const SAMPLE_LENGTH = 4096;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: text has none, except white space and the colours of terminals
 const CONTROL = /[\0-\x08\x0e-\x1a\x1c-\x1f]/g;
@@ -28,7 +30,8 @@ export class TextStream {
     const sample = text.slice(0, SAMPLE_LENGTH);
     const controlCount = sample.match(CONTROL)?.length ?? 0;
     this.isBinary =
-      withZeros.slice(0, HEADER_LENGTH).includes("\0") ||
+      sample.slice(0, HEADER_LENGTH).includes("\0") ||
+      BATCH_START.test(withZeros.slice(0, HEADER_LENGTH)) ||
       CHARACTERS_PER_CONTROL * controlCount >= sample.length ||
       // Any bytes are some characters in UTF-16.
       (encoding !== "utf-8" && !sample.includes(" "));

@@ -20,8 +20,8 @@ const NO_VERSION = 6;
 /** Bits that a message saves if somebody expects its name, direction or version. */
 const EXPECTED = { name: 50, direction: 15, version: 18 };
 
-/** A difference of prices that is too small to rule out a reading. */
-const TIED = 0.5;
+/** Differences of prices that are too small to rule out a reading. */
+const TIED = { before: -0.5, after: 2 };
 
 const SMALLEST_FRAME = 8;
 
@@ -104,7 +104,7 @@ export function findCandidates(
     if (!starts.includes(0) && pattern.name !== hint.name) continue;
     if (pattern.type === "message") add(pattern, "no-size-prefix", 0);
     if (pattern.type !== "message" || pattern.name === hint.name) add(pattern, "body", 0);
-    else if (isMember(pattern.name) && !hint.framing && bytes.int(0, 4) > 0) {
+    else if (isMember(pattern.name) && startsWithTopics(bytes)) {
       const versions = pattern.versions.map(([version, bits]): [number, number] => [version, bits + NO_VERSION]);
       add(pattern, "body", 0, versions);
     }
@@ -129,11 +129,25 @@ export function findCandidates(
   const request = intact.find(({ source }) => source === "header");
   const isRequestExpected = hint.direction === "request" || (hint.name === "Produce" && !hint.direction);
   if (!request || isRequestExpected || !mayBeCorrelationId(bytes)) return intact.sort(byPrice);
-  const isResponse = ({ pattern, framing }: Candidate): boolean => pattern.type === "response" && framing === "frame";
-  const responses = all.filter((candidate) => isResponse(candidate) && ranking.fits(candidate)).sort(byPrice);
-  // If both fit, prices only decide their order.
-  if (responses[0]) request.bits = responses[0].bits + Math.sign(request.bits - responses[0].bits) * TIED;
-  return [request, ...responses].sort(byPrice);
+  return addFittingResponses(request, all, ranking, bytes).sort(byPrice);
+}
+
+/** If a request and some responses fit the same frame, prices only decide their order. */
+function addFittingResponses(
+  request: Candidate,
+  all: readonly Candidate[],
+  ranking: Ranking,
+  frame: PricedBytes,
+): Candidate[] {
+  const responses = all
+    .filter(({ pattern, framing }) => pattern.type === "response" && framing === "frame")
+    .map((response) => ({ ...response, bits: ranking.priceIntact(response), faults: { rest: 0 } }))
+    .filter(({ bits }) => bits < Infinity);
+  const leastBits = Math.min(...responses.map(({ bits }) => bits));
+  // A null client ID would be UNKNOWN_SERVER_ERROR, which is rarer.
+  const isRequestFirst = ranking.priceIntact(request) < leastBits || frame.int(12, 2) === -1;
+  const shift = request.bits - leastBits + (isRequestFirst ? TIED.after : TIED.before);
+  return [request, ...responses.map((response) => ({ ...response, bits: response.bits + shift }))];
 }
 
 function byPrice(a: Candidate, b: Candidate): number {
@@ -142,8 +156,17 @@ function byPrice(a: Candidate, b: Candidate): number {
 
 /** A small correlation ID reads as Produce, whose key is 0, and a version. Only a client ID then shows a request. */
 function mayBeCorrelationId(frame: PricedBytes): boolean {
-  const clientIdLength = frame.int(12, 2);
-  return frame.int(4, 2) === 0 && (clientIdLength <= 0 || textLength(frame, 14) < clientIdLength);
+  return frame.int(4, 2) === 0 && !hasName(frame, 12);
+}
+
+function startsWithTopics(bytes: PricedBytes): boolean {
+  return bytes.int(0, 4) > 0 && hasName(bytes, 4);
+}
+
+/** Whether an int16 length and that much text are at a position. */
+function hasName(bytes: PricedBytes, at: number): boolean {
+  const length = bytes.int(at, 2);
+  return length > 0 && textLength(bytes, at + 2) >= length;
 }
 
 /** Words around the bytes bind no version, and neither does one that doesn't exist. */

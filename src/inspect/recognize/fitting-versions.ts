@@ -13,7 +13,7 @@ const MAX_CONFIRMED_NODES = 5000;
 
 /**
  * Returns all versions of a candidate's message whose fields fit the bytes, however rare they are.
- * @param decoded the bytes as the candidate, which fits. They may have a damaged batch
+ * @param decoded the bytes as the candidate, which fits. They may be truncated, or have a damaged batch
  */
 export function listFittingVersions(
   catalog: Catalog,
@@ -23,7 +23,7 @@ export function listFittingVersions(
 ): number[] {
   const model = modelOf(catalog);
   const meter = new Meter(model, priced, { steps: MAX_SEARCH_STEPS });
-  const end = decoded.bytes.length;
+  const end = candidate.faults.size === "truncated" ? 4 + priced.int(0, 4) : decoded.bytes.length;
   const fits = (pattern: Pattern): boolean => {
     const state = { ...candidate.start, next: candidate.framing === "body" ? pattern.body : 0, left: [], classes: [] };
     const isRead = meter.read(pattern, state, { bits: Infinity, end });

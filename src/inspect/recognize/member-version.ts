@@ -8,17 +8,19 @@ import { isMember } from "./prices.ts";
 
 /** A subscription or an assignment always starts with its version. So one that only reads as a body lacks it. */
 export function requireMemberVersion(verdict: Verdict, { catalog, bytes, budget, hint }: AnswerContext): Verdict {
-  const { reading, faults } = verdict;
+  const { reading, faults, fix, mistakes = [] } = verdict;
   const isMemberBody = reading?.kind === "message" && !reading.stored && isMember(reading.name);
   if (!isMemberBody || hint.framing === "body") return verdict;
-  if (faults.length > 0) return { ...verdict, faults: [...faults, MISSING_VERSION] };
+  if (faults.length > 0 && !fix) return { ...verdict, faults: [...faults, MISSING_VERSION] };
   const withVersion = { ...reading, stored: true };
-  const changes = [{ at: 0, remove: 0, insert: Uint8Array.of(0, reading.version), mistake: MISSING_VERSION }];
+  const change = { at: 0, remove: 0, insert: Uint8Array.of(0, reading.version), mistake: MISSING_VERSION };
   return {
     ...verdict,
-    faults: [MISSING_VERSION],
-    mistakes: listMistakes(changes),
-    fix: createFix(bytes, changes, false),
+    // The bodies of some requests have the same layout.
+    certainty: hint.name === reading.name ? verdict.certainty : "possible",
+    faults: [MISSING_VERSION, ...faults],
+    mistakes: [...listMistakes([change]), ...mistakes],
+    fix: createFix(bytes, [change, ...(fix?.edits.toReversed() ?? [])], false),
     why: ["If you left it out on purpose, read the bytes as a body (--body)."],
     reading: withVersion,
     decoded: decodeReading(catalog, withVersion, bytes, budget),

@@ -69,7 +69,8 @@ function messageVerdict(group: readonly Candidate[], certainty: Certainty, conte
   const decoded = isTruncated ? decodeReading(catalog, reading, bytes, budget) : { ...examination.decoded, bytes };
   if (!isTruncated) budget.left -= examination.nodeCount;
   if (best.framing === "frame") decoded.root.children[0]!.children[0]!.value = new Reader(bytes).int32();
-  const isVersionOpen = !best.source && !namesItself(best) && best.faults.rest === 0 && fitsAsItIs(best, decoded);
+  const hasFittingFields = fitsAsItIs(best, decoded) && (best.faults.rest === 0 || isTruncated);
+  const isVersionOpen = !best.source && !namesItself(best) && hasFittingFields;
   const fittingVersions = isVersionOpen ? listFittingVersions(catalog, best, priced, decoded) : undefined;
   const versions = (fittingVersions ?? listLikelyVersions(group, least + FAR)).sort((a, b) => a - b);
   const title = [

@@ -1,10 +1,11 @@
 import type { Catalog } from "../../core/catalog/index.ts";
+import { saidSize } from "../../core/mistakes/index.ts";
 import { FRAME_SIZE, hasOwnSize, readSaslToken, traceRequestHeader } from "../../core/protocol/index.ts";
 import { BATCH, TRUNCATED_BATCH } from "../../core/records/index.ts";
 import { createNode, formatPart, isFault } from "../../core/trace/index.ts";
 import { formatUuid } from "../../core/wire/index.ts";
 import { type Answer, type Certainty, keyReasons, type Verdict, verdictOf } from "../explanation/index.ts";
-import { findingText } from "../render/index.ts";
+import { counted, findingText } from "../render/index.ts";
 import { correctBatches } from "./batches/correct-batches.ts";
 import { findSuspectBatch } from "./batches/suspect-batch.ts";
 import { decodeReading, decodingFaults } from "./decode-reading.ts";
@@ -19,6 +20,8 @@ import type { PricedBytes } from "./priced-bytes.ts";
 const UNKNOWN_API = 15;
 const ONLY_HEADER = 5;
 const ONLY_UUID = 10;
+/** Batches after unexplained bytes save so little that any likely message around them wins. */
+const BATCH_AFTER_BYTES = 15;
 
 /** Returns what bytes may be besides a known message: records, a SASL token, a header, a UUID, a value with a schema ID. */
 export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8Array, budget: Budget): Answer[] {
@@ -26,6 +29,10 @@ export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8
   const add = (bits: number, describe: Answer["describe"]): unknown => answers.push({ bits, describe });
   const batch = priced.batchBits(0, bytes.length);
   if (batch < 0) add(batch + priced.rawBits(), (certainty) => recordsVerdict(catalog, bytes, budget, certainty));
+  else if (priced.provenStart)
+    add(priced.rawBits() - BATCH_AFTER_BYTES, (certainty) =>
+      laterRecordsVerdict(catalog, bytes, priced.provenStart!, budget, certainty),
+    );
   const start = bytes.length > 4 && hasOwnSize(bytes) ? 4 : 0;
   const token = saslVerdict(bytes, start);
   if (token) add(priced.rawBits(start), (certainty) => ({ ...token, certainty }));
@@ -65,7 +72,10 @@ export function recordsVerdict(catalog: Catalog, bytes: Uint8Array, budget: Budg
       ?.notes?.findings.filter((finding) => !isFault(finding))
       .map(findingText) ?? [];
   // Brokers truncate the last batch of a response, but never the only one.
-  const why = count > 0 ? remarks.map((text) => `At the end: ${text}, which is normal.`) : [];
+  const why =
+    count > 0
+      ? remarks.map((text) => `At the end: ${text}, which is normal in a Fetch response, but not in a segment.`)
+      : [];
   const cut = count > 0 ? [] : remarks.map((text) => `The input is ${text}. Or the length at byte 0x8 is too high.`);
   const suspect = findSuspectBatch(decoded.root.children);
   // A truncated batch is checked on its own, so that the valid ones before it aren't read again.
@@ -88,6 +98,21 @@ export function recordsVerdict(catalog: Catalog, bytes: Uint8Array, budget: Budg
     reading,
     decoded,
   };
+}
+
+function laterRecordsVerdict(
+  catalog: Catalog,
+  bytes: Uint8Array,
+  start: number,
+  budget: Budget,
+  certainty: Certainty,
+): Verdict {
+  // A batch with a wrong magic still leads to the next one.
+  if (saidSize(bytes, 0) === start) return recordsVerdict(catalog, bytes, budget, certainty);
+  const verdict = recordsVerdict(catalog, bytes.subarray(start), budget, certainty);
+  const fault = `kwire can't explain the ${counted(start, "byte")} before the first batch with a right CRC. Positions count from that batch.`;
+  // A fix would drop those bytes.
+  return { ...verdict, faults: [fault, ...verdict.faults], mistakes: undefined, fix: undefined };
 }
 
 /** A SASL token on its own, or after an int32 length, as brokers before ApiVersions had it. */

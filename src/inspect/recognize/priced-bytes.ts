@@ -26,6 +26,8 @@ const LARGEST_BATCH = 1 << 27;
 /** Bytes, and what their parts cost as text, UUIDs, records or unexplained bytes. */
 export class PricedBytes {
   readonly size: number;
+  /** The position of the first batch with the right CRC. */
+  readonly provenStart: number | undefined;
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
   readonly #sums: Record<"raw" | "text", Float64Array>;
@@ -39,6 +41,7 @@ export class PricedBytes {
     const bytes = allBytes.subarray(0, MAX_PRICED_BYTES);
     const places = locateBatches(allBytes, bytes.length);
     for (const { start, end, hasRightCrc } of places) if (hasRightCrc) this.#batches.set(start, end - start);
+    [this.provenStart] = this.#batches.keys();
     this.#batchByteCounts = places.length > 0 ? countCoveredBytes(places, bytes.length) : undefined;
     this.size = bytes.length;
     this.#bytes = new Uint8Array(this.size + 2 * ROOM);

@@ -95,13 +95,18 @@ export class Ranking {
 
   /** Whether a message ends where the bytes do. Then it costs less than unexplained bytes. */
   fits(candidate: Candidate): boolean {
+    const bits = this.priceIntact(candidate);
+    if (bits < Infinity) this.#offer(candidate, Math.min(bits, this.#bytes.rawBits() - MARGIN), { rest: 0 });
+    return bits < Infinity;
+  }
+
+  /** Returns the price of a message that ends where the bytes do, or else Infinity. */
+  priceIntact(candidate: Candidate): number {
     const state = copyOf(candidate.start);
     // Only the start of a very long frame is measured.
     const end = candidate.framing === "frame" ? this.#claimed : this.#bytes.size;
     const isRead = this.#meter.read(candidate.pattern, state, { bits: Infinity, end });
-    if (!isRead || state.at < this.#bytes.size || state.at > end) return false;
-    this.#offer(candidate, Math.min(state.bits, this.#bytes.rawBits() - MARGIN), { rest: 0 });
-    return true;
+    return isRead && state.at >= this.#bytes.size && state.at <= end ? state.bits : Infinity;
   }
 
   /** Prices the candidates as they are, then with mistakes, and returns the best ones. */

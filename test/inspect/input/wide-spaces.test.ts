@@ -7,6 +7,7 @@ const BYTES = new TextEncoder().encode('\0\0\0\x22{"name": "it\'s",  "path": "a\
 const CHANGES: Readonly<Record<string, (text: string) => string>> = {
   "no-break spaces": (text) => text.replaceAll(" ", "\u00a0"),
   "no-break spaces in runs": (text) => text.replace(/ (?= )/g, "\u00a0"),
+  "no-break spaces of HTML": (text) => text.replace(/ (?= )/g, "&nbsp;"),
   "wide spaces": (text) => text.replaceAll(" ", "\u2003"),
   "zero-width spaces": (text) => text.replaceAll(" ", " \u200b"),
 };

@@ -47,6 +47,10 @@ describe("a response's title", () => {
     expect(listTitles(PRODUCE_9)).toEqual(["Produce response v9 to v12"]);
   });
 
+  test("has them for a truncated response too", () => {
+    expect(listTitles(PRODUCE_9.slice(0, 76))[0]).toBe("Produce response v9 to v12");
+  });
+
   test("leaves out a version that refuses one of its tags", () => {
     const currentLeader = "0100090000000100000005" + "00";
     const body = PRODUCE_9.slice(8, -14) + currentLeader + PRODUCE_9.slice(-12);
@@ -75,12 +79,27 @@ describe.each([
     const run = async (...flags: string[]) => (await kwire(["explain", "--as", name, ...flags, body])).stdout;
     expect(await run()).not.toContain("Valid bytes");
     expect(await run("--body")).toContain("Valid bytes");
+    expect(explainHex(body, { framing: "body" })[0]).toMatchObject({
+      names: expect.arrayContaining([name]),
+      faults: [],
+    });
   });
 });
 
-test("a missing version is named after another mistake too", () => {
-  const { faults } = explainHex(`${ORDERS}00020000000000000001ffffffff`, { name: "ConsumerProtocolAssignment" })[0]!;
-  expect(faults).toEqual([expect.stringContaining("int16"), "The version is missing. Write it first, as an int16."]);
+test("the fix for another mistake adds the missing version too", () => {
+  const body = `${ORDERS}000000020000000100000002`;
+  const { mistakes, fix } = explainHex(body, { name: "ConsumerProtocolAssignment" })[0]!;
+  expect(mistakes).toHaveLength(2);
+  expect(Buffer.from(applyFix(Buffer.from(body, "hex"), fix!)).toString("hex")).toMatch(
+    new RegExp(`^0000${body}(?:0{8}|f{8})$`),
+  );
+});
+
+test("without a hint, a missing version is only a guess, next to the request with that layout", () => {
+  expect(explainHex(`${ORDERS}ffffffff`)).toMatchObject([
+    { title: "ConsumerProtocolSubscription v0", certainty: "possible" },
+    { title: "DeleteTopics request v0 to v3", faults: [] },
+  ]);
 });
 
 test("a request's body with a timeout isn't taken for a subscription", () => {
@@ -94,7 +113,7 @@ describe("a small correlation ID", () => {
     const verdicts = explainHex(FIRST_PRODUCER_ID);
     expect(verdicts[0]!.certainty).toBe("possible");
     expect(verdicts.map(({ title }) => title)).toEqual(
-      expect.arrayContaining(["EndTxn or InitProducerId response", "Produce request v3"]),
+      expect.arrayContaining(["InitProducerId or EndTxn response", "Produce request v3"]),
     );
   });
 
@@ -102,6 +121,18 @@ describe("a small correlation ID", () => {
     expect(listTitles(FIRST_PRODUCER_ID, { direction: "request" })).toEqual(["Produce request v3"]);
     expect(listTitles(FIRST_PRODUCER_ID, { name: "Produce" })).toEqual(["Produce request v3"]);
     expect(listTitles("00000017000000030000000000016100000000000000000000" + "0000")).toEqual(["Produce request v3"]);
+  });
+
+  test("isn't the count of a subscription's topics", () => {
+    const blamed = recordings
+      .filter(({ api }) => ["InitProducerId", "Heartbeat", "LeaveGroup"].includes(api))
+      .flatMap(({ response }) => [1, 2, 3, 4].map((id) => int(4)(id) + response.slice(16)))
+      .filter((hex) => explainHex(hex)[0]!.faults.length > 0);
+    expect(blamed).toEqual([]);
+  });
+
+  test("comes after a request with a null client ID, which would be an error code", () => {
+    expect(listTitles("000000160000000300000005ffffffff00010000753000000000")[0]).toBe("Produce request v3");
   });
 
   test("isn't a size that splits a response", () => {

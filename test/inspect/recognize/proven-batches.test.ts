@@ -87,6 +87,30 @@ test("a mistake in the message around a batch is still corrected", () => {
   expect({ title, faults }).toEqual({ title: "Fetch response v4", faults: [expect.stringMatching(/^The size /)] });
 });
 
+test.each([
+  ["its length", (batch: string) => int(4)(batch.length / 2)],
+  ["the end of another batch", (batch: string) => batch.slice(-2000)],
+])("a batch after %s is still a batch", (_, writeStart) => {
+  const batch = writeBatchOf(writeValue("words", 3000));
+  const start = writeStart(batch);
+  expect(explainHex(start + batch)).toMatchObject({
+    title: "Record batch",
+    faults: [expect.stringContaining(`${start.length / 2} bytes before the first batch`)],
+  });
+});
+
+test("a wrong magic is found if the next batch has the right CRC", () => {
+  const batch = writeBatchOf(writeValue("words", 3000));
+  const { kind, faults } = explainHex(`${batch.slice(0, 32)}07${batch.slice(34)}${batch}`);
+  expect(kind).toBe("records");
+  expect(faults[0]).toMatch(/magic/i);
+});
+
+test("a log with a run of zeros after its first word isn't a batch", () => {
+  const log = `start\n${"\0".repeat(4096)}${CONTENTS["log lines"]!().repeat(20)}`;
+  expect(explain(defaultCatalog(), Buffer.from(log)).verdicts[0]!.kind).toBe("log-line");
+});
+
 test("a message that the user names may have a batch in another field", () => {
   const batch = writeBatchOf(writeValue("words", 300));
   const body = `00000007 0000 ${int(4)(batch.length / 2)} ${batch}`.replaceAll(" ", "");
