@@ -37,7 +37,7 @@ export function explainPieces(catalog: Catalog, reading: BytesReading, expected:
   if (pieces.length === 1) {
     const { bytes: piece, rest } = pieces[0]!;
     const verdicts = explainUnpaired(catalog, piece, budget, hint).map((verdict) => holdToExpected(verdict, hint));
-    const checked = checkFirstOffset(verdicts, firstOffsets[0]);
+    const checked = checkFirstOffset(verdicts, piece, firstOffsets[0]);
     return { format, notes, bytes, verdicts: addRest(catalog, checked, rest, budget), frames: [] };
   }
   const frames = explainFrames(catalog, pieces, budget, hint);
@@ -47,8 +47,10 @@ export function explainPieces(catalog: Catalog, reading: BytesReading, expected:
     if (isIntact(verdicts[0]!))
       return { format, notes, bytes, verdicts: verdicts.map((verdict) => holdToExpected(verdict, hint)), frames: [] };
   }
-  for (const [i, frame] of frames.entries())
-    frame.verdicts = checkFirstOffset(frame.verdicts, firstOffsets[i === 0 ? 0 : dumps.indexOf(pieces[i]!.bytes)]);
+  for (const [i, frame] of frames.entries()) {
+    const piece = pieces[i]!.bytes;
+    frame.verdicts = checkFirstOffset(frame.verdicts, piece, firstOffsets[i === 0 ? 0 : dumps.indexOf(piece)]);
+  }
   if (frames.length < pieces.length)
     notes.push(`Explained only the first ${frames.at(-1)!.end} of ${bytes.length} bytes.`);
   return { format, notes, bytes, verdicts: [framesVerdict(frames)], frames };

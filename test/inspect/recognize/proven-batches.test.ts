@@ -99,6 +99,13 @@ test.each([
   });
 });
 
+test("a dump without its first row lacks its start, even if a batch follows", () => {
+  const rows = writeFetch(writeBatchOf(writeValue("words", 300))).match(/.{1,32}/g)!;
+  const lines = rows.map((row, i) => `${int(4)(16 * i)}  ${row.replace(/../g, "$& ")}`);
+  const { faults } = explain(defaultCatalog(), lines.slice(1).join("\n")).verdicts[0]!;
+  expect(faults).toEqual([expect.stringContaining("The first 16 bytes are missing")]);
+});
+
 test("a wrong magic is found if the next batch has the right CRC", () => {
   const batch = writeBatchOf(writeValue("words", 3000));
   const { kind, faults } = explainHex(`${batch.slice(0, 32)}07${batch.slice(34)}${batch}`);
