@@ -95,7 +95,7 @@ describe("a finding", () => {
   test("on a stuck consumer has the command that skips the record", async () => {
     const { findings } = JSON.parse((await kwire(["diagnose", STUCK, "--json"])).stdout);
     expect(findings[0].commands).toEqual([
-      expect.stringMatching(/--reset-offsets --group promotions --topic coupons:0 --to-offset 58 --execute$/),
+      expect.stringMatching(/--reset-offsets --group promotions --topic coupons:0 --to-offset OFFSET --execute$/),
     ]);
   });
 });

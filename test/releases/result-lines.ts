@@ -147,6 +147,7 @@ const STORIES = [
 
 const ERRORS = [
   "explain IN/consumer.log --json",
+  "explain IN/task-migrated.log --json",
   "explain producer-fenced --json",
   "explain NOT_LEADER_OR_FOLLOWER --json",
   "explain 'Local: Queue full' --json",
@@ -173,6 +174,8 @@ const DIAGNOSES = [
   "diagnose IN/damaged-batch-java.pcap.gz | exit",
   "diagnose IN/wrong-checksum.pcap.gz | exit",
   "diagnose IN/two-members.pcapng.gz | exit",
+  "diagnose IN/new-ids.pcapng.gz | exit",
+  "diagnose IN/bad-record-17.pcapng.gz --json",
   "diagnose IN/probe-scenes.pcapng.gz --json",
   "diagnose IN/probe-scenes.pcapng.gz --group slow-classic --json",
 ];

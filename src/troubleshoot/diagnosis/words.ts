@@ -3,6 +3,10 @@ import { amount, amountOf, capital, counted, duration, listed, named, quoted, ti
 import { formatTime } from "../../traffic/analysis/index.ts";
 import { CLOSED, type ClientFailure, type Ledger, mayBe, type SeenClient } from "../ledger/index.ts";
 
+/** Goes with `moveOffset`. Only a consumer's log shows which record fails, so kwire never fills in the offset of a skip. */
+export const SKIP_ADVICE =
+  "To skip a record, find its offset in the consumer's log. Stop the group, and run this command with the next offset as OFFSET. That also drops the earlier records that aren't committed, so save them all first. Don't skip a tombstone or a record with a new schema: change the consumer.";
+
 /** Client `worker-3`, in the middle of a sentence. */
 export function theClient({ name, host }: SeenClient): string {
   return name === host ? `the client at ${host}` : named("client", name);

@@ -66,6 +66,7 @@ export type { Happening } from "./profiles/timeline.ts";
 export { settingsInOrder } from "./profiles/wire-settings.ts";
 export { type AbortedTransaction, abortFinder, type FetchedRecords, isAbortMarker } from "./reads/fetched-records.ts";
 export type { PartitionReader, ReadRun } from "./reads/partition-reader.ts";
+export type { Rewind } from "./reads/rewinds.ts";
 export type { Delivery } from "./writes/deliveries.ts";
 export { type Fate, fateAfter } from "./writes/fate.ts";
 export type { KeySample, KeyTrail } from "./writes/keys.ts";

@@ -119,6 +119,7 @@ export class Ledger {
       "group members": [groups.all, groups.members, assignments, assignments.handovers.all, this.probe.groups],
       errors: [failures.all],
       partitions: [partitions, cluster.topics, cluster.troubled, writes, writes.all, this.readers.all, this.commits],
+      "partitions of groups": [this.readers.rewinds],
       "partitions with damaged batches": [this.damage.sent, this.damage.fetched],
       "batches with odd timestamps": [producers.timestamps.all],
       transactions: [transactions.all, transactions.starts],

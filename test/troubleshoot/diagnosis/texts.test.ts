@@ -159,6 +159,8 @@ describe("causes", () => {
     expect([id, details.slice(2)]).toEqual([
       "stuck-consumer",
       [
+        "The repeated fetches got offset 0. The traffic doesn't show which record fails, if any.",
+        "A program may also reread records on purpose, for example to reload a table. The traffic looks the same.",
         "As a result: Group `g` rebalanced once because client `app` keeps leaving it.",
         "As a result: Client `app` sends a request for every record.",
         "As a result: Client `app` connects again for every few requests.",

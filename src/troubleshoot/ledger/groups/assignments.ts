@@ -132,6 +132,8 @@ export class Assignments {
       const isNew = entries
         ? textOf(assigned) !== textOf(known?.assigned)
         : !assigned && known?.generation !== response.memberEpoch;
+      // A member without partitions has nothing to drop.
+      if (isNew && known && known.assigned?.size !== 0) client.lastCalledToRebalance = timeOf(exchange);
       const facts = { topics, assigned, instanceId: request.instanceId ?? known?.instanceId };
       if (isNew || !known) this.#begin(ofGroup, exchange, client, memberId, response.memberEpoch, facts);
       else known.last = { time: timeOf(exchange), exchange: exchange.number };

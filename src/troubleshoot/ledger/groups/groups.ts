@@ -1,5 +1,6 @@
 import { BoundedMap } from "../../../core/collections/index.ts";
 import { hasTrait } from "../../../core/error-traits/index.ts";
+import { errorCodes } from "../../../core/messages/index.ts";
 import { type Bodies, bodiesOf, type Exchange } from "../../../traffic/dissect/index.ts";
 import { type GroupProtocol, protocolsIn } from "../../advice/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
@@ -22,6 +23,10 @@ export interface ConsumerGroup {
   /** The members that are in the group now, by member ID. */
   present: Map<string, { member: GroupMember; since: number }>;
   largestSize: number;
+  /** The member that the leader's latest JoinGroup response lists, if it lists no other one. */
+  onlyMemberId: string | undefined;
+  /** The rebalances with only one member before and after. In the `rejoins`, that was the same one, of this client. */
+  loneRebalances: { count: number; rejoins: number; client: SeenClient } | undefined;
 }
 
 /** The successful JoinGroup requests for one generation. */
@@ -84,6 +89,8 @@ export class Groups {
       members: [],
       present: new Map(),
       largestSize: 0,
+      onlyMemberId: undefined,
+      loneRebalances: undefined,
     }));
     const member = this.#memberOf(group, client);
     if (!member) return;
@@ -93,6 +100,7 @@ export class Groups {
     const { request, response } = memberHeartbeatOf(exchange);
     if (request || heartbeat) member.protocol = protocolsIn(exchange.apiName!)![0]!;
     if (request && request.rebalanceTimeoutMs > 0) member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
+    if (isCallToRebalance(exchange, memberId)) client.lastCalledToRebalance = timeOf(exchange);
     if (leave || (request && request.memberEpoch < 0)) noteClosing(client, startOf(exchange));
     if (leave)
       for (const own of leave.members ?? [{ memberId, reason: null }])
@@ -118,6 +126,7 @@ export class Groups {
       if (!request.groupInstanceId) this.#leave(group, other.member, memberId, exchange, undefined);
       else if (group.present.delete(memberId)) this.#presentCount--;
     }
+    if (response.generationId > group.generation) noteOnlyMember(group, member.client, listed);
     this.#stay(group, member, response.memberId, response.generationId, exchange);
     const before = group.joining?.generation === response.generationId ? group.joining.seconds : 0;
     const { seconds } = addJoin(group, member.client, response.generationId, exchange);
@@ -137,6 +146,7 @@ export class Groups {
     const hasRoom = memberId.length <= MAX_MEMBER_ID && this.#presentCount < 2 * MAX_ENTRIES;
     if (group.present.has(memberId) || !hasRoom) return;
     this.#presentCount++;
+    member.client.joinedGroup = group.id;
     group.present.set(memberId, { member, since: timeOf(exchange) });
     group.largestSize = Math.max(group.largestSize, group.present.size);
     const { away } = member;
@@ -164,6 +174,7 @@ export class Groups {
     const isForced = reason === undefined || /timeout|exceeded/i.test(reason);
     if (known && member.departures.count > 0 && known.since >= member.departures.first) member.relapses++;
     member.departures.add(exchange);
+    member.client.lastDeparture = timeOf(exchange);
     member.generations.add(timeOf(exchange), -1, exchange.number);
     member.forced += Number(isForced);
     member.removed += Number(reason === undefined);
@@ -205,10 +216,27 @@ export function memberHeartbeatOf(exchange: Exchange): Bodies<"ConsumerGroupHear
   return bodiesOf(exchange, api) as Bodies<"ConsumerGroupHeartbeat">;
 }
 
+/** Whether a classic group's member hears of a rebalance. If packets are missing, it may have heard before it rejoins. */
+function isCallToRebalance({ apiName, errors, connection }: Exchange, memberId: string): boolean {
+  const mayLackCall = apiName === "JoinGroup" && memberId !== "" && connection.missingBytes > 0;
+  return mayLackCall || errors.some(({ code }) => code === errorCodes.REBALANCE_IN_PROGRESS);
+}
+
 /** If the older member is still active after a newer one joins, the client has two instances and didn't restart. */
 function noteMemberId(member: GroupMember, since: number | undefined, exchange: Exchange): void {
   if (since === undefined) member.newestSince = timeOf(exchange);
   else member.client.hasSeveralMembers ||= since < member.newestSince && startOf(exchange) > member.newestSince;
+}
+
+/** Takes the members that the first JoinGroup response of a generation lists. That of a follower lists none. */
+function noteOnlyMember(group: ConsumerGroup, client: SeenClient, memberIds: ReadonlySet<string>): void {
+  const [memberId = ""] = memberIds;
+  const isAlone = memberIds.size === 1 && memberId.length <= MAX_MEMBER_ID;
+  if (isAlone && group.onlyMemberId !== undefined) {
+    const { count = 0, rejoins = 0 } = group.loneRebalances ?? {};
+    group.loneRebalances = { count: count + 1, rejoins: rejoins + Number(memberId === group.onlyMemberId), client };
+  }
+  group.onlyMemberId = isAlone ? memberId : undefined;
 }
 
 /** After a lost packet, an exchange of an old generation can be read after those of a newer one. */

@@ -9,6 +9,7 @@ import type { Partitions, TopicEntry } from "../partitions/partitions.ts";
 import type { Deliveries } from "../writes/deliveries.ts";
 import { countFetched, type FetchedRecords, findNextRecord, type WantedOffsets } from "./fetched-records.ts";
 import { PartitionReader, type ShareCounts } from "./partition-reader.ts";
+import { Rewinds } from "./rewinds.ts";
 
 type FetchRequest = NonNullable<Bodies<"Fetch">["request"]>;
 type FetchedPartition = NonNullable<Bodies<"Fetch">["response"]>["responses"][number]["partitions"][number];
@@ -32,6 +33,8 @@ const REJECT = 3;
 /** Reads what consumers, share consumers and followers fetch. */
 export class Readers {
   readonly all: PairMap<Partition, SeenClient, PartitionReader> = new PairMap(MAX_READERS);
+  /** The repeated fetches of each group. */
+  readonly rewinds: PairMap<Partition, string, Rewinds> = new PairMap(MAX_READERS);
   readonly listeners: FetchListener[] = [];
   /** The readers of a share group share one string for its ID, however long that is. */
   readonly #groups = new BoundedMap<string, string>(MAX_READERS);
@@ -155,8 +158,12 @@ export class Readers {
     const start = offset ?? fetched?.first?.baseOffset;
     if (start !== undefined) reader.receive(start, fetched, exchange);
     else reader.loseTrack();
-    if (start !== undefined && reader.followRewind(start) && fetched)
-      reader.rewoundTo = { ...findNextRecord(records!, start, aborted), apiVersion: exchange.apiVersion };
+    if (start !== undefined && fetched) {
+      this.#shareRewinds(reader, connection);
+      reader.rewinds.add(start, fetched.dataEnd ?? 0, exchange, reader.client, connection);
+    }
+    if (start !== undefined && reader.rewinds.follow(start) && fetched)
+      reader.rewinds.latest!.next = { ...findNextRecord(records!, start, aborted), apiVersion: exchange.apiVersion };
     const readable = Number(reader.isReadCommitted ? lastStableOffset : highWatermark);
     for (const listener of this.listeners) listener(reader, fetched, readable, exchange);
     if (offset === undefined && fetched && !isWhollyNew(fetched, reader, exchange)) reader.isExact = false;
@@ -165,6 +172,16 @@ export class Readers {
       reader.fullWaits ??= new Occurrences();
       reader.fullWaits.add(exchange);
     }
+  }
+
+  /** A Fetch doesn't name its group. A new connection belongs to the one that its client has joined last. */
+  #shareRewinds(reader: PartitionReader, connection: OpenConnection): void {
+    const { client, partition, rewinds } = reader;
+    const group = client.joinedGroup ?? client.group;
+    const isSettled = rewinds.group !== undefined && connection.opened <= rewinds.lastTime;
+    if (group === undefined || group === rewinds.group || isSettled) return;
+    reader.rewinds = this.rewinds.at(partition, group, () => (rewinds.group === undefined ? rewinds : new Rewinds()));
+    reader.rewinds.group = group;
   }
 
   /** Counts the records of a response, and measures how long the first one took from its producer. */

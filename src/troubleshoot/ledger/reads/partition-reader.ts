@@ -5,7 +5,8 @@ import { isUnheard, Occurrences, Pace, type Sighting, startOf, timeOf } from "..
 import { Sample } from "../measures/sample.ts";
 import { Series } from "../measures/series.ts";
 import type { Partition } from "../partitions/partition.ts";
-import type { FetchedRecords, NextRecord } from "./fetched-records.ts";
+import type { FetchedRecords } from "./fetched-records.ts";
+import { Rewinds } from "./rewinds.ts";
 
 /** Offsets that a client has read one after the other. */
 export interface ReadRun extends Sighting {
@@ -68,10 +69,10 @@ export class PartitionReader {
   isReadCommitted = false;
   maxWaitMs = 0;
   minBytes = 0;
-  /** The offset that it last went back to, although it already had its records, and since when it has been there. */
-  rewind: { offset: number; since: number; fetches: Occurrences; onSameConnection: number } | undefined;
-  /** What it gets from there, and the version of that Fetch. Undefined if it goes on to the end without a record. */
-  rewoundTo: (NextRecord & { apiVersion: number }) | undefined;
+  /** The repeated fetches of its group. */
+  rewinds: Rewinds = new Rewinds();
+  /** Whether it has itself gone back to records that it already had. */
+  hasRewound = false;
   /** Its first offset that was out of range, and where it went on. With `isSeek`, it had been reading at another one. */
   reset: (Sighting & { from: number; to: number | undefined; isSeek: boolean; evidence: number[] }) | undefined;
   share: ShareCounts | undefined;
@@ -81,10 +82,8 @@ export class PartitionReader {
   #lastOn = 0;
   /** The number of that exchange. */
   #steadyAt = 0;
-  /** The last fetch that returned records. */
-  #delivered = { offset: -1, connection: 0, time: 0 };
-  /** The offset of the rewind, or the one after the batches without a record that it has passed from there. */
-  #rewoundAt = -1;
+  /** The offset of the last fetch that returned records. */
+  #deliveredOffset = -1;
   #connection: OpenConnection | undefined;
   /** The connection that had the partition before another one to the same broker, and when that one took over. */
   #replaced: { connection: OpenConnection; time: number } | undefined;
@@ -187,27 +186,8 @@ export class PartitionReader {
       this.aborts ??= new Occurrences();
       this.aborts.add(exchange);
     }
-    if (offset <= this.#delivered.offset) {
-      if (this.rewind?.offset !== offset) {
-        const since = offset === this.#delivered.offset ? this.#delivered.time : timeOf(exchange);
-        this.rewind = { offset, since, fetches: new Occurrences(), onSameConnection: 0 };
-        this.#rewoundAt = offset;
-      }
-      this.rewind.fetches.add(exchange);
-      if (id === this.#delivered.connection) this.rewind.onSameConnection++;
-    }
-    this.#delivered.offset = offset;
-    this.#delivered.connection = id;
-    this.#delivered.time = timeOf(exchange);
-  }
-
-  /** Takes the offset of a fetch. Returns whether its response shows what the client gets after its rewind. */
-  followRewind(offset: number): boolean {
-    if (this.rewoundTo?.kind === "none" && offset === this.rewoundTo.end && offset > this.#rewoundAt) {
-      this.#rewoundAt = offset;
-      this.rewoundTo = undefined;
-    }
-    return offset === this.#rewoundAt;
+    this.hasRewound ||= offset <= this.#deliveredOffset;
+    this.#deliveredOffset = offset;
   }
 
   #runAt(offset: number, exchange: Exchange): ReadRun {

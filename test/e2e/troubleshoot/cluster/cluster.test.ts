@@ -293,7 +293,7 @@ describe("the request logs of all runs", () => {
 
 /** Runs a command of Kafka's tools as the admin. Some tools print an error and still exit with 0. */
 async function succeed(line: string): Promise<string> {
-  const { code, output } = await tools.run(line.replace("HOST:PORT", cluster.address()));
+  const { code, output } = await tools.run(line.replace("HOST:PORT", cluster.address()).replace(" OFFSET ", " 1 "));
   // The fix tells you to stop the group first.
   if (/--reset-offsets/.test(line) && /can only be reset if the group .* is inactive/.test(output)) return output;
   if (code !== 0 || /error(?!s\.[a-z]|":)|exception/i.test(output)) throw new Error(`${line} failed: ${output}`);

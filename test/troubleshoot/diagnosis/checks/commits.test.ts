@@ -67,7 +67,7 @@ describe("stale-commits", () => {
           "Group `g` has stopped committing partition `orders-0`",
           "The committed offset in partition 0 has stayed at 30 for 10 s.",
           "Client `app` (10.0.0.100) is still in the group. It has fetched 30 offsets that it hasn't committed.",
-          "Take a thread dump of client `app`. It may hang on the record at that offset while its library fetches ahead. If it doesn't hang, the application has paused, or it skips the commit.",
+          "Take a thread dump of client `app`. It may hang on the record at that offset, or on a later one, while its library fetches ahead. If it doesn't hang, the application has paused, or it skips the commit.",
         ],
       ],
       [{ seconds: 9.9 }, "nothing"],

@@ -143,7 +143,9 @@ test.for<[title: string, play: (script: Script) => unknown, findings: RegExp]>([
     (script) => {
       const app = script.connect("app");
       for (const i of range(3))
-        beMember(app, { generation: i + 1, from: 7 * i, until: 7 * i + 5 }).read(7 * i + 1, 10, 10);
+        beMember(app, { generation: i + 1, from: 7 * i, until: 7 * i + 5 })
+          .read(7 * i + 1, 10, 10)
+          .ask(7 * i + 6, "Heartbeat", { groupId: "g", memberId: "m" }, { errorCode: 27 });
       app.commit(0.5, 10);
     },
     /^$/,

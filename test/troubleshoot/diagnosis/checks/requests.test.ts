@@ -434,6 +434,29 @@ describe("slow-rejoin", () => {
   );
 });
 
+describe("slow-rejoin with Streams", () => {
+  const clientId = "billing-StreamThread-1-consumer";
+  verdicts(
+    {},
+    (script) => {
+      beMember(script.connect(clientId), { id: "old", until: 6 });
+      beMember(script.connect(clientId, { at: 8 }), { generation: 2, from: 19, until: 20, waited: 11 });
+    },
+    [
+      [
+        {},
+        "problem slow-rejoin",
+        [
+          "Group `g` waited 11 s for a member that had stopped",
+          `Client \`${clientId}\` (10.0.0.100) stopped sending requests without leaving the group. The coordinator keeps the member in the group until its session times out.`,
+          "When the client came back, it got no partitions for 11 s.",
+          "Streams can stay in its group after close(). Pass CloseOptions with LEAVE_GROUP to that call (Kafka 4.2 and later), or lower session.timeout.ms (now 45,000). With a fixed group.instance.id, a restart doesn't wait at all.",
+        ],
+      ],
+    ],
+  );
+});
+
 describe("unanswered-requests and persistent-error: the capture lacks the response to ApiVersions", () => {
   verdicts(
     { goesOn: false, closer: "client" as "client" | "broker" },

@@ -17,13 +17,13 @@ const textOf = async (script: Script): Promise<string> =>
     .join(" ");
 
 describe("a consumer gets the same records again", () => {
-  const SKIP = /--to-offset 8/;
+  const SKIP = /--to-offset OFFSET/;
   test.for<[string, (app: Peer, at: number) => unknown, RegExp, boolean]>([
     ["in its only partition", () => 0, /one of these records, or on something that all records need/, true],
     [
       "while it commits another partition",
       (app, at) => app.read(at, at, 1, { partition: 1 }).commit(at, at + 1, { partition: 1 }),
-      /makes progress on 1 other partition of the topic, so it fails on one of the records that it fetches again/,
+      /makes progress on 1 other partition of the topic, so it may fail on one of the records that it fetches again/,
       true,
     ],
     [

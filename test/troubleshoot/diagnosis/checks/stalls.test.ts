@@ -1,11 +1,11 @@
-// kwire only offers to skip a record that exists, and that the consumer has received whole.
+// kwire only offers a skip if the consumer has received a whole record.
 import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../../src/troubleshoot/diagnosis/index.ts";
 import { beMember } from "../member.ts";
 import { batch, range, Script, seal, verdictOf } from "../script.ts";
 
 const diagnoseFile = (name: string) => diagnose(`test/troubleshoot/diagnosis/checks/data/${name}`);
-const listOffsets = (commands: readonly string[]) => commands.map((text) => /--to-offset (\d+)/.exec(text)?.[1]);
+const listOffsets = (commands: readonly string[]) => commands.map((text) => /--to-offset (\w+)/.exec(text)?.[1]);
 
 /** Gives a batch more offsets than it has records, as compaction does. */
 function compact(bytes: Buffer, offsetCount: number): Buffer {
@@ -25,8 +25,8 @@ describe("a stall", () => {
   const whole = batch({ offset: 7, count: 2, size: 200 });
 
   test.each([
-    ["at a whole record offers to skip it", whole, /got records each time/, ["8"]],
-    ["before a later record offers to skip that", batch({ offset: 10, count: 2 }), /got records each time/, ["11"]],
+    ["at whole records offers a skip", whole, /got records each time.*got offsets 7 to 8\./, ["OFFSET"]],
+    ["before later records names those", batch({ offset: 10, count: 2 }), /got offsets 10 to 11\./, ["OFFSET"]],
     [
       "at the start of a batch blames the broker",
       whole.subarray(0, 99),
@@ -35,7 +35,7 @@ describe("a stall", () => {
     ],
     ["at a few bytes blames the broker", whole.subarray(0, 9), /first 9 bytes of a batch\. .*must return/, []],
     ["after the records of a compacted batch", compact(batch({ offset: 5, keys: ["a", "b"] }), 6), /no record/, ["11"]],
-    ["at a compacted batch's record", compact(batch({ offset: 6, keys: ["a", "b"] }), 6), /got records/, ["8"]],
+    ["at a compacted batch's record", compact(batch({ offset: 6, keys: ["a", "b"] }), 6), /got records/, ["OFFSET"]],
     ["at an empty batch", compact(batch({ offset: 7, count: 0, size: 61 }), 3), /up to 9, but has no record/, ["10"]],
     ["at an earlier batch blames the broker", batch({ offset: 5, count: 2 }), /end before offset 7/, []],
   ])("%s", async (_name, records, text, offsets) => {
@@ -71,7 +71,7 @@ test.each([1, 0])(
     for (const offset of range(20).slice(first)) app.commit(2 + offset / 100, offset);
     for (const at of range(6)) app.read(5 + 3 * at, 19, 1).commit(6 + 3 * at, 19);
     const { id, details, commands } = await script.finding();
-    expect([id, listOffsets(commands)]).toEqual(["stuck-consumer", ["20"]]);
+    expect([id, listOffsets(commands)]).toEqual(["stuck-consumer", ["OFFSET"]]);
     expect(details.join(" ")).toContain("If it has handled the record, its commit is one too low.");
   },
 );
@@ -91,7 +91,7 @@ describe("a consumer that restarts at an empty batch, and goes on after it,", ()
   test("may fail on the next record", async () => {
     const { fix, commands } = await restartBefore(batch({ offset: 10, count: 2 })).finding();
     expect(fix).not.toContain("library");
-    expect(listOffsets(commands)).toEqual(["11"]);
+    expect(listOffsets(commands)).toEqual(["OFFSET"]);
   });
 
   test("isn't stuck if no record follows", async () => {

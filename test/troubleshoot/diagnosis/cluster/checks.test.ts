@@ -203,12 +203,12 @@ function addWaitingRecord(ageSeconds: number, odd?: RecordForms["odd"]): Disposa
 describe("a finding", () => {
   test.each([
     ["null", true, "Don't skip the record: a tombstone"],
-    ["text", false, "never handles that record, so save it first"],
+    ["text", false, "also drops the earlier records that aren't committed"],
   ])("about a record that is %s only offers a skip if it is broken", async (form, mayBeNormal, advice) => {
     using _record = addWaitingRecord(300, { offset: 100, form, usual: "JSON", usualCount: 20, mayBeNormal });
     const { findings } = await watch((t) => ({ ends: [500 + 20 * t, 20 * t], commits: [100, 20 * t] }));
     expect(findings).toMatchObject([{ id: "stuck-consumer", fix: expect.stringContaining(advice) }]);
-    expect(JSON.stringify(findings).includes("--to-offset 101")).toBe(!mayBeNormal);
+    expect(JSON.stringify(findings).includes("--to-offset OFFSET")).toBe(!mayBeNormal);
   });
 
   test.each([

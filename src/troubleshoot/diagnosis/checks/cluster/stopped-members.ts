@@ -3,6 +3,7 @@ import { command } from "../../../advice/index.ts";
 import { type Ledger, lagIn } from "../../../ledger/index.ts";
 import type { Cause, Check } from "../../check.ts";
 import { lookup, recordAt } from "../../lookups.ts";
+import { SKIP_ADVICE } from "../../words.ts";
 import { lagPicture, libraryOf, memberLagsIn, theGroup, theMember, thePartitions, toolTarget } from "./common.ts";
 import {
   ageOf,
@@ -17,9 +18,6 @@ import {
   stillText,
 } from "./standstills.ts";
 import { lacksReader } from "./unread-partitions.ts";
-
-const SKIP_ADVICE =
-  "Or skip it: stop the group and run this command. The group then never handles that record, so save it first.";
 
 const standstillsOf = lookup(standstillsIn, ({ reader }) => reader);
 const keepingUpIn = lookup(
@@ -90,7 +88,7 @@ export const stuckPartition: Cause<Standstill> = {
     const isOdd = isAtOddRecord(first);
     const offset = isOdd ? records!.odd!.offset : last.offset;
     const others = standstills.filter((one) => one !== first);
-    const skip = { group: group.id, topic: partition.topic, partition: partition.index, offset: offset + 1 };
+    const skip = { group: group.id, topic: partition.topic, partition: partition.index };
     const canSkip = isOdd && !records!.odd!.mayBeNormal && group.type !== "share" && group.type !== "streams";
     return {
       subjects: [group.id, ...standstills.flatMap((one) => [one.partition.topic, one.owner?.clientId])],

@@ -8,7 +8,7 @@ import { theClient, who } from "../../words.ts";
 import { type Repeat, repeatsOf } from "../reading/repeats.ts";
 
 /** Connect commits once a minute, which is the longest default. */
-const SLOWEST_SECONDS = 70;
+export const SLOWEST_SECONDS = 70;
 /** A member that reads for a shorter time may have lost its partitions in the first rebalance. */
 const MIN_SECONDS = 5;
 
@@ -51,6 +51,7 @@ export const noCommits: Check<Some<PartitionReading>> = {
     const repeated = sumOf(restarts, ({ offsets }) => offsets);
     return {
       isNote: !restart,
+      leadsTo: hasReadOn ? ["stuck-consumer"] : undefined,
       subjects: [
         group,
         ...readings.flatMap((own) => [own.named.topic, ...own.readers.map((reader) => reader.client.name)]),

@@ -7,6 +7,7 @@ import { assignmentsOfMember } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
 import { theClient, who } from "../../words.ts";
 import { backlogOfMember, busyFix } from "../reading/busy-member.ts";
+import { SLOWEST_SECONDS } from "./no-commits.ts";
 
 /** Records that were fetched and aren't committed. */
 interface Backlog {
@@ -34,7 +35,7 @@ export const staleCommits: Check<Backlog> = {
   id: "stale-commits",
   role: "symptom",
   find: (ledger) => ledger.readings.flatMap((reading) => backlogOf(reading, ledger) ?? []),
-  keyOf: ({ reading }) => `${reading.named.topic} ${reading.group}`,
+  keyOf: ({ reading }) => `${reading.named.topic} ${reading.group} ${hasUsualPace(reading.commit!)}`,
   describe(backlogs, ledger) {
     const [{ reading, since, until }] = backlogs;
     const { client } = reading.readers[0]!;
@@ -46,7 +47,9 @@ export const staleCommits: Check<Backlog> = {
     return {
       // An application may commit after a number of records, or only after those that it uses.
       isNote:
-        other !== undefined || backlogs.every((own) => own.offsets < MIN_FACTOR * usualStepOf(own.reading.commit!)),
+        other !== undefined ||
+        !hasUsualPace(reading.commit!) ||
+        backlogs.every((own) => own.offsets < MIN_FACTOR * usualStepOf(own.reading.commit!)),
       subjects: [reading.named.topic, group, ...clients],
       affects: [group, ...clients],
       during: [since, until],
@@ -57,7 +60,7 @@ export const staleCommits: Check<Backlog> = {
       ],
       fix: other
         ? busyFix(client, other)
-        : `Take a thread dump of ${theClient(client)}. It may hang on the record at that offset while its library fetches ahead. If it doesn't hang, the application has paused, or it skips the commit.`,
+        : `Take a thread dump of ${theClient(client)}. It may hang on the record at that offset, or on a later one, while its library fetches ahead. If it doesn't hang, the application has paused, or it skips the commit.`,
       commands: [command("describeGroup", { ...client, group })],
       evidence: [latest!.exchange, reading.readers[0]!.asked.exchange],
       fields: ["committedOffset", "fetchOffset"],
@@ -69,7 +72,7 @@ export const staleCommits: Check<Backlog> = {
 function backlogOf(reading: PartitionReading, ledger: Ledger): Backlog | undefined {
   const { commit, isMixed, readers } = reading;
   const [reader] = readers;
-  if (!commit?.latest || !reader || isMixed || commit.pace.steps < MIN_COMMITS) return undefined;
+  if (!commit?.latest || !reader || isMixed) return undefined;
   if (commit.isInDoubt || pendingIn(ledger).has(commit)) return undefined;
   const { offset, time } = commit.latest;
   const offsets = (reader.dataEnd ?? 0) - offset;
@@ -84,10 +87,15 @@ function backlogOf(reading: PartitionReading, ledger: Ledger): Backlog | undefin
   const until = Math.max(time, highest(assignments, ({ last }) => last.time)?.last.time ?? 0);
   const scope = { client: reader.client, work: "group", from: since, to: until } as const;
   const watched = until - since - ledger.gaps.secondsIn(scope);
-  const isLong = watched >= Math.max(MIN_SECONDS, MIN_FACTOR * commit.pace.longestPause);
+  const minSeconds = hasUsualPace(commit) ? MIN_SECONDS : SLOWEST_SECONDS;
+  const isLong = watched >= Math.max(minSeconds, MIN_FACTOR * commit.pace.longestPause);
   // A gap can hide the last commits. Then the consumer must have got more records for that long outside the gaps.
   const mayBeCommitted = ledger.gaps.has(scope) && watched - Math.max(until - reader.pace.last, 0) < MIN_SECONDS;
   return isLong && !mayBeCommitted ? { reading, offsets, since, until } : undefined;
+}
+
+function hasUsualPace({ pace }: GroupOffset): boolean {
+  return pace.steps >= MIN_COMMITS;
 }
 
 /** How many offsets one commit usually covers. */

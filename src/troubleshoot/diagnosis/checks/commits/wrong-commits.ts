@@ -71,7 +71,7 @@ function faultOf({ commit, partition, readers, isMixed }: PartitionReading, { ga
   // While fetches are missing, a commit can look complete that isn't.
   const mayBeWrong = readers.some(({ client }) => gaps.has({ client, work: "reads" })) ? shortByOne / 3 : 0;
   // A correct consumer can commit its first position too. If it then seeks back, it retries a record.
-  const retries = readers.some(({ rewind }) => (rewind?.onSameConnection ?? 0) >= MIN_SHORT);
+  const retries = readers.some(({ rewinds }) => (rewinds.latest?.seeks.count ?? 0) >= MIN_SHORT);
   const isMostlyShort = (comparison.beganShort && !retries) || shortByOne >= commit.offsets.points.length / 2;
   const isAlwaysShort = complete <= mayBeWrong && shortByOne >= MIN_SHORT && isMostlyShort;
   const hasPaused = ({ pace, client }: PartitionReader): boolean =>

@@ -1,7 +1,7 @@
 // Why a consumer stays at an offset at which it gets no record. Skipping a record can't help it.
 import { amount, amountOf } from "../../../../core/text/index.ts";
 import { command, nameWithLimits } from "../../../advice/index.ts";
-import type { Ledger, PartitionReader, PartitionReading } from "../../../ledger/index.ts";
+import type { Ledger, PartitionReader, PartitionReading, Rewind } from "../../../ledger/index.ts";
 import type { Description } from "../../check.ts";
 import { theBroker } from "../../words.ts";
 
@@ -11,13 +11,15 @@ const FIRST_VERSION_WITH_WHOLE_BATCH = 3;
 /** Returns undefined if the consumer gets a record. */
 export function explainMissingRecord(
   { group, named: partition }: PartitionReading,
-  { client, rewind, rewoundTo, asked }: PartitionReader,
+  { client, asked }: PartitionReader,
+  rewind: Rewind,
   ledger: Ledger,
 ): Pick<Description, "details" | "fix" | "commands"> | undefined {
-  if (!rewoundTo || rewoundTo.kind === "record") return undefined;
+  const { next } = rewind;
+  if (!next || next.kind === "record") return undefined;
   const correctBroker = `Correct the Fetch of ${theBroker(asked.broker, ledger)}, or a proxy in front of it.`;
-  if (rewoundTo.kind === "truncated") {
-    const { receivedSize, batchSize, apiVersion } = rewoundTo;
+  if (next.kind === "truncated") {
+    const { receivedSize, batchSize, apiVersion } = next;
     const ofBatch = batchSize === undefined ? "" : ` of ${amountOf(batchSize, "byte")}`;
     const fact = `The response only has the first ${amountOf(receivedSize, "byte")} of a batch${ofBatch}.`;
     const raiseLimit = `${nameWithLimits(client, "max.partition.fetch.bytes")} above the size of that batch`;
@@ -31,9 +33,9 @@ export function explainMissingRecord(
       fix: `${correctBroker} Until then, raise ${raiseLimit}.`,
     };
   }
-  const { end } = rewoundTo;
-  const offset = amount(rewind!.offset);
-  if (end <= rewind!.offset)
+  const { end } = next;
+  const offset = amount(rewind.offset);
+  if (end <= rewind.offset)
     return { details: [`The response only has batches that end before offset ${offset}.`], fix: correctBroker };
   const topic = partition.hasName ? partition.topic : undefined;
   const move = ` Until then, stop the group, and move it to offset ${amount(end)} with this command. That skips no record.`;

@@ -5,6 +5,7 @@ import type { ConsumerGroup, GroupMember, Ledger, Point } from "../../../ledger/
 import type { Check } from "../../check.ts";
 import { failuresOfClient, readingsOfGroup } from "../../lookups.ts";
 import { cited, theClient, theClients, who } from "../../words.ts";
+import { repeatsAfterTimeouts } from "../reading/rewinders.ts";
 
 interface RebalanceStormFacts {
   group: ConsumerGroup;
@@ -35,6 +36,9 @@ export const rebalanceStorm: Check<RebalanceStormFacts> = {
   describe([{ group, culprits, kind }], ledger) {
     const clients = theClients(culprits.map(({ client }) => client));
     const isJob = isRepeatedJob(group, ledger);
+    const isTooSlow = culprits.some(
+      (member) => !leavesEarly(member, group) && repeatsAfterTimeouts(member, group.id, ledger),
+    );
     const names = culprits.map(({ client }) => client.name);
     const cause = {
       repeats: `${clients} ${new Set(names).size > 1 ? "keep" : "keeps"} leaving it`,
@@ -53,6 +57,7 @@ export const rebalanceStorm: Check<RebalanceStormFacts> = {
     return {
       isNote: isJob || (kind === "once" && !culprits.some((member) => staysAway(member, ledger))),
       subjects: [group.id, ...names],
+      leadsTo: isTooSlow ? ["stuck-consumer"] : undefined,
       summary: `${capital(named("group", group.id))} rebalanced ${times(Math.max(group.rebalances.count, 1))} because ${cause}`,
       details: [
         ...culprits.slice(0, 3).map(departureText),
