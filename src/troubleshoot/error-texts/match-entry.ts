@@ -4,6 +4,7 @@ import { findSituation, follows, type Situation } from "../situations/index.ts";
 import { type Clue, cluesIn } from "./clues.ts";
 import { type Entry, IN_FRAME } from "./entry.ts";
 import { addressSourceIn, mentionsBroker, mentionsKafka } from "./facts.ts";
+import { type FinalFailure, findFinalFailure } from "./final-failure.ts";
 import type { Phrase } from "./phrases.ts";
 
 /** What an entry of a log tells of. It has a situation, an error code, or both. */
@@ -14,16 +15,8 @@ export interface Match extends Pick<Clue, "situation" | "code" | "size" | "progr
   /** The ID that programs get, if the situation was split from several. */
   releasedId?: string | undefined;
   /** The wrapper that says that the client has given up, if the situation alone may be harmless. */
-  finalFailure?: Pick<Situation, "title" | "impact" | "harmless"> | undefined;
+  finalFailure?: FinalFailure | undefined;
 }
-
-/** Java only passes a retriable error to a future or a thread's handler after its last retry. */
-const IN_APPLICATION = /\bExecutionException: |\bException in thread "/;
-const FAILED_CALL = {
-  title: "The error has reached your application",
-  impact: "The call has failed, and the client won't repeat it.",
-  harmless: "no",
-} as const;
 
 /** Returns what an entry tells of: its root cause, as far as that is known. There are several if it lists error codes. */
 export function matchEntry(catalog: Catalog, entry: Entry): Match[] {
@@ -33,9 +26,7 @@ export function matchEntry(catalog: Catalog, entry: Entry): Match[] {
   const [best] = roots;
   if (!best) return [];
   const listed = best.code === undefined ? [best] : roots.filter((own) => own.code && own.depth === best.depth);
-  const finalWrapper = clues.find((clue) => clue.situation?.isFinal && !isRetried(clue, clues))?.situation;
-  const hasFailedCall = catalog.findError(best.code ?? 0)?.retriable && IN_APPLICATION.test(entry.text);
-  const finalFailure = finalWrapper ?? (hasFailedCall ? FAILED_CALL : undefined);
+  const finalFailure = findFinalFailure(catalog, entry, clues, best);
   return listed.map((clue) => {
     const same = clues.filter((other) => other === clue || (other.situation && other.situation === clue.situation));
     return {
@@ -136,15 +127,4 @@ function byAddress(situation: Situation, entry: Entry): Situation {
   const source = addressSourceIn(entry.text);
   const id = source && (source.from === "bootstrap" ? atBootstrap : atAdvertised);
   return id === undefined ? situation : findSituation(id)!;
-}
-
-/** A longer message can begin like a final failure, and then announce a retry. */
-function isRetried({ depth, wordCount }: Clue, clues: readonly Clue[]): boolean {
-  return clues.some(
-    (other) =>
-      other.depth === depth &&
-      other.wordCount > wordCount &&
-      other.situation?.wraps &&
-      other.situation.harmless !== "no",
-  );
 }

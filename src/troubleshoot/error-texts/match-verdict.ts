@@ -7,7 +7,7 @@ import type { Entry } from "./entry.ts";
 import { addressSourceIn, libraryIn, targetIn } from "./facts.ts";
 import type { Match } from "./match-entry.ts";
 import { findMatchedWords } from "./matched-words.ts";
-import { quotedMessage } from "./message-text.ts";
+import { quotedMessage, withoutPayload } from "./message-text.ts";
 import { foreignPlaceOf } from "./origin.ts";
 import { foreignSentence, stepSentence, unknownVerdict } from "./unknown-text.ts";
 import { wireDetails } from "./wire-details.ts";
@@ -41,7 +41,7 @@ export function matchVerdict(catalog: Catalog, match: Match, entry?: Entry, log:
   const reader = { library, ...use, protocols, line: `${withoutPayload(text)}\n${errorName}`, hasRoot };
   const outcome = finalFailure && {
     harmless: finalFailure.harmless,
-    impact: `This time, the client didn't recover. ${finalFailure.title}. ${finalFailure.impact}`,
+    impact: `${finalFailure.title}. ${finalFailure.impact}`,
   };
   const { happened, impact, causes, steps } = advise(
     { ...situation, ...outcome },
@@ -95,13 +95,6 @@ function hasUnknownRoot({ situation, depth, phrases = [] }: Match, { root, text 
 function rootFacts(entry: Entry): string[] {
   const place = foreignPlaceOf(entry);
   return [`The root cause is ${quotedMessage(entry)}.`, ...(place === undefined ? [] : [foreignSentence(place)])];
-}
-
-/** Applications log the record next to its error. The numbers in its JSON or after `payload=` aren't Kafka's. */
-function withoutPayload(text: string): string {
-  return text
-    .replace(/\b(?:payload|value|key)=['"].{0,2000}/g, "")
-    .replace(/\\?"\w{1,60}\\?": ?\d{1,20}/g, (member) => (/timeout|interval|max/i.test(member) ? member : ""));
 }
 
 /** Says which address has failed, and where the client got it. */

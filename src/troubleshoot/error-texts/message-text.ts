@@ -22,3 +22,10 @@ export function quotedMessage({ root, head }: Entry): string {
   while (PREFIX.test(message)) message = message.replace(PREFIX, "");
   return quote(message.trim() || text.trim());
 }
+
+/** Applications log the record next to its error. The numbers in its JSON or after `payload=` aren't Kafka's. */
+export function withoutPayload(text: string): string {
+  return text
+    .replace(/\b(?:payload|value|key)=['"].{0,2000}/g, "")
+    .replace(/\\?"\w{1,60}\\?": ?\d{1,20}/g, (member) => (/timeout|interval|max/i.test(member) ? member : ""));
+}

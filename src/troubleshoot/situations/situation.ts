@@ -57,7 +57,7 @@ export interface Situation {
    * listener or a connector. So "connection refused" there may be about a database.
    */
   wraps?: "kafka" | "application";
-  /** Present if its messages report a failure for good. An error in the same entry is then never harmless. */
+  /** Present if its messages report a failure for good. Unless an entry announces a retry, its error then isn't harmless. */
   isFinal?: boolean;
   /** Present if it accompanies many failures, as a closed connection does. It gives way to a more specific error. */
   isSymptom?: boolean;

@@ -45,7 +45,7 @@ test.each(FINAL_FAILURES)("%j keeps its cause, and isn't harmless", async (text)
   expect(await explain(text)).toEqual({
     id: expect.stringMatching(/^(?:leader-moved|connection-closed|rebalancing)$/),
     harmless: "no",
-    text: expect.stringContaining("Not harmless. This time, the client didn't recover."),
+    text: expect.stringContaining("Not harmless."),
   });
 });
 
@@ -59,4 +59,46 @@ test.each(["", `\n${NOT_LEADER}`])("a send that Connect tries again isn't final,
   const retry =
     "WARN WorkerSourceTask{id=a-0} Failed to send record to topic 'orders' and partition 'null'. Backing off before retrying: ";
   expect((await explain(retry + cause)).harmless).toBe("often");
+});
+
+const FAILED_FUTURE = `java.util.concurrent.ExecutionException: ${NOT_LEADER}`;
+const FENCED =
+  "org.apache.kafka.streams.errors.TaskMigratedException: Error encountered sending record to topic invoices for task 0_0 due to:\norg.apache.kafka.common.errors.InvalidProducerEpochException: Producer attempted to produce with an old epoch.";
+const SPRING_SEND = `Caused by: org.springframework.kafka.listener.ListenerExecutionFailedException: Listener failed\nCaused by: ${NOT_LEADER}`;
+
+test.each([
+  `WARN stream-thread [billing-StreamThread-1] Detected that the thread is being fenced. Will close out all assigned tasks and rejoin the consumer group.\n${FENCED}`,
+  FENCED,
+  `ERROR stream-client [billing] Replacing thread in the streams uncaught exception handler\norg.apache.kafka.streams.errors.StreamsException: Error encountered sending record to topic out\nCaused by: ${NOT_LEADER}`,
+  `WARN Attempt 1 to list offsets resulted in RetriableException; retrying automatically. Reason: no leader\nCaused by: ${FAILED_FUTURE}`,
+  `ERROR WorkerSinkTask{id=a-0} RetriableException from SinkTask:\norg.apache.kafka.connect.errors.RetriableException: ${FAILED_FUTURE}`,
+  `WARN WorkerSourceTask{id=a-0} failed to poll records from SourceTask. Will retry operation.\n${FAILED_FUTURE}`,
+  `ERROR Failed to reconfigure connector's tasks (a), retrying after backoff.\n${FAILED_FUTURE}`,
+  `WARN Retriable error while reading log to end for topic 'offsets'. Retrying automatically. Reason: ${FAILED_FUTURE}`,
+  `INFO Record in retry and not yet recovered\n${SPRING_SEND}`,
+  `ERROR Error handler threw an exception\norg.springframework.kafka.KafkaException: Seek to current after exception\n${SPRING_SEND}`,
+  "KafkaJSNumberOfRetriesExceeded: This server is not the leader for that topic-partition, retrying in 5 s",
+  JSON.stringify({ level: "WARN", message: "Retrying the send", stack_trace: FAILED_FUTURE }),
+])("%j announces a retry, and is often harmless", async (text) => {
+  expect((await explain(text)).harmless).toBe("often");
+});
+
+test.each([
+  `WARN Send failed\n${FAILED_FUTURE}`,
+  `INFO Send failed, not retrying\n${FAILED_FUTURE}`,
+  `WARN Send failed after retrying 3 times\n${FAILED_FUTURE}`,
+  `WARN Retrying failed\n${FAILED_FUTURE}`,
+  `WARN Error when sending message to topic orders-retrying with key: null\n${NOT_LEADER}`,
+  `ERROR Exception thrown when sending a message with key='k' and payload='We will retry' to topic orders:\n${NOT_LEADER}`,
+  `ERROR Task threw an uncaught and unrecoverable exception\nCaused by: a.b.SinkException: will retry\nCaused by: ${NOT_LEADER}`,
+])("%j announces no retry, and isn't harmless at any level", async (text) => {
+  expect((await explain(text)).harmless).toBe("no");
+});
+
+test("a failed call says nothing about what the client did next", async () => {
+  const { text } = await explain(
+    "[Consumer] Crash: KafkaJSNumberOfRetriesExceeded: The coordinator is loading and hence can't process requests for this group",
+  );
+  expect(text).toContain("Not harmless. kafkajs gave up on a call. The call has failed.");
+  expect(text).not.toContain("recover");
 });
