@@ -5,7 +5,9 @@ import {
   type Catalog,
   type Direction,
   defaultCatalog,
+  describePatchGap,
   formatVersions,
+  hasPatchGap,
   releaseCatalog,
   resolveMessageName,
 } from "../../core/catalog/index.ts";
@@ -36,11 +38,17 @@ export const ADD_SCHEMAS_OPTION: Option = new Option(
 /** `--release RELEASE`. */
 export const RELEASE_OPTION: Option = new Option("--release <release>", "use the messages of a Kafka release: 2.8");
 
+/** Tells a user who has named a patch release that it lacks versions which kwire shows. */
+export function notePatchGap(terminal: Terminal, releases: readonly (string | undefined)[]): void {
+  if (releases.some(hasPatchGap)) terminal.note(`kwire uses the newest patch of each release. ${describePatchGap()}`);
+}
+
 /**
  * Opens the catalogue: kwire's own, that of a release, or one with the schemas at a path. Its warnings go to standard
  * error.
  */
 export async function openCatalog(terminal: Terminal, options: CatalogFlags): Promise<Catalog> {
+  notePatchGap(terminal, [options.release]);
   if (options.release !== undefined) return releaseCatalog(options.release);
   const path = options.schemas ?? options.addSchemas;
   if (path === undefined) {

@@ -18,6 +18,7 @@ export type { CatalogTexts, PackedField, PackedSchema } from "./packed-catalog.t
 export { type ApiHistory, type ApiPast, type ApiSpan, apiHistory, type Listener } from "./releases/api-history.ts";
 export { guessRelease, nearestGuesses, type ReleaseGuess, type VersionDifference } from "./releases/guess-release.ts";
 export { cautions, type Negotiated, type NoVersionReason, negotiate } from "./releases/negotiate.ts";
+export { describePatchGap, hasPatchGap, isInPatchGap, PATCH_GAP } from "./releases/patch-gap.ts";
 export { type MatrixCell, type MatrixRow, releaseMatrix } from "./releases/release-matrix.ts";
 export {
   type ApiVersionRanges,

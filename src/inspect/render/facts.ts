@@ -2,6 +2,8 @@ import {
   type Api,
   type Catalog,
   formatVersions,
+  isInPatchGap,
+  PATCH_GAP,
   prefixOfMessage,
   type VersionReleases,
 } from "../../core/catalog/index.ts";
@@ -87,8 +89,23 @@ export function renameText(catalog: Catalog, api: Api): string | undefined {
 }
 
 function releaseFacts(catalog: Catalog, name: string, version: number): Fact[] {
-  const releases = catalog.releasesOf(name, version);
-  return releases ? [{ label: "Kafka releases", value: formatReleases(releases) }] : [];
+  const value = describeReleases(catalog, name, version);
+  return value ? [{ label: "Kafka releases", value }] : [];
+}
+
+/**
+ * Says which releases have a version of a message; undefined if the catalogue has no history.
+ * @param format formats the name of each minor release
+ */
+export function describeReleases(
+  catalog: Catalog,
+  messageName: string,
+  version: number,
+  format?: (release: string) => string,
+): string | undefined {
+  const releases = catalog.releasesOf(messageName, version);
+  const exception = isInPatchGap(messageName, version) ? `, except ${PATCH_GAP.release}` : "";
+  return releases && formatReleases(releases, format) + exception;
 }
 
 /**

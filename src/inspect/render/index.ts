@@ -20,6 +20,7 @@ export {
   apiFacts,
   caption,
   currentVersions,
+  describeReleases,
   type Fact,
   formatReleases,
   messageFacts,

@@ -3,7 +3,7 @@ import {
   currentVersions,
   describeField,
   describeMessage,
-  formatReleases,
+  describeReleases,
   groupByNode,
   guideFacts,
   kipText,
@@ -81,8 +81,8 @@ function listFields({ catalog }: SpecificationScope, page: string, message: stri
 function listVersions({ catalog }: SpecificationScope, page: string, messages: readonly string[]): Statement[] {
   return versionSteps(catalog, messages).flatMap(({ version, note, kips }) => {
     // Other messages got their schema files long after their bytes, and the catalogue only knows the files' releases.
-    const releases = catalog.findApi(page) && catalog.releasesOf(messages[0]!, version);
-    const since = releases && `Kafka ${formatReleases(releases)}.`;
+    const releases = catalog.findApi(page) && describeReleases(catalog, messages[0]!, version);
+    const since = releases && `Kafka ${releases}.`;
     const statement = state(`${page}/v${version}/`, since, note, kips.map(kipText).join("; "));
     return statement.text ? statement : [];
   });

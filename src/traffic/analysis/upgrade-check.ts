@@ -3,6 +3,8 @@ import {
   type ApiHistory,
   type ApiVersionRanges,
   findRelease,
+  hasPatchGap,
+  PATCH_GAP,
   supportedVersions,
 } from "../../core/catalog/index.ts";
 import { BoundedMap } from "../../core/collections/index.ts";
@@ -44,7 +46,6 @@ interface Client extends Pick<CheckedClient, "clientId" | "software" | "skipsSas
 }
 
 const MAX_ENTRIES = 100_000;
-const JOIN_GROUP = 11;
 /** Clients go on without these. @source KIP-714, KIP-966 */
 const OPTIONAL_APIS = ["GetTelemetrySubscriptions", "PushTelemetry", "DescribeTopicPartitions"];
 
@@ -63,10 +64,11 @@ export class UpgradeCheck {
     this.#release = findRelease(history, release);
     this.#supported = supportedVersions(history, this.#release);
     this.#releases = history.releases.map((name) => supportedVersions(history, name));
-    // The catalogue has the newest patch of each release. This one lacked two versions by mistake.
-    if (!/^v?4\.0\.0$/.test(release)) return;
-    this.#release = "4.0.0";
-    this.#supported = new Map(this.#supported).set(JOIN_GROUP, VersionRange.of(2, 9));
+    if (!hasPatchGap(release)) return;
+    const { apiKey } = PATCH_GAP;
+    const versions = VersionRange.of(Math.max(...PATCH_GAP.versions) + 1, this.#supported.get(apiKey)!.highest);
+    this.#release = PATCH_GAP.release;
+    this.#supported = new Map(this.#supported).set(apiKey, versions);
   }
 
   add(exchange: Exchange): void {

@@ -1,4 +1,4 @@
-import { type Api, type Catalog, formatVersions } from "../../core/catalog/index.ts";
+import { type Api, type Catalog, describePatchGap, formatVersions, isInPatchGap } from "../../core/catalog/index.ts";
 import { hex32 } from "../../core/wire/index.ts";
 import { bytesText, keyReasons, numberReasons, quote } from "../../inspect/explanation/index.ts";
 
@@ -180,7 +180,9 @@ function versionReasons(catalog: Catalog, key: string, version: number): string[
   const api = enumApi(catalog, key);
   if (!api) return [`No API has the key ${key}.`];
   const releases = catalog.releasesOf(api.request.name, version);
-  return releases
-    ? [`Kafka ${releases.first} to ${releases.last} support v${version}. Other brokers don't.`]
-    : [`${api.name} has versions ${formatVersions(catalog.versions(api.request.name))}, not ${version}.`];
+  if (!releases)
+    return [`${api.name} has versions ${formatVersions(catalog.versions(api.request.name))}, not ${version}.`];
+  const support = `Kafka ${releases.first} to ${releases.last} support v${version}`;
+  if (isInPatchGap(api.request.name, version)) return [`${support}, with one exception. ${describePatchGap()}`];
+  return [`${support}. Other brokers don't.`];
 }

@@ -23,7 +23,7 @@ import { expectKind } from "../../io/file-kind.ts";
 import { inFile, readInput } from "../../io/input.ts";
 import { style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { usage } from "../arguments.ts";
+import { notePatchGap, usage } from "../arguments.ts";
 import { addBrokerFlags, type BrokerFlags, givenBrokerFlags } from "../send/broker-flags.ts";
 import type { LiveFacts } from "./compat-live.ts";
 import { matrixText } from "./compat-matrix.ts";
@@ -94,6 +94,15 @@ export function addCompat(program: Command, terminal: Terminal): void {
     .addHelpText("after", EXAMPLES)
     .action((client, broker, options) => {
       const flags = givenBrokerFlags(command);
+      const releases = [
+        client,
+        broker,
+        options.client,
+        options.from,
+        options.to,
+        ...(options.release?.split(",") ?? []),
+      ];
+      notePatchGap(terminal, releases);
       if (options.to?.includes(":") ?? options.config !== undefined)
         return meetBroker(terminal, client, options, flags);
       if (flags.length > 0) throw usage("compat", `${flags[0]} needs --to HOST:PORT`);

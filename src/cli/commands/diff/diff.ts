@@ -2,8 +2,8 @@ import { type Command, Option } from "commander";
 import { type Catalog, defaultCatalog, releaseCatalog } from "../../../core/catalog/index.ts";
 import { listNewRules, type ProtocolRule, summarizeRule } from "../../../core/rules/index.ts";
 import {
+  describeReleases,
   diffMessages,
-  formatReleases,
   kipText,
   type MessageDiff,
   messageDiffJson,
@@ -188,8 +188,8 @@ function inRelease({ catalog }: NamedSubject, version: number): string {
 /** Returns a line with the releases that have each version; empty if the catalogue has no history. */
 function formatReleasesOf(subject: NamedSubject, versions: readonly number[]): string {
   const sentences = [...new Set(versions)].flatMap((version) => {
-    const releases = subject.catalog.releasesOf(messageNames(subject)[0]!, version);
-    return releases ? `v${version} is in Kafka ${formatReleases(releases)}.` : [];
+    const releases = describeReleases(subject.catalog, messageNames(subject)[0]!, version);
+    return releases ? `v${version} is in Kafka ${releases}.` : [];
   });
   return sentences.length > 0 ? `${prose(sentences.join(" "))}\n` : "";
 }
@@ -230,8 +230,8 @@ async function printSteps(terminal: Terminal, subject: NamedSubject, { json }: D
   const steps = versionSteps(subject.catalog, names);
   if (json) return terminal.writeJson(steps);
   const paragraphs = steps.map((step) => {
-    const releases = subject.catalog.releasesOf(names[0]!, step.version);
-    const head = `${style("bold", `v${step.version}`)}${releases ? `, Kafka ${formatReleases(releases)}` : ""}`;
+    const releases = describeReleases(subject.catalog, names[0]!, step.version);
+    const head = `${style("bold", `v${step.version}`)}${releases ? `, Kafka ${releases}` : ""}`;
     const lines = [...stepLines(step), ...step.kips.map(kipText)].map(prose);
     return `${head}\n${lines.map((line) => `  ${line}\n`).join("")}`;
   });

@@ -5,6 +5,7 @@ import {
   apiHistory,
   clientVersions,
   defaultCatalog,
+  describePatchGap,
   type ErrorCodeFact,
 } from "../../../core/catalog/index.ts";
 import { isForClients } from "../scope.ts";
@@ -98,6 +99,8 @@ export function diffReleases(from: string | undefined, to: string, apiKeys?: rea
 }
 
 function listNotes(releases: readonly string[]): ReleaseNote[] {
-  const notes: Record<string, Omit<ReleaseNote, "release">[]> = JSON.parse(noteData);
+  const notes: Record<string, Omit<ReleaseNote, "release">[]> = JSON.parse(
+    noteData.replace("{patchGap}", describePatchGap("also lacks")),
+  );
   return releases.flatMap((release) => (notes[release] ?? []).map((note) => ({ release, ...note })));
 }
