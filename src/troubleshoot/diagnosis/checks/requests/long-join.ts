@@ -20,6 +20,13 @@ export interface LongJoin extends Sighting {
 
 /** It's the default of `group.consumer.session.timeout.ms`. */
 const SESSION_MS = 45_000;
+const CLOSE_CONSUMER = "Close the consumer when the application stops";
+/**
+ * A plain `close()` never leaves a classic group. The option works in both protocols.
+ * @source Kafka 4.2 and 4.4, `StreamThread.completeShutdown`
+ */
+const CLOSE_STREAMS =
+  "Streams can stay in its group after close(). Pass CloseOptions with LEAVE_GROUP to that call (Kafka 4.2 and later)";
 
 /** Finds a member that fell silent before another one began to wait, and that was still in the group then. */
 export function deadMemberOf(
@@ -55,8 +62,8 @@ export function describeRejoin(join: LongJoin, ledger: Ledger): Description {
 }
 
 function rejoinFix({ client, group, instanceId, sessionTimeoutMs }: Assignment, { groups }: Ledger): string {
-  const close = "Close the consumer when the application stops";
   const protocol = groups.members.get(`${client.key} ${group}`)?.protocol ?? "classic";
+  const close = client.framework === "Streams" || protocol === "streams" ? CLOSE_STREAMS : CLOSE_CONSUMER;
   // With KIP-848, an instance ID doesn't help after a crash: the broker rejects it until the session ends.
   if (protocol !== "classic")
     return `${close}, or ${adjustServer("lower", `group.${protocol}.min.session.timeout.ms`, [`group.${protocol}.session.timeout.ms`])}.`;
