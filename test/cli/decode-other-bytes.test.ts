@@ -35,6 +35,18 @@ test.each([
   expect(code).toBe(1);
 });
 
+test("decode doesn't name explain for a segment, or for a message that the user has named", async () => {
+  const segment = await kwire(["decode", "test/cli/logdir/old-formats-0/00000000000000000000.log"]);
+  const named = await kwire(["decode", "Metadata", "1", "--response", fileOf(ASSIGNMENT)]);
+  expect(named.code).toBe(1);
+  expect(segment.stderr + named.stderr).not.toContain("to learn more");
+});
+
+test("a batch whose offset could be the size of a request isn't the start of a segment", () => {
+  const segment = readFileSync("test/cli/logdir/old-formats-0/00000000000000000000.log");
+  expect([7, 8].map((upperHalf) => isLogSegment(segment.fill(upperHalf, 3, 4)))).toEqual([true, false]);
+});
+
 describe("decode without a version", () => {
   const name = "ConsumerProtocolAssignment";
 

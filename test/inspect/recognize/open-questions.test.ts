@@ -47,6 +47,12 @@ describe("a response's title", () => {
     expect(listTitles(PRODUCE_9)).toEqual(["Produce response v9 to v12"]);
   });
 
+  test("has them for a response with a thousand partitions", () => {
+    const partition = PRODUCE_9.slice(36, -12);
+    const body = `${PRODUCE_9.slice(8, 34)}e907${partition.repeat(1000)}${PRODUCE_9.slice(-12)}`;
+    expect(listTitles(int(4)(body.length / 2) + body)[0]).toBe("Produce response v9 to v12");
+  });
+
   test("has them for a truncated response too", () => {
     expect(listTitles(PRODUCE_9.slice(0, 76))[0]).toBe("Produce response v9 to v12");
   });
