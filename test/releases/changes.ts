@@ -22,6 +22,25 @@ export const RELEASE_ORDER: string[] = [
 export const CORRECTIONS: Correction[] = [
   {
     since: "next",
+    now: "never fills in the offset of a skip",
+    example:
+      'diagnose IN/bad-record-17.pcapng.gz --json: .output[0].findings[0].commands[0]: "kafka-consumer-groups.sh --bootstrap-server 127.0.0.1:19900 --reset-offsets --group tap-batch --topic tap-batch-in:0 --to-offset 11 --execute" → "kafka-consumer-groups.sh --bootstrap-server 127.0.0.1:19900 --reset-offsets --group tap-batch --topic tap-batch-in:0 --to-offset OFFSET --execute"',
+    covers: [/^diagnose .*\.commands\[0\]: "(.*) --to-offset \d+ --execute" → "\1 --to-offset OFFSET --execute"$/],
+  },
+  {
+    since: "next",
+    now: "An entry that announces its retry is often harmless again",
+    example: 'explain IN/task-migrated.log --json: .output[0].verdicts[0].situation.harmless: "no" → "often"',
+    covers: [/^explain IN\/task-migrated\.log --json: .*\.harmless: "no" → "often"$/],
+  },
+  {
+    since: "next",
+    now: "reports repeats without progress as `stuck-consumer`",
+    example: "diagnose IN/new-ids.pcapng.gz | exit: .code: 0 → 3",
+    covers: [/^diagnose IN\/new-ids\.pcapng\.gz \| exit: \.code: 0 → 3$/],
+  },
+  {
+    since: "next",
     now: "no longer takes an assignment or another body for a truncated batch",
     example: "decode 00000000000100066f726465727300000002000000000000000100000000 | exit: .code: 0 → 1",
     covers: [/^decode 00000000000100066f\w+ \| exit: \.code: 0 → 1$/],

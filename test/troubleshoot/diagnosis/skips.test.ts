@@ -11,7 +11,7 @@ test("of all captures, only a reset that skips no record has a number", async ()
   const withNumber: string[] = [];
   const withoutWarning: string[] = [];
   for (const file of globSync("{test/troubleshoot,site/src/troubleshoot,examples}/**/*.pcap{,ng}{,.gz}").sort())
-    for (const { id, fix, commands } of (await diagnose(file)).findings) {
+    for (const { id, fix, commands = [] } of (await diagnose(file)).findings) {
       if (commands.some((command) => /--to-offset \d/.test(command))) withNumber.push(`${basename(file)}: ${id}`);
       const offersSkip = id === "stuck-consumer" && commands.some((command) => command.includes("--to-offset OFFSET"));
       if (offersSkip && !fix.includes(WARNING)) withoutWarning.push(file);

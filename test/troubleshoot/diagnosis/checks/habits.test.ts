@@ -77,7 +77,11 @@ test.for<[title: string, play: (script: Script) => unknown, findings: RegExp]>([
     /^problem stuck-consumer Client \S+ keeps going back to offset 0(?!.*dead-letter).*flush/,
   ],
   ["a consumer commits, and ends without leaving", (script) => endsWithoutLeaving(script, "app", true), /^$/],
-  ["Streams ends without leaving", (script) => endsWithoutLeaving(script, "a-StreamThread-1", false), /^note repeated/],
+  [
+    "Streams ends without leaving",
+    (script) => endsWithoutLeaving(script, "a-StreamThread-1", false),
+    /^note repeated(?!.*Close)/,
+  ],
   [
     "a member goes back to its commit at a rebalance, and that is deleted",
     (script) =>

@@ -81,12 +81,15 @@ function explanationOf(repeat: Repeat, { producers }: Ledger): [text: string, fi
       `${who(client)} went back to offset ${amount(run.start)} of ${partition}, although the group had committed ${amount(committedBefore(reading, run))}.`,
       `If that isn't intended, look in ${theClient(client)} for a seek, or for an assignment with a fixed offset.`,
     ];
+  // Streams can be silent although it was closed.
+  const closing =
+    earlier.reader.client.framework === "Streams" ? "" : "Close the consumer when the application stops. ";
   const isWithoutTransaction = producers.transactions.all.size > 0 && reading.commit!.clients.has(client);
   return [
     `${who(earlier.reader.client)} stopped without a last commit. So the group went on at offset ${amount(run.start)} of ${partition}.`,
     isWithoutTransaction
       ? "If the application writes its results in transactions, commit its offsets in the same transactions. Otherwise it writes those results twice."
-      : "Close the consumer when the application stops. The traffic doesn't show which records were processed. If you commit after processing, a crash repeats records. If you commit before, as automatic commits can, a crash loses records, and committing more often loses more.",
+      : `${closing}The traffic doesn't show which records were processed. If you commit after processing, a crash repeats records. If you commit before, as automatic commits can, a crash loses records, and committing more often loses more.`,
   ];
 }
 

@@ -51,7 +51,7 @@ export const slowRebalance: Check<LongJoin> = {
           : "The capture doesn't show the member that the group waited for.",
       ],
       fix: busy
-        ? "Let each member poll more often: handle fewer records between polls. Close consumers when they stop."
+        ? `Let each member poll more often: handle fewer records between polls.${busy.framework === "Streams" ? "" : " Close consumers when they stop."}`
         : "A member may be busy between two polls, or may have stopped without leaving. Run this command during a rebalance to list the members. A stopped member is no longer listed after the rebalance.",
       commands: [!busy && command("diagnoseGroup", { group })],
     };
