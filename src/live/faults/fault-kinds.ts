@@ -66,7 +66,11 @@ export const FAULT_KINDS: Readonly<Record<string, FaultKind>> = {
     help: "if the program has unfinished input, send it SIGTERM and start it again",
     value: "none",
     stopsProgram: true,
-    objection: ({ when }) => (when ? `stop leaves the request as it is: leave out ${when}` : undefined),
+    objection: ({ when, apis }) => {
+      if (when === "before") return "stop leaves the request as it is: leave out before";
+      const isForWrites = apis?.every(({ name }) => name === "Produce");
+      return when && !isForWrites ? "stop after needs Produce: for other APIs, leave out after" : undefined;
+    },
   },
   hold: {
     help: "delay the request, and drop it if its client goes away",

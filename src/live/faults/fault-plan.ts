@@ -30,6 +30,8 @@ export interface FaultPlan {
   transport?: (Pause | Cut) & { when: Moment; ms: number };
   /** Whether the program gets SIGTERM at this request. */
   stopsProgram?: true;
+  /** For `stop after`. It gets the time of the response, and returns when to ask whether the program gets SIGTERM. */
+  planStop?: (responseTime: number) => { ms: number; isDue(): boolean } | undefined;
 }
 
 /** A plan that changes the request, the response or both. */

@@ -17,6 +17,9 @@ import type { RequestSender } from "./sender.ts";
 import { SequenceGuard } from "./sequence-guard.ts";
 import { type Chooser, splitEntries } from "./split-entries.ts";
 
+/** How far into a record `stop after` aims. It's less than half, because finding the program's processes delays the signal. */
+const STOP_SHARE = 0.25;
+
 /** A rule that selects a request. */
 interface Match {
   rule: ArmedRule;
@@ -33,6 +36,8 @@ export class Injector {
   readonly #sessions = new FetchSessions();
   readonly #protocols = new GroupProtocols();
   readonly #isProgramBusy: () => boolean;
+  /** When the busy program got the response to its last write, in microseconds. Only rules with `stop after` set it. */
+  #workStart: number | undefined;
 
   /** @param isProgramBusy whether the program runs, and has unfinished input. Only then does a rule with `stop` match. */
   constructor(rules: RuleBook = new RuleBook(), isProgramBusy: () => boolean = () => false) {
@@ -75,13 +80,34 @@ export class Injector {
     const rules = this.rules
       .activeFor(apiKey)
       .filter(({ parsed }) => !parsed.kind.stopsProgram || this.#isProgramBusy());
-    if (apiKey === apiKeys.Produce) return this.#planGuarded(rules, target, origin);
+    if (apiKey === apiKeys.Produce) return this.#planWrite(rules, target, origin);
     if (apiKey === apiKeys.Metadata) return this.#planRead(rules, target, origin);
     if (apiKey !== apiKeys.Fetch) return this.#firstHit(rules, target, origin);
+    // A restart, or a wait for input, isn't work on a record.
+    if (this.#workStart !== undefined && !this.#isProgramBusy()) this.#workStart = undefined;
     const session = this.#sessions.update(origin.broker, body);
     const plan =
       rules.length > 0 ? this.#planRead(rules, { ...target, body: fullFetch(body, version, session) }, origin) : {};
     if (body.sessionEpoch === 0) plan.onSession = (id) => this.#sessions.keep(origin.broker, id, session);
+    return plan;
+  }
+
+  /** `stop after` aims at the next record. It only hits if the program still has unfinished input then. */
+  #planWrite(rules: ArmedRule[], target: RuledRequest, origin: Origin): FaultPlan {
+    const lateStops = rules.filter(({ parsed }) => parsed.kind.stopsProgram && parsed.when === "after");
+    const others = rules.filter((rule) => !lateStops.includes(rule));
+    const plan = this.#planGuarded(others, target, origin);
+    const matches = this.#matching(lateStops, target, origin);
+    if (matches.length === 0) return plan;
+    const workStart = this.#workStart;
+    const isDue = (): boolean =>
+      this.#isProgramBusy() && matches.some(({ rule, sender }) => rule.offer(sender, () => true));
+    plan.planStop = (responseTime) => {
+      this.#workStart = responseTime;
+      if (workStart === undefined) return undefined;
+      const workMs = (origin.time - workStart) / 1000;
+      return { ms: workMs * STOP_SHARE, isDue };
+    };
     return plan;
   }
 

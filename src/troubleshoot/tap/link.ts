@@ -310,6 +310,8 @@ export class Link {
       this.#observe({ ...response, frame }, plan.rule, frame !== response.frame);
       this.#io.send("client", frame);
     }
+    const stop = plan.planStop?.(this.#io.now());
+    if (stop) this.#io.wait(stop.ms, () => stop.isDue() && this.#io.stopProgram());
     if (transport) this.#finishFault(transport, plan.ruleId);
   }
 

@@ -21,7 +21,12 @@ export function* ruleRemarks(trial: Trial, run: Evidence): Generator<Remark> {
   for (const rule of required) yield ["failure", `The rule \`${rule.rule}\` never hit: ${missOf(rule, trial, run)}`];
   if (lacksStop(rules)) yield ["doubt", NO_STOP];
   else if (rules.some(({ hits }) => hits > 0))
-    yield* [...missedKills(rules), ...sparedProducers(rules, run), ...sparedServices(rules, run)];
+    yield* [
+      ...missedKills(rules),
+      ...missedLateStops(rules),
+      ...sparedProducers(rules, run),
+      ...sparedServices(rules, run),
+    ];
   else if (missed.length > 0 && missed.length === rules.length && required.length === 0)
     yield ["doubt", "No fault happened, because the clients sent too few of the requests that the rules select."];
 }
@@ -54,6 +59,13 @@ function* missedKills(rules: readonly ArmedRule[]): Generator<Remark> {
   yield rules.some(({ parsed }) => parsed.kind.link?.needsClient)
     ? ["doubt", `The program didn't crash: ${reason}`]
     : ["limit", `What the program does after a crash: ${reason}`];
+}
+
+/** A service that writes all its outputs at once has no next record to be stopped in. */
+function* missedLateStops(rules: readonly ArmedRule[]): Generator<Remark> {
+  const stops = rules.filter(({ parsed }) => parsed.kind.stopsProgram && parsed.when === "after");
+  if (stops.length > 0 && stops.every(({ hits }) => hits === 0))
+    yield ["limit", `What the program does at SIGTERM between two writes: the rule \`${stops[0]!.rule}\` never hit.`];
 }
 
 /** A test's own producer can use up a rule that is meant for all. */

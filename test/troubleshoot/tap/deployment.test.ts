@@ -46,6 +46,12 @@ posixTest("without a stop, the verdict is unknown, even if another fault has hit
   expect(code).toBe(1);
 });
 
+posixTest("a stop in the middle of a record that never came is listed as not checked", async () => {
+  const { code, stderr } = await runService("one-write", "closes", ["--fault", "Produce stop after optional"]);
+  expect(stderr).toContain("at SIGTERM between two writes: the rule `Produce stop after optional` never hit.");
+  expect(code).toBe(0);
+});
+
 test.runIf(process.platform === "linux")("if a connection outlives the stop, the verdict is unknown", async () => {
   const { code, stderr } = await runService("escapes", "escapes", []);
   expect(stderr).toContain("Verdict: unknown\n  The client's connections outlived the stop");

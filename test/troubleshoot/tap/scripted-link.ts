@@ -18,6 +18,7 @@ export function scriptedLink(
   const events: string[] = [];
   const timers: (() => void)[] = [];
   const routed: (() => void)[] = [];
+  const clock = { ms: 0 };
   const link = new Link(
     {
       addresses: { client: "127.0.0.1:5000", broker: "kafka:9092" },
@@ -42,7 +43,7 @@ export function scriptedLink(
         for (const { entry } of nodes) Object.assign(entry, { host: "tap", port: 1 });
         routed.push(then);
       },
-      now: () => 0,
+      now: () => clock.ms * 1000,
       warn: (line) => events.push(line),
       notice: (line) => events.push(line),
     },
@@ -60,6 +61,7 @@ export function scriptedLink(
     faults,
     got,
     events,
+    clock,
     client: from("client"),
     broker: from("broker"),
     wake: () => timers.shift()!(),

@@ -14,18 +14,21 @@ beforeAll(() => Promise.all([cluster.start(1), installLibraries()]));
 afterAll(() => cluster[Symbol.asyncDispose]());
 
 test.concurrent.each([
-  ["closes", "passed", "The log has 30 inputs and 30 outputs."],
-  ["commits-at-stop", "failed", "no output with the same key"],
-])("in a deployment, a service that %s gets the verdict %s", async (mode, verdict, reason) => {
-  const [input, output] = [`${mode}-in`, `${mode}-out`];
+  ["deployment", "closes", "passed", 30, "The log has 30 inputs and 30 outputs.", [1, 1]],
+  ["deployment", "commits-at-stop", "failed", 30, "no output with the same key", [1, 1]],
+  ["deployment-mid-record", "closes", "passed", 60, "The log has 60 inputs and 60 outputs.", [1, 1, 1]],
+  ["deployment-mid-record", "drops-record", "failed", 30, "no output with the same key", [1, 1, 1]],
+])("in %s, a service that %s gets the verdict %s", async (scenario, mode, verdict, inputCount, reason, hitCounts) => {
+  const service = `${scenario}-${mode}`;
+  const [input, output] = [`${service}-in`, `${service}-out`];
   const topics = [input, output].map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));
   await ask(cluster.address(), requests.CreateTopics(7), { topics });
-  await writeInput(cluster, mode, 0, 30);
+  await writeInput(cluster, service, 0, inputCount);
 
   const expectation = ["--expect", `each ${input} -> ${output} by key`];
-  const flags = ["--to", cluster.address(), "--scenario", "deployment", "--stop-when-idle", "2s", ...expectation];
-  const { report, stderr } = await runTap(join(cluster.directory, mode), flags, [...SERVICE, mode, mode]);
+  const flags = ["--to", cluster.address(), "--scenario", scenario, "--stop-when-idle", "2s", ...expectation];
+  const { report, stderr } = await runTap(join(cluster.directory, service), flags, [...SERVICE, service, mode]);
   expect(stderr).toContain(reason);
   expect(report.verdict, stderr).toBe(verdict);
-  expect(report.faults.map(({ hits }) => hits)).toEqual([1, 1]);
+  expect(report.faults.map(({ hits }) => hits)).toEqual(hitCounts);
 });
