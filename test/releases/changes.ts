@@ -29,7 +29,7 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "next",
-    now: "An entry that announces its retry is often harmless again",
+    now: "An entry that announces its retry gets the answer of 0.11.0 again",
     example: 'explain IN/task-migrated.log --json: .output[0].verdicts[0].situation.harmless: "no" → "often"',
     covers: [/^explain IN\/task-migrated\.log --json: .*\.harmless: "no" → "often"$/],
   },

@@ -77,11 +77,11 @@ export class Ledger {
   constructor(catalog: Catalog, names: TopicNames, options: LedgerOptions = {}) {
     const { seesBrokers = false, skipsActivities, skipsDamage } = options;
     this.catalog = catalog;
-    this.assignments = new Assignments(catalog, names);
+    this.assignments = new Assignments(catalog, names, this.groups);
     this.failures = new Failures(catalog, names);
     this.partitions = new Partitions(names);
     this.producers = new Producers(this.partitions, seesBrokers);
-    this.readers = new Readers(this.partitions, this.producers.deliveries);
+    this.readers = new Readers(this.partitions, this.producers.deliveries, this.groups, this.assignments);
     this.damage = new DamagedBatches(this.partitions);
     if (!skipsDamage) this.#checked = this.damage;
     this.commits = new Commits(this.partitions, this.readers);
@@ -119,7 +119,7 @@ export class Ledger {
       "group members": [groups.all, groups.members, assignments, assignments.handovers.all, this.probe.groups],
       errors: [failures.all],
       partitions: [partitions, cluster.topics, cluster.troubled, writes, writes.all, this.readers.all, this.commits],
-      "partitions of groups": [this.readers.rewinds],
+      "partitions of groups": [this.readers.groupRewinds, assignments.latestGroups],
       "partitions with damaged batches": [this.damage.sent, this.damage.fetched],
       "batches with odd timestamps": [producers.timestamps.all],
       transactions: [transactions.all, transactions.starts],

@@ -1,7 +1,9 @@
 import { type Peer, range } from "./script.ts";
 
-/** How a consumer is in the classic group `g`. */
+/** How a consumer is in a classic group. */
 export interface Membership {
+  /** `g` by default. */
+  group?: string;
   id?: string;
   generation?: number;
   /** When it gets its assignment, and when it sends its last heartbeat. */
@@ -19,12 +21,19 @@ export interface Membership {
 
 /** Joins the group, gets partitions, and sends a heartbeat every 3 s. */
 export function beMember(peer: Peer, membership: Membership): Peer {
-  const { id: memberId = "m", generation: generationId = 1, from = 0, until, waited = 0 } = membership;
+  const {
+    group: groupId = "g",
+    id: memberId = "m",
+    generation: generationId = 1,
+    from = 0,
+    until,
+    waited = 0,
+  } = membership;
   const { topic = "orders", partitions = [0], leads = false, instanceId: groupInstanceId = null } = membership;
   const metadata = subscriptionBytes([topic]);
   const assignment = assignmentBytes(partitions);
   const join = {
-    groupId: "g",
+    groupId,
     sessionTimeoutMs: 45_000,
     rebalanceTimeoutMs: 300_000,
     groupInstanceId,
@@ -32,7 +41,7 @@ export function beMember(peer: Peer, membership: Membership): Peer {
     protocols: [{ name: "range", metadata }],
   };
   const members = leads ? [{ memberId, metadata }] : [];
-  const own = { groupId: "g", memberId, generationId };
+  const own = { groupId, memberId, generationId };
   peer.ask(from - waited, "JoinGroup", join, { memberId, generationId, protocolName: "range", members }, waited);
   peer.ask(from, "SyncGroup", { ...own, assignments: leads ? [{ memberId, assignment }] : [] }, { assignment });
   for (const at of every(3, until, from)) peer.ask(at, "Heartbeat", own, {});

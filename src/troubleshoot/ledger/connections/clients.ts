@@ -25,11 +25,6 @@ export interface SeenClient extends FrameworkUse {
   isSecured: boolean;
   /** The group that it last worked in. */
   group: string | undefined;
-  /** The group in which it last got a new member ID. */
-  joinedGroup: string | undefined;
-  /** When a coordinator last told it of a rebalance, and when it last left a group or was removed. 0 means never. */
-  lastCalledToRebalance: number;
-  lastDeparture: number;
   /** The times of its first and last exchange, in seconds since 1970. */
   first: number;
   last: number;
@@ -108,9 +103,6 @@ export class Clients {
       broker: undefined,
       isSecured: false,
       group: undefined,
-      joinedGroup: undefined,
-      lastCalledToRebalance: 0,
-      lastDeparture: 0,
       first: time,
       last: time,
       hasWorked: false,

@@ -1,12 +1,12 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
-import { BoundedMap } from "../../../core/collections/index.ts";
+import { BoundedMap, PairMap } from "../../../core/collections/index.ts";
 import { hasTrait } from "../../../core/error-traits/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import { readConsumerMember } from "../../../core/protocol/index.ts";
 import { bodiesOf, type Exchange, type TopicNames } from "../../../traffic/dissect/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import { type Sighting, startOf, timeOf } from "../measures/occurrences.ts";
-import { memberHeartbeatOf } from "./groups.ts";
+import { type Groups, memberHeartbeatOf } from "./groups.ts";
 import { Handovers, type MemberMisfit, misfitIn } from "./handovers.ts";
 
 /** Partition numbers by the name of their topic, or by its ID. */
@@ -57,16 +57,20 @@ const MIN_PAST_SECONDS = 5;
 export class Assignments {
   isFull = false;
   readonly handovers: Handovers;
+  /** The group from which each client last got partitions of a topic. */
+  readonly latestGroups: PairMap<SeenClient, string, { id: string }> = new PairMap(MAX_GROUPS);
   /** Gets each new assignment. */
   onBegin: ((assignment: Assignment, exchange: Exchange) => void) | undefined;
   readonly #byGroup = new BoundedMap<string, GroupAssignments>(MAX_GROUPS);
   readonly #catalog: Catalog;
+  readonly #groups: Groups;
   readonly #names: TopicNames;
   /** What the waiting JoinGroup and SyncGroup requests have. Their bytes aren't valid any longer when the response comes. */
   readonly #requests = new BoundedMap<string, Announced>(MAX_GROUPS);
   #size = 0;
 
-  constructor(catalog: Catalog, names: TopicNames) {
+  constructor(catalog: Catalog, names: TopicNames, groups: Groups) {
+    this.#groups = groups;
     this.#catalog = catalog;
     this.#names = names;
     this.handovers = new Handovers(catalog);
@@ -133,7 +137,8 @@ export class Assignments {
         ? textOf(assigned) !== textOf(known?.assigned)
         : !assigned && known?.generation !== response.memberEpoch;
       // A member without partitions has nothing to drop.
-      if (isNew && known && known.assigned?.size !== 0) client.lastCalledToRebalance = timeOf(exchange);
+      const calledMember = isNew && known && known.assigned?.size !== 0 && this.#groups.findMember(client, group);
+      if (calledMember) calledMember.lastCalled = timeOf(exchange);
       const facts = { topics, assigned, instanceId: request.instanceId ?? known?.instanceId };
       if (isNew || !known) this.#begin(ofGroup, exchange, client, memberId, response.memberEpoch, facts);
       else known.last = { time: timeOf(exchange), exchange: exchange.number };
@@ -201,6 +206,7 @@ export class Assignments {
       ending: undefined,
     };
     this.onBegin?.(assignment, exchange);
+    for (const topic of assigned?.keys() ?? []) this.latestGroups.at(client, topic, () => ({ id: group })).id = group;
     // Members that fell silent make room for new ones.
     const [oldest] = ofGroup.current.values();
     if (oldest && ofGroup.current.size >= MAX_MEMBERS / 2 && startOf(exchange) - oldest.last.time > 60)

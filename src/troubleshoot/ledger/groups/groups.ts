@@ -25,7 +25,7 @@ export interface ConsumerGroup {
   largestSize: number;
   /** The member that the leader's latest JoinGroup response lists, if it lists no other one. */
   onlyMemberId: string | undefined;
-  /** The rebalances with only one member before and after. In the `rejoins`, that was the same one, of this client. */
+  /** The rebalances with only one member before and after. In the `rejoins`, that was the same consumer, of this client. */
   loneRebalances: { count: number; rejoins: number; client: SeenClient } | undefined;
 }
 
@@ -43,6 +43,8 @@ export interface GroupMember {
   client: SeenClient;
   /** Its generation over time; -1 while it is out of the group. */
   generations: Series;
+  /** When the coordinator last told it of a rebalance, or 0. */
+  lastCalled: number;
   departures: Occurrences;
   /** How many of them the application didn't ask for: the broker removed it, or it came back without a restart. */
   forced: number;
@@ -100,7 +102,7 @@ export class Groups {
     const { request, response } = memberHeartbeatOf(exchange);
     if (request || heartbeat) member.protocol = protocolsIn(exchange.apiName!)![0]!;
     if (request && request.rebalanceTimeoutMs > 0) member.rebalanceTimeoutMs = request.rebalanceTimeoutMs;
-    if (isCallToRebalance(exchange, memberId)) client.lastCalledToRebalance = timeOf(exchange);
+    if (isCallToRebalance(exchange, memberId)) member.lastCalled = timeOf(exchange);
     if (leave || (request && request.memberEpoch < 0)) noteClosing(client, startOf(exchange));
     if (leave)
       for (const own of leave.members ?? [{ memberId, reason: null }])
@@ -112,6 +114,11 @@ export class Groups {
     else if (heartbeat) this.#stay(group, member, memberId, heartbeat.generationId, exchange);
     else if (response) this.#stay(group, member, response.memberId ?? memberId, response.memberEpoch, exchange);
     else this.#join(group, member, exchange);
+  }
+
+  /** Returns a client as a member of a group, if it is one. */
+  findMember(client: SeenClient, group: string | undefined): GroupMember | undefined {
+    return group === undefined ? undefined : this.members.get(`${client.key} ${group}`);
   }
 
   #join(group: ConsumerGroup, member: GroupMember, exchange: Exchange): void {
@@ -126,7 +133,8 @@ export class Groups {
       if (!request.groupInstanceId) this.#leave(group, other.member, memberId, exchange, undefined);
       else if (group.present.delete(memberId)) this.#presentCount--;
     }
-    if (response.generationId > group.generation) noteOnlyMember(group, member.client, listed);
+    if (response.generationId > group.generation)
+      noteOnlyMember(group, member.client, listed, request.protocolType === "consumer");
     this.#stay(group, member, response.memberId, response.generationId, exchange);
     const before = group.joining?.generation === response.generationId ? group.joining.seconds : 0;
     const { seconds } = addJoin(group, member.client, response.generationId, exchange);
@@ -146,7 +154,6 @@ export class Groups {
     const hasRoom = memberId.length <= MAX_MEMBER_ID && this.#presentCount < 2 * MAX_ENTRIES;
     if (group.present.has(memberId) || !hasRoom) return;
     this.#presentCount++;
-    member.client.joinedGroup = group.id;
     group.present.set(memberId, { member, since: timeOf(exchange) });
     group.largestSize = Math.max(group.largestSize, group.present.size);
     const { away } = member;
@@ -174,7 +181,6 @@ export class Groups {
     const isForced = reason === undefined || /timeout|exceeded/i.test(reason);
     if (known && member.departures.count > 0 && known.since >= member.departures.first) member.relapses++;
     member.departures.add(exchange);
-    member.client.lastDeparture = timeOf(exchange);
     member.generations.add(timeOf(exchange), -1, exchange.number);
     member.forced += Number(isForced);
     member.removed += Number(reason === undefined);
@@ -192,6 +198,7 @@ export class Groups {
     const member = this.members.at(key, () => ({
       client,
       generations: new Series(64),
+      lastCalled: 0,
       departures: new Occurrences(),
       forced: 0,
       removed: 0,
@@ -229,12 +236,19 @@ function noteMemberId(member: GroupMember, since: number | undefined, exchange: 
 }
 
 /** Takes the members that the first JoinGroup response of a generation lists. That of a follower lists none. */
-function noteOnlyMember(group: ConsumerGroup, client: SeenClient, memberIds: ReadonlySet<string>): void {
+function noteOnlyMember(
+  group: ConsumerGroup,
+  client: SeenClient,
+  memberIds: ReadonlySet<string>,
+  isConsumer: boolean,
+): void {
   const [memberId = ""] = memberIds;
   const isAlone = memberIds.size === 1 && memberId.length <= MAX_MEMBER_ID;
   if (isAlone && group.onlyMemberId !== undefined) {
     const { count = 0, rejoins = 0 } = group.loneRebalances ?? {};
-    group.loneRebalances = { count: count + 1, rejoins: rejoins + Number(memberId === group.onlyMemberId), client };
+    // A worker of Connect rejoins whenever a connector changes.
+    const hasRejoined = isConsumer && memberId === group.onlyMemberId;
+    group.loneRebalances = { count: count + 1, rejoins: rejoins + Number(hasRejoined), client };
   }
   group.onlyMemberId = isAlone ? memberId : undefined;
 }

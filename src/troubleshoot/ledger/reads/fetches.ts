@@ -3,13 +3,15 @@ import { errorCodes } from "../../../core/messages/index.ts";
 import { type Bodies, bodiesOf, type Exchange, followerIdOf } from "../../../traffic/dissect/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import type { OpenConnection } from "../connections/connections.ts";
+import type { Assignments } from "../groups/assignments.ts";
+import type { Groups } from "../groups/groups.ts";
 import { isUnheard, Occurrences, timeOf } from "../measures/occurrences.ts";
 import type { Partition } from "../partitions/partition.ts";
 import type { Partitions, TopicEntry } from "../partitions/partitions.ts";
 import type { Deliveries } from "../writes/deliveries.ts";
 import { countFetched, type FetchedRecords, findNextRecord, type WantedOffsets } from "./fetched-records.ts";
 import { PartitionReader, type ShareCounts } from "./partition-reader.ts";
-import { Rewinds } from "./rewinds.ts";
+import { type RecordFetch, Rewinds } from "./rewinds.ts";
 
 type FetchRequest = NonNullable<Bodies<"Fetch">["request"]>;
 type FetchedPartition = NonNullable<Bodies<"Fetch">["response"]>["responses"][number]["partitions"][number];
@@ -34,7 +36,7 @@ const REJECT = 3;
 export class Readers {
   readonly all: PairMap<Partition, SeenClient, PartitionReader> = new PairMap(MAX_READERS);
   /** The repeated fetches of each group. */
-  readonly rewinds: PairMap<Partition, string, Rewinds> = new PairMap(MAX_READERS);
+  readonly groupRewinds: PairMap<Partition, string, Rewinds> = new PairMap(MAX_READERS);
   readonly listeners: FetchListener[] = [];
   /** The readers of a share group share one string for its ID, however long that is. */
   readonly #groups = new BoundedMap<string, string>(MAX_READERS);
@@ -42,8 +44,12 @@ export class Readers {
   readonly #unnamed = new PairMap<SeenClient, number, PartitionReader[]>(MAX_READERS);
   readonly #partitions: Partitions;
   readonly #deliveries: Deliveries;
+  readonly #members: Groups;
+  readonly #assignments: Assignments;
 
-  constructor(partitions: Partitions, deliveries: Deliveries) {
+  constructor(partitions: Partitions, deliveries: Deliveries, groups: Groups, assignments: Assignments) {
+    this.#members = groups;
+    this.#assignments = assignments;
     this.#partitions = partitions;
     this.#deliveries = deliveries;
   }
@@ -158,12 +164,13 @@ export class Readers {
     const start = offset ?? fetched?.first?.baseOffset;
     if (start !== undefined) reader.receive(start, fetched, exchange);
     else reader.loseTrack();
-    if (start !== undefined && fetched) {
-      this.#shareRewinds(reader, connection);
-      reader.rewinds.add(start, fetched.dataEnd ?? 0, exchange, reader.client, connection);
+    if (start !== undefined) {
+      const fetch = { offset: start, dataEnd: fetched?.dataEnd ?? 0, exchange, connection, client: reader.client };
+      if (fetched) this.#countRepeats(reader, fetch);
+      for (const rewinds of [reader.rewinds, reader.groupRewinds])
+        if (rewinds?.follow(start) && fetched)
+          rewinds.latest!.next = { ...findNextRecord(records!, start, aborted), apiVersion: exchange.apiVersion };
     }
-    if (start !== undefined && reader.rewinds.follow(start) && fetched)
-      reader.rewinds.latest!.next = { ...findNextRecord(records!, start, aborted), apiVersion: exchange.apiVersion };
     const readable = Number(reader.isReadCommitted ? lastStableOffset : highWatermark);
     for (const listener of this.listeners) listener(reader, fetched, readable, exchange);
     if (offset === undefined && fetched && !isWhollyNew(fetched, reader, exchange)) reader.isExact = false;
@@ -174,14 +181,16 @@ export class Readers {
     }
   }
 
-  /** A Fetch doesn't name its group. A new connection belongs to the one that its client has joined last. */
-  #shareRewinds(reader: PartitionReader, connection: OpenConnection): void {
-    const { client, partition, rewinds } = reader;
-    const group = client.joinedGroup ?? client.group;
-    const isSettled = rewinds.group !== undefined && connection.opened <= rewinds.lastTime;
-    if (group === undefined || group === rewinds.group || isSettled) return;
-    reader.rewinds = this.rewinds.at(partition, group, () => (rewinds.group === undefined ? rewinds : new Rewinds()));
-    reader.rewinds.group = group;
+  /** A Fetch doesn't name its group. It counts for the one from which its client last got partitions of the topic. */
+  #countRepeats(reader: PartitionReader, fetch: RecordFetch): void {
+    const { client, partition } = reader;
+    const group = this.#assignments.latestGroups.get(client, partition.topic)?.id;
+    const ofGroup = group === undefined ? undefined : this.groupRewinds.at(partition, group, () => new Rewinds());
+    // A tool can join a new group at each start.
+    const isFirstOfGroup = ofGroup !== undefined && !ofGroup.client && reader.groupRewinds !== undefined;
+    reader.rewinds.add(fetch, group ?? client.group, this.#members, isFirstOfGroup);
+    ofGroup?.add(fetch, group, this.#members);
+    reader.groupRewinds = ofGroup;
   }
 
   /** Counts the records of a response, and measures how long the first one took from its producer. */

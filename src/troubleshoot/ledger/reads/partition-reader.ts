@@ -69,10 +69,9 @@ export class PartitionReader {
   isReadCommitted = false;
   maxWaitMs = 0;
   minBytes = 0;
-  /** The repeated fetches of its group. */
-  rewinds: Rewinds = new Rewinds();
-  /** Whether it has itself gone back to records that it already had. */
-  hasRewound = false;
+  /** Its own repeated fetches, and those of all members of its group. Another reader in the group can break the latter. */
+  readonly rewinds: Rewinds = new Rewinds();
+  groupRewinds: Rewinds | undefined;
   /** Its first offset that was out of range, and where it went on. With `isSeek`, it had been reading at another one. */
   reset: (Sighting & { from: number; to: number | undefined; isSeek: boolean; evidence: number[] }) | undefined;
   share: ShareCounts | undefined;
@@ -82,8 +81,6 @@ export class PartitionReader {
   #lastOn = 0;
   /** The number of that exchange. */
   #steadyAt = 0;
-  /** The offset of the last fetch that returned records. */
-  #deliveredOffset = -1;
   #connection: OpenConnection | undefined;
   /** The connection that had the partition before another one to the same broker, and when that one took over. */
   #replaced: { connection: OpenConnection; time: number } | undefined;
@@ -186,8 +183,6 @@ export class PartitionReader {
       this.aborts ??= new Occurrences();
       this.aborts.add(exchange);
     }
-    this.hasRewound ||= offset <= this.#deliveredOffset;
-    this.#deliveredOffset = offset;
   }
 
   #runAt(offset: number, exchange: Exchange): ReadRun {

@@ -1,6 +1,7 @@
 import type { Exchange } from "../../../traffic/dissect/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import type { OpenConnection } from "../connections/connections.ts";
+import type { Groups } from "../groups/groups.ts";
 import { Occurrences, timeOf } from "../measures/occurrences.ts";
 import type { NextRecord } from "./fetched-records.ts";
 
@@ -19,35 +20,45 @@ export interface Rewind {
   next: (NextRecord & { apiVersion: number }) | undefined;
 }
 
-/** Counts how often a group fetches the same records of a partition, whichever member does it. */
+/** A fetch that returned batches. */
+export interface RecordFetch {
+  offset: number;
+  /** The offset after its last record, or 0. */
+  dataEnd: number;
+  exchange: Exchange;
+  connection: OpenConnection;
+  client: SeenClient;
+}
+
+/** Counts how often one client, or all members of a group, fetch the same records of a partition. */
 export class Rewinds {
-  /** Undefined for a client without a known group, which counts by itself. */
-  group: string | undefined;
   latest: Rewind | undefined;
-  /** Who got batches last, and when. */
+  /** Who got batches last. */
   client: SeenClient | undefined;
-  lastTime = 0;
   #offset = -1;
   #connection = 0;
-  /** When the group began to read, or last went back. */
+  #time = 0;
+  /** When reading began, or last went back. */
   #readingSince = 0;
   /** The offset of the rewind, or the one after the batches without a record that were passed from there. */
   #rewoundAt = -1;
 
-  /** Takes a fetch that returned batches. */
-  add(offset: number, dataEnd: number, exchange: Exchange, client: SeenClient, connection: OpenConnection): void {
-    if (offset <= this.#offset) {
+  /** @param isExcused whether the caller knows that this fetch is no repeat */
+  add(fetch: RecordFetch, group: string | undefined, groups: Groups, isExcused = false): void {
+    const { offset, dataEnd, exchange, client } = fetch;
+    const goesBack = offset <= this.#offset;
+    if (goesBack) {
       const { fetches, seeks } = this.#rewindTo(offset, exchange);
-      const isRepeat = !this.#followsRebalance(client, connection);
+      const isRepeat = !isExcused && !this.#followsRebalance(fetch, group, groups);
       if (isRepeat) fetches.add(exchange);
       if (isRepeat && exchange.connection.id === this.#connection) seeks.add(exchange);
     }
-    if (offset <= this.#offset || !this.client) this.#readingSince = timeOf(exchange);
+    this.#time = timeOf(exchange);
+    if (goesBack || !this.client) this.#readingSince = this.#time;
     if (this.latest) this.latest.dataEnd = Math.max(this.latest.dataEnd, dataEnd);
     this.client = client;
     this.#offset = offset;
     this.#connection = exchange.connection.id;
-    this.lastTime = timeOf(exchange);
   }
 
   /** Takes the offset of a fetch. Returns whether its response shows what comes next after the rewind. */
@@ -62,18 +73,20 @@ export class Rewinds {
 
   #rewindTo(offset: number, exchange: Exchange): Rewind {
     if (this.latest?.offset === offset) return this.latest;
-    const since = offset === this.#offset ? this.lastTime : timeOf(exchange);
+    const since = offset === this.#offset ? this.#time : timeOf(exchange);
     this.latest = { offset, since, fetches: new Occurrences(), seeks: new Occurrences(), dataEnd: 0, next: undefined };
     this.#rewoundAt = offset;
     return this.latest;
   }
 
   /** At a rebalance that another member causes, members drop what they have fetched ahead, and fetch it again. */
-  #followsRebalance(client: SeenClient, connection: OpenConnection): boolean {
+  #followsRebalance({ client, connection }: RecordFetch, group: string | undefined, groups: Groups): boolean {
+    const member = groups.findMember(client, group);
+    const predecessor = groups.findMember(this.client!, group);
     // A member can go on fetching after it was called.
-    const wasCalled = Math.max(client.lastCalledToRebalance, this.client!.lastCalledToRebalance) > this.#readingSince;
+    const wasCalled = Math.max(member?.lastCalled ?? 0, predecessor?.lastCalled ?? 0) > this.#readingSince;
     // Members can share a client ID. If one of them restarts, the others are called.
-    const hasRestarted = client.lastDeparture > this.lastTime && connection.opened > this.lastTime;
+    const hasRestarted = Math.min(member?.departures.last ?? 0, connection.opened) > this.#time;
     return wasCalled && !hasRestarted;
   }
 }

@@ -17,7 +17,7 @@ async function isStuck(script: Script): Promise<boolean> {
 
 test.each([
   ["seek-auto", STUCK, /stuck at offset 37 .*offsets 37 to 158\./],
-  ["new-ids", STUCK, /^Group .* is stuck at offset 70 .*Clients .* again 7 times/],
+  ["new-ids", STUCK, /^Group .* is stuck at offset 70 .*Its members, with client IDs .* again 7 times/],
   ["crash", STUCK, /stuck at offset 37 .*reconnects each time.*As a result: Group .* rebalanced/],
   ["reload", STUCK, /reread records on purpose/],
   ["bad-record-17", STUCK, /offsets 10 to 29\. The traffic doesn't show which record fails/],
@@ -83,11 +83,37 @@ test.each([
 test("a tool that reads from the start in a new group each time isn't stuck", async () => {
   const script = new Script();
   for (const i of range(5)) {
-    const join = { groupId: `console-${i}`, protocolType: "consumer" };
     const tool = script.connect("console-consumer", { at: 6 * i });
-    tool.ask(6 * i, "JoinGroup", join, { memberId: "m", generationId: 1 }).read(6 * i + 1, 0, 5);
+    beMember(tool, { group: `console-${i}`, from: 6 * i, until: 6 * i + 2 }).read(6 * i + 1, 0, 5);
   }
   expect(await isStuck(script)).toBe(false);
+});
+
+test("another reader in the group doesn't hide a stuck member", async () => {
+  const script = new Script();
+  const app = beMember(script.connect("app"), { until: 10 });
+  const backfill = beMember(script.connect("backfill"), { id: "b", until: 10 });
+  for (const at of range(9)) {
+    app.read(at + 1, 500, 5);
+    backfill.read(at + 1.5, 10 * at, 10);
+  }
+  expect(await isStuck(script)).toBe(true);
+});
+
+test("a rebalance of another group with the same client ID excuses nothing", async () => {
+  const script = new Script();
+  const app = beMember(script.connect("app"), { until: 30 });
+  const other = beMember(script.connect("app"), { group: "h", topic: "emails", partitions: [], until: 30 });
+  for (const i of range(3)) {
+    app.read(10 * i + 1, 10, 5);
+    other.ask(
+      10 * i + 5,
+      "Heartbeat",
+      { groupId: "h", memberId: "m" },
+      { errorCode: errorCodes.REBALANCE_IN_PROGRESS },
+    );
+  }
+  expect(await isStuck(script)).toBe(true);
 });
 
 test.each([
@@ -132,6 +158,16 @@ describe("a group rebalances 11 times", () => {
 
   test("its only member is named if it keeps rejoining", async () => {
     expect(await describeRebalances(true, () => "m")).toMatch(/^problem .* client `app` keeps rejoining it/);
+  });
+
+  test("but not if it's a worker of Connect, which rejoins for each change of a connector", async () => {
+    const script = new Script();
+    const worker = script.connect("worker");
+    for (const i of range(12)) {
+      const response = { memberId: "m", generationId: i + 1, members: [{ memberId: "m" }] };
+      worker.ask(i, "JoinGroup", { groupId: "g", protocolType: "connect" }, response);
+    }
+    expect(await script.verdict()).toBe("note rebalance-storm");
   });
 
   test("a follower can't tell who causes that", async () => {

@@ -81,9 +81,9 @@ function waitsForBytes({ fullWaits, maxWaitMs, pace }: PartitionReader): boolean
   return maxWaitMs >= MIN_DELAY_MS && (fullWaits?.count ?? 0) >= Math.max(fewest, pace.steps / 2);
 }
 
-function isLate({ delays, hasRewound }: PartitionReader): boolean {
+function isLate({ delays, rewinds }: PartitionReader): boolean {
   // A record that is fetched again isn't late.
-  return !hasRewound && delays.count >= MIN_RESPONSES && percentileOf([delays], 0.25) >= MIN_DELAY_MS;
+  return !rewinds.latest && delays.count >= MIN_RESPONSES && percentileOf([delays], 0.25) >= MIN_DELAY_MS;
 }
 
 function medianOf(all: readonly Delayed[]): number {

@@ -1,5 +1,5 @@
 // Which readers get the same records again without progress. Only the repeats decide that, and no guess at their cause.
-import { highest } from "../../../../core/collections/index.ts";
+import { groupsOf, highest } from "../../../../core/collections/index.ts";
 import type { GroupMember, Ledger, PartitionReader, PartitionReading, Rewind } from "../../../ledger/index.ts";
 import { readingsOfGroup } from "../../lookups.ts";
 import { commitsTooLow } from "../commits/wrong-commits.ts";
@@ -21,9 +21,13 @@ const LONG_SECONDS = 10;
 
 /** Lists the readings that keep going back. */
 export function listStuckRewinders(ledger: Ledger): Rewinder[] {
-  return ledger.readings
-    .flatMap(listRewinders)
-    .filter((rewinder) => isStuck(rewinder, ledger) && !repeatsLastRecord(rewinder, ledger));
+  return ledger.readings.flatMap((reading) => {
+    const stuck = listRewinders(reading).filter((rewinder) => isStuck(rewinder, ledger));
+    // A group and its members count the same repeats.
+    return groupsOf(stuck, ({ rewind }) => rewind.offset)
+      .map((sameOffset) => highest(sameOffset, ({ rewind }) => rewind.fetches.count))
+      .filter((rewinder) => !repeatsLastRecord(rewinder, ledger));
+  });
 }
 
 /** Whether it gets newer records for a while before it goes back. */
@@ -44,10 +48,11 @@ function repeatsLastRecord({ reading, rewind }: Rewinder, ledger: Ledger): boole
 }
 
 function listRewinders(reading: PartitionReading): Rewinder[] {
-  return reading.readers.flatMap((reader) => {
-    const { latest: rewind, client } = reader.rewinds;
-    return rewind?.next && client === reader.client ? { reading, reader, rewind } : [];
-  });
+  return reading.readers.flatMap((reader) =>
+    [reader.groupRewinds, reader.rewinds].flatMap((rewinds) =>
+      rewinds?.latest?.next && rewinds.client === reader.client ? { reading, reader, rewind: rewinds.latest } : [],
+    ),
+  );
 }
 
 /** Whether a member's timeouts account for its repeats: it can't commit then. One that crashes also reconnects. */
@@ -59,7 +64,7 @@ export function repeatsAfterTimeouts({ client, forced }: GroupMember, group: str
 }
 
 function isStuck({ reading, reader, rewind }: Rewinder, { groups }: Ledger): boolean {
-  const isMember = groups.members.has(`${reader.client.key} ${reading.group}`);
+  const isMember = groups.findMember(reader.client, reading.group) !== undefined;
   const passedAt = findProgress(reading, rewind);
   // A group starts again at its commit. Other new connections can be those of a tool that is run again.
   const { count, first, last, seconds, series } = isMember && !passedAt ? rewind.fetches : rewind.seeks;

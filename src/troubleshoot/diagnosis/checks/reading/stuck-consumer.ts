@@ -5,7 +5,7 @@ import type { Ledger, PartitionReader, Rewind } from "../../../ledger/index.ts";
 import type { Check, Description } from "../../check.ts";
 import { failuresOfClient, readingsOfGroup, recordAt } from "../../lookups.ts";
 import { offsetPicture } from "../../picture.ts";
-import { offsets, SKIP_ADVICE, theClients, theReader, who } from "../../words.ts";
+import { offsets, SKIP_ADVICE, theReader, who } from "../../words.ts";
 import { explainMissingRecord } from "./missing-record.ts";
 import { listStuckRewinders, type Rewinder, readsOn, restarts } from "./rewinders.ts";
 
@@ -23,7 +23,7 @@ export const stuckConsumer: Check<Rewinder> = {
     const { offset, fetches } = rewind;
     const withoutRecord = explainMissingRecord(reading, reader, rewind, ledger);
     const clients = reading.readers.filter((other) => fetchedAt(other, rewind)).map((other) => other.client);
-    const isOneClient = clients.every(({ name }) => name === client.name);
+    const isOneClient = clients.length <= 1;
     const proven = withoutRecord ?? failingCommits(all, ledger);
     const { details, ...cause } = proven ?? oneRecord(all, ledger) ?? wholeBatches(all) ?? undecided(all);
     const lacksCommits = !reading.commit?.latest && restarts(rewind) && readsOn(all[0]);
@@ -34,7 +34,7 @@ export const stuckConsumer: Check<Rewinder> = {
       during: [fetches.first, fetches.last],
       summary: `${capital(theReader(isOneClient ? undefined : reading.group, client))} ${readsOn(all[0]) ? "keeps going back to" : "is stuck at"} offset ${amount(offset)} of ${named("partition", reading.named.name)}`,
       details: [
-        `${isOneClient ? who(client) : capital(theClients(clients))} fetched this offset again ${times(fetches.count)} in ${duration(fetches.seconds)}, and got ${withoutRecord ? "no record" : "records each time"}.`,
+        `${isOneClient ? who(client) : `Its members, with ${named("client ID", [...new Set(clients.map(({ name }) => name))])},`} fetched this offset again ${times(fetches.count)} in ${duration(fetches.seconds)}, and got ${withoutRecord ? "no record" : "records each time"}.`,
         ...details,
         !proven &&
           "A program may also reread records on purpose, for example to reload a table. The traffic looks the same.",
@@ -157,6 +157,6 @@ function othersText([, ...others]: Some<Rewinder>): string | false {
   return names.length > 0 && `The client rereads ${named("partition", names)} too.`;
 }
 
-function fetchedAt({ runs, rewinds }: PartitionReader, rewind: Rewind): boolean {
-  return rewinds.latest === rewind && runs.some(({ start }) => start === rewind.offset);
+function fetchedAt({ runs, groupRewinds }: PartitionReader, rewind: Rewind): boolean {
+  return groupRewinds?.latest === rewind && runs.some(({ start }) => start === rewind.offset);
 }
