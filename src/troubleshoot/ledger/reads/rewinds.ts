@@ -1,7 +1,6 @@
 import type { Exchange } from "../../../traffic/dissect/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import type { OpenConnection } from "../connections/connections.ts";
-import type { Groups } from "../groups/groups.ts";
 import { Occurrences, timeOf } from "../measures/occurrences.ts";
 import type { NextRecord } from "./fetched-records.ts";
 
@@ -30,6 +29,14 @@ export interface RecordFetch {
   client: SeenClient;
 }
 
+/** Says when a client was last called to a rebalance of a group, and when it left. */
+interface Memberships {
+  findMember(
+    client: SeenClient,
+    group: string | undefined,
+  ): { lastCalled: number; departures: Occurrences } | undefined;
+}
+
 /** Counts how often one client, or all members of a group, fetch the same records of a partition. */
 export class Rewinds {
   latest: Rewind | undefined;
@@ -44,7 +51,7 @@ export class Rewinds {
   #rewoundAt = -1;
 
   /** @param isExcused whether the caller knows that this fetch is no repeat */
-  add(fetch: RecordFetch, group: string | undefined, groups: Groups, isExcused = false): void {
+  add(fetch: RecordFetch, group: string | undefined, groups: Memberships, isExcused = false): void {
     const { offset, dataEnd, exchange, client } = fetch;
     const goesBack = offset <= this.#offset;
     if (goesBack) {
@@ -80,7 +87,7 @@ export class Rewinds {
   }
 
   /** At a rebalance that another member causes, members drop what they have fetched ahead, and fetch it again. */
-  #followsRebalance({ client, connection }: RecordFetch, group: string | undefined, groups: Groups): boolean {
+  #followsRebalance({ client, connection }: RecordFetch, group: string | undefined, groups: Memberships): boolean {
     const member = groups.findMember(client, group);
     const predecessor = groups.findMember(this.client!, group);
     // A member can go on fetching after it was called.
