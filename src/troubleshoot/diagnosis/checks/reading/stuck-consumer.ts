@@ -125,7 +125,7 @@ function undecided(all: Some<Rewinder>): Explanation {
   return withSkip(
     all,
     [candidates, mayCommitTooLow, othersText(all)],
-    "Read the error in the consumer's log: it tells the two causes apart. If a record is the cause, handle or skip it",
+    "Read the error in the consumer's log: it shows the cause. If a record is the cause, handle or skip it",
   );
 }
 
