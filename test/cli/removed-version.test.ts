@@ -54,11 +54,19 @@ test("a response doesn't name its version, so it says nothing of a removal", asy
   expect(stdout).not.toContain("removed");
 });
 
-test.each(["Produce 0", "Produce 2", "ControlledShutdown 1"])(
-  "%s with default values isn't taken for a response",
-  async (name) => {
-    const { stdout: hex } = await kwire(["encode", ...name.split(" "), "--frame"], "{}");
-    const { stdout } = await kwire(["explain", hex, "--no-tree", "--release", "4.4"]);
-    expect(stdout.split("\n")[0]).toBe(name.replace(" ", " request v"));
-  },
-);
+test.each([
+  // These bytes are also a valid response with a small correlation ID.
+  [
+    "Produce 0",
+    /^.* response \(possible\)\n(?:.*\n)* {2}Or: Produce request v0\. Valid bytes, but Kafka 4\.0 removed/m,
+  ],
+  [
+    "Produce 2",
+    /^.* response \(possible\)\n(?:.*\n)* {2}Or: Produce request v2\. Valid bytes, but Kafka 4\.0 removed/m,
+  ],
+  ["ControlledShutdown 1", /^ControlledShutdown request v1\n/],
+])("%s with default values is still read as that request", async (name, answer) => {
+  const { stdout: hex } = await kwire(["encode", ...name.split(" "), "--frame"], "{}");
+  const { stdout } = await kwire(["explain", hex, "--no-tree", "--release", "4.4"]);
+  expect(stdout).toMatch(answer);
+});

@@ -64,7 +64,7 @@ function rankVerdicts(context: AnswerContext): Verdict[] {
   const best = answers[0]?.bits ?? Infinity;
   if (best >= unexplained) return [unknownBytes(bytes)];
   const gap = Math.min(answers[1]?.bits ?? Infinity, unexplained) - best;
-  const shown = answers.filter(({ bits, sharesLayout }) => sharesLayout || bits < best + MARGIN).slice(0, SHOWN);
+  const shown = answers.filter(({ bits, sharesLayout }, i) => sharesLayout || (i < SHOWN && bits < best + MARGIN));
   const certainty = gap >= MARGIN && shown.length === 1 ? "certain" : gap >= LIKELY ? "likely" : "possible";
   const verdicts = shown.map(({ bits, describe }, i) => ({ ...describe(i === 0 ? certainty : "possible"), bits }));
   // Without the whole message, a fix can't be tested.

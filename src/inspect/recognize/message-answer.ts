@@ -47,7 +47,9 @@ export function messageAnswers(candidates: readonly Candidate[], context: Answer
   return groups.map((group) => {
     const least = group[0]!.bits;
     const bits = least - Math.log2(group.reduce((sum, other) => sum + 2 ** (least - other.bits), 0));
-    return { bits, describe: (certainty) => messageVerdict(group, certainty, context) };
+    const { source, faults } = group[0]!;
+    const sharesLayout = source === "header" && faults.rest === 0 && !faults.edit && !faults.size;
+    return { bits, sharesLayout, describe: (certainty) => messageVerdict(group, certainty, context) };
   });
 }
 

@@ -20,15 +20,17 @@ export function explainInRelease(catalog: Catalog, explainWith: (catalog: Catalo
   if (isCertain && areMessagesValid(inRelease)) return inRelease;
   const inAllReleases = explainWith(defaultCatalog());
   if (!areMessagesIntact(inAllReleases)) return inRelease;
-  const verdicts = listMessageVerdicts(inAllReleases);
+  const verdicts = inAllReleases.frames.length > 0 ? listMessageVerdicts(inAllReleases) : inAllReleases.verdicts;
   const faults = verdicts.map((verdict) => describeLackingVersion(catalog, verdict));
   for (const [i, fault] of faults.entries()) if (fault) verdicts[i]!.faults = [fault];
   return faults.some(Boolean) ? inAllReleases : inRelease;
 }
 
 function describeLackingVersion(catalog: Catalog, verdict: Verdict): string | undefined {
-  const { reading, certainty } = verdict;
-  if (reading?.kind !== "frame" || reading.direction !== "request" || certainty !== "certain") return undefined;
+  const { reading, certainty, faults } = verdict;
+  if (reading?.kind !== "frame" || reading.direction !== "request") return undefined;
+  const isIntactFrame = reading.sizePrefix && faults.length === 0;
+  if (certainty !== "certain" && !isIntactFrame) return undefined;
   const { api, version } = reading;
   const { apiKey, request } = defaultCatalog().api(api);
   if (catalog.findHeaderVersion("request", apiKey, version) !== undefined) return undefined;
