@@ -22,6 +22,12 @@ export const RELEASE_ORDER: string[] = [
 export const CORRECTIONS: Correction[] = [
   {
     since: "next",
+    now: "names a Java transaction that timed out",
+    example: "diagnose IN/transaction.pcap.gz | exit: .code: 0 → 3",
+    covers: [/^diagnose IN\/transaction\.pcap\.gz \| exit: \.code: 0 → 3$/],
+  },
+  {
+    since: "next",
     now: "never fills in the offset of a skip",
     example:
       'diagnose IN/bad-record-17.pcapng.gz --json: .output[0].findings[0].commands[0]: "kafka-consumer-groups.sh --bootstrap-server 127.0.0.1:19900 --reset-offsets --group tap-batch --topic tap-batch-in:0 --to-offset 11 --execute" → "kafka-consumer-groups.sh --bootstrap-server 127.0.0.1:19900 --reset-offsets --group tap-batch --topic tap-batch-in:0 --to-offset OFFSET --execute"',

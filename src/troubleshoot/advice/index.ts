@@ -8,6 +8,7 @@ export { FRAMEWORKS, type Framework, type FrameworkUse, frameworkIn } from "./fr
 export { GROUP_PROTOCOLS, type GroupProtocol, protocolsIn, protocolsOf } from "./group-protocols.ts";
 export { LIBRARIES, type Library, libraryNamed } from "./libraries.ts";
 export { pipeliningOf } from "./pipelining.ts";
+export { AWAIT_SENDS } from "./producer-settings.ts";
 export { SAFE_MINIMUM, SERVER_SETTINGS, type ServerAmountName, type ServerSettingName } from "./server-settings.ts";
 export { clientLines, type Occasion, type SettingLine, serverLines, serverValue } from "./setting-lines.ts";
 export {

@@ -27,6 +27,8 @@ const IDEMPOTENCE: Setting = {
     { name: "max.in.flight.requests.per.connection", value: "5", isMaximum: true },
   ],
 };
+/** Otherwise a retry can use a sequence number for other records, which the broker confirms without storing them. */
+export const AWAIT_SENDS = "Await each send() before the next one: kafkajs can't retry overlapping sends safely.";
 const JS_IDEMPOTENCE: Setting = { name: "idempotent", value: "true", requires: [{ name: "acks", value: "-1" }] };
 const SARAMA_IDEMPOTENCE_NEEDS = [
   { name: "Producer.RequiredAcks", value: "sarama.WaitForAll" },
@@ -61,7 +63,7 @@ export const PRODUCER_SETTINGS: Readonly<Record<ProducerSettingName, ClientSetti
         ],
       },
       aiokafka: { name: "enable_idempotence", value: "True", requires: [{ name: "acks", value: '"all"' }] },
-      kafkajs: JS_IDEMPOTENCE,
+      kafkajs: { ...JS_IDEMPOTENCE, condition: AWAIT_SENDS },
       platformatic: JS_IDEMPOTENCE,
       "franz-go": {
         name: "DisableIdempotentWrite",

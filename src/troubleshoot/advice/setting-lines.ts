@@ -73,8 +73,9 @@ function valueFor(setting: Setting, name: string, usual: Usual = {}, occasion: O
 }
 
 function lineOf(library: Library, setting: Setting, value: string | undefined): SettingLine {
-  const { name, place } = setting;
-  const remarks = place ? [place] : limitsOf(setting);
+  const { name, place, condition } = setting;
+  const remark = place ?? condition;
+  const remarks = remark ? [remark] : limitsOf(setting);
   if (value !== undefined) return { code: assignment(library, { name, value }), remarks };
   return { code: name, remarks: setting.unit ? [...rangeOf(setting), ...limitsOf(setting)] : ["remove this option"] };
 }

@@ -13,6 +13,8 @@ export interface Setting {
   inConsumer?: Setting;
   /** Where it must go, if the library ignores it elsewhere: `in each send()`. */
   place?: string;
+  /** What the application must do for it to be safe, as a sentence. */
+  condition?: string;
   /** Other settings that it needs. */
   requires?: readonly Requirement[];
   /** The name of a setting that needs the same amount. */

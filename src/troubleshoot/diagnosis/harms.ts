@@ -3,7 +3,7 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { hasTrait } from "../../core/error-traits/index.ts";
 import { amountOf, capital, listed, named } from "../../core/text/index.ts";
-import { assignment, change, findSetting } from "../advice/index.ts";
+import { AWAIT_SENDS, assignment, behaviourOf, change, findSetting } from "../advice/index.ts";
 import type { SeenClient, WriteTry } from "../ledger/index.ts";
 import { theClient } from "./words.ts";
 
@@ -12,6 +12,8 @@ export interface HarmedRecords {
   client: SeenClient;
   topic: string;
   count: number;
+  /** Whether more records may have that harm. */
+  isMinimum?: boolean;
   /** False if the traffic doesn't show what the broker did. */
   isCertain: boolean;
 }
@@ -28,8 +30,10 @@ export const HARMS = {
 export type Harm = keyof typeof HARMS;
 
 /** Says in one line what has happened to records. */
-export function harmSummary(harm: Harm, { client, topic: name, count, isCertain }: HarmedRecords): string {
-  const [who, records, topic] = [capital(theClient(client)), amountOf(count, "record"), named("topic", name)];
+export function harmSummary(harm: Harm, { client, topic: name, count, isMinimum, isCertain }: HarmedRecords): string {
+  const who = capital(theClient(client));
+  const records = `${isMinimum ? "at least " : ""}${amountOf(count, "record")}`;
+  const topic = named("topic", name);
   switch (harm) {
     case "lost":
       return `${who} lost ${records} for ${topic}`;
@@ -52,7 +56,18 @@ export function idempotenceFix(client: SeenClient): string {
   const needs = own.requires?.map((other) =>
     other.value === undefined ? `no ${other.name}` : assignment(library, other) + (other.isMaximum ? " or less" : ""),
   );
-  return `${capital(change(client, "enable.idempotence"))} in ${theClient(client)}.${needs ? ` Idempotence needs ${listed(needs)}.` : ""}`;
+  const sentences = [
+    `${capital(change(client, "enable.idempotence"))} in ${theClient(client)}.`,
+    needs && `Idempotence needs ${listed(needs)}.`,
+    own.condition,
+  ];
+  return sentences.filter(Boolean).join(" ");
+}
+
+/** Says what to do if a producer uses a sequence number again for other records. */
+export function adviseOnReusedSequence(client: SeenClient): string {
+  const newProducer = "After a send has failed, close the producer and create a new one.";
+  return behaviourOf(client).mixesUpSends ? `${AWAIT_SENDS} ${newProducer}` : newProducer;
 }
 
 /** A rejection is an error about the batch itself, which no retry avoids. */

@@ -11,7 +11,15 @@ export { type ClusterAdvice, clusterAdviceForFile, clusterAdviceOf } from "./clu
 export { diagnose, diagnoseFiles, type Progress } from "./diagnose.ts";
 export type { Finding, RecordPlace, ShownFinding, Status, WrittenFinding } from "./finding.ts";
 export type { Diagnosis, DiagnosisReport } from "./findings-of.ts";
-export { adviseOnRejection, HARMS, type Harm, harmSummary, idempotenceFix, isRejected } from "./harms.ts";
+export {
+  adviseOnRejection,
+  adviseOnReusedSequence,
+  HARMS,
+  type Harm,
+  harmSummary,
+  idempotenceFix,
+  isRejected,
+} from "./harms.ts";
 export { listStoredInSameCall, matchKnownDrop } from "./known-drops.ts";
 export { matchedIdsIn } from "./not-checked.ts";
 export { NO_PICTURE, type Picture, type PictureLine } from "./picture.ts";

@@ -86,6 +86,7 @@ export {
   sequenceOf,
   transactionStateOf,
 } from "./writes/records/record-try.ts";
+export type { SequenceReuse } from "./writes/reused-sequences.ts";
 export type { OffsetReuse } from "./writes/reuses.ts";
 export { beginEnd, finishEnd, type Transaction } from "./writes/transaction.ts";
 export type { EndRequest, TransactionalProducer, TransactionStart } from "./writes/transactions.ts";

@@ -124,6 +124,7 @@ export class Ledger {
       "batches with odd timestamps": [producers.timestamps.all],
       transactions: [transactions.all, transactions.starts],
       "unanswered batches": [deliveries],
+      "sequence numbers": [deliveries.reusedSequences],
     };
     return Object.entries(parts).flatMap(([name, maps]) => (maps.some(({ isFull }) => isFull) ? [name] : []));
   }

@@ -1,11 +1,10 @@
 import { groupsOf } from "../../core/collections/index.ts";
 import { amount, amountOf, capital, listed, named } from "../../core/text/index.ts";
-import { behaviourOf } from "../advice/index.ts";
+import { AWAIT_SENDS, behaviourOf } from "../advice/index.ts";
 import { HARMS, type Harm, harmSummary, idempotenceFix, theClient, type WrittenFinding } from "../diagnosis/index.ts";
 import { isConfirmed, isIdempotent, keepsTimestamps, type WriteTry } from "../ledger/index.ts";
 import { addKnownProblem } from "./known-harms.ts";
 import {
-  AWAIT_SENDS,
   describeGivenUp,
   describeLoss,
   describeTear,
@@ -201,7 +200,7 @@ function isResentByLibrary([first, second]: readonly WatchedTry[]): boolean {
 
 function retryFix({ head, client }: WriteTry, name: string): string {
   const { mixesUpSends } = behaviourOf(client);
-  if (head.producerId < 0) return idempotenceFix(client) + (mixesUpSends ? ` ${AWAIT_SENDS}` : "");
+  if (head.producerId < 0) return idempotenceFix(client);
   if (mixesUpSends)
     return `${AWAIT_SENDS} If a send has several partitions, kafkajs can still resend the batch of a partition that didn't fail.`;
   return `Idempotence only covers the retries of one producer. Give ${name} more time to retry, and don't send a record again yourself.`;

@@ -1,8 +1,8 @@
 // Why the log differs from what a producer was told.
 
 import { amount, capital } from "../../core/text/index.ts";
-import { behaviourOf, change } from "../advice/index.ts";
-import { adviseOnRejection, isRejected, type WrittenFinding } from "../diagnosis/index.ts";
+import { change } from "../advice/index.ts";
+import { adviseOnRejection, adviseOnReusedSequence, isRejected, type WrittenFinding } from "../diagnosis/index.ts";
 import { isRecordConfirmed, type WriteTry } from "../ledger/index.ts";
 import { isLeftOutOfRetry } from "./keyless-retry.ts";
 import { copiesOf } from "./records/record-cases.ts";
@@ -23,9 +23,6 @@ export interface Phrases {
 /** The text of a finding below its summary. */
 export type HarmDescription = Pick<WrittenFinding, "details" | "fix">;
 
-/** The fix for sends of kafkajs that overlap. */
-export const AWAIT_SENDS = "Await each send() before the next one: kafkajs can't retry overlapping sends safely.";
-const NEW_PRODUCER_FIX = "After a send has failed, close the producer and create a new one.";
 const TEAR_FIX =
   "Use the feature transaction.version=2 (KIP-890), with Java's client 4.0 or another client that supports it. Otherwise let the producer wait longer for a response before it repeats a request.";
 const LATE_END = "An EndTxn request that arrives late can end the producer's next transaction.";
@@ -40,7 +37,7 @@ export function describeLoss({ tries }: WatchedRecord, { client, them, first }: 
       details: [
         "The producer reused the sequence numbers of an earlier batch. The broker mistook the records for a retry, and confirmed them without storing them.",
       ],
-      fix: behaviourOf(batch.client).mixesUpSends ? `${AWAIT_SENDS} ${NEW_PRODUCER_FIX}` : NEW_PRODUCER_FIX,
+      fix: adviseOnReusedSequence(batch.client),
     };
   if (outcome === "aborted")
     return {

@@ -60,6 +60,7 @@ import { duplicates } from "./writes/duplicates.ts";
 import { keyScatter } from "./writes/key-scatter.ts";
 import { lostWrites } from "./writes/lost-writes.ts";
 import { reorderedWrites } from "./writes/reordered-writes.ts";
+import { reusedSequences } from "./writes/reused-sequences.ts";
 import { twoClusters } from "./writes/two-clusters.ts";
 import { unreadableWrites, unreplicatedWrites } from "./writes/unreadable-writes.ts";
 import { wrongTimestamps } from "./writes/wrong-timestamps.ts";
@@ -109,6 +110,7 @@ export const CHECKS: readonly ExplainedCheck[] = [
 
   // Each record that is sent gets stored once and in order, and its offset is never given out again.
   explained(lostWrites),
+  explained(reusedSequences),
   explained(unreadableWrites, [unreplicatedWrites]),
   explained(droppedWrites),
   explained(droppedWithAcks0),

@@ -53,6 +53,8 @@ export class PartitionReader {
   markerEnd: number | undefined;
   /** The responses that moved its position. */
   readonly pace: Pace = new Pace();
+  /** The longest time between two such responses within one run, in seconds. */
+  longestWait = 0;
   /** How many records it got. One that it got twice counts twice. */
   records = 0;
   isExact = true;
@@ -173,6 +175,7 @@ export class PartitionReader {
       this.interrupt();
     }
     if (fetched.end !== undefined && fetched.end > run.end) {
+      if (run.steps > 0) this.longestWait = Math.max(this.longestWait, timeOf(exchange) - run.last);
       run.end = fetched.end;
       run.last = timeOf(exchange);
       run.steps++;

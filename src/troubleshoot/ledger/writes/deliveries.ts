@@ -3,11 +3,12 @@ import type { Exchange } from "../../../traffic/dissect/index.ts";
 import { behaviourOf } from "../../advice/index.ts";
 import { type BatchHead, fingerprintOf } from "../batch-head.ts";
 import type { Partition } from "../partitions/partition.ts";
+import { noteRebuilding, type RebuiltBatch } from "./rebuilt-batches.ts";
+import { ReusedSequences } from "./reused-sequences.ts";
 import { isIdempotent, isLate, LATE_RETRY_SECONDS, type WriteTry } from "./write-try.ts";
 
 /** A batch, and all tries to write it. */
-export interface Delivery {
-  tries: [WriteTry, ...WriteTry[]];
+export interface Delivery extends RebuiltBatch {
   /** Where the partition ended before the first try. */
   endBefore: number | undefined;
   /** The offsets at which it was seen, each with the exchange that shows it. Undefined until it was seen. */
@@ -34,11 +35,12 @@ const MAX_TRIES = 5;
 
 /**
  * Follows each batch until it is stored at the first try. Keeps the others, which may be lost, repeated or out of order.
- * It only compares headers, so that `diagnose` needn't open batches. `joinRetries` does the same for records.
+ * It only compares headers and first records, so that `diagnose` needn't decompress batches. `joinRetries` does the same for records.
  */
 export class Deliveries {
   /** Whether batches were left out. */
   isFull = false;
+  readonly reusedSequences: ReusedSequences = new ReusedSequences();
   readonly #lanes = new Map<Partition, Lane>();
   readonly #keepsTroubled: boolean;
   #count = 0;
@@ -55,7 +57,9 @@ export class Deliveries {
     );
   }
 
-  begin(write: WriteTry): void {
+  /** Takes a try, while its bytes are valid. */
+  begin(write: WriteTry, batch: Uint8Array): void {
+    if (this.#keepsTroubled) this.reusedSequences.add(write, batch);
     const { partition, identity } = write;
     const lane = this.#lanes.get(partition) ?? this.#addLane(partition);
     const isOriginal = (delivery: Delivery | undefined): boolean => !!delivery && isRetry(delivery, write, lane);
@@ -69,7 +73,13 @@ export class Deliveries {
     else if (!waiting) {
       this.#count++;
       const endBefore = partition.end.last;
-      lane.waiting.add(identity, { tries: [write], endBefore, offsets: undefined, overtaker: undefined });
+      lane.waiting.add(identity, {
+        tries: [write],
+        endBefore,
+        offsets: undefined,
+        overtaker: undefined,
+        rebuilding: undefined,
+      });
     }
   }
 
@@ -82,6 +92,7 @@ export class Deliveries {
     if (!lane) return;
     const first = lane.waiting.get(identity)?.tries[0] === write ? lane.waiting.get(identity) : undefined;
     const delivery = first ?? lane.troubled.findLast(({ tries }) => tries.includes(write));
+    noteRebuilding(write, delivery, lane.troubled);
     if (offset !== undefined) for (const other of lane.troubled) noteOvertaking(other, delivery, write, offset);
     if (first && (isUnknown || (isStored && (!isLate(write) || isIdempotent(write))))) {
       lane.waiting.delete(identity);
@@ -98,13 +109,16 @@ export class Deliveries {
   /** Whether a partition has batches that {@link addFetched} looks for. */
   isOpen(partition: Partition): boolean {
     const lane = this.#lanes.get(partition);
-    return lane !== undefined && lane.waiting.size + lane.troubled.length > 0;
+    return (
+      lane !== undefined && (lane.waiting.size + lane.troubled.length > 0 || this.reusedSequences.isOpen(partition))
+    );
   }
 
   /** Looks whether a batch in a Fetch response is one whose fate is open. Returns when it was first sent, if so. */
   addFetched(partition: Partition, bytes: Uint8Array, batch: BatchHead, { number }: Exchange): number | undefined {
     const { waiting, troubled } = this.#lanes.get(partition)!;
     const identity = identityOf(bytes, batch);
+    this.reusedSequences.addFetched(partition, bytes, batch);
     const isSame = (delivery: Delivery | undefined): boolean =>
       !!delivery?.tries.some((own) => own.identity === identity && own.head.baseTimestamp === batch.baseTimestamp);
     const delivery = isSame(waiting.get(identity)) ? waiting.get(identity) : troubled.find(isSame);

@@ -74,7 +74,7 @@ export class Producers {
       if (write.head.size !== records.length) this.writes.of(write.partition, client).isExact = false;
       if (write.head.count === 0) continue;
       this.keys.add(write, records);
-      if (write.acks !== 0) this.deliveries.begin(write);
+      if (write.acks !== 0) this.deliveries.begin(write, records);
     }
   }
 

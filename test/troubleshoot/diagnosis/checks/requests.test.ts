@@ -188,6 +188,7 @@ describe("broker-outage", () => {
         [
           "Broker 10.0.0.1:9092 was unavailable for 11 s",
           "From 22:13:21 UTC on, the broker refused or closed 3 connections. It responded again at 22:13:32 UTC.",
+          "A capture can't show records that a producer gave up in that time without ever sending them. Read the producers' logs.",
           "If the outage wasn't a planned restart, read the broker's log for that time. If the log shows nothing, check the proxies in front of the broker.",
         ],
       ],

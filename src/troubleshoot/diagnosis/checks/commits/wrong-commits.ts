@@ -1,3 +1,4 @@
+import { highest } from "../../../../core/collections/index.ts";
 import { amount, capital, duration, named, times } from "../../../../core/text/index.ts";
 import { command } from "../../../advice/index.ts";
 import type {
@@ -74,8 +75,12 @@ function faultOf({ commit, partition, readers, isMixed }: PartitionReading, { ga
   const retries = readers.some(({ rewinds }) => (rewinds.latest?.seeks.count ?? 0) >= MIN_SHORT);
   const isMostlyShort = (comparison.beganShort && !retries) || shortByOne >= commit.offsets.points.length / 2;
   const isAlwaysShort = complete <= mayBeWrong && shortByOne >= MIN_SHORT && isMostlyShort;
-  const hasPaused = ({ pace, client }: PartitionReader): boolean =>
-    Math.max(pace.longestPause, client.last - pace.last) >= PAUSE_SECONDS;
+  // In a rebalance, a member gets no time to catch up. So that only counts if it commits each record's own offset.
+  const lastRead = highest(readers, ({ pace }) => pace.last)?.pace.last ?? 0;
+  const hasPaused = ({ longestWait, pace, client }: PartitionReader): boolean =>
+    comparison.beganShort
+      ? Math.max(pace.longestPause, client.last - pace.last) >= PAUSE_SECONDS
+      : Math.max(longestWait, client.last - lastRead) >= PAUSE_SECONDS;
   return isAlwaysShort && readers.some(hasPaused) ? "short" : undefined;
 }
 

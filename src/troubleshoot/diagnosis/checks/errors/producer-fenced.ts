@@ -1,4 +1,5 @@
 import { hasTrait } from "../../../../core/error-traits/index.ts";
+import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, delay, duration, named } from "../../../../core/text/index.ts";
 import { adjust, setting } from "../../../advice/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
@@ -10,7 +11,12 @@ import { spanOf } from "./failure-span.ts";
 /** A producer has lost its transactional ID to another one, or to a timeout. */
 export const producerFenced: Cause<ClientFailure> = {
   id: "producer-fenced",
-  fits: ({ code, transactionalId }) => hasTrait(code, "producerFenced") && transactionalId !== undefined,
+  fits({ code, transactionalId }, { producers }) {
+    if (transactionalId === undefined) return false;
+    const isOverdue = producers.transactions.all.get(transactionalId)?.overdueSeconds !== undefined;
+    // With transaction.version=2, a producer whose transaction has timed out can get this error instead.
+    return hasTrait(code, "producerFenced") || (code === errorCodes.INVALID_TXN_STATE && isOverdue);
+  },
   keyOf: ({ transactionalId }) => transactionalId,
   describe(failures, ledger) {
     const { producers } = ledger;

@@ -17,6 +17,7 @@ const STREAMS_SECONDS = 15;
 /** A client asks again sooner. */
 const RETRY_SECONDS = 10;
 /** Limits the search for similar names, which compares the topic of each error with all others. */
+const COORDINATOR_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
 const MAX_COMPARISONS = 200_000;
 
 const usedTopicsIn = cached(({ cluster, partitions }) => [
@@ -40,6 +41,8 @@ export const unknownTopic: Cause<ClientFailure> = {
     const count = sumOf(failures, (failure) => failure.responses.count);
     // A tool asks once to see whether a topic exists.
     if (count === 1) return undefined;
+    // Sarama asks for such a topic while it waits for a coordinator. The broker creates it by itself.
+    if (COORDINATOR_TOPICS.includes(topic)) return undefined;
     const allowedSeconds = /-(?:repartition|changelog)$/.test(topic) ? STREAMS_SECONDS : CREATION_SECONDS;
     const isEarly = count < 3 || end - responses.first < allowedSeconds;
     // If the errors stop, the capture may have lost the response that has the topic.

@@ -21,6 +21,8 @@ export const brokerOutage: Check<Broker> = {
       summary: `${capital(theBroker(address, ledger))} was unavailable for ${duration(end - attempts.first)}`,
       details: [
         `From ${clock(attempts.first)} on, the broker refused or closed ${counted(attempts.count, "connection")}. It responded again at ${clock(end)}.`,
+        ledger.producers.all.size > 0 &&
+          "A capture can't show records that a producer gave up in that time without ever sending them. Read the producers' logs.",
       ],
       fix: "If the outage wasn't a planned restart, read the broker's log for that time. If the log shows nothing, check the proxies in front of the broker.",
       evidence: [...attempts.evidence.slice(0, 1), exchange],

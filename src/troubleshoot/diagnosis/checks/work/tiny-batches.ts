@@ -30,13 +30,19 @@ export const tinyBatches: Check<Producer> = {
       `${who(client)} sent ${amount(records)} records in ${amount(requests.count)} requests, in ${duration(requests.seconds)}.`,
       `A request has ${amount(bytes / requests.count)} bytes of records on average. The producer had a request in flight ${Math.min(Math.round((100 * busySeconds) / requests.seconds), 100)} % of the time.`,
     ],
-    fix: isHeldUp(requests, busySeconds, overlaps)
-      ? `If the application waits for each record, send asynchronously. Otherwise ${batchingOf(client)}.`
-      : `${capital(batchingOf(client))}. If the application waits for each record, send asynchronously.`,
+    fix: adviseOnBatching(client, isHeldUp(requests, busySeconds, overlaps)),
     evidence: requests.evidence,
     picture: countPicture("Produce requests", client.name, requests, "records"),
   }),
 };
+
+function adviseOnBatching(client: SeenClient, isWaiting: boolean): string {
+  const batching = batchingOf(client);
+  // Such a library can lose records if its sends overlap.
+  if (behaviourOf(client).mixesUpSends) return `${capital(batching)}.`;
+  const sendAsynchronously = "If the application waits for each record, send asynchronously.";
+  return isWaiting ? `${sendAsynchronously} Otherwise ${batching}.` : `${capital(batching)}. ${sendAsynchronously}`;
+}
 
 function isHeldUp({ seconds, count }: Producer["requests"], busySeconds: number, overlaps: number): boolean {
   if (overlaps > MAX_OVERLAP_SHARE * count) return false;

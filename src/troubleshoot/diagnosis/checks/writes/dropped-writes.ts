@@ -1,9 +1,16 @@
-import { sumOf } from "../../../../core/collections/index.ts";
+import { defaultCatalog } from "../../../../core/catalog/index.ts";
+import { type Some, sumOf } from "../../../../core/collections/index.ts";
 import { hasTrait } from "../../../../core/error-traits/index.ts";
 import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
 import { behaviourOf, change } from "../../../advice/index.ts";
 import { pointToProblem } from "../../../known-problems/index.ts";
-import { type Delivery, isIdempotent, type Ledger, type PartitionWriter } from "../../../ledger/index.ts";
+import {
+  type Delivery,
+  isIdempotent,
+  type Ledger,
+  type PartitionWriter,
+  type WriteTry,
+} from "../../../ledger/index.ts";
 import type { Check, Description } from "../../check.ts";
 import { adviseOnRejection, harmSummary } from "../../harms.ts";
 import { matchKnownDrop } from "../../known-drops.ts";
@@ -22,30 +29,33 @@ export const droppedWrites: Check<Delivery> = {
   id: "dropped-writes",
   find: (ledger) => ledger.producers.deliveries.troubled.filter((own) => isDropped(own, ledger)),
   keyOf: ({ tries: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
-  describe(deliveries, ledger) {
-    const { catalog, cluster } = ledger;
+  describe(candidates, ledger) {
+    const { catalog } = ledger;
+    const [firstProven, ...otherProven] = candidates.filter((delivery) => !mayBeRebuilt(delivery, ledger));
+    const deliveries: Some<Delivery> = firstProven ? [firstProven, ...otherProven] : candidates;
     const [{ tries, overtaker }] = deliveries;
     const last = tries.at(-1)!;
     const { client, partition, errorCode } = last;
-    const count = sumOf(deliveries, (own) => own.tries[0].head.count);
-    // Some libraries build a retry from the records. In a compressed batch or in another partition, it isn't recognized.
-    const mayBeOtherLibrary = client.hasSeveralMembers && last.clientSoftware !== (client.software ?? null);
-    const isRebuilder = !isIdempotent(last) && (mayBeOtherLibrary || !behaviourOf(client).resendsBatches);
-    const mayBeRebuilt =
-      isRebuilder && (last.head.isCompressed || cluster.topics.get(partition.topic)?.leaders.length !== 1);
+    const sent = sumOf(candidates, (delivery) => delivery.tries[0].head.count);
+    const count = sumOf(deliveries, countGivenUp);
+    const isCertain = firstProven !== undefined;
+    const isMinimum = isCertain && (count < sent || deliveries.some(isOverlapping));
     const failure = failuresOfClient(client, ledger).find((own) => own.api === "Produce" && own.code === errorCode);
     const reason = failure && reasonOf(failure, ledger);
     const ending = errorCode ? `with ${catalog.findError(errorCode)?.name ?? errorCode}` : "without a response";
-    const isFinal = catalog.findError(errorCode)?.retriable === false && errorCode !== 0;
+    const sequel = !overtaker
+      ? "stopped without sending these records again"
+      : `sent newer records, ${isCertain ? "without resending the failed records" : "and may have put the failed records into those batches"}`;
     const undecided = undecidedOf(client, ledger).filter((own) => own.tries[0].partition.topic === partition.topic);
     const description: Description = {
-      isNote: mayBeRebuilt,
+      isNote: !isCertain,
       subjects: [partition.topic, client.name],
       affects: [partition.topic],
       during: [tries[0].sentAt, deliveries.at(-1)!.tries.at(-1)!.sentAt],
-      summary: harmSummary("givenUp", { client, topic: partition.topic, count, isCertain: !mayBeRebuilt }),
+      summary: harmSummary("givenUp", { client, topic: partition.topic, count, isMinimum, isCertain }),
       details: [
-        `A Produce request failed ${ending}. ${who(client)} then ${overtaker ? "sent newer records, without resending the failed records" : "stopped without sending these records again"}.`,
+        `A Produce request failed ${ending}. ${who(client)} then ${sequel}.`,
+        isMinimum && "Its batches can share records, so this count may be too low.",
         reason?.text,
         undecided.length > 0 &&
           `The broker rejected ${amountOf(
@@ -53,7 +63,7 @@ export const droppedWrites: Check<Delivery> = {
             "more record",
           )}. The capture doesn't show what became of them.`,
       ],
-      fix: isFinal
+      fix: isFinal(last)
         ? adviseOnRejection(client)
         : `Let ${theClient(client)} retry. If it already retries, let it retry for longer. If a record still fails, handle the error that the producer reports.`,
       evidence: [last.exchange, overtaker?.write.exchange ?? 0],
@@ -69,17 +79,51 @@ export function undecidedWrites(ledger: Ledger): Delivery[] {
   const isRejected = ({ tries }: Delivery): boolean =>
     tries.every(({ fate, head }) => fate === "not-stored" && !head.isTransactional);
   return ledger.producers.deliveries.troubled.filter(
-    (own) => isRejected(own) && !own.offsets && !isDropped(own, ledger),
+    (own) => isRejected(own) && !isStored(own) && !isDropped(own, ledger),
   );
 }
 
 const undecidedOf = lookup(undecidedWrites, ({ tries }) => tries[0].client);
 
-function isDropped({ tries, offsets, overtaker, endBefore = 0 }: Delivery, ledger: Ledger): boolean {
-  const { client, partition, head, sentAt, heard } = tries.at(-1)!;
+/** No library retries after such an error. */
+function isFinal({ errorCode }: WriteTry): boolean {
+  return errorCode !== 0 && defaultCatalog().findError(errorCode)?.retriable === false;
+}
+
+function rebuildingOf({ tries, rebuilding }: Delivery): Delivery["rebuilding"] {
+  return isFinal(tries.at(-1)!) ? undefined : rebuilding;
+}
+
+function isStored(delivery: Delivery): boolean {
+  return delivery.offsets !== undefined || rebuildingOf(delivery) === "stored";
+}
+
+function isOverlapping(delivery: Delivery): boolean {
+  return rebuildingOf(delivery) === "overlapping";
+}
+
+/** Of batches that share records, only the first record of each is known to be missing. A library can also split a batch. */
+function countGivenUp(delivery: Delivery): number {
+  return isOverlapping(delivery) ? 1 : Math.min(...delivery.tries.map(({ head }) => head.count));
+}
+
+/** Some libraries build a retry from the records. In a compressed batch or in another partition, it isn't recognized. */
+function mayBeRebuilt(delivery: Delivery, { cluster }: Ledger): boolean {
+  const last = delivery.tries.at(-1)!;
+  const { client, partition, head } = last;
+  const mayBeOtherLibrary = client.hasSeveralMembers && last.clientSoftware !== (client.software ?? null);
+  const isRebuilder = !isIdempotent(last) && (mayBeOtherLibrary || !behaviourOf(client).resendsBatches);
+  const canHide = head.isCompressed || cluster.topics.get(partition.topic)?.leaders.length !== 1;
+  return (isRebuilder && canHide) || rebuildingOf(delivery) === "maybe-stored";
+}
+
+function isDropped(delivery: Delivery, ledger: Ledger): boolean {
+  const { tries, overtaker, endBefore = 0 } = delivery;
+  const last = tries.at(-1)!;
+  const { client, partition, head, sentAt, heard } = last;
   // The records of a failed transaction are sent again in another one.
   if (head.isTransactional || heard === "waiting" || heard === "unknown") return false;
-  if (offsets || tries.some(({ fate }) => fate === "stored")) return false;
+  if (isStored(delivery) || tries.some(({ fate }) => fate === "stored")) return false;
   // The capture may lack the retry.
   const to = (overtaker?.write.sentAt ?? Number.POSITIVE_INFINITY) + RETRY_SECONDS;
   if (ledger.gaps.has({ client, work: "writes", from: sentAt, to })) return false;
@@ -88,11 +132,19 @@ function isDropped({ tries, offsets, overtaker, endBefore = 0 }: Delivery, ledge
   );
   if (!overtaker) {
     const hasNoOtherBroker = ledger.cluster.nodes.size === 1 && tries.every((own) => own.fate === "not-stored");
-    return (isRejected || hasNoOtherBroker) && ledger.end - client.last >= STOPPED_SECONDS;
+    const quietSeconds = ledger.end - Math.max(client.last, isFinal(last) ? 0 : findOutageEnd(last, ledger));
+    return (isRejected || hasNoOtherBroker) && quietSeconds >= STOPPED_SECONDS;
   }
   if ((ledger.producers.writes.all.get(partition, client)?.last ?? 0) - sentAt < RETRY_SECONDS) return false;
   // If other batches account for all offsets since, it can't be in the log.
   return isRejected || partition.stored.covers(endBefore, partition.stored.last?.end ?? Number.POSITIVE_INFINITY);
+}
+
+/** A producer can't retry while its broker refuses connections. Returns until when it did so after a try, or 0. */
+function findOutageEnd({ broker, sentAt }: WriteTry, { brokers, end }: Ledger): number {
+  const { refusals, lastResponse = 0 } = brokers.all.get(broker) ?? {};
+  if (!refusals || refusals.last <= sentAt) return 0;
+  return lastResponse > refusals.last ? refusals.last : end;
 }
 
 /** The log grows by less than a producer sends with acks=0. */
