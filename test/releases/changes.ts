@@ -22,6 +22,12 @@ export const RELEASE_ORDER: string[] = [
 export const CORRECTIONS: Correction[] = [
   {
     since: "next",
+    now: "only says that a producer gave up records if the traffic proves it",
+    example: "diagnose IN/still-down.pcap.gz --json: .output[0].findings: 2 elements → 1 elements",
+    covers: [/^diagnose IN\/still-down\.pcap\.gz --json: .*\.findings: 2 elements → 1 elements$/],
+  },
+  {
+    since: "next",
     now: "names a Java transaction that timed out",
     example: "diagnose IN/transaction.pcap.gz | exit: .code: 0 → 3",
     covers: [/^diagnose IN\/transaction\.pcap\.gz \| exit: \.code: 0 → 3$/],

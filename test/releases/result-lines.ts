@@ -176,6 +176,7 @@ const DIAGNOSES = [
   "diagnose IN/two-members.pcapng.gz | exit",
   "diagnose IN/new-ids.pcapng.gz | exit",
   "diagnose IN/transaction.pcap.gz | exit",
+  "diagnose IN/still-down.pcap.gz --json",
   "diagnose IN/bad-record-17.pcapng.gz --json",
   "diagnose IN/probe-scenes.pcapng.gz --json",
   "diagnose IN/probe-scenes.pcapng.gz --group slow-classic --json",

@@ -124,7 +124,7 @@ export class Ledger {
       "batches with odd timestamps": [producers.timestamps.all],
       transactions: [transactions.all, transactions.starts],
       "unanswered batches": [deliveries],
-      "sequence numbers": [deliveries.reusedSequences],
+      "partitions of idempotent producers": [deliveries.reusedSequences],
     };
     return Object.entries(parts).flatMap(([name, maps]) => (maps.some(({ isFull }) => isFull) ? [name] : []));
   }

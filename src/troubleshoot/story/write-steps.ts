@@ -73,6 +73,12 @@ function resultOf({ batch, offset }: Send, earlier: readonly Send[], ledger: Led
   if (others.includes(offset!)) text = `The broker knew the retry, and confirmed offset ${amount(offset!)} again.`;
   if (error) text = `The broker responded with ${error}, so it already had the record.`;
   if (isUnheard) text += " The client had already closed the connection, and didn't get this response.";
+  if (ledger.producers.deliveries.reusedSequences.has(batch))
+    return {
+      kind: "confirmed",
+      tone: "problem",
+      text: `${text} But it may have taken it for the retry of other records.`,
+    };
   return { kind: "confirmed", tone: isDuplicate || isUnheard ? "problem" : "ok", text };
 }
 

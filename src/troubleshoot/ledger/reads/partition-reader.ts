@@ -53,7 +53,7 @@ export class PartitionReader {
   markerEnd: number | undefined;
   /** The responses that moved its position. */
   readonly pace: Pace = new Pace();
-  /** The longest time between two such responses within one run, in seconds. */
+  /** The longest time that it went on fetching without new records, in seconds. */
   longestWait = 0;
   /** How many records it got. One that it got twice counts twice. */
   records = 0;
@@ -116,6 +116,8 @@ export class PartitionReader {
     if (connection.id < asked.connection && broker === asked.broker) this.switches++;
     if (connection.id !== asked.connection && broker === asked.broker && !this.isShared)
       this.#replaced = this.#connection && { connection: this.#connection, time };
+    // In a session, a response leaves out the partitions without new records.
+    if (this.#connection && this.#connection !== open) this.#noteWait(this.#connection.lastRequest);
     this.#connection = open;
     this.offset = offset;
     asked.exchange = number;
@@ -166,6 +168,7 @@ export class PartitionReader {
     this.#steadyOn = id;
     this.#lastOn = id;
     this.#steadyAt = exchange.number;
+    this.#noteWait(timeOf(exchange));
     if (!fetched) return;
     this.records += fetched.count;
     this.dataEnd = fetched.dataEnd ?? this.dataEnd;
@@ -175,7 +178,6 @@ export class PartitionReader {
       this.interrupt();
     }
     if (fetched.end !== undefined && fetched.end > run.end) {
-      if (run.steps > 0) this.longestWait = Math.max(this.longestWait, timeOf(exchange) - run.last);
       run.end = fetched.end;
       run.last = timeOf(exchange);
       run.steps++;
@@ -186,6 +188,11 @@ export class PartitionReader {
       this.aborts ??= new Occurrences();
       this.aborts.add(exchange);
     }
+  }
+
+  #noteWait(until: number): void {
+    const run = this.runs.at(-1);
+    if (run?.steps) this.longestWait = Math.max(this.longestWait, until - run.last);
   }
 
   #runAt(offset: number, exchange: Exchange): ReadRun {

@@ -31,38 +31,44 @@ export function noteRebuilding(
 ): void {
   const { resendsBatches, mergesRetries, keepsTimestamps } = behaviourOf(write.client);
   if (troubled.length === 0 || isIdempotent(write) || (resendsBatches && !mergesRetries)) return;
-  const failed = troubled.filter((other) => other !== batch && hasFailedBefore(other, write));
-  const hasGrown = batch !== undefined && write.head.count > batch.tries[0].head.count;
+  const isRetry = batch !== undefined && batch.tries[0] !== write;
+  const others = troubled.filter((other) => other !== batch && isEarlierBatch(other, write));
   // The queue keeps its order, so only a batch that begins with a failed record can have more of them.
-  if (!hasGrown && !failed.some(({ tries }) => spans(tries[0], write.head.baseTimestamp))) return;
-  for (const other of failed) {
-    const rebuilding = compareTimes(other.tries[0], write, hasGrown);
-    const byCount = hasGrown && !keepsTimestamps ? doubtOf(write) : undefined;
-    strengthen(other, rebuilding ?? byCount);
-    if (batch && rebuilding && !hasGrown) strengthen(batch, "overlapping");
+  const beginsWithFailed = ({ tries }: RebuiltBatch): boolean =>
+    tries.some((earlier) => earlier.fate !== "stored" && spans(earlier, write.head.baseTimestamp));
+  let room = write.head.count - (isRetry ? batch.tries[0].head.count : 0);
+  if (room <= 0 || !(isRetry || others.some(beginsWithFailed))) return;
+  for (const other of others) {
+    const [failed] = other.tries;
+    if (other.rebuilding === "stored" || other.tries.at(-1)!.fate === "stored") continue;
+    const rebuilding = compareTimes(failed, write, isRetry);
+    // An application can set the times itself, so the records must fit too.
+    if (rebuilding === "stored") room -= failed.head.count;
+    const byCount = isRetry && !keepsTimestamps ? doubtOf(write) : undefined;
+    strengthen(other, rebuilding === "stored" && room < 0 ? "maybe-stored" : (rebuilding ?? byCount));
+    if (batch && rebuilding && !isRetry) strengthen(batch, "overlapping");
   }
 }
 
-function compareTimes(failed: WriteTry, write: WriteTry, hasGrown: boolean): Rebuilding | undefined {
+function compareTimes(failed: WriteTry, write: WriteTry, isRetry: boolean): Rebuilding | undefined {
   const { baseTimestamp, maxTimestamp, count } = failed.head;
-  if (!spans(write, baseTimestamp))
-    return count > 1 && spans(failed, write.head.baseTimestamp) ? "overlapping" : undefined;
+  const mayShareLater = count > 1 && spans(failed, write.head.baseTimestamp);
+  if (!spans(write, baseTimestamp)) return mayShareLater ? "overlapping" : undefined;
   // Other records can have the same millisecond, but not several.
   const sharesSeveralTimes = maxTimestamp > baseTimestamp && write.head.maxTimestamp > baseTimestamp;
   const isInside = write.head.baseTimestamp < baseTimestamp || (write.head.isCompressed && sharesSeveralTimes);
   if (isInside && write.fate === "stored") return "stored";
   // Without compression, a batch that begins with the same record is recognized as a retry.
-  if (isInside || hasGrown || write.head.isCompressed) return doubtOf(write);
-  return count > 1 ? "overlapping" : undefined;
+  if (isInside || isRetry || write.head.isCompressed) return doubtOf(write);
+  return mayShareLater ? "overlapping" : undefined;
 }
 
 function doubtOf({ fate }: WriteTry): Rebuilding {
   return fate === "not-stored" ? "overlapping" : "maybe-stored";
 }
 
-function hasFailedBefore({ tries }: RebuiltBatch, write: WriteTry): boolean {
-  const { client, fate, number } = tries.at(-1)!;
-  return client === write.client && fate !== "stored" && number < write.number && !isIdempotent(tries[0]);
+function isEarlierBatch({ tries: [first] }: RebuiltBatch, write: WriteTry): boolean {
+  return first.client === write.client && first.number < write.number && !isIdempotent(first);
 }
 
 function spans({ head }: WriteTry, timestamp: number): boolean {

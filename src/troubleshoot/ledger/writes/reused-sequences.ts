@@ -19,15 +19,15 @@ export interface SequenceReuse {
 interface Suspect {
   first: HashedTry;
   second: HashedTry;
-  /** The client's other recent tries that begin with the same record as the second. */
+  /** Other tries that begin with the same record as the second. */
   twins: WriteTry[];
-  /** Whether a consumer has got the second one. */
+  /** Whether a consumer has got a batch that begins with that record. */
   isFetched: boolean;
 }
 
 const MAX_WRITERS = 5000;
-/** A broker remembers this many batches of a producer in a partition. @source Kafka 4.4.0, `ProducerStateEntry` */
-const REMEMBERED = 5;
+/** A broker remembers five batches of a producer in a partition. As many again can be on their way. */
+const MAX_RECENT = 10;
 const MAX_SUSPECTS = 1000;
 
 /** Finds batches that a broker takes for a retry, although they have other records. It opens no compressed batch. */
@@ -44,6 +44,12 @@ export class ReusedSequences {
     return suspects.map(({ first, second }) => ({ first: first.write, second: second.write }));
   }
 
+  /** Whether a try is the second one of such a reuse. */
+  has(write: WriteTry): boolean {
+    const suspects = this.#suspects.get(write.partition) ?? [];
+    return suspects.some((suspect) => suspect.second.write === write && mayBeLost(suspect));
+  }
+
   /** Takes a try, while its bytes are valid. */
   add(write: WriteTry, batch: Uint8Array): void {
     const content = isIdempotent(write) ? hashFirstRecord(batch, write.head) : undefined;
@@ -52,10 +58,11 @@ export class ReusedSequences {
     this.isFull ||= this.#recent.isFull;
     const first = recent.find((other) => hasSameSequences(other.write.head, write.head));
     if (first && first.content !== content) this.#addSuspect(first, { write, content });
+    else if (this.isOpen(write.partition)) this.#addTwin({ write, content });
     // The broker compares with the first try that it has stored.
     if (first && first.write.fate !== "not-stored") return;
     if (first) recent.splice(recent.indexOf(first), 1);
-    if (recent.push({ write, content }) > 2 * REMEMBERED) recent.shift();
+    if (recent.push({ write, content }) > MAX_RECENT) recent.shift();
   }
 
   /** Whether a partition has batches that {@link addFetched} looks for. */
@@ -65,9 +72,14 @@ export class ReusedSequences {
 
   /** Takes a batch of a Fetch response. */
   addFetched(partition: Partition, batch: Uint8Array, head: BatchHead): void {
-    for (const suspect of this.#suspects.get(partition) ?? [])
-      if (hasSameSequences(suspect.second.write.head, head))
-        suspect.isFetched ||= hashFirstRecord(batch, head) === suspect.second.content;
+    const content = this.isOpen(partition) ? hashFirstRecord(batch, head) : undefined;
+    if (content === undefined) return;
+    for (const suspect of this.#suspects.get(partition)!) suspect.isFetched ||= suspect.second.content === content;
+  }
+
+  #addTwin({ write, content }: HashedTry): void {
+    for (const { second, twins } of this.#suspects.get(write.partition)!)
+      if (second.content === content && twins.length < MAX_RECENT) twins.push(write);
   }
 
   #addSuspect(first: HashedTry, second: HashedTry): void {
@@ -99,6 +111,8 @@ function mayBeLost({ first: { write: first }, second: { write: second }, twins, 
   if (isFetched || second.heard !== "success" || second.transaction?.state === "aborted") return false;
   // A new offset shows that the broker has stored the batch.
   if (first.fate === "not-stored" || (first.offset ?? second.offset) !== second.offset) return false;
+  // Two clusters can give out the same producer ID.
+  if (first.heard === "success" && first.broker !== second.broker) return false;
   // A retry can move records to another partition. The broker has then stored them with the same request as the first try.
   const isStoredElsewhere = ({ fate, connection, sentAt }: WriteTry): boolean =>
     fate === "stored" || (fate === "maybe" && connection === first.connection && sentAt === first.sentAt);

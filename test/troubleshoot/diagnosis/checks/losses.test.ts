@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { clientLines } from "../../../../src/troubleshoot/advice/index.ts";
 import { diagnose } from "../../../../src/troubleshoot/diagnosis/index.ts";
+import { kwire } from "../../../cli/run.ts";
 import { copyOf } from "../../../cli/written-copy.ts";
 import { beMember } from "../member.ts";
 import { batch, type Peer, range, Script, verdictOf, type Write } from "../script.ts";
@@ -35,6 +36,12 @@ test.each([
   ["unsent", /can't show records that a producer gave up in that time without ever sending them/],
 ])("the real capture %s gets %s", async (name, text) => {
   expect(await describeFindings(`${DATA}/${name}.pcap.gz`)).toMatch(text);
+});
+
+test("the story of a record with a reused sequence number agrees with the diagnosis", async () => {
+  const tell = async (key: string) => (await kwire(["capture", `${DATA}/same-sequence.pcap.gz`, "--key", key])).stdout;
+  expect(await tell("k126")).toMatch(/Confirmed at offset 33, but it may be lost\..*retry of other records/s);
+  expect(await tell("k1")).not.toContain("may");
 });
 
 describe("two batches fail, and a later one", () => {
@@ -73,6 +80,18 @@ describe("two batches fail, and a later one", () => {
       [{ content: 4, keys: [..."uvwxyz"], timestamp: 90, spanMs: 30 }],
       "gave up 6",
     ],
+    ["spans both, but has no room for the second", "rdkafka", [{ ...merged, keys: [..."abc"] }], "gave up 3"],
+    ["spans both, but only has room for a part", "rdkafka", [{ ...merged, keys: [..."abcd"] }], "may have given up 3"],
+    [
+      "begins with a record that only joined a retry",
+      "rdkafka",
+      [
+        { ...merged, spanMs: 5, keys: [..."abcx"], ...REFUSED },
+        { ...merged, spanMs: 2, keys: [..."abc"] },
+        { content: 5, timestamp: 105, spanMs: 7, keys: [..."xdef"] },
+      ],
+      undefined,
+    ],
     ["has new times and more records", "sarama", [{ ...merged, timestamp: 200 }], "may have given up 3"],
   ])("%s: %s", async (_, clientId, later, expected, both) => {
     expect(await summarize(clientId, later, both)).toBe(expected);
@@ -82,6 +101,7 @@ describe("two batches fail, and a later one", () => {
 test.each([
   ["never refuses", [], 0, true],
   ["still refuses", [3], 0, false],
+  ["only refuses much later", [25], 0, true],
   ["refused until 9 s ago", [3, 21], 22, false],
   ["refused until 11 s ago", [3, 19], 22, true],
 ])("a silent producer gave up its batch if the broker %s: %4$s", async (_, refusals, backAt, hasGivenUp) => {
@@ -129,6 +149,16 @@ describe("a sequence number comes again", () => {
     expect(await isLost({}, {}, fetch)).toBe(expected);
   });
 
+  test("and the record is stored under the next one", async () => {
+    expect(await isLost({}, {}, (app) => app.produce(3, { keys: ["b"], sequence: 1, offset: 1 }))).toBe(false);
+  });
+
+  test("in another cluster", async () => {
+    const script = new Script();
+    for (const broker of [1, 2]) script.connect("app", { broker }).produce(broker, { keys: [`${broker}`], offset: 0 });
+    expect(await script.verdict()).not.toContain("problem");
+  });
+
   test("with the records of one request in other partitions", async () => {
     const script = new Script();
     const toRequest = (keys: string[]) => ({
@@ -174,3 +204,19 @@ test.each([
   }
   expect((await script.verdict()).includes("wrong-commits")).toBe(isTooLow);
 });
+
+test.each([true, false])(
+  "a commit is one too low if the member idles before it restarts, in a session: %s",
+  async (hasSession) => {
+    const script = new Script();
+    for (const run of range(3)) {
+      const start = 10 * run;
+      const app = beMember(script.connect("app", { at: start }), { from: start, until: start + (run < 2 ? 8 : 1) });
+      app.read(start + 1, 4 * run, 5).commit(start + 1.1, 4 * run + 4);
+      for (const i of range(run < 2 ? 5 : 0))
+        if (hasSession) app.ask(start + 2 + i, "Fetch", { sessionId: 1, sessionEpoch: i + 1 }, { sessionId: 1 });
+        else app.fetch(start + 2 + i, { offset: 4 * run + 5, end: 4 * run + 5 });
+    }
+    expect(await script.verdict()).toContain("problem wrong-commits");
+  },
+);

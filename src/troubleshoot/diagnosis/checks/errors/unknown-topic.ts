@@ -17,8 +17,8 @@ const STREAMS_SECONDS = 15;
 /** A client asks again sooner. */
 const RETRY_SECONDS = 10;
 /** Limits the search for similar names, which compares the topic of each error with all others. */
-const COORDINATOR_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
 const MAX_COMPARISONS = 200_000;
+const COORDINATOR_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
 
 const usedTopicsIn = cached(({ cluster, partitions }) => [
   ...new Set([...cluster.topics.keys(), ...partitions.all.map(({ topic }) => topic)]),

@@ -1,5 +1,5 @@
 import { defaultCatalog } from "../../../../core/catalog/index.ts";
-import { type Some, sumOf } from "../../../../core/collections/index.ts";
+import { highest, type Some, sumOf } from "../../../../core/collections/index.ts";
 import { hasTrait } from "../../../../core/error-traits/index.ts";
 import { amount, amountOf, capital, duration, named } from "../../../../core/text/index.ts";
 import { behaviourOf, change } from "../../../advice/index.ts";
@@ -36,7 +36,7 @@ export const droppedWrites: Check<Delivery> = {
     const [{ tries, overtaker }] = deliveries;
     const last = tries.at(-1)!;
     const { client, partition, errorCode } = last;
-    const sent = sumOf(candidates, (delivery) => delivery.tries[0].head.count);
+    const sent = sumOf(candidates, ({ tries }) => Math.max(...tries.map(({ head }) => head.count)));
     const count = sumOf(deliveries, countGivenUp);
     const isCertain = firstProven !== undefined;
     const isMinimum = isCertain && (count < sent || deliveries.some(isOverlapping));
@@ -85,7 +85,7 @@ export function undecidedWrites(ledger: Ledger): Delivery[] {
 
 const undecidedOf = lookup(undecidedWrites, ({ tries }) => tries[0].client);
 
-/** No library retries after such an error. */
+/** Whether the same records would get the error again. */
 function isFinal({ errorCode }: WriteTry): boolean {
   return errorCode !== 0 && defaultCatalog().findError(errorCode)?.retriable === false;
 }
@@ -140,11 +140,13 @@ function isDropped(delivery: Delivery, ledger: Ledger): boolean {
   return isRejected || partition.stored.covers(endBefore, partition.stored.last?.end ?? Number.POSITIVE_INFINITY);
 }
 
-/** A producer can't retry while its broker refuses connections. Returns until when it did so after a try, or 0. */
-function findOutageEnd({ broker, sentAt }: WriteTry, { brokers, end }: Ledger): number {
-  const { refusals, lastResponse = 0 } = brokers.all.get(broker) ?? {};
-  if (!refusals || refusals.last <= sentAt) return 0;
-  return lastResponse > refusals.last ? refusals.last : end;
+/** A producer can't retry while a broker refuses its connections. Returns when that ended after a try, or 0. */
+function findOutageEnd({ client, sentAt }: WriteTry, { brokers, end }: Ledger): number {
+  const ends = [...brokers.all.values()]
+    .filter(({ refusedHosts }) => refusedHosts.has(client.host))
+    .filter(({ refusals }) => refusals.last > sentAt && refusals.first - client.last < STOPPED_SECONDS)
+    .map(({ refusals, lastResponse }) => (lastResponse > refusals.last ? refusals.last : end));
+  return highest(ends, (time) => time) ?? 0;
 }
 
 /** The log grows by less than a producer sends with acks=0. */

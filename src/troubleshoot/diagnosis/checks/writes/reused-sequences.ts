@@ -3,6 +3,7 @@ import { amount, amountOf, named, times } from "../../../../core/text/index.ts";
 import type { SequenceReuse } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { adviseOnReusedSequence } from "../../harms.ts";
+import { recordAt } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { who } from "../../words.ts";
 
@@ -26,6 +27,7 @@ export const reusedSequences: Check<SequenceReuse> = {
         reuses.length > 1 && `That happened ${times(reuses.length)}.`,
       ],
       fix: adviseOnReusedSequence(client),
+      ...(second.offset !== undefined && { record: recordAt(partition, second.offset) }),
       evidence: [second.exchange, first.exchange],
       fields: ["baseSequence"],
       picture: partitionPicture(partition, [endLine(partition)]),
