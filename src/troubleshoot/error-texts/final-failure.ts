@@ -19,13 +19,16 @@ const RETRY_SIGNS: readonly RegExp[] = [
   // The word must start its clause, unlike in "not retrying" or "after retrying".
   /(?:(?:[,.;:-]|before|possibly|and) retrying|(?<![^\s"])Retrying)(?![\w("-]|\.\w| (?:failed|is|was|has)\b)/,
   /\b[Ww]ill (?:retry|try again|be retried|rejoin|backoff and)\b|\band retry later\b/,
+];
+/** These words overrule the signs, as in "retrying disabled, record dropped". */
+const GIVING_UP = /\b(?:gave up|giving up|exhausted|dropp(?:ed|ing)|disabled|won't|will not)\b|\bretry[:=] ?false/i;
+/** What frameworks write when they repeat the work. The other words of such an entry don't matter. */
+const FRAMEWORK_RETRIES: readonly RegExp[] = [
   // Streams
   /Task(?:Migrated|Corrupted)Exception|and rejoin the consumer group|Replacing thread in the streams/,
   // Connect and Spring
   /RetriableException from SinkTask|Record in retry and not yet recovered|Seek to current after exception/,
 ];
-/** These words overrule the signs, as in "retrying disabled, record dropped". */
-const GIVING_UP = /\b(?:gave up|giving up|exhausted|dropp(?:ed|ing)|disabled|won't|will not)\b|\bretry[:=] ?false/i;
 
 /**
  * Returns the failure that makes an entry's error harmful; undefined if it has none, or announces a retry.
@@ -46,5 +49,6 @@ export function findFinalFailure(
 /** Only the statement and the outermost exception count. A cause doesn't know what its caller does. */
 function announcesRetry(text: string): boolean {
   const [outermost = ""] = withoutPayload(text).split(/Caused by|nested exception is/, 1);
+  if (FRAMEWORK_RETRIES.some((sign) => sign.test(outermost))) return true;
   return !GIVING_UP.test(outermost) && RETRY_SIGNS.some((sign) => sign.test(outermost));
 }

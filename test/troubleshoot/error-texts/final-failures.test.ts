@@ -68,6 +68,7 @@ const SPRING_SEND = `Caused by: org.springframework.kafka.listener.ListenerExecu
 
 test.each([
   `WARN stream-thread [billing-StreamThread-1] Detected that the thread is being fenced. Will close out all assigned tasks and rejoin the consumer group.\n${FENCED}`,
+  `WARN This thread missed a rebalance and dropped out of the consumer group. Will close out all assigned tasks and rejoin the consumer group.\n${FENCED}`,
   FENCED,
   `ERROR stream-client [billing] Replacing thread in the streams uncaught exception handler\norg.apache.kafka.streams.errors.StreamsException: Error encountered sending record to topic out\nCaused by: ${NOT_LEADER}`,
   `WARN Attempt 1 to list offsets resulted in RetriableException; retrying automatically. Reason: no leader\nCaused by: ${FAILED_FUTURE}`,
