@@ -47,14 +47,10 @@ function withAlternative(explanation: Explanation, { schemaId }: Payload): Expla
   const isOnlyFramingOpen = best!.fix !== undefined && others[0]?.title === best!.title;
   if (best!.certainty !== "possible" || isOnlyFramingOpen) return explanation;
   const verdict = verdictOf("foreign", "possible", `${REGISTRY_VALUE} with schema ID ${schemaId}`, []);
-  return {
-    ...explanation,
-    verdicts: [
-      best!,
-      verdict,
-      ...others.filter(({ assumedFraming }, i) => i === 0 || assumedFraming !== best!.assumedFraming),
-    ],
-  };
+  const kept = others.filter(
+    ({ kind, assumedFraming }, i) => i === 0 || kind !== best!.kind || assumedFraming !== best!.assumedFraming,
+  );
+  return { ...explanation, verdicts: [best!, verdict, ...kept] };
 }
 
 function valueVerdict(payload: Payload): Verdict | undefined {

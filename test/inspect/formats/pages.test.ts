@@ -193,7 +193,6 @@ test.each([
 test.each([
   ["000003e8", "ElectLeaders request v0"],
   ["0000ea60", "ElectLeaders request v0"],
-  ["ffffffff", "ElectLeaders request v0"],
   ["", "DescribeLogDirs request v0, v1"],
 ])("sticky data with the generation '%s' is also an %s, so neither is certain", (generation, title) => {
   const hex = getBytes("sticky", "user-data").subarray(0, -4).toString("hex") + generation;
@@ -201,4 +200,12 @@ test.each([
     { title, certainty: "likely" },
     { title: "User data of a sticky assignor", certainty: "possible" },
   ]);
+});
+
+test("sticky data without a generation is also an assignment that lacks its version, so all readings are only possible", () => {
+  const hex = `${getBytes("sticky", "user-data").subarray(0, -4).toString("hex")}ffffffff`;
+  const { verdicts } = explain(catalog, hex);
+  const titles = ["ConsumerProtocolAssignment v0 to v3", "ElectLeaders request v0", "User data of a sticky assignor"];
+  expect(verdicts.map(({ title }) => title)).toEqual(expect.arrayContaining(titles));
+  expect(verdicts.filter(({ certainty }) => certainty !== "possible")).toEqual([]);
 });
