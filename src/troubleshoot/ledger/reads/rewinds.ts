@@ -53,7 +53,7 @@ export class Rewinds {
   /** @param isExcused whether the caller knows that this fetch is no repeat */
   add(fetch: RecordFetch, group: string | undefined, groups: Memberships, isExcused = false): void {
     const { offset, dataEnd, exchange, client } = fetch;
-    const goesBack = offset <= this.#offset;
+    const goesBack = this.client !== undefined && offset <= this.#offset;
     if (goesBack) {
       const { fetches, seeks } = this.#rewindTo(offset, exchange);
       const isRepeat = !isExcused && !this.#followsRebalance(fetch, group, groups);

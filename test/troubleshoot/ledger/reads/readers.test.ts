@@ -53,7 +53,7 @@ describe("a reader", () => {
         isSteady: true,
         isReadCommitted: false,
         isRedirected: false,
-        rewind: undefined,
+        rewinds: { latest: undefined },
         reset: undefined,
       },
     ],
@@ -85,7 +85,7 @@ describe("a reader", () => {
     [
       "seeks if it asks for another offset",
       (peer) => peer.read(1, 0, 5).read(2, 9, 1),
-      { runs: [{ end: 5 }, { start: 9, end: 10, seekFrom: 5 }], rewind: undefined },
+      { runs: [{ end: 5 }, { start: 9, end: 10, seekFrom: 5 }], rewinds: { latest: undefined } },
     ],
     [
       "doesn't seek after an error",
@@ -109,14 +109,19 @@ describe("a reader", () => {
     [
       "rewinds if it gets the same records again",
       (peer, script) => [peer.read(1, 3, 5).read(2, 3, 5), script.connect("c").read(3, 3, 5)],
-      { records: 15, rewind: { offset: 3, fetches: [2, 3], onSameConnection: 1 } },
+      { records: 15, rewinds: { latest: { offset: 3, fetches: [2, 3], seeks: [2] } } },
     ],
     [
       "keeps only its last rewind",
       (peer) => peer.read(1, 3, 5).read(2, 3, 5).read(3, 1, 5),
-      { rewind: { offset: 1, fetches: [3] } },
+      { rewinds: { latest: { offset: 1, fetches: [3] } } },
     ],
-    ["doesn't rewind at offset 0 or 1", (peer) => peer.read(1, 0, 1).read(2, 1, 1), { rewind: undefined }],
+    [
+      "doesn't rewind with its first fetch, even at a negative offset",
+      (peer) => peer.fetch(1, { offset: -5, end: 9, records: batch() }),
+      { rewinds: { latest: undefined } },
+    ],
+    ["doesn't rewind at offset 0 or 1", (peer) => peer.read(1, 0, 1).read(2, 1, 1), { rewinds: { latest: undefined } }],
     [
       "has its first reset, and where it went on",
       (peer) =>
@@ -340,7 +345,7 @@ describe("a member of a share group", () => {
           [2, 8],
         ],
         maxWaitMs: 500,
-        rewind: undefined,
+        rewinds: { latest: undefined },
         share: { group: "s", redeliveries: [], worst: undefined },
       },
     ],
