@@ -143,7 +143,7 @@ function addFittingResponses(
     .filter(({ pattern, framing }) => pattern.type === "response" && framing === "frame")
     .map((response) => ({ ...response, bits: ranking.priceIntact(response), faults: { rest: 0 } }))
     .filter(({ bits }) => bits < Infinity);
-  const leastBits = Math.min(...responses.map(({ bits }) => bits));
+  const leastBits = responses.reduce((least, { bits }) => Math.min(least, bits), Infinity);
   // A null client ID would be UNKNOWN_SERVER_ERROR, which is rarer.
   const isRequestFirst = ranking.priceIntact(request) < leastBits || frame.int(12, 2) === -1;
   const shift = request.bits - leastBits + (isRequestFirst ? TIED.after : TIED.before);

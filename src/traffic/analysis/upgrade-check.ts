@@ -66,7 +66,7 @@ export class UpgradeCheck {
     this.#releases = history.releases.map((name) => supportedVersions(history, name));
     if (!hasPatchGap(release)) return;
     const { apiKey } = PATCH_GAP;
-    const versions = VersionRange.of(Math.max(...PATCH_GAP.versions) + 1, this.#supported.get(apiKey)!.highest);
+    const versions = VersionRange.of(PATCH_GAP.versions.at(-1)! + 1, this.#supported.get(apiKey)!.highest);
     this.#release = PATCH_GAP.release;
     this.#supported = new Map(this.#supported).set(apiKey, versions);
   }

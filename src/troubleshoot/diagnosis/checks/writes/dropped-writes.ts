@@ -36,7 +36,7 @@ export const droppedWrites: Check<Delivery> = {
     const [{ tries, overtaker }] = deliveries;
     const last = tries.at(-1)!;
     const { client, partition, errorCode } = last;
-    const sent = sumOf(candidates, ({ tries }) => Math.max(...tries.map(({ head }) => head.count)));
+    const sent = sumOf(candidates, ({ tries }) => highest(tries, ({ head }) => head.count).head.count);
     const count = sumOf(deliveries, countGivenUp);
     const isCertain = firstProven !== undefined;
     const isMinimum = isCertain && (count < sent || deliveries.some(isOverlapping));
@@ -104,7 +104,7 @@ function isOverlapping(delivery: Delivery): boolean {
 
 /** Of batches that share records, only the first record of each is known to be missing. A library can also split a batch. */
 function countGivenUp(delivery: Delivery): number {
-  return isOverlapping(delivery) ? 1 : Math.min(...delivery.tries.map(({ head }) => head.count));
+  return isOverlapping(delivery) ? 1 : highest(delivery.tries, ({ head }) => -head.count).head.count;
 }
 
 /** Some libraries build a retry from the records. In a compressed batch or in another partition, it isn't recognized. */
