@@ -54,6 +54,14 @@ test("a response doesn't name its version, so it says nothing of a removal", asy
   expect(stdout).not.toContain("removed");
 });
 
+test("a response isn't blamed for a version that came after the release", async () => {
+  // Heartbeat v4, with correlation ID 1000 and REBALANCE_IN_PROGRESS.
+  const args = ["explain", "0000000c 000003e8 00 00000000 001b 00", "--as", "Heartbeat response", "--release", "2.3"];
+  const { stdout } = await kwire(args);
+  expect(stdout).toMatch(/^Heartbeat response/);
+  expect(stdout).not.toContain("doesn't have");
+});
+
 test.each([
   // These bytes are also a valid response with a small correlation ID.
   [

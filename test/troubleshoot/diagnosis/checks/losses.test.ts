@@ -116,6 +116,32 @@ test.each([
   expect(JSON.stringify(await script.until(30).report()).includes("gave up 1 record")).toBe(hasGivenUp);
 });
 
+test("a silent producer hasn't given up a batch that got no response", async () => {
+  const script = new Script();
+  const app = script.connect("kgo").leaders(0, [1]).produce(0);
+  app.produce(1, { sequence: 1, timestamp: 2, latency: null }).close(2);
+  expect(JSON.stringify(await script.until(30).report())).not.toMatch(/(?:gave|given) up/);
+});
+
+test("two equal batches on their way don't hide the one that failed before", async () => {
+  const script = new Script();
+  const app = script.connect("rdkafka").leaders(0, [1]).produce(0, { content: 1, timestamp: 1 });
+  app.produce(1, { content: 2, timestamp: 100, ...REFUSED });
+  for (const at of [2, 2.01]) app.produce(at, { content: 3, timestamp: 200, latency: 0.1 });
+  app.produce(5, { content: 9, timestamp: 5000 });
+  expect(JSON.stringify(await script.report())).toContain("gave up 1 record");
+});
+
+test.each([
+  ["PRODUCER_FENCED", true],
+  ["INVALID_TXN_STATE", false],
+] as const)("without an overdue transaction, %s shows a fenced producer: %s", async (error, isFenced) => {
+  const script = new Script();
+  const app = script.connect("app");
+  for (const at of range(5)) app.ask(4 * at, "EndTxn", { transactionalId: "t" }, { errorCode: errorCodes[error] });
+  expect((await script.verdict()).includes("producer-fenced")).toBe(isFenced);
+});
+
 describe("a sequence number comes again", () => {
   async function isLost(first: Write, second: Write, more?: (app: Peer) => unknown): Promise<boolean> {
     const script = new Script();

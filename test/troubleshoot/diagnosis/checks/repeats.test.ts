@@ -1,6 +1,6 @@
 // Repeats without progress are a problem. A guess at their cause only orders the findings.
 import { describe, expect, test } from "vitest";
-import { errorCodes } from "../../../../src/core/messages/index.ts";
+import { errorCodes, newTopicId } from "../../../../src/core/messages/index.ts";
 import { diagnose } from "../../../../src/troubleshoot/diagnosis/index.ts";
 import { beMember } from "../member.ts";
 import { type Peer, range, Script, verdictOf } from "../script.ts";
@@ -153,11 +153,12 @@ describe("a group rebalances 11 times", () => {
       if (idOf(i) !== idOf(i + 1)) app.commit(i + 0.6, i + 1).leave(i + 0.7, idOf(i));
     }
     const { findings } = await script.report();
-    return findings.flatMap(({ severity, summary, details }) => [severity, summary, ...details]).join(" ");
+    return findings.flatMap(({ severity, summary, details, fix }) => [severity, summary, ...details, fix]).join(" ");
   }
 
   test("its only member is named if it keeps rejoining", async () => {
     expect(await describeRebalances(true, () => "m")).toMatch(/^problem .* client `app` keeps rejoining it/);
+    expect(await describeRebalances(true, () => "m")).toContain("Read the log of client `app`.");
   });
 
   test("but not if it's a worker of Connect, which rejoins for each change of a connector", async () => {
@@ -187,4 +188,40 @@ test.each([
   const app = beMember(script.connect("app"), { until }).commit(0.5, 10).read(1, 10, 500);
   for (const at of range(until - 1)) app.fetch(2 + at, { offset: 510, end: 510 });
   expect(await script.verdict()).toBe(verdict);
+});
+
+test("two groups whose offsets don't move get a note each", async () => {
+  const script = new Script();
+  for (const group of ["g", "h"]) {
+    const commit = { groupId: group, topics: [{ name: "orders", partitions: [{ committedOffset: 10n }] }] };
+    const app = beMember(script.connect(`app-${group}`), { group, until: 72 });
+    app.ask(0.5, "OffsetCommit", commit, { topics: [{ name: "orders", partitions: [{}] }] }).read(1, 10, 500);
+    for (const at of range(71)) app.fetch(2 + at, { offset: 510, end: 510 });
+  }
+  expect(await script.verdict()).toBe("note stale-commits, note stale-commits");
+});
+
+test("a client's first group excuses no repeat", async () => {
+  const script = new Script();
+  const app = script.connect("app").read(1, 10, 5).read(11, 10, 5);
+  beMember(app, { from: 20, until: 22 }).read(21, 10, 5);
+  expect(await isStuck(script)).toBe(true);
+});
+
+test.each([
+  ["loses it in between", [1], false],
+  ["keeps it", [0], true],
+])("a member of the new protocol repeats a partition's records, and %s", async (_, between, expected) => {
+  const script = new Script();
+  const topicId = newTopicId();
+  const app = script.connect("app").ask(0, "Metadata", {}, { topics: [{ name: "orders", topicId, partitions: [{}] }] });
+  const assign = (at: number, partitions: number[]): Peer => {
+    const assignment = { topicPartitions: partitions.length > 0 ? [{ topicId, partitions }] : [] };
+    return app.ask(at, "ConsumerGroupHeartbeat", { groupId: "g", memberId: "m" }, { memberEpoch: 1, assignment });
+  };
+  for (const i of range(3)) {
+    assign(10 * i + 1, between);
+    assign(10 * i + 2, [0]).read(10 * i + 3, 10, 5);
+  }
+  expect(await isStuck(script)).toBe(expected);
 });
