@@ -139,17 +139,18 @@ describe("libraries", () => {
     expect(libraryNamed(software, clientId)).toBe(library);
   });
 
+  const ASYNCHRONOUS = "If the application waits for each record, send asynchronously.";
   test.each([
     ["app", ["ApiVersions", "Metadata"], "Pass many messages to one send()."],
-    ["app", ["ApiVersions"], "Send many records in one call, or let the client collect them."],
-    ["app", ["Metadata"], "Send many records in one call, or let the client collect them."],
-    ["rdkafka", ["ApiVersions", "Metadata"], "Raise linger.ms."],
+    ["app", ["ApiVersions"], `Send many records in one call, or let the client collect them. ${ASYNCHRONOUS}`],
+    ["app", ["Metadata"], `Send many records in one call, or let the client collect them. ${ASYNCHRONOUS}`],
+    ["rdkafka", ["ApiVersions", "Metadata"], `Raise linger.ms. ${ASYNCHRONOUS}`],
   ] as const)("%s starts with the versions of kafkajs for %j: %s", async (clientId, apis, fix) => {
     const script = new Script();
     const app = script.connect(clientId);
     for (const api of apis) app.ask(0, api, {}, {});
     for (const at of spread(100, 1)) app.produce(at);
-    expect((await script.finding()).fix).toBe(`${fix} If the application waits for each record, send asynchronously.`);
+    expect((await script.finding()).fix).toBe(fix);
   });
 
   test("a setting is written in the language of its library", () => {

@@ -111,11 +111,17 @@ describe("a producer's retry", () => {
 });
 
 test.each([
-  [REFUSAL, "a:2", false],
-  [RETRIABLE, "b:2", false],
-  [REFUSAL, "b:2", true],
-])("after `%s` and %s, advice to wait rules out advice to send asynchronously", (fault, second, isAdvised) => {
-  const { findings } = play([fault], ["a:1", second, "a:1", ...numbered(120, "c:")], {}, "kafkajs").report();
-  const fixes = findings.map(({ fix }) => fix).join();
-  expect([/send asynchronously/.test(fixes), /Await each|Wait until/.test(fixes)]).toEqual([isAdvised, !isAdvised]);
-});
+  [REFUSAL, "a:2", "kafkajs", false, true],
+  [RETRIABLE, "b:2", "kafkajs", false, true],
+  // Its overlapping sends can lose records, so it never gets that advice.
+  [REFUSAL, "b:2", "kafkajs", false, false],
+  [REFUSAL, "a:2", "rdkafka", false, true],
+  [REFUSAL, "b:2", "rdkafka", true, false],
+])(
+  "after `%s` and %s, %s isn't told both to wait and to send asynchronously",
+  (fault, second, client, isAdvised, waits) => {
+    const { findings } = play([fault], ["a:1", second, "a:1", ...numbered(120, "c:")], {}, client).report();
+    const fixes = findings.map(({ fix }) => fix).join();
+    expect([/send asynchronously/.test(fixes), /Await each|Wait until/.test(fixes)]).toEqual([isAdvised, waits]);
+  },
+);
