@@ -7,6 +7,7 @@ import {
   describeRemoval,
   describeUncheckedMember,
   findRecordedVersion,
+  getGuessWarning,
   type Verdict,
 } from "kafka-wire/internal/recognize";
 import { foundText } from "kafka-wire/internal/render";
@@ -18,7 +19,7 @@ export interface Opinion extends Pick<Verdict, "title" | "certainty" | "faults" 
   mistakes: Verdict["mistakes"];
   assumedFraming: Verdict["assumedFraming"];
   /** Says that its API and version are a guess. `why` doesn't repeat that. */
-  guess: Verdict["guess"];
+  guess: string | undefined;
   /** The page with a recorded exchange of its version, from the site's root. */
   recordedPage: string | undefined;
   /** Names a subscription or an assignment that may be broken. */
@@ -89,6 +90,7 @@ function opinionOf(verdict: Verdict): Opinion {
   const { title, certainty, faults, ruleNotes, why, advice, fix, reading, decoded, situation, lead, seen } = verdict;
   const harm = situation && { harmless: situation.harmless, label: HARMLESS_LABELS[situation.harmless] };
   const recorded = findRecordedVersion(defaultCatalog(), verdict);
+  const guess = getGuessWarning(verdict);
   const label = harm ? `${harm.label}. ` : "";
   return {
     title,
@@ -96,14 +98,12 @@ function opinionOf(verdict: Verdict): Opinion {
     faults,
     mistakes: verdict.mistakes,
     assumedFraming: verdict.assumedFraming,
-    guess: verdict.guess,
+    guess,
     recordedPage: recorded && `${recorded.api}/v${recorded.version}-recorded/#${verdict.kind}`,
     uncheckedMember: describeUncheckedMember(defaultCatalog(), verdict),
     removal: describeRemoval(defaultCatalog(), verdict),
     ruleNotes,
-    why: why
-      .filter((text) => text !== verdict.guess)
-      .map((text) => (text.startsWith(label) ? text.slice(label.length) : text)),
+    why: why.filter((text) => text !== guess).map((text) => (text.startsWith(label) ? text.slice(label.length) : text)),
     advice,
     page: situation && pageOf(situation.variant ?? situation.id),
     fix,

@@ -21,5 +21,6 @@ export {
   areMessagesValid,
   describeRemoval,
   describeRemovedVersion,
+  getGuessWarning,
   listMessageVerdicts,
 } from "./validity.ts";

@@ -49,3 +49,8 @@ export function describeRemovedVersion(catalog: Catalog, reading: MessageKind | 
   const release = catalog.releasesOf(request.name, version)?.removedIn;
   return release && `Valid bytes, but Kafka ${release} removed ${api} v${version}.`;
 }
+
+/** Returns the sentence of a verdict's `why` that says that its fix depends on a guess. */
+export function getGuessWarning({ guess }: Verdict): string | undefined {
+  return guess;
+}
