@@ -51,6 +51,6 @@ export function describeRemovedVersion(catalog: Catalog, reading: MessageKind | 
 }
 
 /** Returns the sentence of a verdict's `why` that says that its fix depends on a guess. */
-export function getGuessWarning({ guess }: Verdict): string | undefined {
-  return guess;
+export function getGuessWarning(verdict: Verdict): string | undefined {
+  return verdict.guess;
 }
