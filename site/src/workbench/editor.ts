@@ -37,7 +37,7 @@ import { loadWords } from "./words.ts";
 /** Longer values aren't quoted above the tree, where they would take its room. */
 const MAX_CHANGE_TEXT = 100;
 
-/** What an editor tells its owner, and knows of it. */
+/** The part of the page that contains an editor. */
 export interface EditorOwner {
   /** Whether the message came in a share link, which may have hidden its compressed records. */
   readonly isFromLink?: boolean | undefined;

@@ -15,7 +15,7 @@ export interface Identified {
   /** What a name can mean. */
   meanings?: readonly Meaning[];
   content?: FileKind | "folder" | "program" | undefined;
-  /** Whether it is JSON that spells no bytes. */
+  /** Whether it is JSON that isn't a list of bytes. */
   isPlainJson?: boolean;
 }
 

@@ -1,7 +1,7 @@
 import { ZSTD_START } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
-import { BATCH, LOG_OVERHEAD, MESSAGE, SMALLEST_MESSAGE } from "../../core/records/index.ts";
-import { crc32, Reader, toHex } from "../../core/wire/index.ts";
+import { BATCH, findMessageKey, LOG_OVERHEAD, MESSAGE, SMALLEST_MESSAGE } from "../../core/records/index.ts";
+import { crc32, int32At, Reader, toHex } from "../../core/wire/index.ts";
 import { findMisencoding, textOfBytes } from "../../inspect/input/index.ts";
 import { isCapture } from "../../traffic/capture/index.ts";
 
@@ -63,8 +63,8 @@ export function isLogSegment(bytes: Uint8Array): boolean {
 /** A request begins with its size, a batch with the upper half of an offset, which is 0 for the first four billion records. */
 function findBatchEnd(bytes: Uint8Array): number | undefined {
   if (bytes.length <= BATCH.magic.at || bytes[BATCH.magic.at]! > 2) return undefined;
-  const upperHalf = int32At(bytes, 0)!;
-  const length = int32At(bytes, BATCH.batchLength.at)!;
+  const upperHalf = int32At(bytes, 0);
+  const length = int32At(bytes, BATCH.batchLength.at);
   return upperHalf >= 0 && upperHalf < 8 && length >= SMALLEST_MESSAGE ? LOG_OVERHEAD + length : undefined;
 }
 
@@ -72,31 +72,24 @@ function findBatchEnd(bytes: Uint8Array): number | undefined {
 function hasBatchHeader(bytes: Uint8Array, end: number): boolean {
   if (end <= bytes.length) return true;
   if (!mayBeCrc(bytes, BATCH.crc.at) || bytes[BATCH.attributes.at]) return false;
+  if (bytes.length < BATCH.recordsCount.at + 4) return end <= MAX_BATCH_BYTES;
   const count = int32At(bytes, BATCH.recordsCount.at);
-  if (count === undefined) return end <= MAX_BATCH_BYTES;
-  return count >= 0 && count <= int32At(bytes, BATCH.lastOffsetDelta.at)! + 1;
+  return count >= 0 && count <= int32At(bytes, BATCH.lastOffsetDelta.at) + 1;
 }
 
 /** Whether the fields that are there suit magic 0 or 1. A right CRC is enough, even if the size is wrong. */
 function hasMessageHeader(bytes: Uint8Array, end: number): boolean {
-  const keyAt = MESSAGE.timestamp.at + (bytes[MESSAGE.magic.at] === 1 ? MESSAGE.timestamp.size : 0);
-  const endOfField = (at: number): number => at + 4 + Math.max(int32At(bytes, at) ?? 0, 0);
-  const valueAt = endOfField(keyAt);
+  const endOfField = (at: number): number => at + 4 + (at + 4 <= bytes.length ? Math.max(int32At(bytes, at), 0) : 0);
+  const valueAt = endOfField(findMessageKey(bytes));
   if (valueAt + 4 > bytes.length)
     return end <= MAX_BATCH_BYTES && valueAt < Math.min(end, MAX_KEY_BYTES) && mayBeCrc(bytes, MESSAGE.crc.at);
   const valueEnd = endOfField(valueAt);
-  return (
-    valueEnd === end || crc32(bytes.subarray(MESSAGE.magic.at, valueEnd)) === int32At(bytes, MESSAGE.crc.at)! >>> 0
-  );
+  return valueEnd === end || crc32(bytes.subarray(MESSAGE.magic.at, valueEnd)) === int32At(bytes, MESSAGE.crc.at) >>> 0;
 }
 
 /** Small numbers have three bytes that are 0 or 0xff. CRCs almost never do. */
 function mayBeCrc(bytes: Uint8Array, at: number): boolean {
   return bytes.subarray(at, at + 4).filter((byte) => byte === 0 || byte === 0xff).length < 3;
-}
-
-function int32At(bytes: Uint8Array, at: number): number | undefined {
-  return at + 4 <= bytes.length ? new Reader(bytes, at).int32() : undefined;
 }
 
 /** Returns the kind of a file, from its first bytes. */

@@ -160,3 +160,8 @@ function partsOf<Types extends Record<string, FormatType>>(types: Types, length?
 function snakeCase(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
+
+/** Returns the position of the key's length in a message of magic 0 or 1. */
+export function findMessageKey(message: Uint8Array): number {
+  return MESSAGE.timestamp.at + (message[MESSAGE.magic.at] === 1 ? MESSAGE.timestamp.size : 0);
+}

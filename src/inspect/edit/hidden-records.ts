@@ -8,7 +8,7 @@ import type { View } from "./doc.ts";
 /** The byte that takes the place of secrets. */
 export const FILLER = 0x78;
 
-/** What decoding some bytes came to. */
+/** The result of decoding some bytes. */
 type Decoded = Pick<View, "root" | "error" | "findings">;
 
 /** A batch or a message, and its leaf of compressed bytes that are all x. */
@@ -19,7 +19,7 @@ interface HiddenRecords {
 
 /**
  * Marks compressed bytes that are all x as unchecked, and drops their errors. It changes the trace. Only use it for a
- * share link: in a file or a capture, such bytes stand for a damaged batch.
+ * share link: in a file or a capture, such bytes mean that the batch is damaged.
  */
 export function excuseHiddenRecords<Result extends Decoded>(decoded: Result): Result & { hasHiddenRecords: boolean } {
   const { root } = decoded;

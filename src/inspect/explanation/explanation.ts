@@ -172,7 +172,7 @@ export interface ExplainOptions {
 /** One thing that bytes may be, and its price. Only the cheapest ones are decoded and described. */
 export interface Answer {
   bits: number;
-  /** Set if the bytes fit it exactly, whichever message they fit too. No price can rule it out then. */
+  /** Set if the bytes fit it exactly, even if they also fit another message. No price can rule it out then. */
   sharesLayout?: boolean;
   describe: (certainty: Certainty) => Verdict;
 }

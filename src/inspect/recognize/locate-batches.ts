@@ -1,6 +1,6 @@
 import { hasRightCrc, saidSize } from "../../core/mistakes/index.ts";
-import { BATCH, BATCH_HEADER_SIZE, LOG_OVERHEAD, MESSAGE, SMALLEST_MESSAGE } from "../../core/records/index.ts";
-import { Reader } from "../../core/wire/index.ts";
+import { BATCH, BATCH_HEADER_SIZE, findMessageKey, LOG_OVERHEAD, SMALLEST_MESSAGE } from "../../core/records/index.ts";
+import { int32At } from "../../core/wire/index.ts";
 
 /** The first 3 bytes of a time from 2004 to 2039, in milliseconds. */
 export const TIME_PREFIX = 1;
@@ -44,10 +44,10 @@ export function locateBatches(bytes: Uint8Array, lastStart: number): BatchPlace[
 
 /** Small numbers often pass for the size and magic of an old message. This check saves their CRCs. */
 function isFilledByFields(message: Uint8Array): boolean {
-  let at = MESSAGE.timestamp.at + (message[MESSAGE.magic.at] === 1 ? MESSAGE.timestamp.size : 0);
+  let at = findMessageKey(message);
   for (const _field of ["key", "value"]) {
     if (at + 4 > message.length) return false;
-    at += 4 + Math.max(0, new Reader(message, at).int32());
+    at += 4 + Math.max(0, int32At(message, at));
   }
   return at === message.length;
 }
@@ -55,5 +55,5 @@ function isFilledByFields(message: Uint8Array): boolean {
 function hasTimes(bytes: Uint8Array, start: number): boolean {
   if (start + BATCH_HEADER_SIZE > bytes.length) return false;
   const times = [BATCH.baseTimestamp, BATCH.maxTimestamp];
-  return times.every(({ at }) => new Reader(bytes, start + at).int32() >> 8 === TIME_PREFIX);
+  return times.every(({ at }) => int32At(bytes, start + at) >> 8 === TIME_PREFIX);
 }

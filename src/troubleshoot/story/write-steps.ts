@@ -77,7 +77,7 @@ function resultOf({ batch, offset }: Send, earlier: readonly Send[], ledger: Led
     return {
       kind: "confirmed",
       tone: "problem",
-      text: `${text} But it may have taken it for the retry of other records.`,
+      text: `${text} But it may have mistaken this batch for a retry of other records.`,
     };
   return { kind: "confirmed", tone: isDuplicate || isUnheard ? "problem" : "ok", text };
 }

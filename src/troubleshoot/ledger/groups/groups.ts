@@ -25,7 +25,7 @@ export interface ConsumerGroup {
   largestSize: number;
   /** The member that the leader's latest JoinGroup response lists, if it lists no other one. */
   onlyMemberId: string | undefined;
-  /** The rebalances with only one member before and after. In the `rejoins`, that was the same consumer, of this client. */
+  /** The rebalances with only one member before and after. `rejoins` counts those in which it kept its member ID. */
   loneRebalances: { count: number; rejoins: number; client: SeenClient } | undefined;
 }
 

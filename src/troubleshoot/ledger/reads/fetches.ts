@@ -165,8 +165,9 @@ export class Readers {
     if (start !== undefined) reader.receive(start, fetched, exchange);
     else reader.loseTrack();
     if (start !== undefined) {
-      const fetch = { offset: start, dataEnd: fetched?.dataEnd ?? 0, exchange, connection, client: reader.client };
-      if (fetched) this.#countRepeats(reader, fetch);
+      const { client } = reader;
+      if (fetched)
+        this.#countRepeats(reader, { offset: start, dataEnd: fetched.dataEnd ?? 0, exchange, connection, client });
       for (const rewinds of [reader.rewinds, reader.groupRewinds])
         if (rewinds?.follow(start) && fetched)
           rewinds.latest!.next = { ...findNextRecord(records!, start, aborted), apiVersion: exchange.apiVersion };

@@ -71,8 +71,9 @@ export class PartitionReader {
   isReadCommitted = false;
   maxWaitMs = 0;
   minBytes = 0;
-  /** Its own repeated fetches, and those of all members of its group. Another reader in the group can break the latter. */
+  /** Its own repeated fetches. */
   readonly rewinds: Rewinds = new Rewinds();
+  /** The repeated fetches of its whole group. A member that reads at another offset restarts this count. */
   groupRewinds: Rewinds | undefined;
   /** Its first offset that was out of range, and where it went on. With `isSeek`, it had been reading at another one. */
   reset: (Sighting & { from: number; to: number | undefined; isSeek: boolean; evidence: number[] }) | undefined;

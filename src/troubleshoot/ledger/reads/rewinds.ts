@@ -29,7 +29,7 @@ export interface RecordFetch {
   client: SeenClient;
 }
 
-/** Says when a client was last called to a rebalance of a group, and when it left. */
+/** Says when a client last heard of a rebalance of a group, and when it left. */
 interface Memberships {
   findMember(
     client: SeenClient,
@@ -40,7 +40,7 @@ interface Memberships {
 /** Counts how often one client, or all members of a group, fetch the same records of a partition. */
 export class Rewinds {
   latest: Rewind | undefined;
-  /** Who got batches last. */
+  /** The client that got batches last. */
   client: SeenClient | undefined;
   #offset = -1;
   #connection = 0;

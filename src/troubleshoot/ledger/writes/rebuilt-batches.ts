@@ -29,8 +29,9 @@ export function noteRebuilding(
   batch: RebuiltBatch | undefined,
   troubled: readonly RebuiltBatch[],
 ): void {
+  if (troubled.length === 0 || isIdempotent(write)) return;
   const { resendsBatches, mergesRetries, keepsTimestamps } = behaviourOf(write.client);
-  if (troubled.length === 0 || isIdempotent(write) || (resendsBatches && !mergesRetries)) return;
+  if (resendsBatches && !mergesRetries) return;
   const isRetry = batch !== undefined && batch.tries[0] !== write;
   const others = troubled.filter((other) => other !== batch && isEarlierBatch(other, write));
   // The queue keeps its order, so only a batch that begins with a failed record can have more of them.

@@ -24,6 +24,8 @@ export const stuckConsumer: Check<Rewinder> = {
     const withoutRecord = explainMissingRecord(reading, reader, rewind, ledger);
     const clients = reading.readers.filter((other) => fetchedAt(other, rewind)).map((other) => other.client);
     const isOneClient = clients.length <= 1;
+    const clientIds = [...new Set(clients.map(({ name }) => name))];
+    const fetchers = isOneClient ? who(client) : `Its members, with ${named("client ID", clientIds)},`;
     const proven = withoutRecord ?? failingCommits(all, ledger);
     const { details, ...cause } = proven ?? oneRecord(all, ledger) ?? wholeBatches(all) ?? undecided(all);
     const lacksCommits = !reading.commit?.latest && restarts(rewind) && readsOn(all[0]);
@@ -34,7 +36,7 @@ export const stuckConsumer: Check<Rewinder> = {
       during: [fetches.first, fetches.last],
       summary: `${capital(theReader(isOneClient ? undefined : reading.group, client))} ${readsOn(all[0]) ? "keeps going back to" : "is stuck at"} offset ${amount(offset)} of ${named("partition", reading.named.name)}`,
       details: [
-        `${isOneClient ? who(client) : `Its members, with ${named("client ID", [...new Set(clients.map(({ name }) => name))])},`} fetched this offset again ${times(fetches.count)} in ${duration(fetches.seconds)}, and got ${withoutRecord ? "no record" : "records each time"}.`,
+        `${fetchers} fetched this offset again ${times(fetches.count)} in ${duration(fetches.seconds)}, and got ${withoutRecord ? "no record" : "records each time"}.`,
         ...details,
         !proven &&
           "A program may also reread records on purpose, for example to reload a table. The traffic looks the same.",

@@ -62,7 +62,7 @@ export function describeRejoin(join: LongJoin, ledger: Ledger): Description {
 }
 
 function rejoinFix({ client, group, instanceId, sessionTimeoutMs }: Assignment, { groups }: Ledger): string {
-  const protocol = groups.members.get(`${client.key} ${group}`)?.protocol ?? "classic";
+  const protocol = groups.findMember(client, group)?.protocol ?? "classic";
   const close = client.framework === "Streams" || protocol === "streams" ? CLOSE_STREAMS : CLOSE_CONSUMER;
   // With KIP-848, an instance ID doesn't help after a crash: the broker rejects it until the session ends.
   if (protocol !== "classic")
