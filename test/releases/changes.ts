@@ -28,7 +28,7 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "next",
-    now: "names a Java transaction that timed out",
+    now: "reports a Java transaction that timed out",
     example: "diagnose IN/transaction.pcap.gz | exit: .code: 0 → 3",
     covers: [/^diagnose IN\/transaction\.pcap\.gz \| exit: \.code: 0 → 3$/],
   },
@@ -41,7 +41,7 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "next",
-    now: "An entry that announces its retry gets the answer of 0.11.0 again",
+    now: 'If an entry announces a retry, its error can be "often harmless" again',
     example: 'explain IN/task-migrated.log --json: .output[0].verdicts[0].situation.harmless: "no" → "often"',
     covers: [/^explain IN\/task-migrated\.log --json: .*\.harmless: "no" → "often"$/],
   },
