@@ -73,17 +73,6 @@ export const CORRECTIONS: Correction[] = [
   },
   {
     since: "0.12.0",
-    now: "Broker suite 8",
-    example:
-      "conformance BROKER --only bytes/Metadata/v9 --only bytes/ApiVersions/v3 --json: .output[0].latestSuite: 7 → 8",
-    covers: [
-      /^(?:conformance|test broker) .*\.latestSuite: [2-7] → 8$/,
-      // A suggested command names its suite, unless that is the latest.
-      /^test broker TAP --suite 5 .*\.command: "kwire test broker TAP (.*)" → "kwire test broker TAP --suite 5 \1"$/,
-    ],
-  },
-  {
-    since: "0.12.0",
     now: "a removed member whose commits keep failing",
     example: "diagnose IN/two-members.pcapng.gz | exit: .code: 0 → 3",
     covers: [/^diagnose IN\/two-members\.pcapng\.gz \| exit: \.code: 0 → 3$/],

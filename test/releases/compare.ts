@@ -30,11 +30,12 @@ const IN_MESSAGE = /\.(?:request|response|body|json|records)[.[]/;
 const IN_STORY = /^\.output\[0\]\.records\[\d+\]\.(?:verdict|steps\[\d+\]\.text)$/;
 
 /**
- * Lists how today's value differs from a stored one, as `PATH: OLD → NEW`. New keys and new sentences don't count.
+ * Lists how today's value differs from a stored one, as `PATH: OLD → NEW`. New keys, new sentences and new suites don't count.
  */
 export function differencesOf(stored: unknown, today: unknown, path = "", key = ""): string[] {
   const isFromWire = IN_MESSAGE.test(path) && key !== "error" && !IN_STORY.test(path);
   if (!isFromWire && isSentence(key, stored) && isSentence(key, today)) return [];
+  if (key === "latestSuite" && Number(today) > Number(stored)) return [];
   if (Array.isArray(stored) && Array.isArray(today)) {
     if (stored.length === today.length)
       return stored.flatMap((element, i) => differencesOf(element, today[i], `${path}[${i}]`, key));

@@ -1,7 +1,14 @@
 import type { Change } from "./change-kinds.ts";
 
-/** The corrections up to 0.4.0 that a stored result shows. */
+/** The corrections up to 0.4.0 that a stored result shows, and what follows from a new suite. */
 export const RELEASED_CORRECTIONS: Change[] = [
+  // A suggested command names its suite, unless that is the latest.
+  {
+    since: "0.12.0",
+    covers: [
+      /^test broker TAP --suite 5 .*\.command: "kwire test broker TAP (.*)" → "kwire test broker TAP --suite 5 \1"$/,
+    ],
+  },
   // The first step is a `kwire diagnose` command.
   {
     since: "0.4.0",

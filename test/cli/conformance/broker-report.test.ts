@@ -1,4 +1,4 @@
-// Whole reports of the latest suite, in virtual time.
+// Whole reports, in virtual time. They pin a released suite, so that new checks don't change their counts.
 import { stripVTControlCharacters } from "node:util";
 import { expect, test, vi } from "vitest";
 // The command would load these in virtual time, which can't wait for a file.
@@ -25,9 +25,9 @@ async function run(command: string, ...faults: RoughFault[]) {
   using _add = vi.spyOn(OddValues.prototype, "add").mockReturnValue();
   const words = command.replaceAll("'", "").split(" ").slice(1);
   const { code, stdout } = await withVirtualBroker(makeApplicationBroker(...faults), () =>
-    kwire(words, "", { columns: 80 }),
+    kwire([...words, "--suite", "8"], "", { columns: 80 }),
   );
-  return { code, stdout: stripVTControlCharacters(stdout) };
+  return { code, stdout: stripVTControlCharacters(stdout).replaceAll(" --suite 8", "") };
 }
 
 const closeAt = (name: ApiName, broken: number): RoughFault => ({

@@ -6,6 +6,7 @@ import { slowTest } from "../../sample.ts";
 import "../../../src/cli/commands/conformance/test-command.ts";
 import "../../../src/cli/commands/conformance/broker/broker-command.ts";
 import "../../../src/conformance/broker/model/recorded.json" with { type: "json" };
+import { LATEST_BROKER_SUITE } from "../../../src/conformance/broker/index.ts";
 import { ADDRESS, MadeUpBroker } from "../../conformance/broker/made-up-broker.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
 import { kwire, type RunOptions } from "../run.ts";
@@ -39,7 +40,9 @@ describe("the report", () => {
 
   test("has the result, the table, what you must fix and the command for the first", async () => {
     startBroker();
-    await expect(formatRun(await testBroker(ALL))).toMatchFileSnapshot("golden/test-broker.txt");
+    // The counts of a released suite stay the same.
+    const output = formatRun(await testBroker(`${ALL} --suite 8`));
+    await expect(output.replaceAll(" --suite 8", "")).toMatchFileSnapshot("golden/test-broker.txt");
   });
 
   slowTest("has details with --only, and everything with --verbose", async () => {
@@ -117,7 +120,7 @@ describe("consent", () => {
     const { stdout } = await testBroker(ONLY);
     expect(stdout).toMatch(/^kwire left out 1 check /);
     expect(stdout).toContain(
-      `${command} --allow-changes\n\n${ADDRESS} has no failure in the checks that ran (suite 8).`,
+      `${command} --allow-changes\n\n${ADDRESS} has no failure in the checks that ran (suite ${LATEST_BROKER_SUITE}).`,
     );
     expect((await testBroker(`${ONLY} --json`)).stderr).toContain(`${command} --json --allow-changes\n`);
   });
@@ -130,7 +133,8 @@ test("with a baseline, the default is that file's suite", async () => {
   const baseline = `--baseline ${file("kwire-baseline 1 broker --suite 2\r\n")}`;
   expect([await findSuite(baseline), await findSuite(`${baseline} --suite 3`)]).toEqual([2, 3]);
   await findSuite(`--baseline ${folder}/new.txt --update-baseline`);
-  expect(readFileSync(`${folder}/new.txt`, "utf8")).toMatch(/^kwire-baseline 1 broker --suite 8\n/);
+  const [firstLine] = readFileSync(`${folder}/new.txt`, "utf8").split("\n");
+  expect(firstLine).toBe(`kwire-baseline 1 broker --suite ${LATEST_BROKER_SUITE}`);
   const newer = await testBroker(`--baseline ${file("kwire-baseline 1 broker --suite 99\n")}`);
   expect(newer).toMatchObject({
     code: 2,
@@ -196,7 +200,7 @@ test.each([
 test.each(
   [
     [
-      `--only bytes/ApiVersions --baseline ${file("kwire-baseline 1 broker --suite 8\nbytes/ApiVersions/v4\n")}`,
+      `--only bytes/ApiVersions --baseline ${file(`kwire-baseline 1 broker --suite ${LATEST_BROKER_SUITE}\nbytes/ApiVersions/v4\n`)}`,
       3,
       "no longer passes 1 check of its baseline",
     ],
@@ -207,7 +211,7 @@ test.each(
   startBroker();
   expect(await testBroker(flags)).toMatchObject({
     code,
-    stdout: expect.stringContaining(`${ADDRESS} ${answer} (suite 8).`),
+    stdout: expect.stringContaining(`${ADDRESS} ${answer} (suite ${LATEST_BROKER_SUITE}).`),
   });
 });
 

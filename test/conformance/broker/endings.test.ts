@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { LATEST_BROKER_SUITE } from "../../../src/conformance/broker/index.ts";
 import { responses } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { startScripted, startServer } from "../../live/client/brokers.ts";
@@ -139,7 +140,7 @@ describe("--strict", () => {
     expect((await run(denied.to, "--skip", "bytes/ListGroups")).code).toBe(0);
     expect(await run(denied.to, "--known-failures", known)).toMatchObject({
       code: 0,
-      stderr: `warning: ${known}: no check matches "bytes/ListGroup"\nThis was suite 1. For more checks, add --suite 8.\n`,
+      stderr: `warning: ${known}: no check matches "bytes/ListGroup"\nThis was suite 1. For more checks, add --suite ${LATEST_BROKER_SUITE}.\n`,
     });
   });
 });

@@ -1,7 +1,12 @@
 // Each mistake is an edit of the example broker. All of them are in one process, and a variable turns one on.
 // @isolated: the checks must load their compression codecs themselves.
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { listChecks, recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
+import {
+  LATEST_BROKER_SUITE,
+  listChecks,
+  recordedExpectations,
+  runConformance,
+} from "../../../src/conformance/broker/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
 import { kwire } from "../../cli/run.ts";
@@ -106,10 +111,12 @@ test("a check of a newer suite needs its flag, which the repeat command keeps", 
     stdout: "",
     stderr: expect.stringContaining("Add --suite 2"),
   });
-  expect((await run()).stderr).toContain("For more checks, add --suite 8.");
-  expect((await run("--only", "manners/null-client-id")).stderr).toContain("For more checks, add --suite 8.");
+  expect((await run()).stderr).toContain(`For more checks, add --suite ${LATEST_BROKER_SUITE}.`);
+  expect((await run("--only", "manners/null-client-id")).stderr).toContain(
+    `For more checks, add --suite ${LATEST_BROKER_SUITE}.`,
+  );
   const { stdout } = await run("--write", "--suite", "latest", "--only", "manners/acks-0-has-no-response");
-  expect(stdout).toContain("--allow-changes --suite 8 --only manners/acks-0-has-no-response");
+  expect(stdout).toContain(`--allow-changes --suite ${LATEST_BROKER_SUITE} --only manners/acks-0-has-no-response`);
 });
 
 test("a response to acks=0 is named as that, by the check and by its commands", async () => {

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { failureDetails } from "../../../src/cli/commands/conformance/broker/failure-text.ts";
 import { formatBody } from "../../../src/cli/commands/conformance/broker/obstacle-text.ts";
-import { type CheckFailure, listChecks } from "../../../src/conformance/broker/index.ts";
+import { type CheckFailure, LATEST_BROKER_SUITE, listChecks } from "../../../src/conformance/broker/index.ts";
 import { listRules } from "../../../src/core/rules/index.ts";
 // The command loads these later, which would count as the time of the first test.
 import "../../../src/cli/commands/conformance/conformance.ts";
@@ -19,10 +19,14 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const [KNOWN, JUNIT] = [join(folder, "known.txt"), join(folder, "junit.xml")];
 const TOPICS = "Metadata CreateTopics DeleteTopics Produce:3-9 ListOffsets:1-1";
 
-/** Returns the exit code and both outputs, with a fixed prefix. */
+/** Returns the exit code and both outputs, with fixed words for the prefix and the latest suite. */
 async function check(only: string, flags: string[] = [], options?: { columns: number; isTTY?: boolean }) {
   const { code, stdout, stderr } = await kwire(["conformance", ADDRESS, "--only", only, ...flags], "", options);
-  const mask = (text: string): string => text.replaceAll(/kwire-conformance-\w{8}/g, "PREFIX");
+  const mask = (text: string): string =>
+    text
+      .replaceAll(/kwire-conformance-\w{8}/g, "PREFIX")
+      .replace(`add --suite ${LATEST_BROKER_SUITE}.`, "add --suite LATEST.")
+      .replace(`"latestSuite": ${LATEST_BROKER_SUITE},`, '"latestSuite": "LATEST",');
   return { code, stdout: mask(stdout), stderr: mask(stderr) };
 }
 
@@ -41,7 +45,7 @@ describe("the text", () => {
     expect(await check("bytes/ListGroups")).toMatchInlineSnapshot(`
       {
         "code": 0,
-        "stderr": "This was suite 1. For more checks, add --suite 8.
+        "stderr": "This was suite 1. For more checks, add --suite LATEST.
       ",
         "stdout": "127.0.0.1:1: 2 checks passed, none failed
 
@@ -329,7 +333,7 @@ test("--json has the evidence of a failure", async () => {
         "skipped": 0,
       },
       "error": null,
-      "latestSuite": 8,
+      "latestSuite": "LATEST",
       "leftovers": [],
       "prefix": "PREFIX",
       "suite": 1,

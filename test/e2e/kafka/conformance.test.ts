@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { NEWEST_RELEASE } from "../../../scripts/catalog/releases.ts";
 import { listRecordedChecks } from "../../../scripts/record/evidence/proven-rules.ts";
 import { workingRequest } from "../../../site/src/lib/working-request.ts";
+import { LATEST_BROKER_SUITE } from "../../../src/conformance/broker/index.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
 import { connect } from "../../../src/public/live.ts";
@@ -143,7 +144,7 @@ test("if old versions of InitProducerId fail, only the uses of kafkajs that need
   });
   const flags = ["--allow-changes", "--timeout", "30", "--only", "uses"];
   const { code, stdout } = await kwire(["test", "broker", proxy.to, ...flags]);
-  expect(stdout).toContain(`has 1 thing that you must fix (suite 8).
+  expect(stdout).toContain(`has 1 thing that you must fix (suite ${LATEST_BROKER_SUITE}).
 35 checks passed, 3 failed.
 
                        Java    librdkafka  kafkajs     franz-go
