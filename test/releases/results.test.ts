@@ -113,6 +113,8 @@ test.each([
   [{ a: null }, {}, [".a: null → undefined"]],
   [{ message: "VoteRequest" }, { message: "Vote" }, ['.message: "VoteRequest" → "Vote"']],
   [{ request: { reason: "a b" } }, { request: { reason: "a c" } }, ['.request.reason: "a b" → "a c"']],
+  [{ latestSuite: 8 }, { latestSuite: 9 }, []],
+  [{ latestSuite: 8 }, { latestSuite: 7 }, [".latestSuite: 8 → 7"]],
   [{ summary: "one sentence" }, { summary: "another sentence", newKey: 1 }, []],
 ])("the comparison of %j with %j finds %j", (old, now, differences) => {
   expect(differencesOf(old, now)).toEqual(differences);

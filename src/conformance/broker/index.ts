@@ -29,4 +29,4 @@ export { findSymptom } from "./results/symptom.ts";
 export { describeUncheckedRules, type ListedCheck, listChecks } from "./run/list-checks.ts";
 export type { ConformanceReport } from "./run/options.ts";
 export { runConformance } from "./run/run.ts";
-export { USE_CHECKS } from "./uses/uses.ts";
+export { RESTARTED_USES, USE_CHECKS } from "./uses/uses.ts";

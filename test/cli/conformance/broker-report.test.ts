@@ -1,19 +1,13 @@
 // Whole reports, in virtual time. They pin a released suite, so that new checks don't change their counts.
-import { stripVTControlCharacters } from "node:util";
-import { expect, test, vi } from "vitest";
-// The command would load these in virtual time, which can't wait for a file.
-import "../../../src/cli/commands/conformance/test-command.ts";
-import "../../../src/cli/commands/conformance/broker/broker-command.ts";
-import { OddValues } from "../../../src/conformance/broker/imitation/odd-values.ts";
+import { expect, test } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
 import { makeApplicationBroker } from "../../conformance/broker/applications/application-broker.ts";
 import { edit, editPartitions, hide, offerUpTo, respond, set } from "../../conformance/broker/applications/faults.ts";
-import { withVirtualBroker } from "../../conformance/broker/durability/virtual-run.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
 import { readText } from "../../source-file.ts";
-import { kwire } from "../run.ts";
+import { runOnVirtualBroker } from "./virtual-command.ts";
 
 const { folder } = temporaryFiles();
 const COMMAND = "kwire test broker 127.0.0.1:1 --allow-changes";
@@ -21,13 +15,9 @@ const COMMAND = "kwire test broker 127.0.0.1:1 --allow-changes";
 const FEW = `${COMMAND} --skip manners,behaviour,${"A C D E F I J L M OffsetF P S T".split(" ").map((start) => `bytes/${start}*`)}`;
 
 async function run(command: string, ...faults: RoughFault[]) {
-  // A new recording of the libraries' outcomes must not change these reports.
-  using _add = vi.spyOn(OddValues.prototype, "add").mockReturnValue();
   const words = command.replaceAll("'", "").split(" ").slice(1);
-  const { code, stdout } = await withVirtualBroker(makeApplicationBroker(...faults), () =>
-    kwire([...words, "--suite", "8"], "", { columns: 80 }),
-  );
-  return { code, stdout: stripVTControlCharacters(stdout).replaceAll(" --suite 8", "") };
+  const { code, stdout } = await runOnVirtualBroker([...words, "--suite", "8"], makeApplicationBroker(...faults));
+  return { code, stdout: stdout.replaceAll(" --suite 8", "") };
 }
 
 const closeAt = (name: ApiName, broken: number): RoughFault => ({

@@ -193,6 +193,22 @@ test.each([
   expect(result.titles.filter((title) => !title.includes("responds as Kafka does")).slice(0, 1)).toEqual(titles);
 });
 
+test("with LogAppendTime, a topic that has a deleted one's name gets its own times", async () => {
+  let time = Date.now();
+  const faults = [
+    reportSettings({ "log.message.timestamp.type": "LogAppendTime" }),
+    edit("Produce", ({ responses }) => {
+      responses[0].partitionResponses[0].logAppendTimeMs = BigInt(++time);
+    }),
+    editPartitions("Fetch", (partition) =>
+      editBatches(partition, (batch: Body) =>
+        Object.assign(batch, { timestampType: "LogAppendTime", maxTimestamp: time }),
+      ),
+    ),
+  ];
+  expect((await run("reused-topic-name", faults)).titles).toEqual([expect.stringContaining("responds as Kafka does")]);
+});
+
 test.each([
   [4, []],
   [11, ["ApiVersions doesn't list Produce v3 or Fetch v4."]],

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { prepareKafka, SHORT_SESSION } from "../../../bench/durability/fresh-kafka.ts";
 import { NEWEST_RELEASE } from "../../../scripts/catalog/releases.ts";
 import { DURABILITY_CHECKS } from "../../../src/conformance/broker/durability/checks.ts";
+import { RESTARTED_USES } from "../../../src/conformance/broker/uses/uses.ts";
 import { kwire } from "../../cli/run.ts";
 
 test("keep-records, continue-offsets, keep-topics, keep-commits, keep-sequences, keep-producer-ids, keep-topics-deleted, keep-log-start, keep-transaction-results, keep-open-transactions, keep-fencing, concurrent-changes, read-whole-log: Kafka passes all durability checks, with four restarts", async ({
@@ -18,6 +19,6 @@ test("keep-records, continue-offsets, keep-topics, keep-commits, keep-sequences,
 
   expect(stdout, stderr).not.toBe("");
   const { checks, restarts } = JSON.parse(stdout);
-  expect(checks).toEqual(DURABILITY_CHECKS.map(({ id }) => ({ id, result: "pass" })));
+  expect(checks).toEqual([...DURABILITY_CHECKS, ...RESTARTED_USES].map(({ id }) => ({ id, result: "pass" })));
   expect({ code, restarts }).toEqual({ code: 0, restarts: 4 });
 }, 300_000);

@@ -1,4 +1,4 @@
-// Suite 8 on a real Kafka: behind a proxy with one fault, and with ordinary settings.
+// Suites 8 and 9 on a real Kafka: behind a proxy with one fault, and with ordinary settings.
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
@@ -45,6 +45,8 @@ test.each<[string, string, string, Edit]>([
     ({ topics }) => Object.assign(topics[0] ?? {}, { partitions: [] })],
   ["ApiVersions doesn't list DeleteGroups.", "common-apis", "ApiVersions",
     (body) => Object.assign(body, { apiKeys: body.apiKeys.filter(({ apiKey }: Body) => apiKey !== apiKeys.DeleteGroups) })],
+  ["ApiVersions doesn't list Fetch v5.", "common-versions", "ApiVersions",
+    (body) => Object.assign(body.apiKeys.find(({ apiKey }: Body) => apiKey === apiKeys.Fetch), { maxVersion: 4 })],
   ["ListOffsets returns the wrong `offset`.", "lookup-*", "ListOffsets",
     (body, _, history) => isLookupIn(3, history) && Object.assign(firstPartition(body), { offset: 0n })],
   ["JoinGroup returns INVALID_GROUP_ID.", "odd-group-id", "JoinGroup", (body) => Object.assign(body, { errorCode: 24 })],
@@ -116,7 +118,8 @@ async function setDefaults(compression: string, timestampType: string): Promise<
   });
 }
 
-const OF_RECORDS = "records contents lookups lookup-* log-start idempotence batch-size clients-gzip compression-*";
+const OF_RECORDS =
+  "records contents lookups lookup-* log-start idempotence batch-size clients-gzip compression-* reused-topic-name";
 
 test.each([
   ["gzip", "CreateTime", 1],

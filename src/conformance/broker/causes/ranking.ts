@@ -17,7 +17,7 @@ const BASIC_ROWS = ["write", "read-in-group"];
 const RANKS: readonly ((cause: BrokerCause, stoppedRows: readonly string[]) => number | boolean)[] = [
   (cause) => CLASSES.indexOf(cause.class),
   hasShownHarm,
-  ({ example }) => example.failedRestart !== undefined,
+  ({ example }) => Boolean(example.failedRestart ?? example.hang),
   (cause, stoppedRows) => listFailedUses(cause).some(({ use }) => stoppedRows.includes(use.name)),
   ({ harm }) => harm === "crash",
   (cause) => cause.harm === "open-access" || (losesCurrentData(cause) && !cause.example.story?.signals.length),
@@ -53,6 +53,7 @@ export function hasShownHarm(cause: CauseFacts): boolean {
     losesData ||
     listFailedUses(cause).length > 0 ||
     example.obstacle?.symptom.kind === "one-connection" ||
+    checks.some(({ isAfterRestart, result }) => isAfterRestart && result === "fail") ||
     // In a story, a client has lost its data, or can't get at it.
     checks.some(({ story }) => story && story.key !== IGNORES_SIGTERM)
   );

@@ -1,7 +1,9 @@
-/** Turns failed durability checks into things to fix. @module */
+/** Turns failed durability checks, failed restarts and hangs into things to fix. @module */
 
 import { groupsOf } from "../../../core/collections/index.ts";
+import { capital } from "../../../core/text/index.ts";
 import { type DurabilityStory, KEEPS_NOTHING, LOST } from "../results/durability-fault.ts";
+import { describeHang, explainHang } from "../results/hang.ts";
 import type { CheckResult } from "../results/judge.ts";
 
 /** The checks that fail in the same way. */
@@ -66,6 +68,14 @@ export function groupFailedRestart<Check extends CheckResult>(results: readonly 
       ? `${occasion}, the broker crashes and doesn't start again.`
       : `After ${after}, the broker doesn't start again.`;
   return [{ title, effect: `At the restart, ${reason}.`, losesData: false, checks }];
+}
+
+/** Returns the entry of a broker that hangs, if there is one. */
+export function groupHang<Check extends CheckResult>(results: readonly Check[]): StoryGroup<Check>[] {
+  const check = results.find(({ hang }) => hang);
+  if (!check?.hang) return [];
+  const title = `${capital(describeHang(check.hang))}.`;
+  return [{ title, effect: explainHang(check.hang), losesData: false, checks: [check] }];
 }
 
 /** @param stories those with the fewest restarts first */

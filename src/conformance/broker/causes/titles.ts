@@ -9,12 +9,13 @@ const NAMED_APIS = 3;
 
 /** Says what the broker does, without a full stop. */
 export function formatTitle(
-  { check: { failure, reason, preparation }, api, symptom }: BrokerFinding,
+  { check: { failure, reason, preparation, isAfterRestart }, api, symptom }: BrokerFinding,
   sharing: readonly BrokerFinding[],
 ): string {
   if (preparation && symptom.harm === "missing-api") return `The broker doesn't advertise ${api}`;
   if (preparation) return `${api} ${symptom.text} when kwire creates a topic`;
-  if (!failure && symptom.harm === "crash") return `The broker ${symptom.text}`;
+  if (!failure && symptom.harm === "crash")
+    return `${isAfterRestart ? "After a restart, the" : "The"} broker ${symptom.text}`;
   if (!failure) return capital(reason!);
   const subject = failure.step.connection?.kind === "frames" && !failure.isUnwanted ? nameFrames(failure) : api;
   const otherApis = listApis(sharing.filter((other) => other.api !== api && other.symptom.text === symptom.text));

@@ -11,6 +11,7 @@ import { CLIENT_ADMIN } from "./client-admin.ts";
 import { CLIENT_BATCHES } from "./client-batches.ts";
 import { CLIENT_GROUPS } from "./client-groups.ts";
 import { CLIENT_SESSIONS } from "./client-sessions.ts";
+import { COMMON_VERSIONS } from "./common-versions.ts";
 import { ENTRIES } from "./entries.ts";
 import { ADMIN_ENTRIES } from "./entries-admin.ts";
 import { EVERYDAY } from "./everyday.ts";
@@ -37,7 +38,7 @@ import { WAKING } from "./waking.ts";
 import { startWithAllPartitions } from "./without-growth.ts";
 
 /** The number of the suite that has all checks. */
-export const LATEST_BROKER_SUITE = 8;
+export const LATEST_BROKER_SUITE = 9;
 
 /** Returns the series for a broker. */
 export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_BROKER_SUITE): CheckSeries[] {
@@ -77,6 +78,7 @@ export function listSeries(advertised: ApiVersionsBody, suite: number = LATEST_B
     DEAD_MEMBER,
     ...APPLICATION_NEEDS,
     REUSED_TOPIC_NAME,
+    COMMON_VERSIONS,
   ];
   const canGrow = advertised.apiKeys.some(({ apiKey }) => apiKey === defaultCatalog().api("CreatePartitions").apiKey);
   return allSeries

@@ -23,6 +23,7 @@ import { suiteHas } from "../model/suites.ts";
 import { CrashError } from "./crash-error.ts";
 import { type BrokerReply, exchange, findMalformedResponse, readReply, writeRequests } from "./exchange.ts";
 import { RecentRequests, type RequestPurpose } from "./recent-requests.ts";
+import { ResponseHistory } from "./response-history.ts";
 import { SilenceBudget } from "./silences.ts";
 import { UnreadableError } from "./unreadable-error.ts";
 
@@ -42,6 +43,7 @@ export class Links {
   readonly suite: number;
   readonly silences: SilenceBudget;
   readonly recent: RecentRequests = new RecentRequests();
+  readonly history: ResponseHistory = new ResponseHistory();
   /** The last request of `ask` that worked, or the first one of a call that failed. Undefined if that call sent none. */
   lastAsked: AskedExchange | undefined;
   advertised: ApiVersionsBody = { errorCode: 0, apiKeys: [] };
@@ -152,9 +154,11 @@ export class Links {
 
   /** Reads the responses to requests that are already sent. Without a purpose, it waits for the whole timeout. */
   async read(channel: Channel, requests: readonly Outgoing[], purpose?: RequestPurpose): Promise<BrokerReply> {
+    const noteReply = this.history.noteRequest(channel.address, requests[0]!, purpose === "preparation");
     const reply = await (suiteHas(this.suite, "tolerantReading")
       ? this.#readInBudget(channel, requests, purpose)
       : readReply(channel, requests));
+    noteReply(reply);
     this.recent.noteExchange(requests[0]!, !reply.missing, purpose);
     return reply;
   }

@@ -2,6 +2,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../../core/error/index.ts";
+import { endIfHanging } from "../preparation/run-context.ts";
 import { type BrokerCrash, describeCrash, describeEnding, isToBlame, nameSuspects } from "../process/crash.ts";
 import { PROCESS_TIMEOUTS, type StopSignal } from "../process/managed-broker.ts";
 import { type FaultFacts, IGNORES_SIGTERM } from "../results/durability-fault.ts";
@@ -130,6 +131,7 @@ class SharedAttempt {
       if (death)
         run.death = new KwireError(reason, { code: "invalid-value", location: run.links.target.endpoint.text });
     }
+    await endIfHanging(run, "durability");
     if (this.#isOver) for (const play of listUnsure()) play.outcome = undefined;
     if (this.crash && plays.length === 1) this.suspect = plays[0];
   }

@@ -44,6 +44,8 @@ export interface UseClock {
   lastingMs: number;
   pulse: Pick<BrokerPulse, "responsiveMs">;
   signal: AbortSignal | undefined;
+  /** Whether the broker has just restarted. Then the other nodes of a cluster may still open their ports. */
+  isAfterRestart?: boolean | undefined;
 }
 
 /** Whether the time is up, or the user has stopped the run. */

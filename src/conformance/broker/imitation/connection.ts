@@ -48,7 +48,8 @@ interface EndedCall {
 export class ImitatedConnection {
   /** Whether it has failed, so that the next request needs another one. */
   isBroken = false;
-  onExchange: ((call: UseCall, request: Outgoing, isAnswered: boolean) => void) | undefined;
+  /** Gets each request as it is sent, and returns the function that takes its reply. */
+  onRequest: ((call: UseCall, request: Outgoing) => (reply: BrokerReply) => void) | undefined;
   readonly #channel: Channel;
   readonly #profile: WireProfile;
   readonly #clientId: string;
@@ -113,13 +114,14 @@ export class ImitatedConnection {
         const hasLasted = startWait({ ...this.#clock, lastingMs });
         const sentAt = Date.now();
         const timeoutMs = Math.ceil(Math.min(PATIENCE * lastingMs, this.#clock.deadline - sentAt));
+        const onReply = this.onRequest?.(call, request);
         await this.#channel.write(request.bytes);
         const reply = await readReply(this.#channel, [request], Math.max(1, timeoutMs)).catch((error) => {
           if (!(error instanceof KwireError)) throw error;
           throw new UseProblem("unclear", error.reason, { ...call, symptom: { kind: "value", field: "size" } });
         });
         exchange.response = reply.bytes;
-        if (!this.isBroken) this.onExchange?.(call, request, !reply.missing);
+        if (!this.isBroken) onReply?.(reply);
         const waitedMs = Date.now() - sentAt;
         return { call, reply, waitedMs, hasLasted: hasLasted(), hasGivenUp: waitedMs >= timeoutMs - TIMER_ERROR_MS };
       })

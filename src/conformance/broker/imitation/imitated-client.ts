@@ -335,9 +335,13 @@ export class ImitatedClient {
       });
     });
     const connection = new ImitatedConnection(channel, this.profile, this.#clientId, clock);
-    connection.onExchange = (call, request, isAnswered) => {
-      links.recent.noteExchange(request, isAnswered);
-      if (!isAnswered) this.stage.answered?.addUnanswered(call);
+    connection.onRequest = (call, request) => {
+      const noteReply = links.history.noteRequest(channel.address, request, true);
+      return (reply) => {
+        noteReply(reply);
+        links.recent.noteExchange(request, !reply.missing);
+        if (reply.missing) this.stage.answered?.addUnanswered(call);
+      };
     };
     this.#connections.set(key, connection);
     if (this.#isClosed) connection.close();

@@ -62,7 +62,8 @@ export async function persist<Result>(clock: UseClock, step: () => Promise<Resul
     } catch (error) {
       if (!(error instanceof UseProblem) || !error.details.retry) throw error;
       const { retry, ...details } = error.details;
-      if (retry === "reconnect" && ++failedConnections === ENOUGH_ATTEMPTS)
+      const mayBeStarting = clock.isAfterRestart && details.symptom?.kind === "unreachable" && details.api;
+      if (retry === "reconnect" && !mayBeStarting && ++failedConnections === ENOUGH_ATTEMPTS)
         throw new UseProblem(error.cell, error.message, details);
       if (++attempts >= ENOUGH_ATTEMPTS && hasLasted()) throw new UseProblem(error.cell, error.message, details);
       if (isOver({ ...clock, deadline: clock.deadline - 2 * PAUSE_MS }))

@@ -28,11 +28,21 @@ export function chooseVersion(
   const version = listSharedVersions(profile, advertised, api).find(isUsable);
   if (version !== undefined) return version;
   const { minVersion, maxVersion } = requireOffered(advertised, api);
+  const clientRange = profile.versions[api];
+  // If the ranges overlap, something else rules those versions out, such as a missing topic ID.
+  const hasOtherRange = clientRange && listSharedVersions(profile, advertised, api).length === 0;
+  const obstacle = hasOtherRange
+    ? `but ${profile.name} has ${formatRange(clientRange[0], clientRange[1])}`
+    : "which the client can't use";
   const reason =
     maxVersion < Math.max(minVersion, 0)
       ? `the broker advertises ${api} without a valid version`
-      : `the broker has ${api} v${minVersion} to v${maxVersion}, and the client can use none of them`;
+      : `the broker has ${api} ${formatRange(minVersion, maxVersion)}, ${obstacle}`;
   throw new UseProblem("stops", reason, { api, symptom: { kind: "missing-api" } });
+}
+
+function formatRange(lowest: number, highest: number): string {
+  return lowest === highest ? `v${lowest}` : `v${lowest} to v${highest}`;
 }
 
 /**

@@ -28,6 +28,10 @@ export const FIRST_SUITES = {
   defaultCompression: 7,
   /** kwire asks for the broker's settings if they may explain a failure. */
   settingEffects: 8,
+  /** kwire plays the table again after the restarts. */
+  usesAfterRestart: 9,
+  /** After a missing response, kwire checks whether the broker hangs. A hang ends the run. */
+  hangs: 9,
 } as const;
 
 /** Whether a suite has a behaviour. */

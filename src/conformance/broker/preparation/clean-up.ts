@@ -73,9 +73,15 @@ type Ask = (api: ApiName, body: Body, name?: string) => Promise<Body | undefined
  * Removes the topics, groups and ACLs of a run. Returns those that are still there.
  *
  * This comes last, because Kafka 3 drops a group that a member is about to join when any topic is deleted.
+ * @param isHanging whether the broker is known to respond to nothing but ApiVersions
  */
-export async function cleanUp(links: Links, cluster: Cluster, allSeries: readonly Traces[]): Promise<string[]> {
-  const isDead = (await links.deathOf(links.target.endpoint)) !== undefined;
+export async function cleanUp(
+  links: Links,
+  cluster: Cluster,
+  allSeries: readonly Traces[],
+  isHanging = false,
+): Promise<string[]> {
+  const isDead = isHanging || (await links.deathOf(links.target.endpoint)) !== undefined;
   const failed = new Set<ApiName>();
   const ask: Ask = async (api, body, name = "") => {
     if (isDead || failed.has(api) || links.versionsOf(api).length === 0) return undefined;

@@ -1,4 +1,4 @@
-import type { KwireError } from "../../../core/error/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
 import { type BrokerSettings, readBrokerSettings } from "../connections/broker-settings.ts";
 import type { Cluster } from "../connections/cluster.ts";
@@ -6,8 +6,10 @@ import type { Links } from "../connections/links.ts";
 import type { Expectations } from "../model/expectations.ts";
 import type { Supervisor } from "../process/supervisor.ts";
 import type { RunRelations } from "../relations/run-relations.ts";
+import { describeHang } from "../results/hang.ts";
 import type { CheckOutcome, NamedOutcome } from "../results/judge.ts";
 import type { Traces } from "./clean-up.ts";
+import type { HangWatch } from "./hang-watch.ts";
 
 /** What the series of a run share. */
 export interface RunContext {
@@ -31,6 +33,8 @@ export interface RunContext {
   isOverlapping?: boolean;
   /** Is set if kwire runs the broker. */
   supervisor?: Supervisor;
+  /** Is set if the suite looks for hangs. */
+  hangs?: HangWatch;
   /** Why the broker seems to be gone. Unless the supervisor restarts it, that ends the run. */
   suspectedDeath?: KwireError | undefined;
   /** Why the run can't go on. */
@@ -41,6 +45,18 @@ export interface RunContext {
 export function getSettings(context: RunContext): Promise<BrokerSettings> {
   context.settings ??= readBrokerSettings(context.links, context.cluster);
   return context.settings;
+}
+
+/**
+ * Ends the run if the broker hangs. The results of the checks that have just run then say nothing.
+ * @param during the ID of those checks
+ * @returns whether the broker hangs
+ */
+export async function endIfHanging(context: RunContext, during: string | undefined): Promise<boolean> {
+  await context.hangs?.inspect(during);
+  const hang = context.hangs?.hang;
+  if (hang) context.death = new KwireError(describeHang(hang), { code: "invalid-value", location: hang.address });
+  return hang !== undefined;
 }
 
 /** How the uses and the durability checks talk to their run. */

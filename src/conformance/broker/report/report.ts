@@ -25,7 +25,7 @@ import { type CheckFailure, type CheckResult, hasPassed } from "../results/judge
 import { type ListedCheck, listChecks } from "../run/list-checks.ts";
 import { runConformance } from "../run/run.ts";
 import { CELL_RESULTS } from "../uses/play-uses.ts";
-import { USE_CHECKS, type UseCheck } from "../uses/uses.ts";
+import { RESTARTED_USES, USE_CHECKS, type UseCheck } from "../uses/uses.ts";
 import type { BrokerEntry, UseEntry } from "./entries.ts";
 import { causesToJson, checkToJson, useToJson } from "./report-json.ts";
 
@@ -47,7 +47,11 @@ interface BrokerOptions extends shared.ReportOptions {
 
 /** The results of a broker. */
 export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions> {
-  readonly allChecks: readonly BrokerListing[] = [...USE_CHECKS.map(listUse), ...listChecks()];
+  readonly allChecks: readonly BrokerListing[] = [
+    ...USE_CHECKS.map(listUse),
+    ...listChecks(),
+    ...RESTARTED_USES.map(listUse),
+  ];
   address: string | undefined = this.options.to;
   /** The start of the names of its topics and groups. */
   prefix: string | undefined;
@@ -55,6 +59,8 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
   uncompared: UncomparedValue[] = [];
   /** An address that the broker advertises, if it doesn't advertise the tested one. */
   detour: string | undefined;
+  /** The APIs whose plain requests have worked, but whose last one got no response. */
+  stalledApis: string[] = [];
   restartCount = 0;
   crashCount = 0;
   /** Whether the broker needed SIGKILL to stop. */
@@ -123,9 +129,13 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
     return this.error instanceof BrokerStartError ? this.error.output : undefined;
   }
 
-  /** The run has ended because the broker no longer starts. */
-  override get isErrorAFailure(): boolean {
+  /** Whether the run has ended because the broker no longer starts. */
+  get hasFailedRestart(): boolean {
     return this.error instanceof BrokerStartError && this.checks.some(({ failedRestart }) => failedRestart);
+  }
+
+  override get isErrorAFailure(): boolean {
+    return this.hasFailedRestart || this.checks.some(({ hang }) => hang);
   }
 
   /** The mistakes in the response that kept the run from starting. */
@@ -191,7 +201,7 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
         // Without a command, `manners/stays-up` never passes, so a baseline can't watch it.
         const isUnwatched =
           result.id === STAYS_UP.id && result.result === "fail" && !broker && !this.isKnown(result.id);
-        const mayBeKnown = !result.failedRestart && !isUnwatched;
+        const mayBeKnown = !result.failedRestart && !result.hang && !isUnwatched;
         this.add({ ...result, command, checkCommand }, earlierIndex < 0 ? total : undefined, mayBeKnown);
       },
     }).catch(async (startError) => {
@@ -269,8 +279,8 @@ export class BrokerReport extends shared.SuiteReport<BrokerEntry, BrokerOptions>
   }
 }
 
-function listUse({ id, profile, use, suite }: UseCheck): BrokerListing {
-  const text = `kwire imitates ${profile.name} ${profile.release}, which ${use.text}.`;
+function listUse({ id, profile, use, suite, before }: UseCheck & { before?: UseCheck }): BrokerListing {
+  const text = `${before ? "After a restart, " : ""}kwire imitates ${profile.name} ${profile.release}, which ${use.text}.`;
   return { id, rule: { ruleId: null, text, page: use.page }, suite };
 }
 

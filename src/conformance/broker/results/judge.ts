@@ -2,6 +2,7 @@ import { groupsOf } from "../../../core/collections/index.ts";
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import type { MistakeEvidence } from "../../shared/index.ts";
 import type { BrokerReply, ReplyFault } from "../connections/exchange.ts";
+import type { BrokerHang } from "../connections/response-history.ts";
 import { type ByteFinder, createByteFinder } from "../model/byte-finder.ts";
 import type { CheckSeries, CheckStep, KafkaBehaviour, Rows } from "../model/check.ts";
 import type { KafkaResponse } from "../model/expectations.ts";
@@ -26,6 +27,8 @@ export const HAS_WAITED = "(has waited)";
 export const HAS_SETTING = "(has the setting)";
 /** The row that says whether ApiVersions lists the API that a check looks for. */
 export const LISTS_API = "(lists the API)";
+/** The row that names the needed versions which ApiVersions doesn't list. */
+export const MISSING_VERSIONS = "(missing versions)";
 /** The row that says whether a client without a login got what it asked for. */
 export const SERVED = "(serves the request)";
 
@@ -47,6 +50,10 @@ interface Verdict extends MistakeEvidence {
   lacksAutoCreation?: true;
   /** The failed check that it is skipped for. */
   blockedBy?: string;
+  /** Whether it is a cell of the table that had passed before kwire restarted the broker. */
+  isAfterRestart?: true;
+  /** Is set for `manners/stays-up` if the broker hangs. */
+  hang?: BrokerHang;
   /** The earlier failures of its series that weren't asked for. */
   unreportedFailures?: readonly CheckResult[];
   /** The request whose response was judged, if kwire can decode it. */

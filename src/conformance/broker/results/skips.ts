@@ -12,6 +12,9 @@ export const NEEDS_COMMAND = {
 /** The result of a check that a controller can't serve. */
 export const NEEDS_BROKER = { result: "absent", reason: "needs a broker, not a controller" } as const;
 
+/** The result of a check that a hang keeps from finishing. */
+export const AFTER_HANG = { result: "skipped", reason: "the broker hangs" } as const;
+
 /** Returns the result of a check that needs a failed one. */
 export function skipFor(failedId: string): { result: "skipped"; reason: string; blockedBy: string } {
   return { result: "skipped", reason: `${failedId} failed`, blockedBy: failedId };

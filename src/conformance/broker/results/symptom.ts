@@ -14,6 +14,7 @@ import {
   HAS_WAITED,
   isErrorRow,
   LISTS_API,
+  MISSING_VERSIONS,
   nameError,
   nameField,
   OUTCOME,
@@ -189,6 +190,7 @@ function describeDifference(api: string, failure: CheckFailure, request: Body | 
   if ((isAwaited && hasFewerRecords && isPosition) || (row === HAS_WAITED && rows[row] === "false"))
     return { ...ofApi("wrong-data", "responds without waiting for enough records"), field: "earlyResponse" };
   if (row === LISTS_API) return { ...ofApi("wrong-data", `doesn't list ${step.neededApi}`), field: step.rule };
+  if (row === MISSING_VERSIONS) return { ...ofApi("wrong-data", `doesn't list ${rows[row]}`), field: step.rule };
   if (row === HAS_SETTING) return ofApi("refused", "leaves out a broker setting that tools need");
   if (row.startsWith("(")) {
     if (row === HAS_WAITED)

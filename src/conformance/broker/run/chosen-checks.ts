@@ -8,23 +8,26 @@ import type { CheckSeries, CheckStep } from "../model/check.ts";
 import { canOverlap, type PlannedSeries, planRun } from "../model/plan.ts";
 import { suiteHas } from "../model/suites.ts";
 import { cleanUp } from "../preparation/clean-up.ts";
+import { HangWatch } from "../preparation/hang-watch.ts";
 import { SERVES_ONE_CONNECTION } from "../preparation/one-connection.ts";
-import type { PlayOptions, RunContext } from "../preparation/run-context.ts";
+import { endIfHanging, type PlayOptions, type RunContext } from "../preparation/run-context.ts";
 import { type BrokerCrash, describeCrash, listUnexplained, STAYS_UP } from "../process/crash.ts";
 import { repeatAfterCrash } from "../process/supervisor.ts";
+import { describeHang, explainHang, isWholeHang } from "../results/hang.ts";
 import { type CheckOutcome, type CheckResult, hasPassed, type NamedOutcome } from "../results/judge.ts";
-import { NEEDS_BROKER, NEEDS_COMMAND, skipFor, skipForConsent } from "../results/skips.ts";
+import { AFTER_HANG, NEEDS_BROKER, NEEDS_COMMAND, skipFor, skipForConsent } from "../results/skips.ts";
 import { playSeries } from "../series/play-series.ts";
 import type { SeriesRun } from "../series/series-run.ts";
 import { type PausingTask, takeTurns } from "../series/take-turns.ts";
 import { playUsesPastCrashes } from "../uses/past-crashes.ts";
-import { USE_CHECKS } from "../uses/uses.ts";
+import { RESTARTED_USES, USE_CHECKS } from "../uses/uses.ts";
 import type { ConformanceReport, RunOptions } from "./options.ts";
+import { playUsesAfterRestart } from "./uses-after-restart.ts";
 
 const PASSED_AT_FIRST = ". It passed at first, and only failed when it ran again before the invalid requests";
 const BANNED = { result: "skipped", reason: "left out with --skip", isIntended: true } as const;
 /** `--list` has these after the series. */
-const LATER_CHECKS = [STAYS_UP, ...DURABILITY_CHECKS];
+const LATER_CHECKS = [STAYS_UP, ...DURABILITY_CHECKS, ...RESTARTED_USES];
 
 /** Runs the checks that the user has chosen, one kind after the other, and collects their results. */
 export class ChosenChecks {
@@ -34,6 +37,9 @@ export class ChosenChecks {
   readonly #allSeries: readonly CheckSeries[];
   readonly #stages: PlannedSeries[][];
   readonly #uses: typeof USE_CHECKS;
+  /** The cells of the first table that only run because they are wanted after the restarts. */
+  readonly #unwantedUses: typeof USE_CHECKS;
+  readonly #useResults = new Map<string, NamedOutcome>();
   readonly #laterIds: ReadonlySet<string>;
   readonly #total: number;
   readonly #prefix = `kwire-conformance-${randomBytes(4).toString("hex")}`;
@@ -53,6 +59,9 @@ export class ChosenChecks {
     this.#stages = planRun(this.#allSeries, suite, isWanted);
     this.#uses = USE_CHECKS.filter((check) => check.suite <= suite && isWanted(check.id));
     this.#laterIds = new Set(LATER_CHECKS.flatMap((check) => (check.suite <= suite ? check.id : [])).filter(isWanted));
+    const restartedUses = RESTARTED_USES.filter(({ id }) => options.broker && this.#laterIds.has(id) && !isBanned(id));
+    this.#unwantedUses = restartedUses.flatMap(({ before }) => (isWanted(before.id) ? [] : before));
+    if (suiteHas(suite, "hangs")) context.hangs = new HangWatch(context.links, this.#playOptions);
     this.#total = this.#stages
       .flat()
       .reduce((sum, { reported }) => sum + reported.size, this.#uses.length + this.#laterIds.size);
@@ -77,14 +86,14 @@ export class ChosenChecks {
     this.#options.onStart?.({ prefix: this.#prefix, isController: links.isController, hasApi });
     try {
       // The uses follow every advertised address, even one that leads past a proxy or to another cluster.
-      if (this.#uses.length > 0) await relations.withoutLearning(() => this.#runUses());
+      if (this.#uses.length + this.#unwantedUses.length > 0) await relations.withoutLearning(() => this.#runUses());
       await this.#runStages();
     } finally {
       await this.#removeTraces();
     }
     await this.#judgeStayingUp();
     const ids = [
-      ...this.#uses.map(({ id }) => id),
+      ...USE_CHECKS.map(({ id }) => id),
       ...listStepIds(this.#allSeries),
       ...LATER_CHECKS.map(({ id }) => id),
     ];
@@ -96,6 +105,7 @@ export class ChosenChecks {
       restartCount: supervisor?.restartCount ?? 0,
       crashCount: supervisor?.crashes.length ?? 0,
       uncompared: relations.listUncompared(),
+      stalledApis: [...links.history.stalledApis],
       error: this.#context.death,
     };
   }
@@ -107,14 +117,20 @@ export class ChosenChecks {
       if (links.isController) return NEEDS_BROKER;
       return links.target.write ? undefined : skipForConsent(links);
     };
-    const playable = this.#uses.filter(({ id }) => !findObstacle(id));
+    const uses = [...this.#uses, ...this.#unwantedUses];
+    const playable = uses.filter(({ id }) => !findObstacle(id));
     const onResult = (result: NamedOutcome): void => {
-      if (!this.#results.has(result.id)) this.#report("uses", result);
+      if (this.#useResults.has(result.id)) return;
+      this.#useResults.set(result.id, result);
+      if (result.result === "fail" || this.#uses.some(({ id }) => id === result.id)) this.#report("uses", result);
     };
     const played = await playUsesPastCrashes(this.#context, playable, { ...this.#playOptions, onResult });
-    for (const { id } of this.#uses)
-      onResult(played.results.find((result) => result.id === id) ?? { id, ...findObstacle(id)! });
-    if (played.death) {
+    const isHanging = await endIfHanging(this.#context, "uses");
+    for (const { id } of uses) {
+      const outcome = isHanging ? AFTER_HANG : played.results.find((result) => result.id === id);
+      onResult({ id, ...(findObstacle(id) ?? outcome!) });
+    }
+    if (played.death && !isHanging) {
       const reason = `the broker stopped responding to the imitated clients: ${played.death}. To find the check that does it, add --only`;
       this.#context.death = new KwireError(reason, { code: "invalid-value", location: links.target.endpoint.text });
     }
@@ -137,6 +153,7 @@ export class ChosenChecks {
       // A broker with fewer topics restarts sooner.
       await this.#removeTraces();
       await relations.withoutLearning(() => this.#runDurabilityChecks());
+      await relations.withoutLearning(() => this.#runUsesAfterRestart());
     }
   }
 
@@ -202,6 +219,19 @@ export class ChosenChecks {
     });
   }
 
+  async #runUsesAfterRestart(): Promise<void> {
+    const wanted = RESTARTED_USES.filter(({ id }) => this.#laterIds.has(id));
+    const playable = wanted.filter(({ id, before }) => !this.#isBanned(id) && !this.#isBanned(before.id));
+    for (const check of wanted) if (!playable.includes(check)) this.#report("durability", { id: check.id, ...BANNED });
+    this.#noteReasonToEnd();
+    await playUsesAfterRestart(this.#context, playable, {
+      ...this.#playOptions,
+      isBanned: this.#isBanned,
+      findEarlier: (id) => this.#useResults.get(id),
+      onResult: (result) => this.#report("durability", result),
+    });
+  }
+
   async #judgeStayingUp(): Promise<void> {
     const { supervisor } = this.#context;
     if (!this.#options.signal?.aborted) await supervisor?.watch(undefined, async () => {});
@@ -212,11 +242,14 @@ export class ChosenChecks {
   }
 
   async #removeTraces(): Promise<void> {
-    const { links, cluster, supervisor } = this.#context;
+    const { links, cluster, supervisor, hangs } = this.#context;
     for (const run of this.#runs) run.close();
     const traces = [...this.#playOptions.allTraces.splice(0), ...this.#runs.splice(0).map((run) => run.traces)];
     if (!links.target.write || this.#options.keep || traces.length === 0) return;
-    this.#leftovers = this.#leftovers.concat(await repeatAfterCrash(supervisor, () => cleanUp(links, cluster, traces)));
+    const isHanging = hangs?.hang !== undefined && isWholeHang(hangs.hang);
+    const leftovers = await repeatAfterCrash(supervisor, () => cleanUp(links, cluster, traces, isHanging));
+    this.#leftovers = this.#leftovers.concat(leftovers);
+    await endIfHanging(this.#context, undefined);
   }
 
   #report(kind: CheckResult["kind"], outcome: NamedOutcome): void {
@@ -246,12 +279,15 @@ function listStepIds(allSeries: readonly CheckSeries[], isListed: (step: CheckSt
 
 /** Returns the result of `manners/stays-up`. `--skip` doesn't hide what would otherwise end the run without an entry. */
 function judgeProcess(
-  { links, supervisor, death }: RunContext,
+  { links, supervisor, hangs, death }: RunContext,
   results: readonly CheckResult[],
   isBanned: boolean,
 ): CheckOutcome {
   const ofCrashes = judgeCrashes(supervisor?.crashes, death !== undefined || results.length === 0);
   const evidence = ofCrashes.crashes && { crashes: ofCrashes.crashes };
+  const hang = hangs?.hang;
+  if (hang)
+    return { result: "fail", reason: `${describeHang(hang)}. ${explainHang(hang).slice(0, -1)}`, hang, ...evidence };
   const failedRestart = supervisor?.failedRestart;
   if (failedRestart && !results.some((result) => result.failedRestart))
     return {

@@ -46,6 +46,8 @@ export interface ConformanceReport {
   /** How often kwire has started the broker again, and how often a crash was the reason. */
   restartCount: number;
   crashCount: number;
+  /** The APIs whose plain requests have worked, but whose last one got no response. */
+  stalledApis: string[];
   /** Why it ended early. The checks after that are skipped. */
   error: KwireError | undefined;
 }

@@ -4,10 +4,10 @@ import type { CheckSeries, CheckStep } from "../model/check.ts";
 import { hasDependentSteps, isInvalidRequest } from "../model/plan.ts";
 import { isReading } from "../model/state-parts.ts";
 import { suiteHas } from "../model/suites.ts";
-import type { RunContext } from "../preparation/run-context.ts";
+import { endIfHanging, type RunContext } from "../preparation/run-context.ts";
 import { type BrokerCrash, describeCrash, isToBlame } from "../process/crash.ts";
 import { CRASHED, type NamedOutcome, OUTCOME } from "../results/judge.ts";
-import { skipFor } from "../results/skips.ts";
+import { AFTER_HANG, skipFor } from "../results/skips.ts";
 import { listDetours } from "./detours.ts";
 import { SeriesRun } from "./series-run.ts";
 import type { PausingTask } from "./take-turns.ts";
@@ -143,9 +143,10 @@ class SeriesPlayer {
       supervisor && !this.#hooks.isOver()
         ? await supervisor.watch(id, tryWork, isSuspicious)
         : { result: await tryWork(), crash: undefined };
+    const isHanging = await endIfHanging(context, id);
     if (!watched.crash) context.death ??= context.suspectedDeath;
     context.suspectedDeath = undefined;
-    return watched;
+    return isHanging ? { result: undefined, crash: undefined } : watched;
   }
 
   async #start(series: CheckSeries): Promise<SeriesRun> {
@@ -183,7 +184,8 @@ class SeriesPlayer {
       return stepResult;
     };
     const { result, crash } = await this.#attempt(id, work, mayHaveSent);
-    return { result: result ?? { id, result: "skipped", reason }, crash };
+    const skipped = this.#context.hangs?.hang ? AFTER_HANG : ({ result: "skipped", reason } as const);
+    return { result: result ?? { id, ...skipped }, crash };
   }
 
   async *#takeDetour(

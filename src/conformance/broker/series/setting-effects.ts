@@ -35,9 +35,11 @@ export class SettingEffects {
   /** For each partition, the append time of each batch, by its first offset. */
   readonly #appendTimes = new Map<string, Map<bigint, bigint>>();
 
-  /** Notes the append times in a Produce response. */
+  /** Notes the append times in a Produce response. A topic that takes the name of a deleted one has new times. */
   noteResponse(attempt: CheckAttempt): void {
-    if (attempt.reply.frame?.api.name !== "Produce") return;
+    const api = attempt.reply.frame?.api.name;
+    if (api === "DeleteTopics") this.#appendTimes.clear();
+    if (api !== "Produce") return;
     for (const { key, value } of listPartitions(attempt, readableBodyOf(attempt.reply))) {
       if (value.errorCode || !isRecent(value.logAppendTimeMs)) continue;
       const times = this.#appendTimes.get(key) ?? new Map<bigint, bigint>();

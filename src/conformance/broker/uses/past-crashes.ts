@@ -1,18 +1,19 @@
-import type { PlayOptions, RunContext } from "../preparation/run-context.ts";
+import type { RunContext } from "../preparation/run-context.ts";
 import { describeCrash, isToBlame } from "../process/crash.ts";
 import type { NamedOutcome } from "../results/judge.ts";
-import { type PlayedUses, playUses } from "./play-uses.ts";
-import type { UseCheck } from "./uses.ts";
+import { type PlayedUses, playUses, type UseOptions } from "./play-uses.ts";
+import { AFTER_RESTART, type UseCheck } from "./uses.ts";
 
 /** Plays the uses side by side. If they crash a broker that kwire runs, the unfinished ones run again, one by one. */
 export async function playUsesPastCrashes(
   context: RunContext,
   checks: readonly UseCheck[],
-  options: PlayOptions,
+  options: UseOptions,
 ): Promise<PlayedUses> {
   const { supervisor } = context;
   if (!supervisor) return playUses(context, checks, options);
-  const { result: played, crash: firstCrash } = await supervisor.watch("uses", () =>
+  const during = options.isAfterRestart ? AFTER_RESTART : "uses";
+  const { result: played, crash: firstCrash } = await supervisor.watch(during, () =>
     playUses(context, checks, options),
   );
   if (!firstCrash) return played;

@@ -19,11 +19,14 @@ import type { UseCheck } from "./uses.ts";
 export const TIMEOUTS = {
   /** How long a problem must last to stop a use. */
   lasting: 2,
-  /** For creating a use's topic, for playing it, and again for each step. */
-  phase: 6,
+  /** After a restart, a use waits as long as the durability checks do for a leader or coordinator that is loading. */
+  lastingAfterRestart: 3,
   /** For all uses of suite 4, with their preparation. */
   shared: 3,
 } as const;
+
+/** The time for creating a use's topic, for playing it, and again for each step, in multiples of `lastingMs`. */
+export const PHASE_FACTOR = 3;
 
 /**
  * Plays one cell of the table. Returns why it doesn't pass, if it doesn't.
@@ -73,7 +76,7 @@ async function playScript(
     return client;
   };
   const renewTime = (): void => {
-    if (!shared) clock.deadline = Date.now() + TIMEOUTS.phase * stage.links.target.timeoutMs;
+    if (!shared) clock.deadline = Date.now() + PHASE_FACTOR * clock.lastingMs;
   };
   const begin = (step: ApplicationStep): void => {
     // Suites 4 and 5 have no steps.

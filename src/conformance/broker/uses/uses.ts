@@ -91,6 +91,15 @@ const USES: readonly BrokerUse[] = [
     text: "commits its offset while a second member joins", libraries: ["java", "librdkafka"] },
 ];
 
+/** Starts the IDs of the cells that kwire plays again after the restarts. */
+export const AFTER_RESTART = "durability/uses";
+
+/** A cell as kwire plays it again after the restarts. */
+export interface RestartedUse extends UseCheck {
+  /** The same cell in the first table. */
+  before: UseCheck;
+}
+
 /** Every use of every client that can do it. */
 export const USE_CHECKS: readonly UseCheck[] = CLIENT_PROFILES.flatMap((profile) =>
   USES.filter(({ libraries }) => libraries?.includes(profile.id) ?? true).map((use) => ({
@@ -100,3 +109,11 @@ export const USE_CHECKS: readonly UseCheck[] = CLIENT_PROFILES.flatMap((profile)
     suite: use.suite ?? FIRST_SUITES.uses,
   })),
 );
+
+/** The whole table once more. */
+export const RESTARTED_USES: readonly RestartedUse[] = USE_CHECKS.map((before) => ({
+  ...before,
+  id: `${AFTER_RESTART}/${before.profile.id}/${before.use.name}`,
+  suite: Math.max(before.suite, FIRST_SUITES.usesAfterRestart),
+  before,
+}));

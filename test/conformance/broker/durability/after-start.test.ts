@@ -48,6 +48,16 @@ describe("a second node", () => {
     expect(others).toEqual([expect.stringMatching(`^fail .*${SECOND_NODE}`)]);
   });
 
+  test.each([
+    [2500, []],
+    [Infinity, [expect.stringMatching(`^fail .*: after a restart, .*${SECOND_NODE}`)]],
+  ])("that starts after %d ms gives the table after the restart %j", async (ms, others) => {
+    const options = { ...HURRIED, suite: 9 };
+    expect(await runVirtually("durability/uses/kafkajs/write", startSecondAfter(ms), options)).toMatchObject({
+      others,
+    });
+  });
+
   test("that never stops lets no check with a restart pass", async () => {
     const { others } = await runVirtually("term/records kill/records", new TwoNodes(() => true));
     const skipped = expect.stringMatching(`^skipped .*${SECOND_NODE} still responds after the stop`);

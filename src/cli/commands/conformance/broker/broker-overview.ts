@@ -69,7 +69,7 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
     opening: leftOut && wrap(leftOut, columns),
     table: uses.length > 0 ? ofUses : ofLevels,
     caption: uses.length > 0 ? `kwire imitated these libraries.${legend}` : undefined,
-    hasGaps: listUnplayed(report).length > 0,
+    hasGaps: listUnplayed(report).length > 0 || report.stalledApis.length > 0,
     belowTable: describeSurvival(report),
     entries,
     finishLine: {

@@ -65,7 +65,9 @@ function formatFailure(
   ];
   const { step } = failure!;
   const users = version === undefined ? [] : listVersionSenders(step.api, version);
-  if (users.length > 0 && step.connection?.kind !== "frames")
+  // What a broker advertises matters to all clients, whichever version of ApiVersions they send.
+  const isAboutOffer = step.api === "ApiVersions" && step.skipToDecline !== undefined;
+  if (users.length > 0 && step.connection?.kind !== "frames" && !isAboutOffer)
     lines.push(paragraph(`Clients that send ${step.api} v${version} include ${users.join(", ")}.`));
   if (others.length > 0) lines.push(paragraph(`Similar failures: ${listSome(others.map((other) => other.id))}`));
   return lines.join("\n");

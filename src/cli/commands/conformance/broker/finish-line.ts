@@ -9,6 +9,7 @@ import { counted } from "../../../../core/text/index.ts";
 import type { ConformanceFlags } from "../flags.ts";
 import type { FinishLine } from "../overview/overview.ts";
 import { nameFirstApis } from "./broker-text.ts";
+import { joinWords } from "./process-text.ts";
 
 /** Says how much a broker's author must still fix. */
 export function describeFinishLine(
@@ -74,11 +75,14 @@ export function describeSettings({ checks }: BrokerReport, causes: readonly Brok
 function findGap(report: BrokerReport, { only }: ConformanceFlags): string | undefined {
   const uses = report.listUses();
   if (report.error) return "the run ended early";
+  if (report.stalledApis.length > 0) return `${joinWords(report.stalledApis)} stopped getting responses`;
   if (uses.length === 0) return "it imitated no library";
   if (only) return "it only ran some checks";
   if (uses.length < USE_CHECKS.length) return `suite ${report.options.suite} lacks the rows for applications`;
   const open = uses.find(({ cell, check }) => cell !== "passes" && !check.isIntended && !check.isKnown);
-  if (open?.cell === "unclear")
-    return `${open.id} is unclear. Fix the cause, or try the real library and add \`--skip ${open.id}\``;
+  const unclearAfterRestart = report.checks.find(({ isAfterRestart, isKnown }) => isAfterRestart && !isKnown);
+  const unclear = open?.cell === "unclear" ? open : unclearAfterRestart;
+  if (unclear)
+    return `${unclear.id} is unclear. Fix the cause, or try the real library and add \`--skip ${unclear.id}\``;
   return open && `${open.id} ${open.cell === "stops" ? "has failed" : "is skipped"}`;
 }

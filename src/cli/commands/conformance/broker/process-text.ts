@@ -10,7 +10,7 @@ import {
   listSuspects,
 } from "../../../../conformance/broker/index.ts";
 import { isErrorLine } from "../../../../conformance/shared/index.ts";
-import { counted } from "../../../../core/text/index.ts";
+import { capital, counted } from "../../../../core/text/index.ts";
 import { requestName } from "../../../../live/client/index.ts";
 import { formatSiteLink } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
@@ -29,9 +29,14 @@ export function listUnplayed({ checks, error }: BrokerReport): BrokerEntry[] {
   return checks.filter((check) => check.kind === "durability" && check.result === "skipped" && !isAccountedFor(check));
 }
 
-/** Returns the sentences on restarts, and on durability checks that couldn't run. */
+/** Says which APIs may hang, without a full stop. */
+export function describeStall({ stalledApis }: BrokerReport): string {
+  return `the broker responded to ${joinWords(stalledApis)} at first, but not to kwire's last valid request, so it may hang`;
+}
+
+/** Returns the sentences on restarts, on missing responses, and on durability checks that couldn't run. */
 export function listProcessCaveats(report: BrokerReport): string[] {
-  const { checks, crashCount, ignoresSigterm, isErrorAFailure, shownCommand } = report;
+  const { checks, crashCount, ignoresSigterm, hasFailedRestart, shownCommand } = report;
   const hasCommands = checks.some(({ isProblem, needsConsent }) => isProblem || needsConsent);
   const unplayed = listUnplayed(report);
   const refusal = checks.find(({ kind, result, reason }) => kind === "durability" && result === "pass" && reason);
@@ -42,10 +47,11 @@ export function listProcessCaveats(report: BrokerReport): string[] {
     ignoresSigterm && "Your broker didn't exit after SIGTERM, so kwire sent SIGKILL.",
     unplayed.length > 0 &&
       `kwire had to skip ${counted(unplayed.length, "durability check")}, such as ${unplayed[0]!.id}.`,
+    report.stalledApis.length > 0 && !report.error && `${capital(describeStall(report))}.`,
     hasCommands &&
       shownCommand.secrets.size > 0 &&
       `kwire hides the secrets in your command. To run a command from this report, set ${joinWords([...shownCommand.secrets.keys()])}.`,
-    isErrorAFailure &&
+    hasFailedRestart &&
       "Before you run kwire again, move your broker's data aside, so that it starts with an empty folder.",
   ];
   return caveats.filter((caveat) => caveat !== false);

@@ -3,8 +3,10 @@ import {
   type BrokerReport,
   DURABILITY_CHECKS,
   IGNORES_SIGTERM,
+  RESTARTED_USES,
 } from "../../../../conformance/broker/index.ts";
 import { groupsByKey } from "../../../../core/collections/index.ts";
+import { counted } from "../../../../core/text/index.ts";
 import { shorten } from "../overview/overview-text.ts";
 import { joinWords } from "./process-text.ts";
 
@@ -15,8 +17,21 @@ interface Sighting {
   finding: "kept" | "failed" | "untested";
 }
 
-/** Says what survived which signal, or else how to find that out. */
-export function describeSurvival({ checks, options }: BrokerReport): string | undefined {
+/** Says what worked after the restarts, or else how to find that out. */
+export function describeSurvival(report: BrokerReport): string | undefined {
+  return [describeRestartedUses(report), describeData(report)].filter(Boolean).join(" ") || undefined;
+}
+
+function describeRestartedUses({ checks }: BrokerReport): string | undefined {
+  const ids = new Set(RESTARTED_USES.map(({ id }) => id));
+  const played = checks.filter(({ id, result }) => ids.has(id) && result !== "skipped" && result !== "absent");
+  const passed = played.filter(({ result }) => result === "pass");
+  if (played.length === 0) return undefined;
+  return `After a restart, ${passed.length} of ${counted(played.length, "cell")} passed again.`;
+}
+
+/** Says what survived which signal. */
+function describeData({ checks, options }: BrokerReport): string | undefined {
   const results = new Map(checks.map((check) => [check.id, check]));
   const withRestarts = DURABILITY_CHECKS.filter(({ signals, suite }) => signals.length > 0 && suite <= options.suite);
   if (!withRestarts.some(({ id }) => results.has(id)) || checks.some(({ needsConsent }) => needsConsent))

@@ -1,0 +1,173 @@
+// A broker that stops responding, and keeps its connections open.
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, test } from "vitest";
+import type { Body } from "../../../src/conformance/broker/model/check.ts";
+import type { DecodedFrame } from "../../../src/core/protocol/index.ts";
+import { makeApplicationBroker } from "../../conformance/broker/applications/application-broker.ts";
+import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
+import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { runOnVirtualBroker } from "./virtual-command.ts";
+
+const { file } = temporaryFiles();
+const SERIES = "--only behaviour/lookup-*,behaviour/odd-group-id,behaviour/emptied-group";
+const WHOLE = "The broker stopped responding.";
+const OF_TOPICS = "The broker stopped responding to CreateTopics.";
+
+type Trigger = (request: DecodedFrame & { body: Body }) => boolean;
+
+const atApi =
+  (name: string): Trigger =>
+  ({ api }) =>
+    api.name === name;
+const atTopic =
+  (pattern: RegExp): Trigger =>
+  ({ api, body }) =>
+    api.name === "CreateTopics" && pattern.test(body.topics[0].name);
+const AT_DURABILITY = atTopic(/-d\d+-a/);
+
+/** From its trigger on, the broker ignores the APIs that match. */
+function hang(isTrigger: Trigger, apis = /^(?!ApiVersions)/, ms = Infinity): RoughFault {
+  let endTime: number | undefined;
+  return {
+    intercept(request) {
+      if (isTrigger(request)) endTime ??= Date.now() + ms;
+      return Date.now() < (endTime ?? 0) && apis.test(request.api.name) && "silent";
+    },
+  };
+}
+
+function run(flags: string, ...faults: RoughFault[]) {
+  const words = `test broker 127.0.0.1:1 --allow-changes ${flags}`.split(" ");
+  return runOnVirtualBroker(words, makeApplicationBroker(...faults));
+}
+
+async function runForJson(flags: string, ...faults: RoughFault[]) {
+  const { code, stdout } = await run(`--json ${flags}`, ...faults);
+  const report = JSON.parse(stdout);
+  const failed = report.checks.flatMap(({ id, result }: Body) => (result === "fail" || result === "note" ? id : []));
+  return { ...report, code, failed, titles: report.causes.map(({ title }: Body) => title) };
+}
+
+test("a hang is one thing to fix, with the last requests and no advice to skip", async () => {
+  const { code, stdout } = await run(SERIES, hang(atApi("SyncGroup")));
+  expect(code).toBe(3);
+  expect(stdout).toMatchInlineSnapshot(`
+    "The run ended early: the broker stopped responding
+
+    127.0.0.1:1 has 1 thing that you must fix (suite 9).
+    12 checks passed, 1 failed, 10 skipped.
+
+    behaviour: values and errors     12 passed
+    manners: frames and connections  1 of 1 failed (1)
+
+     1. The broker stopped responding. The first request without a response was
+        SyncGroup v5, in behaviour/odd-group-id/sync. Before it came Metadata v12,
+        FindCoordinator v6 and JoinGroup v3. Metadata v12 had worked, but now timed
+        out on 3 new connections to 127.0.0.1:1.
+        Fails manners/stays-up
+
+    FAIL manners/stays-up
+      the broker stopped responding. The first request without a response was
+      SyncGroup v5, in behaviour/odd-group-id/sync. Before it came Metadata v12,
+      FindCoordinator v6 and JoinGroup v3. Metadata v12 had worked, but now timed
+      out on 3 new connections to 127.0.0.1:1.
+      kwire test broker 127.0.0.1:1 --allow-changes --only 'behaviour/lookup-*,behaviour/odd-group-id,behaviour/emptied-group'
+
+    10 skipped: the broker hangs
+    "
+  `);
+});
+
+// biome-ignore format: a table
+test.each<[string, string, string, () => RoughFault]>([
+  ["in the table", "--only uses,behaviour/lookup-none", WHOLE, () => hang(atApi("Heartbeat"))],
+  ["while kwire creates a topic", SERIES, WHOLE, () => hang(atTopic(/./))],
+  ["with four jobs", `${SERIES} --jobs 4`, WHOLE, () => hang(atApi("ListOffsets"))],
+  ["of a broker that kwire runs", `${SERIES} -- broker`, WHOLE, () => hang(atApi("SyncGroup"))],
+  ["in the clean-up", SERIES, WHOLE, () => hang(atApi("DeleteTopics"))],
+  ["in durability", "--only durability/running", WHOLE, () => hang(AT_DURABILITY)],
+  ["after a restart", "--only durability/uses/java/write -- broker", WHOLE, () => hang(atTopic(/restarted/))],
+  ["of all APIs", SERIES, WHOLE, () => hang(atApi("SyncGroup"), /./)],
+  ["of all but Metadata", SERIES, OF_TOPICS, () => hang(atApi("ListOffsets"), /^(?!ApiVersions|Metadata)/)],
+  ["of CreateTopics", "--only uses/java/write,durability/running", OF_TOPICS, () => hang(AT_DURABILITY, /^CreateTopics$/)],
+])("a hang %s only fails manners/stays-up", async (_, flags, title, makeFault) => {
+  const { checks, ...report } = await runForJson(flags, makeFault());
+  expect(report).toMatchObject({ code: 3, failed: ["manners/stays-up"], causes: [{ class: "must-fix", title }] });
+  expect(checks.filter(({ reason = "" }: Body) => reason.includes("--skip"))).toEqual([]);
+});
+
+test.each([
+  "--skip manners/stays-up",
+  `--known-failures ${file("manners/stays-up")}`,
+  `--baseline ${file("kwire-baseline 1 broker --suite 9\n")}`,
+])("%s doesn't excuse a hang", async (flags) => {
+  expect(await runForJson(`${SERIES} ${flags}`, hang(atApi("SyncGroup")))).toMatchObject({ code: 3, titles: [WHOLE] });
+});
+
+describe("it is no hang, and the entries are those of suite 8,", () => {
+  const slowMetadata = (): RoughFault => {
+    let isSlow = false;
+    return {
+      plant({ script }) {
+        script.before("SyncGroup", "each", () => {
+          isSlow = true;
+          return sleep(15_000);
+        });
+        script.before("Metadata", "each", () => isSlow && sleep(15_000));
+      },
+    };
+  };
+  const ignore = (isIgnored: Trigger): RoughFault => ({ intercept: (request) => isIgnored(request) && "silent" });
+
+  // biome-ignore format: a table
+  test.each<[string, () => RoughFault]>([
+    ["if one API is ignored", () => ignore(atApi("SyncGroup"))],
+    ["if one unusual request is ignored", () => ignore(({ api, body }) => api.name === "JoinGroup" && body.groupId.includes(":"))],
+    ["if CreateTopics has never worked", () => ignore(atApi("CreateTopics"))],
+    ["if Metadata only works with a topic", () => ignore(({ api, body }) => api.name === "SyncGroup" || (api.name === "Metadata" && !body.topics?.length))],
+    ["if the third attempt gets a response", () => hang(atApi("SyncGroup"), undefined, 29_000)],
+    ["if each response is late", slowMetadata],
+  ])("%s", async (_, makeFault) => {
+    const flags = "--only behaviour/lookup-none,behaviour/odd-group-id/sync,behaviour/default-partitions";
+    const { titles, error } = await runForJson(flags, makeFault());
+    expect([titles.length > 0, error]).toEqual([true, null]);
+    expect(titles).toEqual((await runForJson(`${flags} --suite 8`, makeFault())).titles);
+  });
+});
+
+test("the topics of the probes are removed", async () => {
+  const names = { CreateTopics: [] as string[], DeleteTopics: [] as string[] };
+  const noteTopics: RoughFault = {
+    intercept({ api, body }) {
+      if (api.name === "CreateTopics") names.CreateTopics.push(body.topics[0].name);
+      if (api.name === "DeleteTopics")
+        names.DeleteTopics = body.topicNames ?? body.topics.map(({ name }: Body) => name);
+      return api.name === "SyncGroup" && "silent";
+    },
+  };
+  await run("--only behaviour/odd-group-id", noteTopics);
+  expect(names.CreateTopics).toContainEqual(expect.stringMatching(/-probe1$/));
+  expect(names.DeleteTopics).toEqual(expect.arrayContaining(names.CreateTopics));
+});
+
+describe("there is no all-clear", () => {
+  const flags =
+    "--skip manners,behaviour,bytes/A*,bytes/C*,bytes/D*,bytes/E*,bytes/F*,bytes/I*,bytes/J*,bytes/L*,bytes/M*,bytes/OffsetF*,bytes/P*,bytes/S*,bytes/T*";
+  const difference: RoughFault = {
+    intercept: ({ api, version }) => api.name === "OffsetCommit" && version === 1 && "closed",
+  };
+  const readAnswer = async (suite: number, ...faults: RoughFault[]) =>
+    (await run(`${flags} --suite ${suite}`, difference, ...faults)).stdout.replaceAll("\n", " ");
+
+  test.each([
+    [8, "CreateTopics"],
+    [9, "Produce"],
+  ])("in suite %i if %s stops getting responses", async (suite, api) => {
+    expect(await readAnswer(suite)).toContain("has nothing that you must fix");
+    const answer = await readAnswer(suite, hang(AT_DURABILITY, new RegExp(`^${api}$`)));
+    expect(answer).not.toContain("nothing that you must fix");
+    expect(answer).toMatch(
+      new RegExp(`kwire can't tell whether you must fix \\w+, because ${api} stopped getting responses`),
+    );
+  });
+});
