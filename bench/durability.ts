@@ -20,6 +20,7 @@ import {
   recordedExpectations,
   runConformance,
 } from "../src/conformance/broker/index.ts";
+import { RESTARTED_USES } from "../src/conformance/broker/uses/uses.ts";
 import { targetOf } from "../src/live/client/index.ts";
 import { prepareKafka, SHORT_SESSION } from "./durability/fresh-kafka.ts";
 import { withBroker } from "./durability/with-broker.ts";
@@ -27,6 +28,7 @@ import { withBroker } from "./durability/with-broker.ts";
 const KWIRE = join(import.meta.dirname, "../dist/bin/kwire.cjs");
 const PRINT_PEAK = `data:text/javascript,process.on("exit",()=>console.error("peak",process.resourceUsage().maxRSS))`;
 const ONLY_DURABILITY = ["--suite", `${LATEST_BROKER_SUITE}`, "--only", "durability"];
+const CHECK_COUNT = DURABILITY_CHECKS.length + RESTARTED_USES.length;
 const SUITE_4 = ["--suite", "4"];
 
 interface MeasuredRun {
@@ -81,7 +83,7 @@ async function repeatRuns(version: string, count: number): Promise<void> {
   for (let number = 1; number <= count; number++) {
     const { checks, summary } = await measureWithCommand(version, ONLY_DURABILITY);
     console.log(`Kafka ${version}, run ${number}: ${summary}`);
-    if (reviewChecks(checks, DURABILITY_CHECKS.length)) cleanCount++;
+    if (reviewChecks(checks, CHECK_COUNT)) cleanCount++;
   }
   console.log(`Kafka ${version}: all checks passed in ${cleanCount} of ${count} runs.`);
 }
@@ -115,7 +117,7 @@ async function compareSpeed(version: string, pairCount: number): Promise<void> {
   for (let pair = 0; pair < pairCount; pair++) {
     const durability = await measureWithCommand(version, ONLY_DURABILITY);
     console.log(`--only durability: ${durability.summary}`);
-    reviewChecks(durability.checks, DURABILITY_CHECKS.length);
+    reviewChecks(durability.checks, CHECK_COUNT);
     const ways = { "with the command": measureWithCommand, "on a running broker": measureOnRunningBroker };
     for (const [way, measureSuite] of Object.entries(ways)) {
       const { summary, seconds } = await measureSuite(version, SUITE_4);

@@ -3,11 +3,12 @@ import { describe, expect, test } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import { errorCodes } from "../../../src/core/messages/index.ts";
 import { makeApplicationBroker } from "../../conformance/broker/applications/application-broker.ts";
-import { edit, hide, respond } from "../../conformance/broker/applications/faults.ts";
+import { edit, hide, respond, set } from "../../conformance/broker/applications/faults.ts";
 import type { VirtualProcess } from "../../conformance/broker/durability/virtual-run.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { runOnVirtualBroker } from "./virtual-command.ts";
+import { readText } from "../../source-file.ts";
+import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
 
 const { file } = temporaryFiles();
 const READING = "durability/uses/*/read-in-group";
@@ -65,9 +66,17 @@ test("cells that only fail after a restart are one thing to fix, and its command
   });
 });
 
+test("the manual shows a real entry", async () => {
+  const keepOldId: FaultMaker = (broker) =>
+    edit("FindCoordinator", (response) => broker.hasRestartedWithin(Infinity) && set({ nodeId: 99 })(response));
+  const [, shown] = /```text\n( 1\. After a restart[^`]*)```/.exec(readText("docs/durability.md"))!;
+  const { stdout } = await run("--only durability/uses/librdkafka/transaction -- broker", keepOldId);
+  expect(flatten(stdout)).toContain(flatten(shown!));
+});
+
 test("it keeps its own entry next to an earlier failure with the same error", async () => {
   const refuseJava = () => respond("JoinGroup", ({ groupId }) => groupId.includes("-java-") && { errorCode: -1 });
-  const { causes } = await runForJson(`--only ${READING} -- broker`, refuseJoins, refuseJava);
+  const { causes } = await runForJson(`--only uses/*/read-in-group,${READING} -- broker`, refuseJoins, refuseJava);
   expect(causes).toMatchObject([
     { title: expect.stringMatching(/^JoinGroup/), uses: ["uses/java/read-in-group"], checks: [] },
     { title: expect.stringMatching(/^After a restart/), uses: [], checks: { length: 3 } },
@@ -116,6 +125,25 @@ describe("a cell isn't played again", () => {
       });
     },
   );
+
+  test("if it was unclear before, which fails --strict unless the report has that cell", async () => {
+    const failHeartbeats = () => respond("Heartbeat", () => ({ errorCode: -1 }));
+    const flags = "--only bytes/ApiVersions/v0,durability/uses/java/read-in-group --strict -- broker";
+    const { code, checks } = await runForJson(flags, failHeartbeats);
+    expect([code, checks[1].result, checks[1].reason]).toEqual([
+      3,
+      "skipped",
+      expect.stringContaining("either: Heartbeat"),
+    ]);
+  });
+
+  test("if the broker lacks an API, and --only then doesn't fail the run", async () => {
+    const flags = "--only durability/uses/java/write,durability/uses/java/transaction --strict -- broker";
+    expect(await runForJson(flags, () => hide("EndTxn"))).toMatchObject({
+      code: 0,
+      results: ["pass durability/uses/java/write", "absent durability/uses/java/transaction"],
+    });
+  });
 
   test("without a command", async () => {
     const { results } = await runForJson(TRANSACTION);

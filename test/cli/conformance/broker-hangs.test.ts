@@ -6,7 +6,8 @@ import type { DecodedFrame } from "../../../src/core/protocol/index.ts";
 import { makeApplicationBroker } from "../../conformance/broker/applications/application-broker.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { runOnVirtualBroker } from "./virtual-command.ts";
+import { readText } from "../../source-file.ts";
+import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
 
 const { file } = temporaryFiles();
 const SERIES = "--only behaviour/lookup-*,behaviour/odd-group-id,behaviour/emptied-group";
@@ -78,6 +79,12 @@ test("a hang is one thing to fix, with the last requests and no advice to skip",
   `);
 });
 
+test("the manual shows a real entry", async () => {
+  const [, shown] = /```text\n( 1\. The broker stopped[^`]*)```/.exec(readText("docs/durability.md"))!;
+  const { stdout } = await run(SERIES, hang(atApi("SyncGroup")));
+  expect(flatten(stdout)).toContain(flatten(shown!.replace(":9092", ":1")));
+});
+
 // biome-ignore format: a table
 test.each<[string, string, string, () => RoughFault]>([
   ["in the table", "--only uses,behaviour/lookup-none", WHOLE, () => hang(atApi("Heartbeat"))],
@@ -90,6 +97,8 @@ test.each<[string, string, string, () => RoughFault]>([
   ["of all APIs", SERIES, WHOLE, () => hang(atApi("SyncGroup"), /./)],
   ["of all but Metadata", SERIES, OF_TOPICS, () => hang(atApi("ListOffsets"), /^(?!ApiVersions|Metadata)/)],
   ["of CreateTopics", "--only uses/java/write,durability/running", OF_TOPICS, () => hang(AT_DURABILITY, /^CreateTopics$/)],
+  ["of Produce", "--only uses/java/write,durability -- broker", "The broker stopped responding to Produce.", () => hang(AT_DURABILITY, /^Produce$/)],
+  ["of groups and logs", "--only uses", expect.stringMatching(/^The broker stopped responding to /), () => hang(atApi("Heartbeat"), /^(?!ApiVersions|Metadata|CreateTopics)/)],
 ])("a hang %s only fails manners/stays-up", async (_, flags, title, makeFault) => {
   const { checks, ...report } = await runForJson(flags, makeFault());
   expect(report).toMatchObject({ code: 3, failed: ["manners/stays-up"], causes: [{ class: "must-fix", title }] });
@@ -135,6 +144,24 @@ describe("it is no hang, and the entries are those of suite 8,", () => {
   });
 });
 
+test("a broker that ignores one version of Produce in the table gets the entries of suite 8", async () => {
+  const ignoreV7: RoughFault = { intercept: ({ api, version }) => api.name === "Produce" && version === 7 && "silent" };
+  const { titles, error } = await runForJson("--only uses/*/write", ignoreV7);
+  expect([titles, error]).toEqual([["Produce v7 gets no response within 30 s."], null]);
+});
+
+test("a restart doesn't clear an API that had stopped responding", async () => {
+  const broker = makeApplicationBroker();
+  const stall = hang(AT_DURABILITY, /^InitProducerId$/);
+  broker.faults.push({ intercept: (request) => broker.receivedSignals.length === 0 && stall.intercept!(request) });
+  const flags = "--suite 8 --only uses/java/idempotent-write,durability/kill -- broker";
+  const { stdout } = await runOnVirtualBroker(`test broker 127.0.0.1:1 --allow-changes ${flags}`.split(" "), broker);
+  expect([broker.receivedSignals.length, stdout]).toEqual([
+    3,
+    expect.stringMatching(/^Your broker may hang: InitProducerId/),
+  ]);
+});
+
 test("the topics of the probes are removed", async () => {
   const names = { CreateTopics: [] as string[], DeleteTopics: [] as string[] };
   const noteTopics: RoughFault = {
@@ -161,11 +188,12 @@ describe("there is no all-clear", () => {
 
   test.each([
     [8, "CreateTopics"],
-    [9, "Produce"],
+    [8, "Produce"],
   ])("in suite %i if %s stops getting responses", async (suite, api) => {
     expect(await readAnswer(suite)).toContain("has nothing that you must fix");
     const answer = await readAnswer(suite, hang(AT_DURABILITY, new RegExp(`^${api}$`)));
     expect(answer).not.toContain("nothing that you must fix");
+    expect(answer).toMatch(new RegExp(`^Your broker may hang: ${api} worked at first`));
     expect(answer).toMatch(
       new RegExp(`kwire can't tell whether you must fix \\w+, because ${api} stopped getting responses`),
     );

@@ -7,7 +7,7 @@ import { edit, editPartitions, hide, offerUpTo, respond, set } from "../../confo
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
 import { readText } from "../../source-file.ts";
-import { runOnVirtualBroker } from "./virtual-command.ts";
+import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
 
 const { folder } = temporaryFiles();
 const COMMAND = "kwire test broker 127.0.0.1:1 --allow-changes";
@@ -277,7 +277,6 @@ test("the manual shows a real entry for an advertised version", async () => {
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(shown!.replaceAll(/\s+/g, " "));
 });
 
-const flatten = (text: string) => text.replaceAll(/\s+/g, " ");
 const USES = `${COMMAND} --only uses`;
 
 test("one --skip declines transactions, and keeps idempotence", async () => {

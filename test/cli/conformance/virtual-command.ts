@@ -24,3 +24,6 @@ export async function runOnVirtualBroker(words: readonly string[], broker: Virtu
   const { code, stdout } = await withVirtualBroker(broker, () => kwire([...words], "", { columns: 80 }));
   return { code, stdout: stripVTControlCharacters(stdout) };
 }
+
+/** Makes a text comparable, wherever its lines break. */
+export const flatten = (text: string): string => text.replaceAll(/\s+/g, " ");

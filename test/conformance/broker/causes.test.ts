@@ -13,6 +13,7 @@ import {
   CRASHED,
   HAS_SETTING,
   LISTS_API,
+  MISSING_VERSIONS,
   OUTCOME,
   RESPONDED,
   SERVED,
@@ -423,7 +424,7 @@ test("each fact of a check has its own sentence", async () => {
   });
   const facts = new Set(recordings.flatMap(({ rows }) => Object.keys(rows).filter((row) => row.startsWith("("))));
   expect([...facts].sort()).toEqual(
-    [...Object.keys(FACT_TEXTS), OUTCOME, HAS_SETTING, LISTS_API, SERVED, "(has waited)"].sort(),
+    [...Object.keys(FACT_TEXTS), OUTCOME, HAS_SETTING, LISTS_API, MISSING_VERSIONS, SERVED, "(has waited)"].sort(),
   );
 });
 

@@ -16,6 +16,7 @@ import { freePort } from "../../troubleshoot/tap/sockets.ts";
 const directory = mkdtempSync(join(tmpdir(), "kwire-endings-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 const junit = join(directory, "junit.xml");
+const COMMAND = fileURLToPath(new URL("../../../kwire", import.meta.url));
 const OUTPUTS = ["--json", "--junit", junit];
 const STALE = '<testsuites><testsuite tests="456" failures="0"/></testsuites>';
 const ONLY_AN_ERROR =
@@ -102,13 +103,41 @@ test.each([
   using server = await startBroker(undefined, () => {
     for (const signal of signals) child.kill(signal);
   });
-  const command = fileURLToPath(new URL("../../../kwire", import.meta.url));
-  const child = spawn(command, ["conformance", server.to, "--only", "bytes", "--timeout", timeout, ...OUTPUTS]);
+  const child = spawn(COMMAND, ["conformance", server.to, "--only", "bytes", "--timeout", timeout, ...OUTPUTS]);
   onTestFinished(() => void child.kill("SIGKILL"));
   const [chunks] = await Promise.all([child.stdout.toArray(), once(child, "close")]);
   const printed = Buffer.concat(chunks).toString();
   expect(readFileSync(junit, "utf8")).toContain(`<error message="${error.replace("'", "&#39;")}">`);
   expect(printed && JSON.parse(printed).error).toBe(signals[0] === "SIGKILL" ? "" : error);
+});
+
+// Only a real process ends if nothing keeps its event loop busy.
+test("a broker that hangs in the login of new connections gets its entry", { timeout: 120_000 }, async () => {
+  let isHanging = false;
+  const apiKeys = [
+    { apiKey: 18 },
+    { apiKey: 3, maxVersion: 1 },
+    { apiKey: 16 },
+    { apiKey: 17, maxVersion: 1 },
+    { apiKey: 36 },
+  ];
+  using server = await startScripted((request) => {
+    isHanging ||= request.api === "ListGroups";
+    if (request.api === "ApiVersions")
+      return responses.ApiVersions(request.apiVersion as 0).encodeFrame(request, { apiKeys });
+    if (isHanging) return new Uint8Array(0);
+    if (request.api === "SaslHandshake")
+      return responses.SaslHandshake(1).encodeFrame(request, { mechanisms: ["PLAIN"] });
+    if (request.api === "SaslAuthenticate") return responses.SaslAuthenticate(0).encodeFrame(request, {});
+    return responses.Metadata(1).encodeFrame(request, {});
+  });
+  const password = join(directory, "password");
+  writeFileSync(password, "secret");
+  const login = ["--sasl", "PLAIN", "--user", "alice", "--password-file", password];
+  const child = spawn(COMMAND, ["test", "broker", server.to, ...login, "--only", "bytes/ListGroups", "--timeout", "2"]);
+  onTestFinished(() => void child.kill("SIGKILL"));
+  const [chunks, [code]] = await Promise.all([child.stdout.toArray(), once(child, "close")]);
+  expect([code, chunks.join("")]).toEqual([3, expect.stringContaining("1. The broker stopped responding.")]);
 });
 
 test("a run that sent no check has no verdict", async () => {

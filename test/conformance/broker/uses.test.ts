@@ -355,7 +355,7 @@ describe("creating a topic", () => {
 test.each([
   ["librdkafka", "Metadata Produce:3-9", "unclear", "without Fetch v4, the client writes message sets"],
   ["kafkajs", "Metadata Produce:0-2 Fetch", "unclear", "without Produce v3, the client writes message sets"],
-  ["java", "Metadata:0-0 Produce:3-9", "stops", "the broker has Metadata v0 to v0, and the client can use none"],
+  ["java", "Metadata:0-0 Produce:3-9", "stops", "the broker has Metadata v0, but Java has v1 to v13"],
   ["java", "Metadata:1-9 Produce:3-13", "unclear", "Metadata lacks the topic's ID, which Produce v13 needs"],
 ])("a write of %s to a broker with %s is %s", async (client, apis, cell, reason) => {
   startWritable(`${apis} CreateTopics DeleteTopics`);

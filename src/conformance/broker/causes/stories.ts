@@ -75,7 +75,7 @@ export function groupHang<Check extends CheckResult>(results: readonly Check[]):
   const check = results.find(({ hang }) => hang);
   if (!check?.hang) return [];
   const title = `${capital(describeHang(check.hang))}.`;
-  return [{ title, effect: explainHang(check.hang), losesData: false, checks: [check] }];
+  return [{ title, effect: `${explainHang(check.hang)}.`, losesData: false, checks: [check] }];
 }
 
 /** @param stories those with the fewest restarts first */

@@ -4,13 +4,17 @@ import { errorCodesIn } from "../model/observe.ts";
 import { type BrokerReply, readableBodyOf } from "./exchange.ts";
 
 const REMEMBERED_RESPONSES = 3;
-/** Every client needs Metadata. A broker that serves it from a cache can still hang in everything else. */
-const PROBED_APIS = ["Metadata", "CreateTopics"];
+/** These requests need no earlier state, so any missing response is a reason to repeat them. */
+const STATELESS_APIS = ["Metadata", "CreateTopics", "FindCoordinator"];
+/** A broker responds to these when the other members are ready, or their sessions have expired. */
+export const WAITING_APIS: readonly string[] = ["JoinGroup", "SyncGroup"];
 
 /** A request that was sent to a broker. */
 interface SentRequest {
   address: string;
   request: Outgoing;
+  /** Whether an ordinary client would send it. The request of a check can be unusual. */
+  isPlain: boolean;
   /** Counts the requests of the run, in the order in which they were sent. */
   number: number;
   /** The last requests that got a response before this one was sent, the oldest first. Each version is there once. */
@@ -30,10 +34,9 @@ export interface BrokerHang extends HangSuspicion {
 
 /** Remembers what a broker has responded to, so that a run can tell a hang from one ignored request. */
 export class ResponseHistory {
-  /** The APIs whose plain requests have worked, but whose last one got no response. */
-  readonly stalledApis: Set<string> = new Set();
-  readonly #workingApis = new Set<string>();
-  /** For each probed API, the first request that has worked and can be repeated at any time. */
+  readonly #stalledApis = new Set<string>();
+  readonly #stalledUntilRestart = new Set<string>();
+  /** For each API, the first plain request that has worked and can be repeated. */
   readonly #probes = new Map<string, Outgoing>();
   /** For each address and API, the number of the last request that got a response. */
   readonly #answeredNumbers = new Map<string, number>();
@@ -41,12 +44,14 @@ export class ResponseHistory {
   #lastAnswered: readonly string[] = [];
   #requestCount = 0;
 
-  /**
-   * Notes a request that was just sent, and returns the function that takes its reply.
-   * @param isPlain whether an ordinary client would send it. The request of a check can be unusual.
-   */
+  /** The APIs whose plain requests have worked, but whose last one before a restart or the end got no response. */
+  get stalledApis(): string[] {
+    return [...new Set([...this.#stalledUntilRestart, ...this.#stalledApis])];
+  }
+
+  /** Notes a request that was just sent, and returns the function that takes its reply. */
   noteRequest(address: string, request: Outgoing, isPlain: boolean): (reply: BrokerReply) => void {
-    const sent = { address, request, number: ++this.#requestCount, lastAnswered: this.#lastAnswered };
+    const sent = { address, request, isPlain, number: ++this.#requestCount, lastAnswered: this.#lastAnswered };
     return (reply) => {
       if (reply.missing?.kind === "silent" && !reply.wasRushed) this.#silences.push(sent);
       if (reply.frame) this.#noteResponse(sent, reply.frame.api.name);
@@ -57,19 +62,29 @@ export class ResponseHistory {
   /** Returns what the missing responses since the last call may mean. A hang of the whole broker comes first. */
   takeSuspicions(): HangSuspicion[] {
     const silences = this.#silences.splice(0).sort((a, b) => a.number - b.number);
-    return PROBED_APIS.flatMap((api) => {
+    // The topic or group of another API's probe may be gone. That is unusual, so a plain request must have failed too.
+    const plainApis = silences.flatMap(({ request, isPlain }) => (isPlain ? request.frame!.api.name : []));
+    return [...new Set([...STATELESS_APIS, ...plainApis])].flatMap((api) => {
       const probe = this.#probes.get(api);
       const isAfterLastResponse = ({ address, number }: SentRequest): boolean =>
         number > (this.#answeredNumbers.get(`${address} ${api}`) ?? Infinity);
-      const silence = silences.find(isAfterLastResponse);
-      return probe && silence ? { ...silence, probe } : [];
+      const later = silences.filter(isAfterLastResponse);
+      const isSuspect = STATELESS_APIS.includes(api) || later.some(({ request }) => request.apiKey === probe?.apiKey);
+      return probe && later[0] && isSuspect ? { ...later[0], probe } : [];
     });
+  }
+
+  /** The new process can't hang because of what the old one has ignored, and its responses don't clear the old one. */
+  noteRestart(): void {
+    this.#silences.length = 0;
+    for (const api of this.#stalledApis) this.#stalledUntilRestart.add(api);
   }
 
   #noteResponse({ address, request, number }: SentRequest, api: string): void {
     // Each new connection begins with ApiVersions, and a broker can still serve that in a deadlock.
     if (api === "ApiVersions") return;
-    this.#answeredNumbers.set(`${address} ${api}`, number);
+    const key = `${address} ${api}`;
+    this.#answeredNumbers.set(key, Math.max(number, this.#answeredNumbers.get(key) ?? 0));
     const name = requestName(request);
     const otherNames = this.#lastAnswered.filter((earlierName) => earlierName !== name);
     this.#lastAnswered = [...otherNames, name].slice(-REMEMBERED_RESPONSES);
@@ -77,18 +92,16 @@ export class ResponseHistory {
 
   #notePlainReply(request: Outgoing, reply: BrokerReply): void {
     const api = request.frame!.api.name;
-    if (reply.missing?.kind === "silent" && this.#workingApis.has(api)) this.stalledApis.add(api);
-    if (reply.frame) this.stalledApis.delete(api);
-    const isNewProbe = !this.#probes.has(api) && canBeRepeated(api, request.frame!.body);
-    if (this.#workingApis.has(api) && !isNewProbe) return;
+    const hasWorked = this.#probes.has(api);
+    if (reply.missing?.kind === "silent" && hasWorked) this.#stalledApis.add(api);
+    if (reply.frame) this.#stalledApis.delete(api);
+    if (hasWorked || !canBeRepeated(api, request.frame!.body)) return;
     const response = readableBodyOf(reply);
-    if (!response || errorCodesIn(response).length > 0) return;
-    this.#workingApis.add(api);
-    if (isNewProbe) this.#probes.set(api, request);
+    if (response && errorCodesIn(response).length === 0) this.#probes.set(api, request);
   }
 }
 
-/** A topic that a Metadata request names may be gone later. CreateTopics gets a new name each time. */
+/** A Metadata request that names a topic could create it again after the clean-up. */
 function canBeRepeated(api: string, { topics }: Body): boolean {
-  return api === "CreateTopics" || (api === "Metadata" && !topics?.length);
+  return api === "Metadata" ? !topics?.length : !WAITING_APIS.includes(api);
 }

@@ -6,6 +6,7 @@ import { Reader } from "../../../core/wire/index.ts";
 import { type Channel, isFallback, type Outgoing, outgoingOf } from "../../../live/client/index.ts";
 import { socketFailureOf } from "../../../live/net/index.ts";
 import { type BrokerReply, findMalformedResponse, readReply } from "../connections/exchange.ts";
+import { WAITING_APIS } from "../connections/response-history.ts";
 import type { Body } from "../model/check.ts";
 import { isFlexible, requestFrame } from "../model/request-frame.ts";
 import type { UseExchange, UseSymptom } from "../results/obstacle.ts";
@@ -14,8 +15,6 @@ import { blame, type UseCall, UseProblem } from "./problem.ts";
 import type { WireProfile } from "./profile.ts";
 import { TurnQueue } from "./turn-queue.ts";
 
-/** A broker responds to these when the other members are ready, or their sessions have expired. */
-const WAITING_APIS: readonly ApiName[] = ["JoinGroup", "SyncGroup"];
 /** A longer throttle holds a client up for longer than its own timeout. */
 const MAX_THROTTLE_MS = 30_000;
 /** Java closes a connection that is idle for 9 minutes, so it never uses one that starts with a longer throttle. */

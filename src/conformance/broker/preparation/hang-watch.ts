@@ -8,19 +8,26 @@ import type { Links } from "../connections/links.ts";
 import type { BrokerHang, HangSuspicion } from "../connections/response-history.ts";
 import type { Body } from "../model/check.ts";
 import { requestFrame } from "../model/request-frame.ts";
-import { HANG_ATTEMPTS, isWholeHang } from "../results/hang.ts";
-import { createTraces } from "./clean-up.ts";
-import type { PlayOptions } from "./run-context.ts";
+import { HANG_ATTEMPTS } from "../results/hang.ts";
+import { createTraces, type Traces } from "./clean-up.ts";
+
+/** What the probes share with their run. */
+interface ProbeOptions {
+  /** Starts the names of their topics. */
+  prefix: string;
+  signal: AbortSignal | undefined;
+  allTraces: Traces[];
+}
 
 /** After a missing response, it repeats plain requests that have worked, to find out whether the broker hangs. */
 export class HangWatch {
   hang: BrokerHang | undefined;
   readonly #links: Links;
-  readonly #options: PlayOptions;
+  readonly #options: ProbeOptions;
   #inspection: Promise<void> | undefined;
   #topicCount = 0;
 
-  constructor(links: Links, options: PlayOptions) {
+  constructor(links: Links, options: ProbeOptions) {
     this.#links = links;
     this.#options = options;
   }
@@ -39,9 +46,9 @@ export class HangWatch {
   async #findHang(during: string | undefined): Promise<void> {
     for (const suspicion of this.#links.history.takeSuspicions()) {
       // A topic that is created after the clean-up would stay.
-      const mayProbe = during !== undefined || isWholeHang(suspicion);
-      if (this.hang || this.#options.signal?.aborted || !mayProbe) return;
-      if (await this.#isIgnored(suspicion)) this.hang = { ...suspicion, during };
+      const mayProbe = during !== undefined || suspicion.probe.frame!.api.name !== "CreateTopics";
+      if (this.hang || this.#options.signal?.aborted) return;
+      if (mayProbe && (await this.#isIgnored(suspicion))) this.hang = { ...suspicion, during };
     }
   }
 
@@ -49,13 +56,14 @@ export class HangWatch {
   async #isIgnored({ address, probe }: HangSuspicion): Promise<boolean> {
     const { timeoutMs } = this.#links.target;
     const channels: Channel[] = [];
+    const ending = new AbortController();
     const attempts: Promise<boolean>[] = [];
     try {
       for (let remaining = HANG_ATTEMPTS; remaining > 0; remaining--) {
         const channel = await this.#links.open(parseHostAndPort(address, address)).catch(ignoreTimeout);
         if (channel) channels.push(channel);
         if (channel) attempts.push(this.#getsReaction(channel, probe, remaining * timeoutMs));
-        const nextAttempt = sleep(channel ? timeoutMs : 0, false, { ref: false });
+        const nextAttempt = sleep(channel ? timeoutMs : 0, false, { signal: ending.signal });
         const hasReacted = await Promise.race([...attempts, nextAttempt]);
         if (hasReacted || this.#options.signal?.aborted) return false;
       }
@@ -65,6 +73,7 @@ export class HangWatch {
       if (!(error instanceof KwireError)) throw error;
       return false;
     } finally {
+      ending.abort();
       for (const channel of channels) channel.close();
     }
   }

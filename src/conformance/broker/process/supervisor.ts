@@ -67,8 +67,7 @@ export class Supervisor {
       this.restartCount++;
       this.#links.close();
       this.#links.recent.noteSurvival();
-      // The new process can't hang because of what the old one has ignored.
-      this.#links.history.takeSuspicions();
+      this.#links.history.noteRestart();
       await this.#onRestart();
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;

@@ -12,6 +12,9 @@ export const NEEDS_COMMAND = {
 /** The result of a check that a controller can't serve. */
 export const NEEDS_BROKER = { result: "absent", reason: "needs a broker, not a controller" } as const;
 
+/** The result of a check that `--skip` names. */
+export const BANNED = { result: "skipped", reason: "left out with --skip", isIntended: true } as const;
+
 /** The result of a check that a hang keeps from finishing. */
 export const AFTER_HANG = { result: "skipped", reason: "the broker hangs" } as const;
 

@@ -9,23 +9,22 @@ import { canOverlap, type PlannedSeries, planRun } from "../model/plan.ts";
 import { suiteHas } from "../model/suites.ts";
 import { cleanUp } from "../preparation/clean-up.ts";
 import { HangWatch } from "../preparation/hang-watch.ts";
-import { SERVES_ONE_CONNECTION } from "../preparation/one-connection.ts";
 import { endIfHanging, type PlayOptions, type RunContext } from "../preparation/run-context.ts";
-import { type BrokerCrash, describeCrash, listUnexplained, STAYS_UP } from "../process/crash.ts";
+import { STAYS_UP } from "../process/crash.ts";
 import { repeatAfterCrash } from "../process/supervisor.ts";
-import { describeHang, explainHang, isWholeHang } from "../results/hang.ts";
+import { isWholeHang } from "../results/hang.ts";
 import { type CheckOutcome, type CheckResult, hasPassed, type NamedOutcome } from "../results/judge.ts";
-import { AFTER_HANG, NEEDS_BROKER, NEEDS_COMMAND, skipFor, skipForConsent } from "../results/skips.ts";
+import { AFTER_HANG, BANNED, NEEDS_BROKER, skipForConsent } from "../results/skips.ts";
 import { playSeries } from "../series/play-series.ts";
 import type { SeriesRun } from "../series/series-run.ts";
 import { type PausingTask, takeTurns } from "../series/take-turns.ts";
 import { playUsesPastCrashes } from "../uses/past-crashes.ts";
 import { RESTARTED_USES, USE_CHECKS } from "../uses/uses.ts";
+import { judgeProcess } from "./judge-process.ts";
 import type { ConformanceReport, RunOptions } from "./options.ts";
 import { playUsesAfterRestart } from "./uses-after-restart.ts";
 
 const PASSED_AT_FIRST = ". It passed at first, and only failed when it ran again before the invalid requests";
-const BANNED = { result: "skipped", reason: "left out with --skip", isIntended: true } as const;
 /** `--list` has these after the series. */
 const LATER_CHECKS = [STAYS_UP, ...DURABILITY_CHECKS, ...RESTARTED_USES];
 
@@ -60,7 +59,9 @@ export class ChosenChecks {
     this.#uses = USE_CHECKS.filter((check) => check.suite <= suite && isWanted(check.id));
     this.#laterIds = new Set(LATER_CHECKS.flatMap((check) => (check.suite <= suite ? check.id : [])).filter(isWanted));
     const restartedUses = RESTARTED_USES.filter(({ id }) => options.broker && this.#laterIds.has(id) && !isBanned(id));
-    this.#unwantedUses = restartedUses.flatMap(({ before }) => (isWanted(before.id) ? [] : before));
+    this.#unwantedUses = restartedUses.flatMap(({ before }) =>
+      isWanted(before.id) || isBanned(before.id) ? [] : before,
+    );
     if (suiteHas(suite, "hangs")) context.hangs = new HangWatch(context.links, this.#playOptions);
     this.#total = this.#stages
       .flat()
@@ -105,7 +106,7 @@ export class ChosenChecks {
       restartCount: supervisor?.restartCount ?? 0,
       crashCount: supervisor?.crashes.length ?? 0,
       uncompared: relations.listUncompared(),
-      stalledApis: [...links.history.stalledApis],
+      stalledApis: links.history.stalledApis,
       error: this.#context.death,
     };
   }
@@ -122,7 +123,8 @@ export class ChosenChecks {
     const onResult = (result: NamedOutcome): void => {
       if (this.#useResults.has(result.id)) return;
       this.#useResults.set(result.id, result);
-      if (result.result === "fail" || this.#uses.some(({ id }) => id === result.id)) this.#report("uses", result);
+      const isWanted = this.#uses.some(({ id }) => id === result.id);
+      if (isWanted || result.crashes) this.#report("uses", result);
     };
     const played = await playUsesPastCrashes(this.#context, playable, { ...this.#playOptions, onResult });
     const isHanging = await endIfHanging(this.#context, "uses");
@@ -227,7 +229,8 @@ export class ChosenChecks {
     await playUsesAfterRestart(this.#context, playable, {
       ...this.#playOptions,
       isBanned: this.#isBanned,
-      findEarlier: (id) => this.#useResults.get(id),
+      findEarlier: (id) => this.#useResults.get(id)!,
+      isReported: (id) => this.#results.has(id),
       onResult: (result) => this.#report("durability", result),
     });
   }
@@ -275,37 +278,4 @@ export class ChosenChecks {
 
 function listStepIds(allSeries: readonly CheckSeries[], isListed: (step: CheckStep) => boolean = () => true): string[] {
   return allSeries.flatMap(({ id, steps }) => steps.filter(isListed).map(({ name }) => `${id}/${name}`));
-}
-
-/** Returns the result of `manners/stays-up`. `--skip` doesn't hide what would otherwise end the run without an entry. */
-function judgeProcess(
-  { links, supervisor, hangs, death }: RunContext,
-  results: readonly CheckResult[],
-  isBanned: boolean,
-): CheckOutcome {
-  const ofCrashes = judgeCrashes(supervisor?.crashes, death !== undefined || results.length === 0);
-  const evidence = ofCrashes.crashes && { crashes: ofCrashes.crashes };
-  const hang = hangs?.hang;
-  if (hang)
-    return { result: "fail", reason: `${describeHang(hang)}. ${explainHang(hang).slice(0, -1)}`, hang, ...evidence };
-  const failedRestart = supervisor?.failedRestart;
-  if (failedRestart && !results.some((result) => result.failedRestart))
-    return {
-      result: "fail",
-      reason: `the broker doesn't start again: ${failedRestart.reason}`,
-      failedRestart,
-      ...evidence,
-    };
-  if (links.hasOneConnection && !(isBanned && supervisor)) return { ...SERVES_ONE_CONNECTION, ...evidence };
-  return isBanned ? BANNED : ofCrashes;
-}
-
-/** If other checks fail for all crashes, `manners/stays-up` waits for those. */
-function judgeCrashes(crashes: readonly BrokerCrash[] | undefined, isIncomplete: boolean): CheckOutcome {
-  if (!crashes) return NEEDS_COMMAND;
-  const unexplained = listUnexplained(crashes);
-  if (unexplained[0]) return { result: "fail", reason: describeCrash(unexplained[0]), crashes: unexplained };
-  if (isIncomplete) return { result: "skipped", reason: "it needs other checks that run to their end" };
-  const blamedId = crashes.find((crash) => crash.blamedId)?.blamedId;
-  return blamedId ? skipFor(blamedId) : { result: "pass" };
 }

@@ -8,15 +8,14 @@ import { AFTER_HANG, NEEDS_COMMAND } from "../results/skips.ts";
 import { playUsesPastCrashes } from "../uses/past-crashes.ts";
 import { AFTER_RESTART, type RestartedUse } from "../uses/uses.ts";
 
-/** The first table reports such a cell, so it mustn't fail a run with `--strict` a second time. */
-const NOT_PASSED_BEFORE = { result: "skipped", reason: "it didn't pass before the restart", isIntended: true } as const;
 const NO_RESTART = { result: "skipped", reason: "--skip leaves out every restart", isIntended: true } as const;
 
 /** What the second table needs to know of its run. */
 export interface RestartedUseOptions extends Required<PlayOptions> {
   isBanned(id: string): boolean;
   /** Returns the result of a cell in the first table. */
-  findEarlier(id: string): CheckOutcome | undefined;
+  findEarlier(id: string): CheckOutcome;
+  isReported(id: string): boolean;
 }
 
 /** Plays the cells that have passed. If no durability check has restarted the broker, it does that first. */
@@ -31,7 +30,7 @@ export async function playUsesAfterRestart(
     if (unreported.delete(outcome.id)) options.onResult(outcome);
   };
   for (const { id, before } of checks) {
-    const obstacle = supervisor ? findObstacle(options.findEarlier(before.id)) : NEEDS_COMMAND;
+    const obstacle = supervisor ? findObstacle(before.id, options) : NEEDS_COMMAND;
     if (obstacle) report({ ...obstacle, id });
   }
   const playable = checks.filter(({ id }) => unreported.has(id));
@@ -49,9 +48,19 @@ export async function playUsesAfterRestart(
     report(isHanging ? { id: outcome.id, ...AFTER_HANG } : markAfterRestart(outcome));
 }
 
-function findObstacle(earlier: CheckOutcome | undefined): CheckOutcome | undefined {
-  if (earlier?.result === "pass") return undefined;
-  return earlier?.needsConsent || earlier?.result === "absent" ? earlier : NOT_PASSED_BEFORE;
+/** Returns the result of a cell that didn't pass in the first table. */
+function findObstacle(earlierId: string, { findEarlier, isReported }: RestartedUseOptions): CheckOutcome | undefined {
+  const earlier = findEarlier(earlierId);
+  if (earlier.result === "pass") return undefined;
+  if (earlier.needsConsent || earlier.result === "absent") return earlier;
+  // The same cell mustn't fail a run with `--strict` a second time.
+  if (isReported(earlierId))
+    return { result: "skipped", reason: "it didn't pass before the restart", isIntended: true };
+  const lacksApi = earlier.obstacle?.symptom.kind === "missing-api";
+  return {
+    result: lacksApi ? "absent" : "skipped",
+    reason: `it doesn't pass without a restart either: ${earlier.reason}`,
+  };
 }
 
 /** Returns the result of all cells if they can't be played after a restart. */

@@ -102,7 +102,7 @@ test("ListOffsets v0 can't look up a time", async () => {
     })),
   ]);
   expect(problems).toEqual([
-    "java, fail, ListOffsets: the broker has ListOffsets v0, but Java has v2 to v11",
+    "java, fail, ListOffsets: the broker has ListOffsets, but Java has v2 to v11",
     ...listProblems(
       "librdkafka kafkajs franz-go",
       "ListOffsets ends at v0, but a client needs v1 to look up an offset by time",

@@ -18,7 +18,7 @@ import { describeLeftOut } from "./consent.ts";
 import { describeDeclining } from "./declining.ts";
 import { failureText } from "./failure-text.ts";
 import { describeCommonApis, describeFinishLine, describeSettings } from "./finish-line.ts";
-import { listProcessCaveats, listUnplayed, quoteOutput, summarizeCrash } from "./process-text.ts";
+import { describeStall, listProcessCaveats, listUnplayed, quoteOutput, summarizeCrash } from "./process-text.ts";
 import { describeSurvival } from "./survival-text.ts";
 
 const ROWS: Partial<Record<BrokerEntry["kind"], string>> = {
@@ -31,7 +31,7 @@ const ROWS: Partial<Record<BrokerEntry["kind"], string>> = {
 /** Returns what `kwire test broker` says. */
 export function describeBroker(report: BrokerReport, flags: ConformanceFlags, columns: number | undefined): Overview {
   const { address = "The broker", checks, uncompared, isController, error, prefix, detour } = report;
-  const leftOut = describeLeftOut(report, flags);
+  const opening = [describeStall(report), describeLeftOut(report, flags)].filter(Boolean).join("\n");
   const uses = report.listUses();
   const causes = report.listCauses();
   const toFix = causes.filter((cause) => cause.class === "must-fix");
@@ -66,10 +66,10 @@ export function describeBroker(report: BrokerReport, flags: ConformanceFlags, co
   const legend = toFix.some((cause) => cause.uses.length > 0) ? " Numbers point to the list below." : "";
   return {
     subject: address,
-    opening: leftOut && wrap(leftOut, columns),
+    opening: opening && wrap(opening, columns),
     table: uses.length > 0 ? ofUses : ofLevels,
     caption: uses.length > 0 ? `kwire imitated these libraries.${legend}` : undefined,
-    hasGaps: listUnplayed(report).length > 0 || report.stalledApis.length > 0,
+    hasGaps: listUnplayed(report).length > 0,
     belowTable: describeSurvival(report),
     entries,
     finishLine: {

@@ -16,7 +16,7 @@ import { listSome } from "../report-parts.ts";
 import { countEffects, listHints } from "./cause-text.ts";
 import { failureDetails, failureLine, failureText, listOtherFailures, ruleLine } from "./failure-text.ts";
 import { listExchangeLines } from "./obstacle-text.ts";
-import { listCheckOutput, listProcessCaveats, listStoryLines } from "./process-text.ts";
+import { describeStall, listCheckOutput, listProcessCaveats, listStoryLines } from "./process-text.ts";
 import { describeSurvival } from "./survival-text.ts";
 import { formatUses } from "./uses-text.ts";
 
@@ -34,7 +34,7 @@ export function formatBrokerReport(report: BrokerReport, columns: number | undef
   const formatLines = (lines: readonly string[]): string => lines.map((line) => wrapText(prose(line))).join("\n");
   const hasUses = suiteHas(report.options.suite, "uses");
   const causes = report.listCauses();
-  const processLines = [describeSurvival(report) ?? [], listProcessCaveats(report)].flat();
+  const processLines = [describeStall(report) ?? [], describeSurvival(report) ?? [], listProcessCaveats(report)].flat();
   const nameCause = (index: number): string => (causes.length > 1 ? ` (cause ${index + 1})` : "");
   const { absent } = countResults(checks);
   const parts = [

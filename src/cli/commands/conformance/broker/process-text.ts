@@ -10,7 +10,7 @@ import {
   listSuspects,
 } from "../../../../conformance/broker/index.ts";
 import { isErrorLine } from "../../../../conformance/shared/index.ts";
-import { capital, counted } from "../../../../core/text/index.ts";
+import { counted } from "../../../../core/text/index.ts";
 import { requestName } from "../../../../live/client/index.ts";
 import { formatSiteLink } from "../../../io/served-site.ts";
 import { oneLine, style } from "../../../io/style.ts";
@@ -29,12 +29,13 @@ export function listUnplayed({ checks, error }: BrokerReport): BrokerEntry[] {
   return checks.filter((check) => check.kind === "durability" && check.result === "skipped" && !isAccountedFor(check));
 }
 
-/** Says which APIs may hang, without a full stop. */
-export function describeStall({ stalledApis }: BrokerReport): string {
-  return `the broker responded to ${joinWords(stalledApis)} at first, but not to kwire's last valid request, so it may hang`;
+/** Says which APIs may hang, if the run hasn't ended for that. */
+export function describeStall({ stalledApis, error }: BrokerReport): string | undefined {
+  if (stalledApis.length === 0 || error) return undefined;
+  return `Your broker may hang: ${joinWords(stalledApis)} worked at first, but then got no response.`;
 }
 
-/** Returns the sentences on restarts, on missing responses, and on durability checks that couldn't run. */
+/** Returns the sentences on restarts, and on durability checks that couldn't run. */
 export function listProcessCaveats(report: BrokerReport): string[] {
   const { checks, crashCount, ignoresSigterm, hasFailedRestart, shownCommand } = report;
   const hasCommands = checks.some(({ isProblem, needsConsent }) => isProblem || needsConsent);
@@ -47,7 +48,6 @@ export function listProcessCaveats(report: BrokerReport): string[] {
     ignoresSigterm && "Your broker didn't exit after SIGTERM, so kwire sent SIGKILL.",
     unplayed.length > 0 &&
       `kwire had to skip ${counted(unplayed.length, "durability check")}, such as ${unplayed[0]!.id}.`,
-    report.stalledApis.length > 0 && !report.error && `${capital(describeStall(report))}.`,
     hasCommands &&
       shownCommand.secrets.size > 0 &&
       `kwire hides the secrets in your command. To run a command from this report, set ${joinWords([...shownCommand.secrets.keys()])}.`,
