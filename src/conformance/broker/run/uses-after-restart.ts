@@ -43,7 +43,7 @@ export async function playUsesAfterRestart(
   const onResult = (outcome: NamedOutcome): void => report(markAfterRestart(outcome));
   const prefix = `${options.prefix}-restarted`;
   const played = await playUsesPastCrashes(context, playable, { ...options, prefix, onResult, isAfterRestart: true });
-  const isHanging = await endIfHanging(context, AFTER_RESTART);
+  const isHanging = await endIfHanging(context, `${AFTER_RESTART}, after a restart`);
   for (const outcome of played.results)
     report(isHanging ? { id: outcome.id, ...AFTER_HANG } : markAfterRestart(outcome));
 }

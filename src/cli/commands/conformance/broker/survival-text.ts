@@ -22,11 +22,12 @@ export function describeSurvival(report: BrokerReport): string | undefined {
   return [describeRestartedUses(report), describeData(report)].filter(Boolean).join(" ") || undefined;
 }
 
-function describeRestartedUses({ checks }: BrokerReport): string | undefined {
+function describeRestartedUses({ checks, error }: BrokerReport): string | undefined {
   const ids = new Set(RESTARTED_USES.map(({ id }) => id));
   const played = checks.filter(({ id, result }) => ids.has(id) && result !== "skipped" && result !== "absent");
   const passed = played.filter(({ result }) => result === "pass");
-  if (played.length === 0) return undefined;
+  // If the run has ended early, the cells that have finished say nothing about the others.
+  if (played.length === 0 || error) return undefined;
   return `After a restart, ${passed.length} of ${counted(played.length, "cell")} passed again.`;
 }
 
