@@ -2,6 +2,7 @@
 //   runs VERSIONS COUNT [--busy]   COUNT whole runs on each version, such as 3.9.2,4.4.0. --busy adds two busy threads per core.
 //   alone VERSION [SHARD/COUNT]    each check in a run of its own. 1/4 takes every fourth check, from the first.
 //   speed VERSION [PAIRS=3]        the time and memory of `--only durability` and `--suite 4`
+//   suites VERSION [PAIRS=2]       the time of whole runs of the last two suites, side by side on two brokers
 //
 // Any result other than a pass is a false alarm. `alone` exists because other checks can make Kafka save its state
 // sooner. Its runs share one data folder, and a broker's session lasts 2 s instead of 9 s.
@@ -128,13 +129,27 @@ async function compareSpeed(version: string, pairCount: number): Promise<void> {
   }
 }
 
+async function compareSuites(version: string, pairCount: number): Promise<void> {
+  const suites = [LATEST_BROKER_SUITE - 1, LATEST_BROKER_SUITE];
+  const ways = { "with restarts": measureWithCommand, "without restarts": measureOnRunningBroker };
+  for (let pair = 0; pair < pairCount; pair++)
+    for (const [way, measureSuite] of Object.entries(ways)) {
+      const [older, newer] = await Promise.all(suites.map((suite) => measureSuite(version, ["--suite", `${suite}`])));
+      console.log(`Suite ${suites[0]} ${way}: ${older!.summary}`);
+      console.log(`Suite ${suites[1]} ${way}: ${newer!.summary}`);
+      const extraSeconds = (newer!.seconds - older!.seconds).toFixed(1);
+      console.log(`That is ${extraSeconds} s more, or ${(newer!.seconds / older!.seconds).toFixed(2)} times as long.`);
+    }
+}
+
 const { values, positionals } = parseArgs({ options: { busy: { type: "boolean" } }, allowPositionals: true });
 const [mode, versions = NEWEST_RELEASE.jars, amount] = positionals;
 if (values.busy)
   for (let count = 0; count < 2 * availableParallelism(); count++) new Worker("for (;;);", { eval: true }).unref();
 for (const version of versions.split(",")) {
   if (mode === "runs") await repeatRuns(version, Number(amount ?? 1));
+  else if (mode === "suites") await compareSuites(version, Number(amount ?? 2));
   else if (mode === "alone") await runEachAlone(version, amount);
   else if (mode === "speed") await compareSpeed(version, Number(amount ?? 3));
-  else throw new Error(`expected the mode runs, alone or speed, got "${mode ?? ""}"`);
+  else throw new Error(`expected the mode runs, alone, speed or suites, got "${mode ?? ""}"`);
 }
