@@ -3,6 +3,7 @@ import type { CheckState, ClientHarm } from "./check-state.ts";
 import { type AdapterEvent, namePartition, SEEK } from "./contract.ts";
 import { DeliveredContent } from "./delivered-content.ts";
 import { Ownership } from "./ownership.ts";
+import { findRepeatRules } from "./repeats.ts";
 import { StartingPoints } from "./starting-points.ts";
 
 /** How far a consumer has come in a partition. */
@@ -158,7 +159,11 @@ export class DeliveredRecords {
     }
     if (offset < position.next) {
       if (++position.rewindCount >= Math.max(1, this.#group.assignmentCount))
-        return reportPosition(" again, without a rebalance", "duplicated", this.#findRepeatRules(partition, offset));
+        return reportPosition(
+          " again, without a rebalance",
+          "duplicated",
+          findRepeatRules(this.#state.transcript.calls, partition, offset),
+        );
       const commit = position.hasSought || position.isTruncated ? undefined : startingPoints.findIgnoredCommit(offset);
       if (commit !== undefined) {
         subject.offsets.push(commit);
@@ -179,19 +184,6 @@ export class DeliveredRecords {
     if (position.next <= position.reached) return;
     position.reached = position.next;
     this.#state.markProgress();
-  }
-
-  /** If a record has only come again as the start of a batch, the consumer should have skipped it. */
-  #findRepeatRules(partition: string, offset: bigint): string[] {
-    const [, ...refetches] = this.#state.transcript.calls
-      .flatMap(({ lines }) => lines)
-      .filter((line) => line.partition === partition && !line.isLost)
-      .filter(({ batches }) =>
-        batches?.some(({ baseOffset, lastOffset }) => baseOffset <= offset && offset <= lastOffset),
-      );
-    return refetches.length > 0 && refetches.every(({ offsets }) => offset < offsets![0]!)
-      ? ["skip-earlier-records"]
-      : [];
   }
 
   #getStartingPoints(log: ScriptedLog): StartingPoints {

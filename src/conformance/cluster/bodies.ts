@@ -27,7 +27,7 @@ export const OFFERED_VERSIONS = {
 /** The highest versions with the trait `offersBrokerVersions`. Kafka has offered them since 3.8. */
 export const BROKER_VERSIONS: Partial<Record<OfferedApi, number>> = { AddPartitionsToTxn: 5 };
 
-/** The APIs that a cluster only has with the trait `hasAdminApis`. */
+/** The APIs of the trait `hasAdminApis`. A cluster with ConsumerGroupHeartbeat has ConsumerGroupDescribe anyway. */
 export const ADMIN_VERSIONS = {
   DescribeGroups: [0, 5],
   ListGroups: [0, 5],

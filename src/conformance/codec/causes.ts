@@ -30,10 +30,21 @@ export function groupByCause<Result extends CodecResult>(
       set === failure.set && deviation!.symptom === failure.deviation!.symptom;
     (groups.find((group) => group.some(isAlike)) ?? unexplained).push(failure);
   }
-  return groups.concat(
-    groupFailures(unexplained, all),
-    groupsOf(notes, ({ deviation }) => deviation!.symptom),
-  );
+  const failureGroups = groups.concat(groupFailures(unexplained, all));
+  const misread = new Set(failureGroups.filter(mayFollowMisreading).flat());
+  return [
+    ...groupsOf(
+      failures.filter((failure) => misread.has(failure)),
+      ({ set }) => set.schema,
+    ),
+    ...failureGroups.filter((group) => !mayFollowMisreading(group)),
+    ...groupsOf(notes, ({ deviation }) => deviation!.symptom),
+  ];
+}
+
+/** A codec that loses its place in a message fails in any way. So only a trait of several APIs explains that better. */
+export function mayFollowMisreading(failures: readonly CodecResult[]): boolean {
+  return failures.every(({ unreadPath }) => unreadPath) && new Set(failures.map(nameApi)).size < MIN_APIS;
 }
 
 function isRecorded({ vector }: CodecResult): boolean {

@@ -2,7 +2,8 @@ import { formatVersions } from "../../core/catalog/index.ts";
 import { groupsOf, type Some } from "../../core/collections/index.ts";
 import { joinPath } from "../../core/trace/index.ts";
 import { compilePatterns, type Reported } from "../shared/index.ts";
-import { groupByCause } from "./causes.ts";
+import { describeVector } from "../vectors/index.ts";
+import { groupByCause, mayFollowMisreading } from "./causes.ts";
 import type { CodecResult } from "./result.ts";
 
 /** Ways to choose the failures that share a pattern, the widest first. */
@@ -19,6 +20,11 @@ type CodecCheck = Reported<CodecResult>;
 export interface CodecCause {
   /** The smallest vector is the first. */
   checks: Some<CodecCheck>;
+  ruleId: string;
+  /** The first value of the plain vector that kwire can't find, if the failures may follow from misreading it. */
+  unreadPath: string | undefined;
+  /** What is special about the smallest vector, and what else is known. */
+  story: string;
   bytes: Uint8Array;
   field: string | undefined;
   /** The field's position in `bytes`. */
@@ -43,8 +49,12 @@ export function findCauses(checks: readonly CodecCheck[], formatRepeat: (id: str
       // Decoding often stops at a field after the wrong one.
       const path = mistakes ? undefined : deviation!.path;
       const field = path || vector.path || undefined;
+      const unreadPath = mayFollowMisreading(group) ? group[0].unreadPath : undefined;
       return {
         checks: group,
+        ruleId: unreadPath ? "exact-fields" : vector.ruleId,
+        unreadPath,
+        story: unreadPath ? `${describeVector(vector)} ${describeUnread(unreadPath)}` : describeVector(vector),
         bytes,
         field,
         byteOffset: (path ? set.locate(bytes, path) : undefined) ?? findFirstChange(group[0], bytes),
@@ -53,6 +63,11 @@ export function findCauses(checks: readonly CodecCheck[], formatRepeat: (id: str
         command: formatRepeat(id),
       };
     });
+}
+
+/** Says what a value that kwire can't find may mean for the other vectors of its message. */
+export function describeUnread(path: string): string {
+  return `For the plain vector, kwire can't find \`${path}\` or any later value in the codec's value. If the codec loses its place there or earlier, that explains these failures.`;
 }
 
 function findFirstChange({ set, vector }: CodecCheck, bytes: Uint8Array): number | undefined {

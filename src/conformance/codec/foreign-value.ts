@@ -63,6 +63,16 @@ export class ForeignValues {
       .map(({ path }) => path);
   }
 
+  /**
+   * Returns the first value of a plain vector from which on the library's value lacks all.
+   * If a later value is there, the codec has read up to it correctly. Bytes don't count, because many codecs parse them.
+   */
+  findUnreadEnd(plain: StructValue): string | undefined {
+    const leaves = listLeaves(plain, "").filter((leaf) => isUnique(leaf));
+    const lastFoundIndex = leaves.findLastIndex(({ field }) => this.#names.has(field));
+    return leaves.slice(lastFoundIndex + 1).find(({ value }) => !(value instanceof Uint8Array))?.path;
+  }
+
   /** Give it the plain vector first, then the others in their order. */
   compare({ change, path: changedPath }: Vector, expected: StructValue, json: unknown): ValueDifference[] {
     const all = listLeaves(expected, "");

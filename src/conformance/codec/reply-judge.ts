@@ -17,6 +17,8 @@ const TOLERATED: Partial<Record<Vector["change"], string>> = {
 
 /** Judges the replies to the vectors of one set, the plain vector's first. */
 export class ReplyJudge {
+  /** The first value of the plain vector that the codec may not have reached, if nothing shows that it has. */
+  unreadPath: string | undefined;
   readonly #set: VectorSet;
   readonly #foreignValues = new ForeignValues();
   /** The fields with a note in the plain vector. The other vectors don't repeat it. */
@@ -78,12 +80,15 @@ export class ReplyJudge {
     if (Object.keys(expected).every((key) => key === "unknownTaggedFields")) return deviations;
     const reason = "kwire can't find the field in the adapter's value. Give it Kafka's name.";
     const [path] = vector.change === "plain" ? this.#foreignValues.listMissing(expected) : [];
+    // A round trip shows that the codec has read the values that its adapter leaves out.
+    if (path && hex === undefined && this.#set.type !== "records")
+      this.unreadPath = this.#foreignValues.findUnreadEnd(expected);
     if (hex === undefined && !this.#foreignValues.shows(this.#set.type === "records" ? "records.value" : vector.path))
       deviations.push({ result: "skipped", symptom: "not-shown", reason });
     else if (path)
       deviations.push({
         result: "note",
-        symptom: "not-shown",
+        symptom: `not-shown ${this.#set.schema} ${stripIndexes(path)}`,
         reason: "kwire can't find this value. The codec dropped, converted or misread it.",
         path,
       });

@@ -11,7 +11,7 @@ import {
   selectChecks,
   splitPatterns,
 } from "../shared/index.ts";
-import { describeVector, formatVectorLines, type Vector, type VectorSet } from "../vectors/index.ts";
+import { formatVectorLines, type Vector, type VectorSet } from "../vectors/index.ts";
 import { type CodecCause, findCauses } from "./describe-causes.ts";
 import type { CodecResult } from "./result.ts";
 import { runCodecChecks } from "./run-vectors.ts";
@@ -98,11 +98,12 @@ function addIntendedBytes({ checks: [smallest], bytes }: CodecCause): CodecResul
   return smallest;
 }
 
-function causeToJson({ checks, bytes, field, byteOffset, messages, patterns, command }: CodecCause): object {
-  const [{ id, result, isKnown: known, vector, deviation, mistakes }] = checks;
-  const { id: ruleId, text: rule, page } = getRule(vector.ruleId);
+function causeToJson(cause: CodecCause): object {
+  const { checks, ruleId, story, bytes, field, byteOffset, messages, patterns, command } = cause;
+  const [{ id, result, isKnown: known, deviation, mistakes }] = checks;
+  const { text: rule, page } = getRule(ruleId);
   const { reason, written, stderr } = deviation!;
-  const facts = { id, result, known, count: checks.length, reason, ruleId, rule, page, story: describeVector(vector) };
+  const facts = { id, result, known, count: checks.length, reason, ruleId, rule, page, story };
   const evidence = { field, byteOffset, hex: toHex(bytes), written: written && toHex(written.bytes), stderr };
   return { ...facts, ...evidence, mistakes, messages, patterns, command };
 }

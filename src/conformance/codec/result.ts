@@ -8,7 +8,7 @@ export const DAMAGED_TEXT = "damaged-text";
 export interface Deviation {
   /** A `note` is a legal choice. `skipped` means that the reply doesn't show what the vector is about. */
   result: "fail" | "note" | "skipped";
-  /** The kind of deviation, without the names and numbers of this vector. */
+  /** The kind of deviation, without the numbers of this vector. Notes with the same one are listed together. */
   symptom: string;
   reason: string;
   /** The field that shows it. */
@@ -28,6 +28,8 @@ export interface CodecResult extends MistakeEvidence {
   /** The number of the vector's bytes; 0 if it wasn't sent. */
   size: number;
   deviation?: Deviation | undefined;
+  /** Is set for a failure after a plain vector that the codec may have misread: the first value that kwire can't find. */
+  unreadPath?: string | undefined;
 }
 
 /** Leaves out the indexes of a path, so that it names a field of the schema. */

@@ -20,7 +20,7 @@ import {
   type Crash,
 } from "./codec-adapter.ts";
 import { ReplyJudge } from "./reply-judge.ts";
-import { type CodecResult, type Deviation, isInside } from "./result.ts";
+import { type CodecResult, DAMAGED_TEXT, type Deviation, isInside } from "./result.ts";
 
 /** After this many crashes with one kind of change, or a third as many hangs, the rest of that kind is skipped. */
 const MAX_CRASHES_OF_KIND = 6;
@@ -206,7 +206,10 @@ class SetRun {
   }
 
   #toResult(vector: Vector, result: CodecResult["result"], deviation?: Deviation, size = 0): CodecResult {
-    return { id: vector.id, set: this.#set, vector, result, deviation, size };
+    // A codec that has lost its place can't damage a text in the right way.
+    const mayFollow = result === "fail" && vector.change !== "plain" && deviation!.symptom !== DAMAGED_TEXT;
+    const unreadPath = mayFollow ? this.#judge.unreadPath : undefined;
+    return { id: vector.id, set: this.#set, vector, result, deviation, size, unreadPath };
   }
 }
 

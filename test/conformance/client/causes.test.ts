@@ -17,6 +17,7 @@ import {
   exit,
   fetchFrom,
   print,
+  reconnect,
   repeat,
   reportError,
   runHistory,
@@ -70,6 +71,18 @@ test.each<[string, string, Step[]]>([
   ["compaction/gaps", "skip-earlier-records: The consumer duplicates records: it mishandles a fetch offset inside a batch.",
     [fetchFrom(0n), deliver([1, 4]), fetchFrom(5n), deliver([1])]],
   ["records/plain", "deliver-in-order: The consumer duplicates records.", [fetchFrom(0n), deliver([0]), fetchFrom(0n), deliver([0])]],
+  ["records/binary", "deliver-in-order: The consumer duplicates records.", [fetchFrom(0n), deliver([0]), fetchFrom(0n), deliver([0])]],
+  ...["fetch/kafka-storage-error", "fetch/connection-lost"].flatMap((name): [string, string, Step[]][] => [
+    [name, "keep-position: The consumer duplicates records: it mishandles a failed Fetch request.",
+      [fetchFrom(0n), deliver([0, 1]), fetchFrom(2n), reconnect, fetchFrom(0n), deliver([0])]],
+    // It never goes back, so the fault explains nothing.
+    [name, "deliver-in-order: The consumer duplicates records.",
+      [fetchFrom(0n), deliver([0, 1]), fetchFrom(2n), reconnect, fetchFrom(2n), fetchFrom(2n), deliver([2, 3, 2])]],
+    [name, "deliver-in-order: The consumer duplicates records.",
+      [fetchFrom(0n), deliver([0, 1]), fetchFrom(0n), reconnect, fetchFrom(0n), deliver([0])]],
+  ]),
+  ["records/binary", "deliver-in-order: The consumer duplicates records.",
+    [fetchFrom(0n), deliver([0]), fetchFrom(1n), fetchFrom(0n), deliver([0])]],
 ])("an entry of %s says what happened: %s", async (name, summary, steps) => {
   expect(summarize([await runConsumer(name, steps)])).toEqual([`1 ${summary}`]);
 });

@@ -160,8 +160,12 @@ test.each<[string, string | RegExp, Codec]>([
   ],
   ["HeartbeatResponse:4 plain", /^note .*refuses to write/, ({ value }) => ({ value, encodeError: "no" })],
   ["HeartbeatResponse:4 plain", "skipped (not-shown) kwire can't find the field", () => ({ value: {} })],
-  ["FindCoordinatorResponse:0 plain", "note (not-shown) kwire can't find this value.", reads({ host: null })],
-  ["FindCoordinatorResponse:0 plain", "note (not-shown)", reads({ port: "http" })],
+  [
+    "FindCoordinatorResponse:0 plain",
+    "note (not-shown FindCoordinatorResponse host) kwire can't find this value.",
+    reads({ host: null }),
+  ],
+  ["FindCoordinatorResponse:0 plain", "note (not-shown FindCoordinatorResponse port)", reads({ port: "http" })],
   ["FindCoordinatorResponse:0 plain", /^fail \(changes Host\) .* got "x"/, reads({ host: "x" })],
   [
     "FindCoordinatorResponse:0 plain",

@@ -19,9 +19,12 @@ const ALL_VERSIONS = { ...OFFERED_VERSIONS, ...ADMIN_VERSIONS, ...CREATE_TOPICS_
 
 /** Lists the APIs that a cluster has. */
 export function listApis({ options }: ScriptedCluster): OfferedApi[] {
+  const hasConsumerGroups = options.maxVersions?.ConsumerGroupHeartbeat !== -1;
+  const { ConsumerGroupDescribe } = ADMIN_VERSIONS;
   const tables = [
     OFFERED_VERSIONS,
-    options.hasAdminApis && ADMIN_VERSIONS,
+    // Kafka has both APIs or neither, and some consumers look up the names of their topics with this one.
+    options.hasAdminApis ? ADMIN_VERSIONS : hasConsumerGroups && { ConsumerGroupDescribe },
     options.hasCreateTopics && CREATE_TOPICS_VERSIONS,
   ];
   return tables.flatMap((table) => Object.keys(table || {})) as OfferedApi[];

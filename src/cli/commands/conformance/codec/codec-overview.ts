@@ -1,5 +1,4 @@
-import type { CodecCause, CodecReport } from "../../../../conformance/codec/index.ts";
-import { describeVector } from "../../../../conformance/vectors/index.ts";
+import { type CodecCause, type CodecReport, describeUnread } from "../../../../conformance/codec/index.ts";
 import type { FailureNews, Overview, OverviewEntry } from "../overview/overview.ts";
 import { createParagraph, joinMistakes } from "../report-parts.ts";
 import { formatFailure, formatNote, nameKind } from "./codec-text.ts";
@@ -12,12 +11,12 @@ export function describeCodec(report: CodecReport, columns: number | undefined):
   const causes = report.findCauses();
   const blocked = report.checks.filter(({ deviation }) => deviation?.symptom === "plain-failed");
   const toEntry = (cause: CodecCause): OverviewEntry => {
-    const { checks, field, command } = cause;
-    const [{ id, vector }] = checks;
+    const { checks, unreadPath, story, command } = cause;
+    const [{ id }] = checks;
     const failedSets = new Set(checks.flatMap((check) => (check.vector.change === "plain" ? check.set : [])));
     return {
-      title: formatTitle(checks[0], field),
-      explanation: joinMistakes(checks[0]) || describeVector(vector),
+      title: formatTitle(cause),
+      explanation: unreadPath ? describeUnread(unreadPath) : joinMistakes(checks[0]) || story,
       example: { id, command },
       checks,
       blockedCount: blocked.filter(({ set }) => failedSets.has(set)).length,
@@ -42,7 +41,8 @@ export function describeCodecNews(check: JudgedVector): FailureNews[] {
   return check.result === "fail" ? [{ key: check.vector.ruleId, listTitles: () => [check.deviation!.reason] }] : [];
 }
 
-function formatTitle({ set, deviation }: JudgedVector, field: string | undefined): string {
+function formatTitle({ checks: [{ set, deviation }], field, unreadPath }: CodecCause): string {
+  if (unreadPath) return `${set.schema} v${set.version}: The codec may not read exactly the fields of this version.`;
   // A library's error may end with a full stop or not.
   return `${set.schema} v${set.version}${field ? `, \`${field}\`` : ""}: ${deviation!.reason.replace(/\.?$/, ".")}`;
 }

@@ -68,19 +68,19 @@ export function nameKind({ type, schema }: VectorSet): string {
 
 /** Returns the evidence for a cause. */
 export function formatFailure(
-  { checks, bytes, field, byteOffset, messages, patterns, command }: CodecCause,
+  { checks, ruleId, story, bytes, field, byteOffset, messages, patterns, command }: CodecCause,
   paragraph: Paragraph,
 ): string {
-  const [{ id, vector, deviation }] = checks;
+  const [{ id, deviation }] = checks;
   const { reason, written, stderr = [] } = deviation!;
-  const rule = getRule(vector.ruleId);
+  const rule = getRule(ruleId);
   const place = [field, byteOffset !== undefined && `byte 0x${byteOffset.toString(16)}`].filter(Boolean).join(", ");
   const lines = [
     `${style("red", "FAIL")} ${style("bold", oneLine(id))}`,
     paragraph(place ? `${place}: ${reason}` : reason, "  "),
     ...formatCheckMistakes(checks[0], paragraph),
     paragraph(rule.text, "  "),
-    paragraph(`The vector has ${counted(bytes.length, "byte")}. ${describeVector(vector)}`, "  "),
+    paragraph(`The vector has ${counted(bytes.length, "byte")}. ${story}`, "  "),
     `    vector   ${formatBytesAround(bytes, byteOffset ?? written?.byteOffset)}`,
     written && `    written  ${formatBytesAround(written.bytes, written.byteOffset)}`,
     ...formatStderr(stderr),
