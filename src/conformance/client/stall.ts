@@ -22,7 +22,8 @@ interface StallLoop {
 /** How often an error or a request must come back to name a stall. */
 const MIN_REPEATS = { error: 3, request: 5 };
 
-const ERROR_RULES: Readonly<Record<string, readonly string[]>> = {
+/** The rules that say what to do after an error, the most general first. */
+export const ERROR_RULES: Readonly<Record<string, readonly string[]>> = {
   OFFSET_OUT_OF_RANGE: ["reset-out-of-range", "follower-out-of-range", "detect-truncation", "int64-exact"],
   NOT_LEADER_OR_FOLLOWER: ["follow-leader", "send-to-leader", "match-by-name", "leave-read-replica"],
   NOT_COORDINATOR: ["follow-coordinator"],

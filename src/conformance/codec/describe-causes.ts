@@ -67,7 +67,7 @@ export function findCauses(checks: readonly CodecCheck[], formatRepeat: (id: str
 
 /** Says what a value that kwire can't find may mean for the other vectors of its message. */
 export function describeUnread(path: string): string {
-  return `For the plain vector, kwire can't find \`${path}\` or any later value in the codec's value. If the codec loses its place there or earlier, that explains these failures.`;
+  return `The codec stops before the end of the plain vector, and kwire can't find \`${path}\` in its value. So it may lose its place at that field, or before it.`;
 }
 
 function findFirstChange({ set, vector }: CodecCheck, bytes: Uint8Array): number | undefined {

@@ -147,7 +147,22 @@ class SetRun {
       const reason = `${crash.reason} at or after this vector, but not when it got the vectors one by one`;
       results[questions.indexOf(suspect)] = this.#judgeCrash(suspect, { ...crash, reason });
     }
+    await this.#markMisreadings(results);
     for (const result of results) if (this.#options.isWanted(result.vector)) this.#options.onResult(result);
+  }
+
+  /** A codec that rejects the plain vector without its last byte has read all of it, and only leaves values out. */
+  async #markMisreadings(results: readonly CodecResult[]): Promise<void> {
+    const { unreadPath } = this.#judge;
+    // A codec that has lost its place can't damage exactly the expected text.
+    const failures = results.filter(
+      ({ result, deviation }) => result === "fail" && deviation!.symptom !== DAMAGED_TEXT,
+    );
+    const truncated = this.#set.vectors.find(({ change }) => change === "invalid-truncated");
+    if (!unreadPath || !truncated || failures.length === 0) return;
+    const { replies } = await this.#ask([makeQuestion(this.#set, truncated)]);
+    if (replies.get(truncated.id)?.value === undefined) return;
+    for (const failure of failures) failure.unreadPath = unreadPath;
   }
 
   async #askAlone(question: Question): Promise<CodecResult> {
@@ -206,10 +221,7 @@ class SetRun {
   }
 
   #toResult(vector: Vector, result: CodecResult["result"], deviation?: Deviation, size = 0): CodecResult {
-    // A codec that has lost its place can't damage a text in the right way.
-    const mayFollow = result === "fail" && vector.change !== "plain" && deviation!.symptom !== DAMAGED_TEXT;
-    const unreadPath = mayFollow ? this.#judge.unreadPath : undefined;
-    return { id: vector.id, set: this.#set, vector, result, deviation, size, unreadPath };
+    return { id: vector.id, set: this.#set, vector, result, deviation, size };
   }
 }
 

@@ -81,6 +81,8 @@ test.each<[string, string, Step[]]>([
     [name, "deliver-in-order: The consumer duplicates records.",
       [fetchFrom(0n), deliver([0, 1]), fetchFrom(0n), reconnect, fetchFrom(0n), deliver([0])]],
   ]),
+  ["records/binary", "reset-out-of-range: The consumer duplicates records: it mishandles an offset that is out of range.",
+    [fetchFrom(0n), deliver([0]), fetchFrom(999n), fetchFrom(0n), deliver([0])]],
   ["records/binary", "deliver-in-order: The consumer duplicates records.",
     [fetchFrom(0n), deliver([0]), fetchFrom(1n), fetchFrom(0n), deliver([0])]],
 ])("an entry of %s says what happened: %s", async (name, summary, steps) => {

@@ -1,5 +1,6 @@
 // A decoder that loses its place in a message fails many vectors, for reasons that have nothing to do with them.
 import { expect, test, vi } from "vitest";
+import { listCodecCases } from "../../../src/cli/commands/conformance/codec/codec-junit.ts";
 import { CodecReport } from "../../../src/conformance/codec/index.ts";
 import { AdapterProcess } from "../../../src/conformance/shared/adapter-process.ts";
 import { chooseVectorSets, toPortableValue } from "../../../src/conformance/vectors/index.ts";
@@ -27,7 +28,13 @@ async function run(messages: string[], decode: Decode) {
   const causes = report.findCauses();
   const failures = causes.filter(({ checks }) => checks[0].result === "fail");
   const notes = causes.filter(({ checks }) => checks[0].result === "note" && checks[0].vector.change === "plain");
-  return { failures, rules: [...new Set(failures.map(({ ruleId }) => ruleId))], notes, json: report.toJson() };
+  return {
+    failures,
+    rules: [...new Set(failures.map(({ ruleId }) => ruleId))],
+    notes,
+    json: report.toJson(),
+    junit: listCodecCases(report),
+  };
 }
 
 /** Reads ListOffsetsResponse v4 without `leaderEpoch`, the last field of a partition. */
@@ -55,10 +62,15 @@ function forgetLeaderEpoch(bytes: Buffer): object {
   return { value: { throttleTimeMs: readInt32(), topics: readArray(readTopic) } };
 }
 
-/** Decodes correctly, but leaves a field out of its value, and rejects negative numbers. */
-function dropAndRejectNegative(messages: string[], field: string, hasRoundTrip = false): Decode {
+/** Decodes correctly, but leaves a field out of its value, and rejects negative numbers. By default, it needs no last byte. */
+function dropAndRejectNegative(
+  messages: string[],
+  field: string,
+  { hasRoundTrip = false, readsToEnd = false } = {},
+): Decode {
   const sets = chooseVectorSets(defaultCatalog(), { messages });
-  return (bytes, id) => {
+  return (sent, id) => {
+    const bytes = id.endsWith("invalid-truncated") && !readsToEnd ? Buffer.concat([sent, Buffer.of(0)]) : sent;
     const { value, error } = sets.find(({ vectors }) => vectors.some((vector) => vector.id === id))!.read(bytes);
     if (error || id.includes("/negative/")) throw new Error("out of range");
     const json = JSON.stringify(toPortableValue(value), (key, inner) => (key === field ? undefined : inner));
@@ -67,22 +79,24 @@ function dropAndRejectNegative(messages: string[], field: string, hasRoundTrip =
 }
 
 test("the failures after a misread plain vector are one cause, which names the first value that kwire can't find", async () => {
-  const { failures, json } = await run(["ListOffsetsResponse:4", "ListOffsetsResponse:5"], forgetLeaderEpoch);
+  const { failures, json, junit } = await run(["ListOffsetsResponse:4", "ListOffsetsResponse:5"], forgetLeaderEpoch);
   expect(failures).toMatchObject([{ messages: ["ListOffsetsResponse v4-5"] }]);
   expect(new Set(failures[0]!.checks.map(({ vector }) => vector.path)).size).toBeGreaterThan(1);
   const story = expect.stringContaining("kwire can't find `topics[0].partitions[0].leaderEpoch`");
+  expect(junit[0]!.result).toMatchObject({ details: expect.stringMatching(/each untagged field.*leaderEpoch/s) });
   expect(json).toMatchObject({
     causes: expect.arrayContaining([expect.objectContaining({ ruleId: "exact-fields", story })]),
   });
 });
 
 test.each([
-  ["is the last", "port", false, "exact-fields"],
-  ["comes before one that the codec has read", "host", false, "integer-range"],
-  ["is in the codec's round trip", "port", true, "integer-range"],
-])("if the missing value %s, a failure gets its rule by that", async (_, field, hasRoundTrip, ruleId) => {
+  ["is the last", "port", {}, "exact-fields"],
+  ["comes before one that the codec has read", "host", {}, "integer-range"],
+  ["is in the codec's round trip", "port", { hasRoundTrip: true }, "integer-range"],
+  ["is the last, but the codec reads to the end", "port", { readsToEnd: true }, "integer-range"],
+])("if the missing value %s, a failure gets its rule by that", async (_, field, habits, ruleId) => {
   const messages = ["FindCoordinatorResponse:0"];
-  expect((await run(messages, dropAndRejectNegative(messages, field, hasRoundTrip))).rules).toEqual([ruleId]);
+  expect((await run(messages, dropAndRejectNegative(messages, field, habits))).rules).toEqual([ruleId]);
 });
 
 test("missing bytes at the end explain no failure, because a codec may have parsed them", async () => {

@@ -50,6 +50,7 @@ export async function startShop(traits: ClusterTraits = {}) {
   billing.addScriptedMember("billing-1", message("ConsumerProtocolSubscription", 0).encode({ topics }));
   billing.assignments.set("billing-1", message("ConsumerProtocolAssignment", 0).encode({ assignedPartitions }));
   const epochs = { epoch: 1, previousEpoch: 0, assignedAt: new Map() };
+  shipping.generation = epochs.epoch;
   shipping.heartbeatMembers.set("shipping-1", {
     ...epochs,
     topics,

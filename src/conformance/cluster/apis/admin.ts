@@ -1,10 +1,19 @@
+import { groupsByKey } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import type { ADMIN_VERSIONS } from "../bodies.ts";
+import type { ScriptedCluster } from "../cluster.ts";
 import type { ScriptedGroup } from "../group.ts";
 import type { Handlers } from "../handlers.ts";
+import type { ScriptedLog } from "../partition-log.ts";
+
+type DescribedAssignment = {
+  topicPartitions: { topicName: string; topicId: string | undefined; partitions: number[] }[];
+};
 
 const STATES = { joining: "PreparingRebalance", syncing: "CompletingRebalance", stable: "Stable" };
 const CLIENT_HOST = "/127.0.0.1";
+/** A member with `group.protocol=consumer`. */
+const CONSUMER_MEMBER = 1;
 
 /** Describes groups and brokers. A member's ID is also its client ID. Only a script adds settings and quotas. */
 export const ADMIN_HANDLERS: Handlers<keyof typeof ADMIN_VERSIONS> = {
@@ -42,23 +51,26 @@ export const ADMIN_HANDLERS: Handlers<keyof typeof ADMIN_VERSIONS> = {
       const group = cluster.getGroup(groupId);
       if (errorCode || findType(group) !== "consumer")
         return { groupId, errorCode: errorCode || errorCodes.GROUP_ID_NOT_FOUND };
-      const members = Array.from(group.heartbeatMembers, ([memberId, { epoch, topics, assigned }]) => {
-        const topicPartitions = [...new Set(assigned.map(({ topic }) => topic))].map((topicName) => ({
-          topicName,
-          topicId: cluster.topics.get(topicName)?.topicId,
-          partitions: assigned.filter(({ topic }) => topic === topicName).map(({ index }) => index),
-        }));
-        return {
-          memberId,
-          memberEpoch: epoch,
-          clientId: memberId,
-          clientHost: CLIENT_HOST,
-          subscribedTopicNames: [...topics],
-          assignment: { topicPartitions },
-          targetAssignment: { topicPartitions },
-        };
-      });
-      return { groupId, groupState: "Stable", members };
+      const members = Array.from(group.heartbeatMembers, ([memberId, { epoch, topics, assigned, target }]) => ({
+        memberId,
+        memberEpoch: epoch,
+        clientId: memberId,
+        clientHost: CLIENT_HOST,
+        subscribedTopicNames: [...topics],
+        assignment: describeAssignment(cluster, assigned),
+        targetAssignment: describeAssignment(cluster, target),
+        memberType: CONSUMER_MEMBER,
+      }));
+      const { generation } = group;
+      const groupState = members.every(({ memberEpoch }) => memberEpoch === generation) ? "Stable" : "Reconciling";
+      return {
+        groupId,
+        groupState,
+        groupEpoch: generation,
+        assignmentEpoch: generation,
+        assignorName: "uniform",
+        members,
+      };
     }),
   }),
 
@@ -80,6 +92,15 @@ export const ADMIN_HANDLERS: Handlers<keyof typeof ADMIN_VERSIONS> = {
 };
 
 /** A group without members and offsets doesn't exist. */
+function describeAssignment({ topics }: ScriptedCluster, logs: readonly ScriptedLog[]): DescribedAssignment {
+  const topicPartitions = [...groupsByKey(logs, ({ topic }) => topic)].map(([topicName, ofTopic]) => ({
+    topicName,
+    topicId: topics.get(topicName)?.topicId,
+    partitions: ofTopic.map(({ index }) => index),
+  }));
+  return { topicPartitions };
+}
+
 function findType({ heartbeatMembers, members, offsets }: ScriptedGroup): "classic" | "consumer" | undefined {
   if (heartbeatMembers.size > 0) return "consumer";
   return members.size + offsets.size > 0 ? "classic" : undefined;

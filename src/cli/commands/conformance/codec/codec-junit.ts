@@ -1,6 +1,5 @@
 import type { CodecReport } from "../../../../conformance/codec/index.ts";
 import { listMistakeLines } from "../../../../conformance/shared/index.ts";
-import { describeVector } from "../../../../conformance/vectors/index.ts";
 import { groupsOf } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
 import { counted } from "../../../../core/text/index.ts";
@@ -13,12 +12,20 @@ export function listCodecCases(report: CodecReport): JunitCase[] {
     .findCauses()
     .filter((cause) => cause.checks[0].result === "fail")
     .map(
-      ({ checks: [{ id, set, vector, deviation, isKnown, mistakes }], field, bytes, messages, command }): JunitCase => {
+      ({
+        checks: [{ id, set, deviation, isKnown, mistakes }],
+        ruleId,
+        story,
+        field,
+        bytes,
+        messages,
+        command,
+      }): JunitCase => {
         const message = `${isKnown ? "known failure: " : ""}${field ? `${field}: ` : ""}${deviation!.reason}`;
         const details = [
           ...listMistakeLines({ mistakes }),
-          getRule(vector.ruleId).text,
-          describeVector(vector),
+          getRule(ruleId).text,
+          story,
           toHex(bytes),
           messages.join("; "),
           command,
