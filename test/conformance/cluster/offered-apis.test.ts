@@ -10,7 +10,7 @@ test.each([
   ["3.9", []],
   ["2.8", []],
 ])("of the admin APIs, a client's cluster of Kafka %s only offers %j", (release, apis) => {
-  expect(listApis(new ScriptedCluster(RELEASES[release])).filter((api) => api in ADMIN_VERSIONS)).toEqual(apis);
+  expect(listApis(new ScriptedCluster(RELEASES[release]!)).filter((api) => api in ADMIN_VERSIONS)).toEqual(apis);
 });
 
 // Kafka 4.4 responds to the same two requests with these values.

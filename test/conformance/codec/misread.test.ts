@@ -23,7 +23,12 @@ async function run(messages: string[], decode: Decode) {
     return adapter;
   });
   const sets = chooseVectorSets(defaultCatalog(), { messages });
-  const report = new CodecReport({ command: ["codec"], timeoutMs: 0, suite: 1 }, defaultCatalog(), sets, []);
+  const report = new CodecReport(
+    { command: ["codec"], timeoutMs: 0, suite: 1, save: undefined },
+    defaultCatalog(),
+    sets,
+    [],
+  );
   await report.run(new AbortController().signal);
   const causes = report.findCauses();
   const failures = causes.filter(({ checks }) => checks[0].result === "fail");
