@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { DecodedFrame } from "../../../src/core/protocol/index.ts";
 import { makeApplicationBroker } from "../../conformance/broker/applications/application-broker.ts";
+import { StoredBroker } from "../../conformance/broker/durability/stored-broker.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
 import { readText } from "../../source-file.ts";
@@ -160,6 +161,18 @@ test("a restart doesn't clear an API that had stopped responding", async () => {
     3,
     expect.stringMatching(/^Your broker may hang: InitProducerId/),
   ]);
+});
+
+test("a broker that refuses the probe's connection doesn't hang", async () => {
+  const broker = makeApplicationBroker();
+  const refuseConnections = (): boolean => {
+    broker.openChannel = (address) => new StoredBroker().openChannel(address);
+    return true;
+  };
+  broker.faults.push(hang((request) => atApi("SyncGroup")(request) && refuseConnections()));
+  const words = `test broker 127.0.0.1:1 --allow-changes ${SERIES} --json`.split(" ");
+  const { causes } = JSON.parse((await runOnVirtualBroker(words, broker)).stdout);
+  expect(causes.map(({ title }: Body) => title)).toEqual(["SyncGroup gets no response."]);
 });
 
 test("the topics of the probes are removed", async () => {

@@ -35,7 +35,16 @@ test("ConsumerGroupDescribe agrees with a member's heartbeat", async () => {
       groupEpoch: memberEpoch,
       assignmentEpoch: memberEpoch,
       assignorName: "uniform",
-      members: [{ memberId: "m", memberEpoch, memberType: 1, assignment, targetAssignment: assignment }],
+      members: [
+        {
+          memberId: "m",
+          memberEpoch,
+          memberType: 1,
+          subscribedTopicNames: ["orders"],
+          assignment,
+          targetAssignment: assignment,
+        },
+      ],
     },
   ]);
 });

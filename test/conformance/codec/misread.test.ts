@@ -1,6 +1,7 @@
 // A decoder that loses its place in a message fails many vectors, for reasons that have nothing to do with them.
 import { expect, test, vi } from "vitest";
 import { listCodecCases } from "../../../src/cli/commands/conformance/codec/codec-junit.ts";
+import { describeCodec } from "../../../src/cli/commands/conformance/codec/codec-overview.ts";
 import { CodecReport } from "../../../src/conformance/codec/index.ts";
 import { AdapterProcess } from "../../../src/conformance/shared/adapter-process.ts";
 import { chooseVectorSets, toPortableValue } from "../../../src/conformance/vectors/index.ts";
@@ -39,6 +40,7 @@ async function run(messages: string[], decode: Decode) {
     notes,
     json: report.toJson(),
     junit: listCodecCases(report),
+    entries: describeCodec(report, 80).entries,
   };
 }
 
@@ -84,10 +86,16 @@ function dropAndRejectNegative(
 }
 
 test("the failures after a misread plain vector are one cause, which names the first value that kwire can't find", async () => {
-  const { failures, json, junit } = await run(["ListOffsetsResponse:4", "ListOffsetsResponse:5"], forgetLeaderEpoch);
+  const { failures, json, junit, entries } = await run(
+    ["ListOffsetsResponse:4", "ListOffsetsResponse:5"],
+    forgetLeaderEpoch,
+  );
   expect(failures).toMatchObject([{ messages: ["ListOffsetsResponse v4-5"] }]);
   expect(new Set(failures[0]!.checks.map(({ vector }) => vector.path)).size).toBeGreaterThan(1);
   const story = expect.stringContaining("kwire can't find `topics[0].partitions[0].leaderEpoch`");
+  expect(entries).toMatchObject([
+    { title: expect.stringContaining("may not read exactly the fields"), explanation: story },
+  ]);
   expect(junit[0]!.result).toMatchObject({ details: expect.stringMatching(/each untagged field.*leaderEpoch/s) });
   expect(json).toMatchObject({
     causes: expect.arrayContaining([expect.objectContaining({ ruleId: "exact-fields", story })]),
