@@ -17,6 +17,8 @@ interface ClassicMember {
 
 /** A member with `group.protocol=consumer`. */
 export interface HeartbeatMember {
+  /** What it said about itself when it joined. */
+  identity: { clientId: string; instanceId: string | null; rackId: string | null };
   epoch: number;
   previousEpoch: number;
   /** The epoch since which it has had each partition, until it has released it. An older epoch can't commit that one. */

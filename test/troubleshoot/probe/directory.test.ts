@@ -29,8 +29,10 @@ async function diagnosed(capture: Buffer, members: Member[], flags: string[] = [
   cluster.coordinator = 1;
   if (otherPort) cluster.findNode(2)!.port = otherPort;
   const idle = { epoch: 1, previousEpoch: 0, assignedAt: new Map(), assigned: [], owned: [], target: [] };
-  for (const { groupId, clientId = "app", topic = "orders" } of members)
-    cluster.getGroup(groupId).heartbeatMembers.set(clientId, { ...idle, topics: [topic] });
+  for (const { groupId, clientId = "app", topic = "orders" } of members) {
+    const identity = { clientId, instanceId: null, rackId: null };
+    cluster.getGroup(groupId).heartbeatMembers.set(clientId, { ...idle, identity, topics: [topic] });
+  }
   script.after("Metadata", "each", (response) => Object.assign(response, { clusterId: "prod" }));
   script.after("ConsumerGroupDescribe", "each", ({ groups }) => {
     for (const [i, group] of groups!.entries()) group.members![0]!.clientHost = members[i]!.clientHost ?? "/10.0.0.100";

@@ -53,6 +53,7 @@ export async function startShop(traits: ClusterTraits = {}) {
   shipping.generation = epochs.epoch;
   shipping.heartbeatMembers.set("shipping-1", {
     ...epochs,
+    identity: { clientId: "shipping-1", instanceId: null, rackId: null },
     topics,
     assigned: partitions,
     owned: partitions,

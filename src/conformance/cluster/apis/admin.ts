@@ -15,7 +15,7 @@ const CLIENT_HOST = "/127.0.0.1";
 /** A member with `group.protocol=consumer`. */
 const CONSUMER_MEMBER = 1;
 
-/** Describes groups and brokers. A member's ID is also its client ID. Only a script adds settings and quotas. */
+/** Describes groups and brokers. A classic member's ID is also its client ID. Only a script adds settings and quotas. */
 export const ADMIN_HANDLERS: Handlers<keyof typeof ADMIN_VERSIONS> = {
   ListGroups(cluster, _request, call) {
     const errorCode = cluster.script.takeError(call);
@@ -51,16 +51,19 @@ export const ADMIN_HANDLERS: Handlers<keyof typeof ADMIN_VERSIONS> = {
       const group = cluster.getGroup(groupId);
       if (errorCode || findType(group) !== "consumer")
         return { groupId, errorCode: errorCode || errorCodes.GROUP_ID_NOT_FOUND };
-      const members = Array.from(group.heartbeatMembers, ([memberId, { epoch, topics, assigned, target }]) => ({
-        memberId,
-        memberEpoch: epoch,
-        clientId: memberId,
-        clientHost: CLIENT_HOST,
-        subscribedTopicNames: [...topics],
-        assignment: describeAssignment(cluster, assigned),
-        targetAssignment: describeAssignment(cluster, target),
-        memberType: CONSUMER_MEMBER,
-      }));
+      const members = Array.from(
+        group.heartbeatMembers,
+        ([memberId, { identity, epoch, topics, assigned, target }]) => ({
+          memberId,
+          memberEpoch: epoch,
+          ...identity,
+          clientHost: CLIENT_HOST,
+          subscribedTopicNames: [...topics],
+          assignment: describeAssignment(cluster, assigned),
+          targetAssignment: describeAssignment(cluster, target),
+          memberType: CONSUMER_MEMBER,
+        }),
+      );
       const { generation } = group;
       const groupState = members.every(({ memberEpoch }) => memberEpoch === generation) ? "Stable" : "Reconciling";
       return {
@@ -91,7 +94,6 @@ export const ADMIN_HANDLERS: Handlers<keyof typeof ADMIN_VERSIONS> = {
   }),
 };
 
-/** A group without members and offsets doesn't exist. */
 function describeAssignment({ topics }: ScriptedCluster, logs: readonly ScriptedLog[]): DescribedAssignment {
   const topicPartitions = [...groupsByKey(logs, ({ topic }) => topic)].map(([topicName, ofTopic]) => ({
     topicName,
@@ -101,6 +103,7 @@ function describeAssignment({ topics }: ScriptedCluster, logs: readonly Scripted
   return { topicPartitions };
 }
 
+/** A group without members and offsets doesn't exist. */
 function findType({ heartbeatMembers, members, offsets }: ScriptedGroup): "classic" | "consumer" | undefined {
   if (heartbeatMembers.size > 0) return "consumer";
   return members.size + offsets.size > 0 ? "classic" : undefined;

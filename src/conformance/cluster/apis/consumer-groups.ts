@@ -24,7 +24,9 @@ export const CONSUMER_GROUP_HANDLERS: Handlers<"ConsumerGroupHeartbeat"> = {
       group.generation++;
       return { memberId, memberEpoch };
     }
-    const member = group.heartbeatMembers.get(memberId) ?? addMember(group, memberId);
+    const { instanceId = null, rackId = null } = request;
+    const identity = { clientId: String(call.decoded?.header.clientId ?? ""), instanceId, rackId };
+    const member = group.heartbeatMembers.get(memberId) ?? addMember(group, memberId, identity);
     const formerAssignment = member.assigned;
     member.owned = owned ?? member.owned;
     updateTarget(cluster, group, member, subscribedTopicNames ?? member.topics);
@@ -62,8 +64,17 @@ function checkHeartbeat(
   return memberEpoch < 0 || memberEpoch === member.epoch || hasLostResponse ? 0 : errorCodes.FENCED_MEMBER_EPOCH;
 }
 
-function addMember(group: ScriptedGroup, memberId: string): HeartbeatMember {
-  const member = { epoch: 0, previousEpoch: 0, assignedAt: new Map(), topics: [], assigned: [], owned: [], target: [] };
+function addMember(group: ScriptedGroup, memberId: string, identity: HeartbeatMember["identity"]): HeartbeatMember {
+  const member = {
+    identity,
+    epoch: 0,
+    previousEpoch: 0,
+    assignedAt: new Map(),
+    topics: [],
+    assigned: [],
+    owned: [],
+    target: [],
+  };
   group.heartbeatMembers.set(memberId, member);
   group.usesHeartbeats = true;
   group.generation ||= 1;
