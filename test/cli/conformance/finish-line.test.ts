@@ -10,7 +10,14 @@ const NO_PROOF =
   "That doesn't prove that an application works: kwire ran none, and a program can depend on any difference.";
 
 function finish(causes: object[], facts: object = {}, flags: object = {}) {
-  const report = { checks: [], options: { suite: 6 }, baselineCommand: "kwire", listUses: () => PASSES, ...facts };
+  const report = {
+    checks: [],
+    stalledApis: [],
+    options: { suite: 6 },
+    baselineCommand: "kwire",
+    listUses: () => PASSES,
+    ...facts,
+  };
   return describeFinishLine(report as never, causes as never, flags as never);
 }
 

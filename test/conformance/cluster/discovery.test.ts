@@ -10,7 +10,7 @@ const findRefusal = async (client: DirectClient, ...request: Parameters<typeof e
 testCluster("ApiVersions lists the versions and features that the traits choose", async (client) => {
   const { apiKeys, supportedFeatures, finalizedFeatures } = await client.send("ApiVersions", 4);
   expect(apiKeys!.map(({ apiKey, minVersion, maxVersion }) => `${apiKey}:${minVersion}-${maxVersion}`).join(" ")).toBe(
-    "0:0-13 1:4-18 2:1-11 3:0-13 8:2-10 9:1-10 10:0-6 11:0-9 12:0-4 13:0-5 14:0-5 17:0-1 18:0-5 22:0-5 23:2-4 24:0-3 26:0-5 36:0-2 68:0-1",
+    "0:0-13 1:4-18 2:1-11 3:0-13 8:2-10 9:1-10 10:0-6 11:0-9 12:0-4 13:0-5 14:0-5 17:0-1 18:0-5 22:0-5 23:2-4 24:0-3 26:0-5 36:0-2 68:0-1 69:0-1",
   );
   expect(supportedFeatures).toContainEqual({ name: "group.version", minVersion: 0, maxVersion: 1 });
   expect(finalizedFeatures).toContainEqual({ name: "transaction.version", minVersionLevel: 2, maxVersionLevel: 2 });
