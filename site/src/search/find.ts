@@ -3,6 +3,7 @@ import MiniSearch from "minisearch";
 import { createAnswerSearch } from "./answers.ts";
 import { type Entry, KINDS } from "./entry.ts";
 import { lookUpName } from "./named-entries.ts";
+import { createSubjectSearch } from "./subject.ts";
 import { createSymptomSearch } from "./symptoms.ts";
 import { createTaskSearch } from "./tasks.ts";
 
@@ -20,6 +21,8 @@ const MIN_QUESTION_WORDS = 4;
 const MAX_KEYWORDS = 10;
 /** Number of answers that come before the other results. */
 const FIRST_ANSWERS = 6;
+/** Number of results that can come before the page that a query names. */
+const BEFORE_SUBJECT = 2;
 /** Maximum length of a question. A longer text is a log or a dump. */
 const MAX_QUESTION = 600;
 const ENTRIES_PER_STEP = 100;
@@ -109,7 +112,9 @@ export async function createFind(entries: readonly Entry[]): Promise<Find> {
     for (const tried of new Set([text, words.join(" "), names.join(" ")])) {
       const exact = byName(tried);
       const found = unique([...exact, ...byText(withoutNoise(tried))]);
-      if (found[0] && !isChapter(found[0])) return { found, isExact: exact.length > 0 };
+      // A page of the manual can have a question's filler words by chance, as a chapter can.
+      const isByChance = found[0]?.kind === "Manual" && exact.length === 0 && tried !== words.join(" ");
+      if (found[0] && !isChapter(found[0]) && !isByChance) return { found, isExact: exact.length > 0 };
       if (tried === words.join(" ")) chapters = found;
     }
     return { found: chapters, isExact: false };
@@ -117,6 +122,10 @@ export async function createFind(entries: readonly Entry[]): Promise<Find> {
 
   const symptomsIn = createSymptomSearch(entries);
   const tasksIn = createTaskSearch(entries);
+  const findSubject = createSubjectSearch(entries, (text) => [
+    ...findPages(entries, text),
+    ...named(text).filter(({ url }) => /^(?:formats|types|clients)\/[^#]+$/.test(url)),
+  ]);
   let answersTo: Find | undefined;
   const rankEntries = (text: string): Entry[] => {
     if (text === "") return [];
@@ -136,22 +145,23 @@ export async function createFind(entries: readonly Entry[]): Promise<Find> {
     answersTo ??= createAnswerSearch(entries);
     const answers = answersTo(text);
     const isBestFirst = best && (isQuestion ? isExact || best.words?.includes(text) : !isChapter(best));
+    const subject = isExact || isName || incidents.length > 0 ? undefined : findSubject(text);
     // `snappy framing`, `is kafkajs safe`: a format or a library has one page for everything about it.
-    const subjects = isQuestion
-      ? []
-      : text
-          .split(/\s+/)
-          .flatMap(named)
-          .filter(({ url }) => /^(?:formats|clients)\/./.test(url));
-    const before = [...(incidents.length > 0 ? [] : subjects.slice(0, 1)), ...first, ...(isBestFirst ? [best] : [])];
+    const hasOnePage = !isQuestion && /^(?:formats|clients)\//.test(subject?.entry.url ?? "");
+    const isSubjectFirst = subject && (subject.isAnswer || hasOnePage);
+    const before = [...(isSubjectFirst ? [subject.entry] : []), ...first, ...(isBestFirst ? [best] : [])];
     const quoted = before.map((entry) => answers.find(({ url }) => url === entry.url) ?? entry);
-    return unique([
+    const ranked = unique([
       ...quoted,
       ...answers.slice(0, FIRST_ANSWERS),
       ...symptoms.map(({ entry }) => entry),
       ...found,
       ...answers,
     ]);
+    if (!subject || isSubjectFirst) return ranked;
+    // The dialog keeps answers together, so the page only stays near the top as one of them.
+    const page = ranked[0]?.answerUrl ? { ...subject.entry, answerUrl: subject.entry.url } : subject.entry;
+    return unique(ranked.toSpliced(BEFORE_SUBJECT, 0, page));
   };
   return (query) => {
     const text = query.trim().slice(0, MAX_QUESTION);
@@ -300,7 +310,12 @@ function byVersion(byText: (text: string) => Entry[], text: string): Entry[] {
   const isVersion = (word: string): boolean => /^v?\d{1,2}$/.test(word);
   const count = words.length - 1 - words.findLastIndex((word) => !isVersion(word));
   if (count < 1 || count > 2 || count === words.length) return [];
-  const subject = byText(withoutNoise(words.slice(0, -count).join(" "))).find(({ versions }) => versions !== undefined);
+  const name = words.slice(0, -count).join(" ");
+  // `message set v1`: a format has all its versions on one page.
+  const format = byText(name).find(({ kind, title }) => kind === "Formats" && compact(title) === compact(name));
+  if (format) return [format];
+  const shortName = withoutNoise(name);
+  const subject = byText(shortName).find((entry) => entry.versions !== undefined && hasInName(entry, shortName));
   const pages = words.slice(-count).map((word) => Number(word.replace("v", "")));
   if (!subject?.versions || !pages.every((version) => subject.versions!.includes(version))) return [];
   const [older, newer = older] = pages.toSorted((a, b) => a - b) as [number, number?];

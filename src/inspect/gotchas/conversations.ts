@@ -69,7 +69,7 @@ export const CONVERSATION_GOTCHAS: readonly GotchaEntry[] = [
   {
     id: "response-order",
     title: "Responses come in the order of their requests",
-    text: "A broker responds to the requests on one connection in order. If you don't get the correlation ID you expect, you have lost your place. You skipped a response, read one twice, or waited for one that never comes, as after Produce with acks 0. Kafka's client then says “Correlation id for response (9) does not match request (7)”.",
+    text: "A broker responds to the requests on one connection in order, which makes pipelining possible. If you don't get the correlation ID you expect, you have lost your place. You skipped a response, read one twice, or waited for one that never comes, as after Produce with acks 0. Kafka's client then says “Correlation id for response (9) does not match request (7)”.",
     rule: "headers/",
     pages: ["ResponseHeader/v1", "Produce/v9"],
     reach: "every",
