@@ -90,3 +90,30 @@ test.each([
   const found = listing.entries.filter((_, i) => chosen[i]);
   expect([...new Set(found.map(({ title }) => title))]).toEqual(titles);
 });
+
+test("a row of a metadata log names each type and topic, and no other value", async () => {
+  const entries = await listMetadata("00000000000000000000.log");
+  expect([1, 11, 15].map((i) => entries[i]!.summary.split("  |  "))).toEqual([
+    [
+      "BeginTransactionRecord",
+      "FeatureLevelRecord",
+      "UserScramCredentialRecord",
+      "ConfigRecord",
+      "EndTransactionRecord",
+    ],
+    ["TopicRecord java-none", "PartitionRecord java-none"],
+    ["TopicRecord __consumer_offsets", "ConfigRecord __consumer_offsets", "PartitionRecord __consumer_offsets"],
+  ]);
+});
+
+test("the filter finds each topic of a snapshot, although one batch has them all", async () => {
+  const entries = await listMetadata("00000000000000000402-0000000001.checkpoint");
+  const { searchText } = entries.find(({ summary }) => summary.includes("TopicRecord"))!;
+  for (const topic of ["java-none", "java-gzip", "java-snappy", "java-lz4", "__consumer_offsets"])
+    expect(searchText).toContain(`topicrecord ${topic}`);
+});
+
+async function listMetadata(name: string) {
+  const bytes = readFileSync(new URL(`../cli/logdir/__cluster_metadata-0/${name}`, import.meta.url));
+  return (await fileOf(bytes).list())!.entries;
+}

@@ -9,9 +9,12 @@ export type Chosen = Uint8Array;
 /** All texts together have to fit into one string. */
 const MAX_TEXT = 1000;
 
-/** Joins texts for the filter: in lower case, and with a space before and after each word. */
-export function searchTextOf(texts: readonly string[]): string {
-  const words = ` ${texts.join(" ").slice(0, MAX_TEXT)} `;
+/**
+ * Joins texts for the filter: in lower case, and with a space before and after each word.
+ * @param neededLength raises the limit. It must be in proportion to the entry's bytes
+ */
+export function searchTextOf(texts: readonly string[], neededLength = 0): string {
+  const words = ` ${texts.join(" ").slice(0, Math.max(MAX_TEXT, neededLength))} `;
   return words.replace(/[,.:)]{1,4} \(?| \(/g, " ").toLowerCase();
 }
 

@@ -1,7 +1,9 @@
 import { KwireError } from "kafka-wire/internal/error";
 import type { SegmentBatch } from "kafka-wire/internal/log";
-import { escapedText, iterateRecords, type RecordValue, readBatches, textFlawOf } from "kafka-wire/internal/records";
+import type { AnyRecord } from "kafka-wire/internal/protocol";
+import { escapedText, iterateRecords, readBatches, textFlawOf } from "kafka-wire/internal/records";
 import { amountOf } from "kafka-wire/internal/text";
+import { createMetadataPreview } from "./metadata-preview.ts";
 
 /** About as many characters as a row shows. */
 const ROW_LENGTH = 100;
@@ -13,34 +15,38 @@ const NOT_READ = "Select this row to see its records";
 
 const decoder = new TextDecoder();
 
-type Shown = Pick<RecordValue, "key" | "value" | "control">;
-
-/** Returns a function that writes the first keys and values of each batch of a file as a line. */
+/** Returns a function that writes the first keys and values of each batch of a file as a line. For metadata, it has all types and topics. */
 export function createPreview(): (batch: SegmentBatch, bytes: Uint8Array) => string {
   let compressed = 0;
+  const previewMetadata = createMetadataPreview();
   return (batch, bytes) => {
     if (batch.compression !== "none" && ++compressed > MAX_COMPRESSED_BATCHES) return NOT_READ;
     const texts: string[] = [];
+    const metadataTexts = new Set<string>();
+    let readCount = 0;
     try {
       for (const record of recordsOf(batch, bytes)) {
-        texts.push(recordText(record));
+        readCount++;
+        const metadataText = previewMetadata(record);
+        if (metadataText === undefined) texts.push(recordText(record));
+        else metadataTexts.add(metadataText);
         if (texts.join().length > ROW_LENGTH) break;
       }
     } catch (error) {
       // The batch's tree shows the error in its place.
       if (!(error instanceof KwireError)) throw error;
     }
-    if (texts.length < batch.count) texts.push(texts.length === 0 ? NOT_READ : "…");
-    return texts.join("  |  ");
+    if (readCount < batch.count) texts.push(readCount === 0 ? NOT_READ : "…");
+    return [...metadataTexts, ...texts].join("  |  ");
   };
 }
 
-function recordsOf({ magic, control }: SegmentBatch, bytes: Uint8Array): Iterable<Shown> {
+function recordsOf({ magic, control }: SegmentBatch, bytes: Uint8Array): Iterable<AnyRecord> {
   if (magic === 2 && !control) return iterateRecords(bytes, LIMITS);
   return readBatches(bytes, 0, bytes.length, LIMITS).batches[0]?.records ?? [];
 }
 
-function recordText({ key, value, control }: Shown): string {
+function recordText({ key, value, control }: AnyRecord): string {
   if (control) return control.type;
   return key === null ? bytesText(value) : `${bytesText(key, true)}: ${bytesText(value)}`;
 }

@@ -67,7 +67,8 @@ function entryOf(batch: SegmentBatch, number: number, records: string): Entry {
     summary: records,
     problems,
     hasFailed: problems.length > 0,
-    searchText: searchTextOf([facts.time, format, records, ...problems, lane]),
+    // One batch of a snapshot can name thousands of topics.
+    searchText: searchTextOf([facts.time, format, records, ...problems, lane], 2 * sizeInBytes),
     batch: facts,
   };
 }

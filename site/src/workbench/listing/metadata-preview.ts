@@ -1,0 +1,29 @@
+import { defaultCatalog } from "kafka-wire/internal/catalog";
+import { METADATA_TOPIC, RecordDecoder } from "kafka-wire/internal/log";
+import type { AnyRecord } from "kafka-wire/internal/protocol";
+
+/** ConfigRecord's resource type for a topic. */
+const TOPIC_RESOURCE = 2;
+
+/** The type of a record in Kafka's metadata log, and the fields that can name a topic. */
+interface MetadataValue {
+  name: string;
+  data: { name?: string; topicId?: string; resourceType?: number; resourceName?: string };
+}
+
+/** Returns a function that names the type and the topic of a metadata record. Other values can be passwords. */
+export function createMetadataPreview(): (record: AnyRecord) => string | undefined {
+  const decoder = new RecordDecoder(defaultCatalog(), undefined);
+  const topicNames = new Map<string | undefined, string | undefined>();
+  return (record) => {
+    if ((decoder.topic ?? METADATA_TOPIC) !== METADATA_TOPIC) return undefined;
+    const value = decoder.decode(record)?.value;
+    if (decoder.topic !== METADATA_TOPIC || typeof value !== "object") return undefined;
+    const { name: type, data } = value as MetadataValue;
+    if (type === "TopicRecord") topicNames.set(data.topicId, data.name);
+    const isTopicConfig = type === "ConfigRecord" && data.resourceType === TOPIC_RESOURCE;
+    // The topic can have been created in an earlier segment.
+    const topic = isTopicConfig ? data.resourceName : (topicNames.get(data.topicId) ?? data.topicId);
+    return topic === undefined ? type : `${type} ${topic}`;
+  };
+}
