@@ -1,6 +1,6 @@
 import { type Command, Option } from "commander";
 import type { Catalog } from "../../core/catalog/index.ts";
-import { formatJson, type JsonObject, type JsonValue, parseJson, setPath } from "../../core/codec/index.ts";
+import { formatJson, type JsonObject } from "../../core/codec/index.ts";
 import { loadCodecs } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { defaultStruct, type MessageLayout, type StructValue } from "../../core/layout/index.ts";
@@ -41,6 +41,7 @@ import {
   usage,
 } from "./arguments.ts";
 import { encodeLine, LINE_KEYS } from "./json-lines.ts";
+import { editOf } from "./set-flag.ts";
 
 interface EncodeOptions extends CatalogFlags {
   json?: string;
@@ -62,7 +63,8 @@ const PRINT_JSON_HINT = "to change your JSON, edit it. To get its bytes, leave o
 
 const EXAMPLES = `
 The message starts with its defaults, with --sample or --preset, or with JSON: from FILE, or from standard input if that
-is a pipe or a file. Then each --set changes a field. Its value is JSON; anything else is a string.
+is a pipe or a file. Then each --set changes a field. Its value is JSON; anything else is a string. A string field
+also takes 3600000 or true as text.
 
 The preset recorded is from a successful exchange with a real Kafka, and refused is from one that Kafka refused. The
 preset realistic has made-up values in every field.
@@ -289,14 +291,6 @@ function withFraming(catalog: Catalog, json: JsonObject, options: EncodeOptions)
   return document;
 }
 
-/** Returns the change that `--set` options make. */
-export function editOf(assignments: readonly string[] | undefined): ((parts: MessageParts) => void) | undefined {
-  if (!assignments) return undefined;
-  return ({ layout, body }) => {
-    for (const assignment of assignments) assign(assignment, (path, json) => setPath(layout, body, path, json));
-  };
-}
-
 /** Returns the value that a message starts with, if there is no JSON. */
 export function startOf(
   catalog: Catalog,
@@ -305,17 +299,4 @@ export function startOf(
 ): StructValue {
   if (preset) return presetValue(catalog, layout, preset);
   return sample ? sampleValue(layout) : defaultStruct(layout.struct);
-}
-
-function assign(assignment: string, set: (path: string, json: JsonValue) => void): void {
-  const cut = assignment.indexOf("=");
-  if (cut < 1) throw usage("encode", `--set: expected path=value, got "${assignment}"`);
-  const text = assignment.slice(cut + 1);
-  let json: JsonValue;
-  try {
-    json = parseJson(text);
-  } catch {
-    json = text;
-  }
-  set(assignment.slice(0, cut), json);
 }

@@ -15,7 +15,7 @@ afterAll(() => broker[Symbol.dispose]());
 const send = (args: string, input?: string) => kwire(["send", ...args.split(" "), "--to", broker.to], input);
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(" ", ""), "hex");
 
-const NO_TOPIC = "The response has no topic, because the request's list is empty. For all, add --set topics=null\n";
+const NO_TOPIC = "By default, topics is empty, which asks for no topic. For all topics, add:\n  --set topics=null\n";
 
 describe("kwire send", () => {
   test("negotiates the version, and prints what kwire decode prints", async () => {
@@ -38,7 +38,10 @@ describe("kwire send", () => {
     const expected = await send("Metadata 1 --set topics=[]");
     expect(expected.stdout).toContain('Host string = "127.0.0.1"');
     expect(await send("Metadata v1", '{"topics": []}')).toEqual(expected);
-    expect(await send("-", '{"message": "MetadataRequest", "version": 1, "body": {}}')).toEqual(expected);
+    expect(await send("-", '{"message": "MetadataRequest", "version": 1, "body": {}}')).toEqual({
+      ...expected,
+      stderr: NO_TOPIC,
+    });
     expect(await send("--split 1", "0000000e 0003 0001 00000001 ffff 00000000")).toEqual(expected);
     expect(await send("--bytes 0000000e0003000100000001ffff00000000")).toEqual(expected);
   });

@@ -1,8 +1,9 @@
 import type { Api, Catalog } from "../../../core/catalog/index.ts";
 import { isObject, type JsonObject } from "../../../core/codec/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
+import type { MessageLayout } from "../../../core/layout/index.ts";
 import { encodeJson, encodeParts, type MessageParts } from "../../../core/protocol/index.ts";
-import { encodeUtf8, joinBytes } from "../../../core/wire/index.ts";
+import { absentFieldError, encodeUtf8, joinBytes } from "../../../core/wire/index.ts";
 import type { Preset } from "../../../inspect/edit/index.ts";
 import { textOfBytes } from "../../../inspect/input/index.ts";
 import { SOFTWARE } from "../../../live/client/index.ts";
@@ -10,7 +11,9 @@ import { inFile, piecesOf, readInput, textOfFile } from "../../io/input.ts";
 import { parseDocuments } from "../../io/json-documents.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { findNamedMessage, spellNameOrFile, usage, versionOf } from "../arguments.ts";
-import { editOf, extraKeyWarner, startOf, withName } from "../encode.ts";
+import { extraKeyWarner, startOf, withName } from "../encode.ts";
+import { editOf } from "../set-flag.ts";
+import { findDroppedNames, type GivenFields, listGivenFields } from "./given-fields.ts";
 
 /** The flags of `kwire send` that make the request. */
 export interface RequestFlags {
@@ -20,8 +23,18 @@ export interface RequestFlags {
   bytes?: string;
 }
 
-/** The frames to send, or a way to write them once the version is known. */
-export type RequestSource = Uint8Array | { api: Api; encode(version: number): Uint8Array };
+/** The frames to send. */
+export interface WrittenRequests {
+  bytes: Uint8Array;
+  /** What the user has written in each request. Raw bytes have no entry, because they have no defaults. */
+  given: readonly GivenFields[];
+}
+
+/** A way to write the frames once the version is known. */
+export interface OpenVersion {
+  api: Api;
+  encode(version: number): WrittenRequests;
+}
 
 /** Reads the arguments `[api] [version] [file]`, and the input that they name. */
 export async function readRequestSource(
@@ -30,7 +43,7 @@ export async function readRequestSource(
   args: readonly string[],
   flags: RequestFlags,
   clientId: string,
-): Promise<RequestSource> {
+): Promise<WrittenRequests | OpenVersion> {
   const [name, ...rest] = spellNameOrFile(catalog, args);
   if (rest.length > 2) throw usage("send", `${args[0]} has its version, so expected only a file after it`);
   const isFile = name === undefined || name === "-" || /[./\\]/.test(name);
@@ -46,7 +59,7 @@ export async function readRequestSource(
   const input = hasJson ? await readInput(terminal, file || "-", "JSON") : undefined;
   const text = input ? textOfFile(input, file ?? "-", "json") : "";
   const documents = text.trim() === "" && !file ? undefined : inFile(file ?? "-", () => parseDocuments(text));
-  const encode = (version: number): Uint8Array => {
+  const encode = (version: number): WrittenRequests => {
     const named = findNamedMessage(catalog, "send", api.request.name, version);
     if (documents)
       return encodeAll(
@@ -67,9 +80,26 @@ export async function readRequestSource(
       stored: true,
     };
     editOf(flags.set)?.(parts);
-    return encodeParts(catalog, parts);
+    return { bytes: encodeParts(catalog, parts), given: [listGivenFields(layout, undefined, flags.set)] };
   };
-  return version === undefined ? { api, encode } : encode(version);
+  if (version !== undefined) return encode(version);
+  return { api, encode: (version) => checkNames(terminal, catalog.layout(api.request.name, version), encode(version)) };
+}
+
+/**
+ * Says which of the user's names a version leaves out.
+ * @throws WireError `unsupported-field` if the request would be about something else, such as a preset's topic ID
+ */
+function checkNames(terminal: Terminal, layout: MessageLayout, requests: WrittenRequests): WrittenRequests {
+  const dropped = requests.given.flatMap((given) => findDroppedNames(layout, given));
+  const replaced = dropped.find(({ isReplaced }) => isReplaced);
+  if (replaced) throw absentFieldError(replaced.path, replaced.field.counterpart?.key);
+  const [first] = dropped;
+  if (first) {
+    const reason = `v${layout.version} doesn't have it. It is in the versions ${first.field.schema.versions}`;
+    terminal.warn(`leaving out ${first.path}, because ${reason}`);
+  }
+  return requests;
 }
 
 /** Reads bytes in any format, or JSON that names its message. */
@@ -79,7 +109,7 @@ async function readUnnamed(
   file: string | undefined,
   flags: RequestFlags,
   clientId: string,
-): Promise<Uint8Array> {
+): Promise<WrittenRequests> {
   if (flags.sample ?? flags.preset) throw usage("send", "--sample and --preset need an API");
   if (file === undefined && flags.bytes === undefined && terminal.isInteractive)
     throw usage("send", "name an API, or pipe in a request");
@@ -95,7 +125,7 @@ async function readUnnamed(
       clientId,
     );
   if (flags.set) throw usage("send", "--set needs an API or JSON, not bytes");
-  return joinBytes(piecesOf(terminal, input, place));
+  return { bytes: joinBytes(piecesOf(terminal, input, place)), given: [] };
 }
 
 function encodeAll(
@@ -104,14 +134,18 @@ function encodeAll(
   documents: Iterable<JsonObject>,
   { set }: RequestFlags,
   clientId: string,
-): Uint8Array {
+): WrittenRequests {
   const onExtraKeys = extraKeyWarner(terminal);
+  const given: GivenFields[] = [];
   const frames = Array.from(documents, (json, i) => {
     const schema = typeof json.message === "string" ? catalog.message(json.message) : undefined;
     if (schema && schema.type !== "request")
       throw new KwireError(`expected a request, got ${schema.name}`, { code: "invalid-value" });
     const requestHeader = isObject(json.requestHeader) ? json.requestHeader : { correlationId: i + 1, clientId };
-    return encodeJson(catalog, { ...json, requestHeader, sizePrefix: true }, editOf(set), onExtraKeys);
+    const frame = encodeJson(catalog, { ...json, requestHeader, sizePrefix: true }, editOf(set), onExtraKeys);
+    if (schema)
+      given[i] = listGivenFields(catalog.layout(schema.name, Number(json.version)), json.request ?? json.body, set);
+    return frame;
   });
-  return joinBytes(frames);
+  return { bytes: joinBytes(frames), given };
 }

@@ -10,6 +10,7 @@ import { errorCodesOf, errorCodesText } from "../../../inspect/render/index.ts";
 import {
   type ApiVersionsBody,
   type Channel,
+  ChannelError,
   checkCorrelation,
   checkReadOnly,
   commonVersions,
@@ -29,9 +30,11 @@ import { ADD_SCHEMAS_OPTION, type CatalogFlags, collect, openCatalog } from "../
 import { type OutputForm, type Printing, printMessages, printMistakes } from "../decode/print-messages.ts";
 import { addBrokerFlags, type BrokerFlags } from "./broker-flags.ts";
 import { targetOfFlags } from "./flag-target.ts";
+import type { GivenFields } from "./given-fields.ts";
 import { describeRequestMistakes } from "./request-mistakes.ts";
-import { explainErrorCode, explainSilence } from "./request-notes.ts";
-import { type RequestFlags, type RequestSource, readRequestSource } from "./request-source.ts";
+import { explainSilence } from "./request-notes.ts";
+import { type OpenVersion, type RequestFlags, readRequestSource, type WrittenRequests } from "./request-source.ts";
+import { describeUnsetFields } from "./unset-fields.ts";
 import { renderValues } from "./values-text.ts";
 
 interface SendFlags extends BrokerFlags, CatalogFlags, RequestFlags, OutputForm {
@@ -46,7 +49,7 @@ The request starts with its defaults, with --sample or --preset, or with JSON fr
 Without an API, the input is whole frames in any format that kwire decode reads.
 
 Without --allow-changes, kwire only sends requests that can't change the cluster. An error code in the response isn't an error
-of the command.
+of the command. A note says if a field that you haven't set changes what the request asks for.
 
 Examples:
   kwire send ApiVersions --to localhost:9092
@@ -54,7 +57,13 @@ Examples:
   kwire send ListGroups --config client.properties --values
   kwire send DescribeCluster --to broker:9093 --tls --sasl SCRAM-SHA-512 --user alice --password-file secret.txt
   kwire send DeleteGroups --to localhost:9092 --set 'groupsNames[0]=test' --allow-changes
-  kwire send request.bin --to localhost:9092`;
+  kwire send request.bin --to localhost:9092
+
+Write one record. Without a timestamp, it gets -1:
+  echo '{"acks": -1, "timeoutMs": 30000, "topicData": [{"name": "orders",
+    "partitionData": [{"index": 0, "records": [{"magic": 2, "records": [
+      {"key": "k", "value": "hello", "timestamp": '"$(date +%s)000"'}]}]}]}]}' |
+    kwire send Produce --to localhost:9092 --allow-changes --values`;
 
 /** Adds `kwire send`. */
 export function addSend(program: Command, terminal: Terminal): void {
@@ -109,40 +118,49 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
   let channel: Channel | undefined;
   let bytes: Uint8Array | undefined;
   let awaited: Outgoing | undefined;
+  let awaitedFields: GivenFields | undefined;
+  const noteUnsetFields = (outcome: number | "closed" | undefined): void => {
+    if (!awaited?.frame || !awaitedFields) return;
+    for (const note of describeUnsetFields(catalog, awaited.frame, awaitedFields, outcome)) terminal.note(note);
+  };
   let lastVersions: { version: number; response: Uint8Array } | undefined;
   const keepVersions = (version: number, response: Uint8Array): void => {
     lastVersions = { version, response };
   };
   try {
-    const opened =
-      source instanceof Uint8Array ? undefined : await openWithVersions(() => openChannel(target), keepVersions);
+    const opened = "bytes" in source ? undefined : await openWithVersions(() => openChannel(target), keepVersions);
     channel = opened?.channel;
-    bytes = source instanceof Uint8Array ? source : negotiated(catalog, opened!, source);
+    const written = "bytes" in source ? source : negotiated(catalog, opened!, source);
+    bytes = written.bytes;
     const requests = splitRequests(bytes, catalog);
     // The fields that a fork adds to a read-only request could change the cluster.
     const asBuiltIn = flags.addSchemas === undefined || target.write ? [] : splitRequests(bytes);
     if (!target.write) checkReadOnly([...requests, ...asBuiltIn], "add --allow-changes");
     channel ??= await openChannel(target);
     await channel.write(bytes, flags.split);
-    for (const request of requests) {
+    for (const [i, request] of requests.entries()) {
       if (!request.hasResponse) {
         await channel.flush();
         terminal.note("Sent. A Produce request with acks=0 has no response.");
         continue;
       }
       awaited = request;
+      awaitedFields = written.given[i];
       const response = await channel.read();
       const owner = request.correlationId === undefined ? request : ownerOf(response, request, requests);
       const mayBeLonger = channel.hasUnreadBytes && request === requests.at(-1) && !flags.binary;
       const isTruncated = mayBeLonger && decodeResponse(owner, response, catalog)?.error !== undefined;
-      await printResponse(printing, owner, isTruncated ? channel.withUnreadBytes(response) : response, flags);
+      const wholeResponse = isTruncated ? channel.withUnreadBytes(response) : response;
+      const errorCode = await printResponse(printing, owner, wholeResponse, flags);
       if (owner !== request) throw orderError(request, owner, channel.address);
       checkCorrelation(request, response, channel.address);
+      noteUnsetFields(errorCode);
     }
   } catch (error) {
     report(terminal, await explainMissing(target, awaited, error));
     const cause = explainSilence(awaited, error);
     if (cause) terminal.note(cause);
+    if (error instanceof ChannelError && error.kind === "closed") noteUnsetFields("closed");
     if (lastVersions && !channel) {
       const { version, response } = lastVersions;
       const malformed = toMalformedFrame(
@@ -164,8 +182,8 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
 function negotiated(
   catalog: Catalog,
   { channel, body: offered }: { channel: Channel; body: ApiVersionsBody },
-  { api, encode }: Exclude<RequestSource, Uint8Array>,
-): Uint8Array {
+  { api, encode }: OpenVersion,
+): WrittenRequests {
   const versions = commonVersions(api, offered, catalog);
   const errors: unknown[] = [];
   for (const version of versions.reverse()) {
@@ -206,38 +224,33 @@ function orderError(expected: Outgoing, owner: Outgoing, location: string): Kwir
   });
 }
 
+/** Prints a response, and returns its first error code. */
 async function printResponse(
   printing: Printing,
   request: Outgoing,
   bytes: Uint8Array,
   flags: SendFlags,
-): Promise<void> {
+): Promise<number | undefined> {
   const { terminal, catalog } = printing;
-  if (flags.binary) return terminal.write(bytes);
+  if (flags.binary) {
+    await terminal.write(bytes);
+    return undefined;
+  }
   limitHeapFor(bytes);
   const frame = decodeResponse(request, bytes, catalog);
-  if (frame) {
-    const isTree = !flags.json && !flags.kafkaJson;
-    const errors = frame.error ? undefined : errorCodesOf(frame.root);
-    // Only the tree shows where a response is broken or unusual.
-    if (flags.values && !frame.error && frame.findings.length === 0)
-      await printLines(terminal, renderValues(catalog, frame, bytes));
-    else await printMessages(printing, { split: () => [bytes], read: () => ({ frame }) }, bytes);
-    // It comes last, so that it is still on the screen after a long tree.
-    if (errors && isTree) terminal.note(`The broker returned ${errorCodesText(catalog, errors)}.`);
-    const cause = errors && explainErrorCode(catalog, request, errors.code);
-    if (cause) terminal.note(cause);
-    if (asksForNoTopic(request))
-      terminal.note("The response has no topic, because the request's list is empty. For all, add --set topics=null");
-  } else {
+  if (!frame) {
     terminal.note("kwire doesn't know this API or version, so it can't decode the response.");
     if (flags.json || flags.kafkaJson) await terminal.writeJson({ raw: Buffer.from(bytes).toString("base64") });
     else await terminal.write(`${toHex(bytes)}\n`);
+    return undefined;
   }
-}
-
-/** In Metadata v0, an empty list means all topics. */
-function asksForNoTopic({ frame }: Outgoing): boolean {
-  const topics = frame?.api.name === "Metadata" && frame.version > 0 && frame.body.topics;
-  return Array.isArray(topics) && topics.length === 0;
+  const isTree = !flags.json && !flags.kafkaJson;
+  const errors = frame.error ? undefined : errorCodesOf(frame.root);
+  // Only the tree shows where a response is broken or unusual.
+  if (flags.values && !frame.error && frame.findings.length === 0)
+    await printLines(terminal, renderValues(catalog, frame, bytes));
+  else await printMessages(printing, { split: () => [bytes], read: () => ({ frame }) }, bytes);
+  // It comes last, so that it is still on the screen after a long tree.
+  if (errors && isTree) terminal.note(`The broker returned ${errorCodesText(catalog, errors)}.`);
+  return errors?.code;
 }

@@ -1,0 +1,41 @@
+// The flag `--set path=value` of `kwire encode` and `kwire send`.
+import { type JsonValue, parseJson, setPath } from "../../core/codec/index.ts";
+import { findFields, type MessageLayout } from "../../core/layout/index.ts";
+import type { MessageParts } from "../../core/protocol/index.ts";
+import { usage } from "./arguments.ts";
+
+/** Returns the change that `--set` options make. */
+export function editOf(assignments: readonly string[] | undefined): ((parts: MessageParts) => void) | undefined {
+  if (!assignments) return undefined;
+  return ({ layout, body }) => {
+    for (const assignment of assignments) {
+      const { path, json } = parseAssignment(layout, assignment);
+      setPath(layout, body, path, json);
+    }
+  };
+}
+
+/** Reads `path=value`. The value is JSON or else text. A string field only takes `null` and a string as JSON. */
+export function parseAssignment(layout: MessageLayout, assignment: string): { path: string; json: JsonValue } {
+  const pathEnd = assignment.indexOf("=");
+  if (pathEnd < 1) throw usage("encode", `--set: expected path=value, got "${assignment}"`);
+  const path = assignment.slice(0, pathEnd);
+  const text = assignment.slice(pathEnd + 1);
+  const json = parseJsonOrText(text);
+  const fitsString = json === null || typeof json === "string";
+  return { path, json: !fitsString && isStringPath(layout, path) ? text : json };
+}
+
+function parseJsonOrText(text: string): JsonValue {
+  try {
+    return parseJson(text);
+  } catch {
+    return text;
+  }
+}
+
+function isStringPath(layout: MessageLayout, path: string): boolean {
+  const type = findFields(layout.struct, path).at(-1)?.type;
+  const valueType = type?.kind === "array" && path.endsWith("]") ? type.element : type;
+  return valueType?.kind === "string";
+}
