@@ -1,9 +1,11 @@
 import type { Command } from "commander";
 import { defaultCatalog } from "../../core/catalog/index.ts";
+import { explainText } from "../../troubleshoot/error-texts/index.ts";
 import { findCommand } from "../help.ts";
 import { listKind, searchMeanings } from "./find-meanings.ts";
 import { FIT, listCommands, pathOf, rateFit } from "./help-match.ts";
 import type { Identified } from "./identify.ts";
+import { findInnerApi } from "./inner-api.ts";
 import type { Proposal } from "./proposal.ts";
 import { propose, proposeMeaning } from "./propose.ts";
 import { findOption, type GuessedCall } from "./read-guess.ts";
@@ -89,12 +91,16 @@ function proposeForText({ command, values, operands }: GuessedCall): Proposal[] 
     return [];
   if (!uses.every(({ kind }) => ["word", "name", "version"].includes(kind))) return [];
   const isLookUp = !command || /^(?:show|list|errors|gotchas|catalog|explain)$/.test(command.name());
+  const meanings = isLookUp ? searchMeanings(catalog, texts) : [];
+  const isUnknownName = command?.name() === "show" && meanings.length === 0 && uses[0]!.kind === "word";
+  const innerApi = isUnknownName && findInnerApi(catalog, texts.join(" "));
+  const isLocalError = command?.name() === "errors" && explainText(catalog, texts.join(" ")).verdicts.length > 0;
+  const mayBeError = isLocalError || texts.some((text) => /\s|Exception|Error/.test(text));
   return [
     ...(isLookUp && operands.length > 0 ? [{ args: ["show", ...texts], uses, about: "" }] : []),
-    ...(isLookUp
-      ? searchMeanings(catalog, texts).map((meaning) => ({ ...proposeMeaning(meaning, uses), about: "" }))
-      : []),
-    ...(texts.some((text) => /\s|Exception|Error/.test(text)) ? [{ args: ["explain", texts.join(" ")], uses }] : []),
+    ...meanings.map((meaning) => ({ ...proposeMeaning(meaning, uses), about: "" })),
+    ...(innerApi ? [{ args: ["show", innerApi.name], uses, about: "" }] : []),
+    ...(mayBeError ? [{ args: ["explain", texts.join(" ")], uses }] : []),
   ];
 }
 

@@ -3,7 +3,7 @@ import { saidSize } from "../../core/mistakes/index.ts";
 import { FRAME_SIZE, hasOwnSize, readSaslToken, traceRequestHeader } from "../../core/protocol/index.ts";
 import { BATCH, TRUNCATED_BATCH } from "../../core/records/index.ts";
 import { createNode, formatPart, isFault } from "../../core/trace/index.ts";
-import { formatUuid } from "../../core/wire/index.ts";
+import { formatUuid, formatUuidHex } from "../../core/wire/index.ts";
 import { type Answer, type Certainty, keyReasons, type Verdict, verdictOf } from "../explanation/index.ts";
 import { counted, findingText } from "../render/index.ts";
 import { correctBatches } from "./batches/correct-batches.ts";
@@ -55,7 +55,9 @@ export function otherAnswers(catalog: Catalog, priced: PricedBytes, bytes: Uint8
     );
   if (bytes.length === 16)
     add(ONLY_UUID + priced.uuidBits(0), (certainty) =>
-      verdictOf("number", certainty, "UUID", [`Kafka prints it as ${formatUuid(bytes)}.`]),
+      verdictOf("number", certainty, "UUID", [
+        `Kafka prints it as ${formatUuid(bytes)}. In hex, it is ${formatUuidHex(bytes)}.`,
+      ]),
     );
   return [...answers, ...envelopeAnswers(priced, bytes), ...formatAnswers(priced, bytes)];
 }

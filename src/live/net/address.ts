@@ -10,13 +10,14 @@ const ADVICE_BY_PROTOCOL: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Reads an address that may begin with `PLAINTEXT://`, as Testcontainers returns it.
+ * Reads an address that may begin with `PLAINTEXT://`, as Testcontainers returns it. Such an address may end in a slash.
  * @throws KwireError `usage`, also for another prefix, because it wouldn't turn on TLS or a login
  */
 export function parseAddress(text: string, location: string): Endpoint {
   const [prefix = "", name = "PLAINTEXT"] = /^([\w.-]+):\/\//.exec(text) ?? [];
   const protocol = name.toUpperCase();
-  if (protocol === "PLAINTEXT") return parseHostAndPort(text.slice(prefix.length), location);
+  const hostAndPort = prefix === "" ? text : text.slice(prefix.length).replace(/\/$/, "");
+  if (protocol === "PLAINTEXT") return parseHostAndPort(hostAndPort, location);
   const advice = location === "listen" ? FOR_LISTENER : (ADVICE_BY_PROTOCOL.get(protocol) ?? `${FOR_TLS} ${FOR_LOGIN}`);
   const reason = `expected HOST:PORT, got ${JSON.stringify(text)}. Leave out ${JSON.stringify(prefix)}. ${advice}`;
   throw new KwireError(reason, { code: "usage", location });

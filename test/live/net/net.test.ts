@@ -19,12 +19,13 @@ test.each([
   ["a-b.c:65535", "a-b.c:65535"],
   ["[::1]:1", "[::1]:1"],
   ["PLAINTEXT://localhost:32768", "localhost:32768"],
+  ["PLAINTEXT://127.0.0.1:32768/", "127.0.0.1:32768"],
   ["plaintext://[::1]:1", "[::1]:1"],
 ])("the address %s is %s", (text, expected) => {
   expect(parseAddress(text, "to").text).toBe(expected);
 });
 
-test.each(["a:65536", "a", "a:1x", "a b:1", "::1:1", ""])("%j isn't an address", (text) => {
+test.each(["a:65536", "a", "a:1x", "a:1/", "a b:1", "::1:1", ""])("%j isn't an address", (text) => {
   expect(() => parseAddress(text, "to")).toThrow("to: expected HOST:PORT");
 });
 
