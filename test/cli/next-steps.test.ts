@@ -10,6 +10,8 @@ test.each([
   ["show", "KafkaProducerFactory", undefined],
   ["errors", "RD_KAFKA_RESP_ERR__QUEUE_FULL", "kwire explain RD_KAFKA_RESP_ERR__QUEUE_FULL"],
   ["errors", "NoBrokersAvailable", "kwire explain no-broker-reachable"],
+  ["errors", "ErrorCode.Local_MsgTimedOut", "kwire explain ErrorCode.Local_MsgTimedOut"],
+  ["errors", "-195", undefined],
   ["errors", "RD_KAFKA_RESP_ERR__NO_SUCH_THING", undefined],
 ])("kwire %s %s fails, and suggests %s", async (command, name, suggestion) => {
   const { code, stdout, stderr } = await kwire([command, name]);

@@ -1,6 +1,6 @@
 // The flag `--set path=value` of `kwire encode` and `kwire send`.
 import { type JsonValue, parseJson, setPath } from "../../core/codec/index.ts";
-import { findFields, type MessageLayout } from "../../core/layout/index.ts";
+import { type FieldLayout, type MessageLayout, type StructLayout, structOf } from "../../core/layout/index.ts";
 import type { MessageParts } from "../../core/protocol/index.ts";
 import { usage } from "./arguments.ts";
 
@@ -34,8 +34,23 @@ function parseJsonOrText(text: string): JsonValue {
   }
 }
 
-function isStringPath(layout: MessageLayout, path: string): boolean {
-  const type = findFields(layout.struct, path).at(-1)?.type;
+/** Returns the fields along a path, also those that the version doesn't have. An unknown path has none. */
+export function findSchemaFields(layout: MessageLayout, path: string): FieldLayout[] {
+  const fields: FieldLayout[] = [];
+  let struct: StructLayout | undefined = layout.struct;
+  for (const step of path.split(".")) {
+    const key = step.replace(/\[\d+\]$/, "");
+    const field: FieldLayout | undefined = struct?.allFields.find((candidate) => candidate.key === key);
+    if (!field) return [];
+    fields.push(field);
+    struct = structOf(field.type);
+  }
+  return fields;
+}
+
+/** Whether a path leads to a string field, or to an element of a list of strings. */
+export function isStringPath(layout: MessageLayout, path: string): boolean {
+  const type = findSchemaFields(layout, path).at(-1)?.type;
   const valueType = type?.kind === "array" && path.endsWith("]") ? type.element : type;
   return valueType?.kind === "string";
 }

@@ -33,8 +33,9 @@ export function rankProposals(program: Command, guess: GuessedCall): Proposal[][
     const weight = proposal.uses.reduce((sum, value) => sum + weigh(value, guess), 0);
     // `kwire show` lists every meaning of a name, whichever command shows it.
     const isMeaning = called?.name() === "show" && bare.about === "";
+    const isOtherError = called?.name() === "errors" && bare.args[0] === "explain";
     const fitBonus = isNamed || bare.uses.length === 0 ? fit : 0;
-    const bonus = isMeaning ? fits.get(called)! : fitBonus;
+    const bonus = isMeaning || isOtherError ? fits.get(called)! : fitBonus;
     // A command that the user named comes before its help.
     const score = weight + bonus - Number(isNamed && bare.args.includes("--help"));
     groups.set(score, [...(groups.get(score) ?? []), proposal]);

@@ -14,7 +14,7 @@ const OFFLINE_FLAG =
 export async function failsTrial(execute: Execute, proposal: Proposal): Promise<boolean> {
   const { uses, input, trialArgs: args = proposal.args } = proposal;
   const isOffline =
-    OFFLINE_COMMAND.test(args[0]!) && args.every((arg) => !arg.startsWith("-") || OFFLINE_FLAG.test(arg));
+    OFFLINE_COMMAND.test(args[0]!) && args.every((arg) => !/^-(?!\d+$)/.test(arg) || OFFLINE_FLAG.test(arg));
   if (!isOffline || uses.some(({ kind }) => kind === "file")) return false;
   const nowhere = new Writable({ write: (_chunk, _encoding, done) => done() });
   const stdin = Readable.from(input === undefined ? [] : [Buffer.from(input)]);

@@ -93,6 +93,9 @@ test.each([
     /^(?=.*"resourceName":"ord")(?=.*"resourceName":"orders")/,
   ],
   ["DescribeClientQuotas --set components[0].entityType=user", /"entityName":"bob"/],
+  ["DescribeConfigs --set resources[0].resourceName=orders", /"retention.ms"/],
+  ["CreateTopics --set topics[0].name=new --set validateOnly=true", /"errorCode":0/],
+  ["InitProducerId --set transactionalId=other", /"errorCode":0/],
   ["InitProducerId", /"errorCode":0/],
   [`CreatePartitions ${ORDERS} --set topics[0].count=2 --set validateOnly=true`, /"errorCode":0/],
 ])("send %s misses %s, and gets it with the notes' flags", async (line, answer) => {
@@ -142,7 +145,11 @@ test.each([
   [`OffsetDelete --set groupId=billing ${ORDERS}`, /^(?!.*partitionIndex)\{/],
   ['DeleteAcls --set \'filters=[{"resourceTypeFilter":1,"operation":1,"permissionType":1}]\'', /"matchingAcls":\[\]/],
   ["DeleteAcls --set filters[0].resourceNameFilter=orders", /^$/],
-])("send %s changes nothing, and the note suggests nothing", async (line, answer) => {
+  ["CreateAcls --set creations[0].resourceName=orders", /^$/],
+  ["IncrementalAlterConfigs --set resources[0].resourceName=orders", /"errorCode":42/],
+  ["AlterConfigs --set resources[0].resourceName=orders", /"errorCode":42/],
+  ["DescribeConfigs --set resources[0].resourceType=4", /^(?!.*log.dirs)\{/],
+])("send %s does nothing, and the note suggests no value", async (line, answer) => {
   const { response, stderr } = await send(line);
   expect(response).toMatch(answer);
   expect(stderr).toContain("By default, ");

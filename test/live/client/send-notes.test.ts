@@ -54,16 +54,23 @@ async function listNotes(line: string, input?: string): Promise<string[]> {
 test.each([
   ["OffsetFetch 7 --set groupId=billing", ["--set topics=null"]],
   ["OffsetFetch 7 --set topics=[]", []],
-  ["OffsetFetch 1", []],
+  ["OffsetFetch 1", [undefined]],
+  ["Fetch 12", [undefined]],
+  ["Fetch 12 --set sessionId=7", []],
   ["Metadata 0", []],
   ['OffsetFetch 8 --set groups=[{"topics":[]},{}]', ["--set 'groups[1].topics=null'"]],
-  ["ListOffsets 7", ["--set replicaId=-1"]],
-  ["ListOffsets 7 --set replicaId=0", []],
+  ["ListOffsets 7 --set topics=[]", ["--set replicaId=-1"]],
+  ["ListOffsets 7 --set topics=[] --set replicaId=0", []],
   ["DescribeClientQuotas 1 --set components[0].matchType=0", []],
   ["DescribeClientQuotas 1 --set components[0].match=bob", []],
   ["DescribeClientQuotas 1 --set components[0].matchType=1", ["--set 'components[0].match=null'"]],
   ["ElectLeaders 2", [undefined]],
-  ["DeleteAcls 3 --set filters[0].operation=1", [undefined, undefined]],
+  ["DeleteAcls 3 --set filters[0].operation=1", [undefined, undefined, undefined]],
+  [
+    "DescribeClientQuotas 1 --set components[0].entityType=user",
+    ["--set 'components[0].matchType=2'", "--set 'components[0].match=null'"],
+  ],
+  ["DescribeQuorum 2", [`--set 'topics=[{"topicName":"__cluster_metadata","partitions":[{}]}]'`]],
 ])("the notes for %s suggest %j", async (line, flags) => {
   expect((await listNotes(line)).map((note) => /--set .+/.exec(note)?.[0])).toEqual(flags);
 });
@@ -97,6 +104,7 @@ test("no request that deletes or elects gets advice", () => {
   const changingApis = new Set(advisedApis.filter((api) => !/^(?:Describe|List|Read|Fetch|Metadata|\*)/.test(api)));
   expect([...changingApis].sort()).toEqual([
     "CreatePartitions",
+    "CreateTopics",
     "InitProducerId",
     "OffsetFetch",
     "OffsetForLeaderEpoch",
@@ -106,7 +114,9 @@ test("no request that deletes or elects gets advice", () => {
 const TOPIC_ID = "--set topicData[0].topicId=q1Sh-9_ISia_zwGINzRvyQ";
 
 test.each([
-  ["--preset realistic --set topicData[0].name=orders", 12, false],
+  ["--preset realistic --set topicData[0].name=orders", 13, true],
+  ["--preset realistic --set topicData[0].name=2024", 13, true],
+  ["--set topicData[0].name=2024", 12, false],
   [`--set topicData[0].name=orders ${TOPIC_ID}`, 13, true],
   [`--preset realistic ${TOPIC_ID}`, 13, false],
 ])("Produce %s is sent in v%i. A warning names the dropped name: %s", async (flags, version, isWarned) => {
@@ -118,4 +128,15 @@ test.each([
   );
   const { stdout, stderr } = await send(`Produce ${flags} --set acks=1 --json`, broker.to);
   expect([JSON.parse(stdout).version, stderr.includes("leaving out topicData[0].name")]).toEqual([version, isWarned]);
+});
+
+test("a name in a list isn't dropped silently either", async () => {
+  const apiKeys = [{ apiKey: 20, minVersion: 1, maxVersion: 6 }];
+  using broker = await startScripted((request) =>
+    request.apiKey === 20
+      ? responses.DeleteTopics(6).encodeFrame(request, {})
+      : responses.ApiVersions(request.apiVersion as 4).encodeFrame(request, { apiKeys }),
+  );
+  const { stderr } = await send("DeleteTopics --preset realistic --set topicNames[0]=mine", broker.to);
+  expect(stderr).toContain("leaving out topicNames[0], because v6 has topics instead. The versions 0-5 have it");
 });

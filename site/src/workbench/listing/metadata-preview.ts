@@ -1,9 +1,11 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
 import { METADATA_TOPIC, RecordDecoder } from "kafka-wire/internal/log";
 import type { AnyRecord } from "kafka-wire/internal/protocol";
+import { escapeHidden } from "kafka-wire/internal/text";
 
 /** ConfigRecord's resource type for a topic. */
 const TOPIC_RESOURCE = 2;
+const MAX_TOPIC_LENGTH = 249;
 
 /** The type of a record in Kafka's metadata log, and the fields that can name a topic. */
 interface MetadataValue {
@@ -18,12 +20,13 @@ export function createMetadataPreview(): (record: AnyRecord) => string | undefin
   return (record) => {
     if ((decoder.topic ?? METADATA_TOPIC) !== METADATA_TOPIC) return undefined;
     const value = decoder.decode(record)?.value;
-    if (decoder.topic !== METADATA_TOPIC || typeof value !== "object") return undefined;
+    if (decoder.topic !== METADATA_TOPIC || record.control) return undefined;
+    if (typeof value !== "object") return "unknown record";
     const { name: type, data } = value as MetadataValue;
     if (type === "TopicRecord") topicNames.set(data.topicId, data.name);
     const isTopicConfig = type === "ConfigRecord" && data.resourceType === TOPIC_RESOURCE;
     // The topic can have been created in an earlier segment.
     const topic = isTopicConfig ? data.resourceName : (topicNames.get(data.topicId) ?? data.topicId);
-    return topic === undefined ? type : `${type} ${topic}`;
+    return topic === undefined ? type : `${type} ${escapeHidden(topic.slice(0, MAX_TOPIC_LENGTH))}`;
   };
 }

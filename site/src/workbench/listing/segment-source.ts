@@ -5,6 +5,9 @@ import { searchTextOf } from "./entry-finder.ts";
 import type { Entry, Source } from "./listing.ts";
 import { createPreview } from "./record-preview.ts";
 
+/** No row is wide enough for more. */
+const MAX_SUMMARY = 1000;
+
 /** Reads the batches of a log segment or a KRaft snapshot. */
 export const segmentSource: Source = async (reading) => {
   const totals = { batches: 0, records: 0, bytes: 0 };
@@ -64,7 +67,7 @@ function entryOf(batch: SegmentBatch, number: number, records: string): Entry {
     start: Number(baseOffset),
     length: Math.max(Number(lastOffset - baseOffset), 0) + 1,
     title: `${baseOffset === lastOffset ? "Offset" : "Offsets"} ${offsets}`,
-    summary: records,
+    summary: records.slice(0, MAX_SUMMARY),
     problems,
     hasFailed: problems.length > 0,
     // One batch of a snapshot can name thousands of topics.

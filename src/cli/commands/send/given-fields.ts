@@ -1,7 +1,7 @@
 import { isObject, type JsonValue } from "../../../core/codec/index.ts";
-import { type FieldLayout, findFields, type MessageLayout, structOf } from "../../../core/layout/index.ts";
+import type { FieldLayout, MessageLayout } from "../../../core/layout/index.ts";
 import { joinPath } from "../../../core/trace/index.ts";
-import { parseAssignment } from "../set-flag.ts";
+import { findSchemaFields, isStringPath, parseAssignment } from "../set-flag.ts";
 
 /** The values that the user has written, by their paths: `topics[0].name`. */
 export type GivenFields = ReadonlyMap<string, JsonValue>;
@@ -10,8 +10,6 @@ export type GivenFields = ReadonlyMap<string, JsonValue>;
 export interface DroppedName {
   path: string;
   field: FieldLayout;
-  /** Whether the request would use a topic ID, or the like, that the user hasn't written. */
-  isReplaced: boolean;
 }
 
 /** Lists what the user has written in a request's JSON and in `--set`. */
@@ -37,14 +35,8 @@ export function listGivenFields(
 /** Finds the names that the encoder leaves out without an error, because the schema calls them ignorable. */
 export function findDroppedNames(layout: MessageLayout, given: GivenFields): DroppedName[] {
   return [...given].flatMap(([path, json]) => {
-    if (typeof json !== "string" || json === "") return [];
-    const keyStart = path.lastIndexOf(".") + 1;
-    const parentPath = path.slice(0, Math.max(keyStart - 1, 0));
-    const parent = findFields(layout.struct, parentPath).at(-1);
-    const struct = parentPath === "" ? layout.struct : parent && structOf(parent.type);
-    const field = struct?.absentFields.find(({ key }) => key === path.slice(keyStart));
-    if (field?.type.kind !== "string") return [];
-    const isReplaced = field.counterpart !== undefined && !given.has(joinPath(parentPath, field.counterpart.key));
-    return { path, field, isReplaced };
+    if (typeof json !== "string" || json === "" || !isStringPath(layout, path)) return [];
+    const field = findSchemaFields(layout, path).find(({ schema }) => !schema.versions.contains(layout.version));
+    return field ? { path, field } : [];
   });
 }

@@ -3,7 +3,7 @@ import { isObject, type JsonObject } from "../../../core/codec/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import type { MessageLayout } from "../../../core/layout/index.ts";
 import { encodeJson, encodeParts, type MessageParts } from "../../../core/protocol/index.ts";
-import { absentFieldError, encodeUtf8, joinBytes } from "../../../core/wire/index.ts";
+import { encodeUtf8, joinBytes } from "../../../core/wire/index.ts";
 import type { Preset } from "../../../inspect/edit/index.ts";
 import { textOfBytes } from "../../../inspect/input/index.ts";
 import { SOFTWARE } from "../../../live/client/index.ts";
@@ -83,23 +83,25 @@ export async function readRequestSource(
     return { bytes: encodeParts(catalog, parts), given: [listGivenFields(layout, undefined, flags.set)] };
   };
   if (version !== undefined) return encode(version);
-  return { api, encode: (version) => checkNames(terminal, catalog.layout(api.request.name, version), encode(version)) };
+  return {
+    api,
+    encode(version) {
+      const requests = encode(version);
+      warnOfDroppedName(terminal, catalog.layout(api.request.name, version), requests);
+      return requests;
+    },
+  };
 }
 
-/**
- * Says which of the user's names a version leaves out.
- * @throws WireError `unsupported-field` if the request would be about something else, such as a preset's topic ID
- */
-function checkNames(terminal: Terminal, layout: MessageLayout, requests: WrittenRequests): WrittenRequests {
-  const dropped = requests.given.flatMap((given) => findDroppedNames(layout, given));
-  const replaced = dropped.find(({ isReplaced }) => isReplaced);
-  if (replaced) throw absentFieldError(replaced.path, replaced.field.counterpart?.key);
-  const [first] = dropped;
-  if (first) {
-    const reason = `v${layout.version} doesn't have it. It is in the versions ${first.field.schema.versions}`;
-    terminal.warn(`leaving out ${first.path}, because ${reason}`);
-  }
-  return requests;
+/** An older version would keep the name, but it would also send a preset's other names, so only the user may choose it. */
+function warnOfDroppedName(terminal: Terminal, layout: MessageLayout, { given }: WrittenRequests): void {
+  const [dropped] = given.flatMap((fields) => findDroppedNames(layout, fields));
+  if (!dropped) return;
+  const { counterpart, schema } = dropped.field;
+  const reason = counterpart ? `has ${counterpart.key} instead` : "doesn't have it";
+  terminal.warn(
+    `leaving out ${dropped.path}, because v${layout.version} ${reason}. The versions ${schema.versions} have it`,
+  );
 }
 
 /** Reads bytes in any format, or JSON that names its message. */

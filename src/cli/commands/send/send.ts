@@ -157,10 +157,11 @@ async function sendCommand(terminal: Terminal, args: readonly string[], flags: S
       noteUnsetFields(errorCode);
     }
   } catch (error) {
-    report(terminal, await explainMissing(target, awaited, error));
+    const explained = await explainMissing(target, awaited, error);
+    report(terminal, explained);
     const cause = explainSilence(awaited, error);
     if (cause) terminal.note(cause);
-    if (error instanceof ChannelError && error.kind === "closed") noteUnsetFields("closed");
+    if (explained === error && error instanceof ChannelError && error.kind === "closed") noteUnsetFields("closed");
     if (lastVersions && !channel) {
       const { version, response } = lastVersions;
       const malformed = toMalformedFrame(

@@ -26,26 +26,23 @@ export function describeUnsetFields(
   const { struct: root } = catalog.layout(api.request.name, version);
   const error = outcome === "closed" ? undefined : catalog.findError(outcome)?.name;
   const matches = MISLEADING_DEFAULTS.flatMap((row) => {
-    if (row.error && row.error !== error) return [];
-    const paths = (row.paths[api.name as ApiName] ?? row.paths["*"] ?? []).flatMap((schemaPath) => {
-      const fields = findFields(root, schemaPath);
-      const field = fields.pop();
-      if (!field || !canTakeAdvice(field, row)) return [];
-      return listStructs(body, "", fields)
-        .filter(({ struct }) => valuesEqual(struct[field.key] as Value, field.makeDefault()))
-        .filter(({ struct }) => row.matters?.(struct) ?? true)
-        .map(({ path }) => joinPath(path, field.key));
+    if (row.errors && !row.errors.some((name) => name === error)) return [];
+    const schemaPaths = row.paths[api.name as ApiName] ?? row.paths["*"] ?? [];
+    const unset = schemaPaths.flatMap((schemaPath) => {
+      const arrays = findFields(root, schemaPath);
+      const field = arrays.pop();
+      if (!field) return [];
+      return listStructs(body, "", arrays).flatMap(({ struct, path }) => {
+        const isGiven = (key: string): boolean => given.has(joinPath(path, key));
+        const isUnset = !isGiven(field.key) && valuesEqual(struct[field.key] as Value, field.makeDefault());
+        const matters = isUnset && (row.matters?.(struct, { version, isGiven }) ?? true);
+        return matters ? { field, path: joinPath(path, field.key) } : [];
+      });
     });
-    const unsetPaths = paths.filter((path) => !given.has(path));
-    return unsetPaths.length > 0 ? { row, unsetPaths } : [];
+    return unset.length > 0 ? { row, unset } : [];
   });
   if (outcome === "closed" && !matches.some(({ row }) => row.isUnreadable)) return [];
-  return matches.map(({ row, unsetPaths }) => formatNote(row, unsetPaths));
-}
-
-/** A list that can't be null yet may have another meaning. In Metadata v0, an empty one asks for all topics. */
-function canTakeAdvice({ type }: FieldLayout, { advice }: MisleadingDefault): boolean {
-  return advice?.value !== "null" || ("nullable" in type && type.nullable);
+  return matches.map(({ row, unset }) => formatNote(row, unset));
 }
 
 /** Lists the elements at the end of a chain of arrays. */
@@ -59,9 +56,15 @@ function listStructs(
   return elements.flatMap((element, i) => listStructs(element, `${joinPath(path, array.key)}[${i}]`, innerArrays));
 }
 
-function formatNote({ meaning, advice }: MisleadingDefault, paths: readonly string[]): string {
+function formatNote(
+  { meaning, advice }: MisleadingDefault,
+  unset: readonly { field: FieldLayout; path: string }[],
+): string {
+  const paths = unset.map(({ path }) => path);
   const fact = `By default, ${listed(paths)} ${paths.length > 1 ? "are" : "is"} ${meaning}.`;
-  if (!advice) return fact;
+  // Old versions can't have null yet.
+  const takesNull = unset.every(({ field: { type } }) => "nullable" in type && type.nullable);
+  if (!advice || (advice.value === "null" && !takesNull)) return fact;
   const flags = paths.slice(0, MAX_FLAGS).map((path) => formatSetFlag(path, advice.value));
   return `${fact} ${advice.purpose}, add:\n  ${UNBROKEN}${flags.join(" ")}`;
 }
