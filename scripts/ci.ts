@@ -4,7 +4,7 @@ import { runJob } from "./lib/ci-jobs.ts";
 import { planStages, type Stage } from "./lib/ci-stages.ts";
 import { measureCpuSince } from "./lib/cpu-time.ts";
 import { NODE } from "./lib/repository.mjs";
-import { run } from "./lib/run.mjs";
+import { isInterrupted, run } from "./lib/run.mjs";
 import { formatTally, sumTallies, type Tally, tallyStep } from "./lib/tally.ts";
 
 const BACKGROUND_LIMIT_MS = 60 * 60_000;
@@ -33,6 +33,7 @@ async function runInBackground(job: string): Promise<Tally> {
 async function runInTurn(stage: Stage, priority: keyof Stage): Promise<Tally> {
   const tallies: Tally[] = [];
   for (const job of stage[priority]) {
+    if (isInterrupted()) break;
     const startedAt = Date.now();
     const cpusBefore = cpus();
     const tally = await (priority === "foreground" ? runJob(job, parts) : runInBackground(job));
@@ -48,6 +49,8 @@ async function runInTurn(stage: Stage, priority: keyof Stage): Promise<Tally> {
 const tallies: Tally[] = [];
 for (const stage of planStages(parts))
   tallies.push(...(await Promise.all([runInTurn(stage, "foreground"), runInTurn(stage, "background")])));
+// A run that was cut short hasn't passed, whatever its tests say.
+if (isInterrupted()) tallies.push(tallyStep(false));
 const sum = sumTallies(tallies);
 console.log(formatTally(sum));
 process.exitCode = sum.failed === 0 ? 0 : 1;

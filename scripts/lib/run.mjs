@@ -4,9 +4,18 @@ import { constants } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { NODE, ROOT } from "./repository.mjs";
 
+/** @type {NodeJS.Signals | undefined} */
+let receivedSignal;
+
+/** Whether a signal has told this process to end while a program was running. */
+export function isInterrupted() {
+  return receivedSignal !== undefined;
+}
+
 /**
  * Runs a program to its end, in the checkout, with the installed commands (and so the repository's own Node) first on
- * the path. A signal that would end this process is passed on, and the program's end awaited.
+ * the path. A signal that would end this process is passed on, and the program's end awaited. After that, no other
+ * program starts.
  * @param {string} command
  * @param {readonly string[]} args
  * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, capture?: boolean, onOutput?: (text: string) => void, lock?: number | undefined, limitMs?: number, onStart?: ((child: import("node:child_process").ChildProcess) => void) | undefined }} [options]
@@ -20,6 +29,7 @@ export async function run(
   args,
   { cwd = ROOT, env = {}, capture = false, onOutput, lock, limitMs, onStart } = {},
 ) {
+  if (receivedSignal) return { code: 128 + constants.signals[receivedSignal], output: "", isLate: false };
   // npm replaces node_modules, so it can't run on the Node in there.
   const own = command === "npm" ? [] : [dirname(NODE), join(ROOT, "node_modules/.bin")];
   const path = [...own, process.env.PATH ?? ""].join(delimiter);
@@ -44,7 +54,11 @@ export async function run(
     });
   }
   const passOn = (/** @type {NodeJS.Signals} */ signal) => (isGroup ? killGroup(child, signal) : child.kill(signal));
-  for (const signal of SIGNALS) process.on(signal, passOn);
+  const interrupt = (/** @type {NodeJS.Signals} */ signal) => {
+    receivedSignal = signal;
+    passOn(signal);
+  };
+  for (const signal of SIGNALS) process.on(signal, interrupt);
   let isLate = false;
   const giveUp = () => {
     isLate = true;
@@ -56,7 +70,7 @@ export async function run(
   const timer = limitMs === undefined ? undefined : setTimeout(giveUp, limitMs);
   return new Promise((resolve) => {
     const finish = (/** @type {number} */ code) => {
-      for (const signal of SIGNALS) process.off(signal, passOn);
+      for (const signal of SIGNALS) process.off(signal, interrupt);
       clearTimeout(timer);
       resolve({ code, output, isLate });
     };
