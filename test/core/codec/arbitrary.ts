@@ -13,7 +13,12 @@ export const layouts: readonly MessageLayout[] = [...catalog.messages.values()].
 /** A message with a value for it. */
 export const messages: fc.Arbitrary<{ layout: MessageLayout; value: Value }> = fc
   .constantFrom(...layouts)
-  .chain((layout) => structOf(layout.struct).map((value) => ({ layout, value })));
+  .chain((layout) => structOf(layout.struct).map((value) => withShortText(layout, value)));
+
+/** fast-check would print the whole layout of a message that fails. */
+function withShortText(layout: MessageLayout, value: Value) {
+  return { layout, value, [fc.toStringMethod]: () => `${layout.name} v${layout.version} ${fc.stringify(value)}` };
+}
 
 function arbitraryOf(type: TypeLayout): fc.Arbitrary<Value> {
   const own = presentArbitraryOf(type);

@@ -19,3 +19,10 @@ test("decode gives back what encode wrote, and the trace tiles it", { timeout: 6
     { numRuns: 1_000 },
   );
 });
+
+test("a failure names the message, its version and the value", () => {
+  const property = fc.property(messages, ({ layout }) => layout.name !== "SaslHandshakeRequest");
+  expect(() => fc.assert(property, { numRuns: 100_000 })).toThrow(
+    /^Counterexample: \[SaslHandshakeRequest v\d \{"mechanism":""\}\]$/m,
+  );
+});
