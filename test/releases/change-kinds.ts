@@ -8,7 +8,7 @@ export interface Change {
 
 /** A result that was wrong. A harsher test or a better ID isn't a correction: give that a new name. */
 export interface Correction extends Change {
-  /** The new result. After 0.11.0, CHANGELOG.md must have these words. */
+  /** The new result. After 0.12.0, CHANGELOG.md must have these words. */
   now: string;
   /** One difference from a stored result of the release before, as `LINE: PATH: OLD → NEW`. */
   example: string;

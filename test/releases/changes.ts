@@ -1,4 +1,4 @@
-// Every stored result that is different today. CHANGELOG.md has the corrections after 0.11.0, and docs/upgrading.md the remedies.
+// Every stored result that is different today. CHANGELOG.md has the corrections after 0.12.0, and docs/upgrading.md the remedies.
 import type { Contradiction, Correction } from "./change-kinds.ts";
 
 /** The oldest first. `npm run release` adds a version before `next`, and gives it to the changes since `next`. */

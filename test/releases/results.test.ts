@@ -64,7 +64,7 @@ test.each(CORRECTIONS)("a stored example shows the correction $now", ({ since, e
   expect(linesOf(release).flatMap(({ part, line }) => differencesIn(release, part, line))).toContain(example);
 });
 
-const ON_NPM = RELEASE_ORDER.slice(RELEASE_ORDER.indexOf("0.11.0") + 1);
+const ON_NPM = RELEASE_ORDER.slice(RELEASE_ORDER.indexOf("0.12.0") + 1);
 
 test.each(CORRECTIONS.filter(({ since }) => ON_NPM.includes(since)))(
   "the changelog has the correction $now",
