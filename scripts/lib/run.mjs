@@ -38,6 +38,13 @@ export async function run(
   /** @type {import("node:child_process").StdioOptions} */
   const stdio = capture ? ["ignore", "pipe", "pipe", onStart ? "ipc" : (lock ?? "ignore")] : "inherit";
   const isGroup = limitMs !== undefined && process.platform !== "win32";
+  // Listen first, because a signal can come as soon as the program runs.
+  const passOn = (/** @type {NodeJS.Signals} */ signal) => (isGroup ? killGroup(child, signal) : child.kill(signal));
+  const interrupt = (/** @type {NodeJS.Signals} */ signal) => {
+    receivedSignal = signal;
+    passOn(signal);
+  };
+  for (const signal of SIGNALS) process.on(signal, interrupt);
   const child = start(command, args, {
     cwd,
     stdio,
@@ -53,12 +60,6 @@ export async function run(
       onOutput?.(text);
     });
   }
-  const passOn = (/** @type {NodeJS.Signals} */ signal) => (isGroup ? killGroup(child, signal) : child.kill(signal));
-  const interrupt = (/** @type {NodeJS.Signals} */ signal) => {
-    receivedSignal = signal;
-    passOn(signal);
-  };
-  for (const signal of SIGNALS) process.on(signal, interrupt);
   let isLate = false;
   const giveUp = () => {
     isLate = true;

@@ -57,6 +57,25 @@ test.runIf(process.platform === "linux").each([
   },
 );
 
+test.runIf(process.platform === "linux")(
+  "a closed pipe doesn't keep .ci/run from stopping its broker",
+  async () => {
+    const checkout = createCheckout();
+    const script = spawn(join(checkout, ".ci/run"), ["fast"], { env: { ...process.env, CHECKOUT: checkout } });
+    let pids: string[] = [];
+    script.stdout.on("data", (text) => {
+      pids = /running (\d+) (\d+)/.exec(text)?.slice(1) ?? [];
+      if (pids.length === 0) return;
+      script.stdout.destroy();
+      script.stderr.destroy();
+      script.kill("SIGTERM");
+    });
+    await once(script, "exit");
+    expect(pids.map(isRunning)).toEqual([false, false]);
+  },
+  60_000,
+);
+
 test.runIf(process.platform !== "win32")("after a signal, a script starts no other program", () => {
   const source = `
     const { run } = await import(${JSON.stringify(pathToFileURL(join(ROOT, "scripts/lib/run.mjs")))});
