@@ -1,4 +1,4 @@
-import { type BasicResult, hasFailed, type SuiteReport } from "./report.ts";
+import { type BasicResult, hasFailed, type TestReport } from "./report.ts";
 import { compileSelection } from "./selection.ts";
 
 /** A check of the baseline that no longer passes. */
@@ -22,7 +22,7 @@ export interface BaselineChanges {
  * Compares a complete run with a baseline. Known failures are neither lost nor gained, because they may come and go.
  * @param passed the baseline's checks, each with the number of its line
  */
-export function compareWithBaseline(report: SuiteReport, passed: ReadonlyMap<string, number>): BaselineChanges {
+export function compareWithBaseline(report: TestReport, passed: ReadonlyMap<string, number>): BaselineChanges {
   const isChosen = compileSelection(report.options);
   const results = new Map(report.checks.map((check) => [check.id, check]));
   const existingIds = new Set(report.allChecks.map(({ id }) => id));

@@ -1,8 +1,8 @@
 // Which results fail a run.
 import { expect, test } from "vitest";
-import { type BasicResult, type ReportOptions, SuiteReport } from "../../../src/conformance/shared/index.ts";
+import { type BasicResult, type ReportOptions, TestReport } from "../../../src/conformance/shared/index.ts";
 
-class MadeUpReport extends SuiteReport {
+class MadeUpReport extends TestReport {
   readonly allChecks = [{ id: "a" }, { id: "b" }];
   run = async (): Promise<void> => {};
   toJson = (): object => ({});

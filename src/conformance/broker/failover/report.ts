@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { IS_WINDOWS } from "../../../live/process/index.ts";
-import { commandLine, countResults, type ReportOptions, SuiteReport, selectChecks } from "../../shared/index.ts";
+import { commandLine, countResults, type ReportOptions, selectChecks, TestReport } from "../../shared/index.ts";
 import { ignoreProblem, UseProblem } from "../imitation/problem.ts";
 import { BrokerStartError } from "../process/managed-broker.ts";
 import { FailoverClient } from "./client.ts";
@@ -24,7 +24,7 @@ export interface FailoverOptions extends ReportOptions {
 }
 
 /** The results of failing the nodes of a cluster. */
-export class FailoverReport extends SuiteReport<FailoverResult, FailoverOptions> {
+export class FailoverReport extends TestReport<FailoverResult, FailoverOptions> {
   readonly allChecks: readonly FailoverCheck[] = FAILOVER_CHECKS;
   /** The faults that have reached their end. */
   readonly runs: FaultRun[] = [];
