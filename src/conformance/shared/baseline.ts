@@ -12,6 +12,8 @@ export interface LostCheck {
 export interface BaselineChanges {
   lost: LostCheck[];
   gained: string[];
+  /** These failed, but aren't in the baseline or a file of known failures. They don't fail the run. */
+  failedOutside: string[];
   /** These passed, and are now notes. They stay in the baseline. */
   notes: string[];
   /** How many checks of the baseline weren't chosen, or are known failures. They stay in it too. */
@@ -29,7 +31,10 @@ export function compareWithBaseline(report: TestReport, passed: ReadonlyMap<stri
   const gained = report.checks
     .filter(({ id, result }) => result === "pass" && !passed.has(id) && !report.isKnown(id))
     .map(({ id }) => id);
-  const changes: BaselineChanges = { lost: [], gained, notes: [], notCompared: 0 };
+  const failedOutside = report.checks
+    .filter(({ id, failsOutsideBaseline }) => failsOutsideBaseline && !passed.has(id))
+    .map(({ id }) => id);
+  const changes: BaselineChanges = { lost: [], gained, failedOutside, notes: [], notCompared: 0 };
   for (const [id, line] of passed) {
     const check = results.get(id);
     // A run also reports a failed check that a chosen one needs.

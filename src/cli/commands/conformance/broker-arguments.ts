@@ -13,6 +13,6 @@ export interface BrokerArguments {
 export function splitBrokerArguments(command: Command): BrokerArguments {
   const { args, parent } = command;
   const isAddress = args.length === 1 && !command.opts().to && !/^[^:]*[/\\]/.test(args[0]!);
-  const programLength = isAddress ? 0 : (countProgramWords(parent!.parent ? parent! : command) ?? 0);
+  const programLength = isAddress ? 0 : (countProgramWords(parent!) ?? 0);
   return { addresses: args.slice(0, args.length - programLength), program: args.slice(args.length - programLength) };
 }

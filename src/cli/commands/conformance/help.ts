@@ -2,7 +2,7 @@ import type { TestSubject } from "./flags.ts";
 
 /** The text after the list of `kwire test`'s commands. */
 export const TEST_HELP = `
-Each runs the latest set of checks, and lists the first things to fix. Exit code 3 means that a check failed.
+Each runs its checks, and lists the first things to fix. Exit code 3 means that a check failed.
 
 Examples:
   kwire test broker localhost:9092

@@ -9,7 +9,7 @@ import { keepFaults } from "./shrink-case.ts";
 /** A shorter poll ends before a client can join its group. */
 const SHORT_POLL_MS = 100;
 
-/** The IDs under which release 0.7.0 reports the findings of some rules. */
+/** Stored files of known failures can name the findings of some rules by these IDs. */
 // biome-ignore format: a table
 const FORMER_IDS = [
   { role: "producer", symptoms: ["other/confirm-only-stored", "other/write-once", "lost/confirm-only-stored"], rules: ["chosen-partition"] },

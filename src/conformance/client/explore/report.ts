@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
 import { sumOf } from "../../../core/collections/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
-import { type AdapterOptions, hasFailed, selectChecks } from "../../shared/index.ts";
+import { type AdapterOptions, commandLine, hasFailed, selectChecks } from "../../shared/index.ts";
 import { toCheck } from "../fault-cases/case-check.ts";
 import { formatCase } from "../fault-cases/case-file.ts";
 import { completeCase, WORKLOADS, type Workload } from "../fault-cases/fault-case.ts";
@@ -112,7 +112,7 @@ export class ExploreReport extends ClientReport {
       if (!save || !entry.exchanges || this.isKnown(id)) return;
       // Only a confirmed failure becomes a regression test of the folder.
       const path = save(`${id}.${hasFailed(entry) ? "case" : "txt"}`, check.caseFile!);
-      entry.command = this.formatCommand("client", ["--case", path, "--", ...command]);
+      entry.command = commandLine(["test", "client", "--case", path, "--", ...command]);
       entry.report = this.saveBugReport(entry, run);
       entry.capture = this.saveEvidence(id, run);
     } catch (error) {
