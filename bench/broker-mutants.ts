@@ -1,5 +1,5 @@
-// `npm run bench -- broker-mutants [--count N] [--seed N] [--suite N]…`: plants one bug at a time in the scripted cluster,
-// runs the checks of a broker on it, and prints each bug that the last suite misses. By default, it tries suites 3 and 4.
+// `npm run bench -- broker-mutants [--count N] [--seed N]`: plants one bug at a time in the scripted cluster,
+// runs the checks of a broker on it, and prints each bug that they miss.
 //
 // A bug only counts as caught if a check fails repeatedly. Checks that the cluster fails on purpose are skipped.
 import { fork } from "node:child_process";
@@ -19,7 +19,6 @@ const { values } = parseArgs({
   options: {
     count: { type: "string", default: "100" },
     seed: { type: "string", default: "1" },
-    suite: { type: "string", multiple: true, default: ["3", "4"] },
   },
 });
 const planted = await listHandlerMutants();
@@ -31,24 +30,20 @@ const chosen = new Set(shuffled(allMutants, new Dice(Number(values.seed))).slice
 const mutants = allMutants.filter((mutant) => chosen.has(mutant));
 console.log(`Trying ${mutants.length} of ${allMutants.length} mutants. Seed: ${values.seed}.`);
 
-let survivors: string[] = [];
-for (const suite of values.suite.map(Number)) {
-  const [{ series: allSeries }] = (await runJobs([{ suite }])) as [Outcome];
-  const clean = await runJobs(allSeries.map((series) => ({ suite, series: [series] })));
-  const falseAlarm = clean.find(({ failure }) => failure);
-  if (falseAlarm) throw new Error(`${falseAlarm.failure} fails without a mutant`);
-  // Only a series that comes to a mutant's code can catch it.
-  const jobs = mutants.map(({ id }) => ({
-    suite,
-    mutant: id,
-    series: allSeries.filter((_, index) => clean[index]!.reached.includes(id)),
-  }));
-  const outcomes = await runJobs(jobs);
-  survivors = mutants.flatMap((mutant, index) =>
-    outcomes[index]!.failure ? [] : describeMutant(mutant, jobs[index]!.series.length > 0),
-  );
-  console.log(`Suite ${suite} catches ${mutants.length - survivors.length} of ${mutants.length} mutants.`);
-}
+const [{ series: allSeries }] = (await runJobs([{}])) as [Outcome];
+const clean = await runJobs(allSeries.map((series) => ({ series: [series] })));
+const falseAlarm = clean.find(({ failure }) => failure);
+if (falseAlarm) throw new Error(`${falseAlarm.failure} fails without a mutant`);
+// Only a series that comes to a mutant's code can catch it.
+const jobs = mutants.map(({ id }) => ({
+  mutant: id,
+  series: allSeries.filter((_, index) => clean[index]!.reached.includes(id)),
+}));
+const outcomes = await runJobs(jobs);
+const survivors = mutants.flatMap((mutant, index) =>
+  outcomes[index]!.failure ? [] : describeMutant(mutant, jobs[index]!.series.length > 0),
+);
+console.log(`The checks catch ${mutants.length - survivors.length} of ${mutants.length} mutants.`);
 console.log(`\nSurvivors (${survivors.length}):\n${survivors.join("\n")}`);
 for (const worker of workers) worker.kill();
 
@@ -58,7 +53,7 @@ async function runJobs(jobs: readonly Job[]): Promise<Outcome[]> {
   await Promise.all(
     workers.map(async (worker) => {
       for (const [index, job] of queue) {
-        showProgress(`Suite ${job.suite}: run ${index + 1} of ${jobs.length}.`);
+        showProgress(`Run ${index + 1} of ${jobs.length}.`);
         worker.send(job);
         [outcomes[index]] = await once(worker, "message");
       }

@@ -1,5 +1,5 @@
-// Repeats a suite on libraries whose failures are all traced, to find checks that fail by chance. Build first.
-// Run: node bench/client-controls.ts [--runs N] [--suite N] [--busy] [LIBRARY...]
+// Repeats all checks on libraries whose failures are all traced, to find checks that fail by chance. Build first.
+// Run: node bench/client-controls.ts [--runs N] [--busy] [LIBRARY...]
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import type { Confirmations } from "../site/src/clients/results.ts";
@@ -10,7 +10,6 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     runs: { type: "string", default: "5" },
-    suite: { type: "string", default: "latest" },
     busy: { type: "boolean" },
   },
 });
@@ -20,7 +19,7 @@ const confirmations: Confirmations = JSON.parse(
 );
 
 async function runOnce({ name, version }: ClientLibrary, adapter: readonly string[]): Promise<void> {
-  const { counts, checks, seconds, memory } = await measureRun(["--suite", values.suite], adapter);
+  const { counts, checks, seconds, memory } = await measureRun([], adapter);
   const traced = confirmations[`${name} ${version}`]?.flatMap((cause) => cause.checks) ?? [];
   const problems = checks.filter(
     ({ id, result }) => ["fail", "timeout", "skipped"].includes(result) && !traced.includes(id),

@@ -1,4 +1,4 @@
-// Runs the built `kwire conformance --client`, and follows kwire's own memory. The memory needs Linux.
+// Runs the built `kwire test client`, and follows kwire's own memory. The memory needs Linux.
 import { spawn } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -23,16 +23,12 @@ export interface MeasuredRun {
 const KWIRE = join(import.meta.dirname, "../dist/bin/kwire.cjs");
 
 /**
- * @param kwire the file that Node runs, by default this checkout's build
+ * Runs this checkout's build with `--json`.
  * @throws Error if the run has no verdict
  */
-export async function measureRun(
-  flags: readonly string[],
-  adapter: readonly string[],
-  kwire: string = KWIRE,
-): Promise<MeasuredRun> {
+export async function measureRun(flags: readonly string[], adapter: readonly string[]): Promise<MeasuredRun> {
   const startedAt = performance.now();
-  const child = spawn(process.execPath, [kwire, "conformance", "--client", "--json", ...flags, "--", ...adapter]);
+  const child = spawn(process.execPath, [KWIRE, "test", "client", "--json", ...flags, "--", ...adapter]);
   const memory: number[] = [];
   const timer = setInterval(async () => {
     const status = await readFile(`/proc/${child.pid}/status`, "utf8").catch(() => "");

@@ -1,4 +1,4 @@
-// Runs `kwire conformance --client` on the libraries with a shipped adapter, and writes the data of the site's pages.
+// Runs `kwire test client` on the libraries with a shipped adapter, and writes the data of the site's pages.
 // Needs Java 17, Maven, Python 3 and Go. With names or --only, the other libraries and checks keep their results.
 // Run: node bench/clients.ts [--only ID]... [LIBRARY...]
 //
@@ -25,7 +25,6 @@ import { type ClientLibrary, LIBRARIES } from "../test/e2e/clients/libraries.ts"
 
 /** What `--json` prints. */
 interface Report {
-  suite: number;
   counts: Record<string, number>;
   checks: ({ id: string; ruleId: string } & ({ result: "pass" } | Outcome))[];
   error: string | null;
@@ -43,10 +42,8 @@ const readText = (path: string): string => readFileSync(join(ROOT, path), "utf8"
 async function runChecks(library: ClientLibrary): Promise<Report> {
   const args = [
     join(ROOT, "src/cli/main.ts"),
-    "conformance",
-    "--client",
-    "--suite",
-    "latest",
+    "test",
+    "client",
     ...values.only.flatMap((pattern) => ["--only", pattern]),
     "--json",
     "--",
@@ -82,7 +79,7 @@ function shortenResult(reported: Report["checks"][number], checkRuleId: string):
 function saveReport({ name, version }: ClientLibrary, report: Report): void {
   const saved: ClientResults = JSON.parse(readText(RESULTS));
   const date = new Date().toISOString().slice(0, 10);
-  const tested = [{ name, version, suite: report.suite, date, ...readCommands(name) }, ...saved.libraries];
+  const tested = [{ name, version, date, ...readCommands(name) }, ...saved.libraries];
   const libraries = LIBRARIES.flatMap((shipped) => tested.find((library) => library.name === shipped.name) ?? []);
   const checks = CLIENT_CHECKS.map(({ id, rule, story, isLatent = false }): TestedCheck => {
     const reported = report.checks.find((check) => check.id === id);

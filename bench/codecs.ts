@@ -1,4 +1,4 @@
-// Runs `kwire conformance --codec` on nine libraries, and says whether it finds their known bugs.
+// Runs `kwire test codec` on nine libraries, and says whether it finds their known bugs.
 // Needs `npm run build -- --package`, GNU time, Python 3.11, Go and Rust.
 // Run: node bench/codecs.ts [LIBRARY...] [--baseline COMMAND]
 // With --baseline, kwire and that command take five turns each, and you get the ratio of their median times.
@@ -36,7 +36,7 @@ const KNOWN_BUGS: Record<string, [bug: string, vectorId: string, symptom: RegExp
 };
 
 const KWIRE = join(import.meta.dirname, "../dist/bin/kwire.cjs");
-const COMMAND = [process.execPath, KWIRE, "conformance", "--codec", "--suite", "latest"];
+const COMMAND = [process.execPath, KWIRE, "test", "codec"];
 const ROUNDS = 5;
 
 interface Run {

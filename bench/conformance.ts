@@ -1,4 +1,4 @@
-// Counts the false alarms of `kwire conformance --suite latest` on real Kafka, and times it. Needs Java 17 and Maven.
+// Counts the false alarms of `kwire test broker` on real Kafka, and times it. Needs Java 17 and Maven.
 // Each release gets a new cluster of one node, and one of three. Every second run goes through `kwire tap`,
 // and every third has 8 jobs.
 // Run: node bench/conformance.ts [RELEASES=3.9.2,NEWEST] [NODES=1,3] [RUNS=5]
@@ -14,9 +14,9 @@ const [releases = `3.9.2,${NEWEST_RELEASE.jars}`, nodeCounts = "1,3", runs = "5"
 const KWIRE = join(import.meta.dirname, "../src/cli/main.ts");
 
 /** Prints a line for a run, and one for each false alarm. */
-async function run(title: string, to: string, suite = "latest", ...flags: string[]): Promise<void> {
+async function run(title: string, to: string, ...flags: string[]): Promise<void> {
   const start = performance.now();
-  const args = [KWIRE, "conformance", to, "--allow-changes", "--suite", suite, "--strict", "--json", ...flags];
+  const args = [KWIRE, "test", "broker", to, "--allow-changes", "--strict", "--json", ...flags];
   const report = await new Promise<string>((resolve) =>
     execFile(process.execPath, args, { maxBuffer: 1 << 26 }, (error, stdout, stderr) => {
       if (error) process.exitCode = 1;
@@ -52,20 +52,13 @@ for (const release of releases.split(","))
     await (nodes === "1" ? cluster.start(1) : cluster.startThree(["default.replication.factor=2"]));
     for (let i = 1; i <= Number(runs); i++) {
       const title = `Kafka ${release}, cluster of ${nodes}, run ${i}`;
-      if (i % 3 === 0) await run(`${title}, 8 jobs`, cluster.address(), "latest", "--jobs", "8");
+      if (i % 3 === 0) await run(`${title}, 8 jobs`, cluster.address(), "--jobs", "8");
       else await (i % 2 ? run : runBehindTap)(title, cluster.address());
     }
-    await run(`Kafka ${release}, cluster of ${nodes}, suite 5 for its time`, cluster.address(), "5");
   }
 
 {
   await using cluster = new Cluster();
   await cluster.start(1, ["group.initial.rebalance.delay.ms=3000"]);
-  await run(
-    "Only the uses, on a new Kafka with the default rebalance delay",
-    cluster.address(),
-    "latest",
-    "--only",
-    "uses",
-  );
+  await run("Only the uses, on a new Kafka with the default rebalance delay", cluster.address(), "--only", "uses");
 }

@@ -1,8 +1,6 @@
 // `npm run bench -- durability MODE`: the durability checks on real Kafka. You need Java 17 and Maven.
 //   runs VERSIONS COUNT [--busy]   COUNT whole runs on each version, such as 3.9.2,4.4.0. --busy adds two busy threads per core.
 //   alone VERSION [SHARD/COUNT]    each check in a run of its own. 1/4 takes every fourth check, from the first.
-//   speed VERSION [PAIRS=3]        the time and memory of `--only durability` and `--suite 4`
-//   suites VERSION [PAIRS=2]       the time of whole runs of the last two suites, side by side on two brokers
 //
 // Any result other than a pass is a false alarm. `alone` exists because other checks can make Kafka save its state
 // sooner. Its runs share one data folder, and a broker's session lasts 2 s instead of 9 s.
@@ -15,12 +13,7 @@ import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
 import { NEWEST_RELEASE } from "../scripts/catalog/releases.ts";
 import { DURABILITY_CHECKS } from "../src/conformance/broker/durability/checks.ts";
-import {
-  type CheckResult,
-  LATEST_BROKER_SUITE,
-  recordedExpectations,
-  runConformance,
-} from "../src/conformance/broker/index.ts";
+import { type CheckResult, recordedExpectations, runConformance } from "../src/conformance/broker/index.ts";
 import { RESTARTED_USES } from "../src/conformance/broker/uses/uses.ts";
 import { targetOf } from "../src/live/client/index.ts";
 import { prepareKafka, SHORT_SESSION } from "./durability/fresh-kafka.ts";
@@ -28,13 +21,11 @@ import { withBroker } from "./durability/with-broker.ts";
 
 const KWIRE = join(import.meta.dirname, "../dist/bin/kwire.cjs");
 const PRINT_PEAK = `data:text/javascript,process.on("exit",()=>console.error("peak",process.resourceUsage().maxRSS))`;
-const ONLY_DURABILITY = ["--suite", `${LATEST_BROKER_SUITE}`, "--only", "durability"];
+const ONLY_DURABILITY = ["--only", "durability"];
 const CHECK_COUNT = DURABILITY_CHECKS.length + RESTARTED_USES.length;
-const SUITE_4 = ["--suite", "4"];
 
 interface MeasuredRun {
   checks: CheckResult[];
-  seconds: number;
   summary: string;
 }
 
@@ -56,17 +47,12 @@ async function measure(address: string, flags: readonly string[]): Promise<Measu
   const megabytes = Math.round(Number(/^peak (\d+)$/m.exec(stderr)?.[1]) * 0.001024);
   const passCount = checks.filter(({ result }) => result === "pass").length;
   const summary = `${passCount} of ${checks.length} passed, ${restarts} restarts, ${seconds.toFixed(1)} s, ${megabytes} MB`;
-  return { checks, seconds, summary };
+  return { checks, summary };
 }
 
 async function measureWithCommand(version: string, flags: readonly string[]): Promise<MeasuredRun> {
   using kafka = await prepareKafka(version);
   return await measure(kafka.address, [...flags, "--", ...kafka.command]);
-}
-
-async function measureOnRunningBroker(version: string, flags: readonly string[]): Promise<MeasuredRun> {
-  using kafka = await prepareKafka(version);
-  return await withBroker(kafka.command, targetOf({ to: kafka.address }), () => measure(kafka.address, flags));
 }
 
 /** Prints each result that isn't a pass. Returns whether all expected checks have passed. */
@@ -100,7 +86,7 @@ async function runEachAlone(version: string, share = "1/1"): Promise<void> {
   await withBroker(kafka.command, target, async (broker, signal) => {
     for (const { id } of chosen) {
       const startTime = performance.now();
-      const options = { expectations, suite: LATEST_BROKER_SUITE, broker, signal };
+      const options = { expectations, broker, signal };
       const { checks, restartCount, error } = await runConformance(target, {
         ...options,
         isWanted: (other) => other === id,
@@ -114,42 +100,12 @@ async function runEachAlone(version: string, share = "1/1"): Promise<void> {
   console.log(`Kafka ${version}: ${passCount} of ${chosen.length} checks passed alone.`);
 }
 
-async function compareSpeed(version: string, pairCount: number): Promise<void> {
-  for (let pair = 0; pair < pairCount; pair++) {
-    const durability = await measureWithCommand(version, ONLY_DURABILITY);
-    console.log(`--only durability: ${durability.summary}`);
-    reviewChecks(durability.checks, CHECK_COUNT);
-    const ways = { "with the command": measureWithCommand, "on a running broker": measureOnRunningBroker };
-    for (const [way, measureSuite] of Object.entries(ways)) {
-      const { summary, seconds } = await measureSuite(version, SUITE_4);
-      console.log(
-        `--suite 4 ${way}: ${summary}. Durability takes ${(durability.seconds / seconds).toFixed(2)} times as long.`,
-      );
-    }
-  }
-}
-
-async function compareSuites(version: string, pairCount: number): Promise<void> {
-  const suites = [LATEST_BROKER_SUITE - 1, LATEST_BROKER_SUITE];
-  const ways = { "with restarts": measureWithCommand, "without restarts": measureOnRunningBroker };
-  for (let pair = 0; pair < pairCount; pair++)
-    for (const [way, measureSuite] of Object.entries(ways)) {
-      const [older, newer] = await Promise.all(suites.map((suite) => measureSuite(version, ["--suite", `${suite}`])));
-      console.log(`Suite ${suites[0]} ${way}: ${older!.summary}`);
-      console.log(`Suite ${suites[1]} ${way}: ${newer!.summary}`);
-      const extraSeconds = (newer!.seconds - older!.seconds).toFixed(1);
-      console.log(`That is ${extraSeconds} s more, or ${(newer!.seconds / older!.seconds).toFixed(2)} times as long.`);
-    }
-}
-
 const { values, positionals } = parseArgs({ options: { busy: { type: "boolean" } }, allowPositionals: true });
 const [mode, versions = NEWEST_RELEASE.jars, amount] = positionals;
 if (values.busy)
   for (let count = 0; count < 2 * availableParallelism(); count++) new Worker("for (;;);", { eval: true }).unref();
 for (const version of versions.split(",")) {
   if (mode === "runs") await repeatRuns(version, Number(amount ?? 1));
-  else if (mode === "suites") await compareSuites(version, Number(amount ?? 2));
   else if (mode === "alone") await runEachAlone(version, amount);
-  else if (mode === "speed") await compareSpeed(version, Number(amount ?? 3));
-  else throw new Error(`expected the mode runs, alone, speed or suites, got "${mode ?? ""}"`);
+  else throw new Error(`expected the mode runs or alone, got "${mode ?? ""}"`);
 }

@@ -9,9 +9,8 @@ import { UNSCRIPTED_CHECKS } from "../../test/conformance/cluster/unscripted-che
 import { Switchboard } from "../mutants/switchboard.ts";
 import { plantHandlerMutants } from "./handlers.ts";
 
-/** Without `series`, it only asks for those of a suite. */
+/** Without `series`, it only asks which series exist. */
 export interface Job {
-  suite: number;
   series?: string[];
   mutant?: string;
 }
@@ -46,12 +45,9 @@ function findSeries(id: string): string {
   return /^(?:behaviour\/|uses\/)?[^/]+/.exec(id)![0];
 }
 
-async function run({ suite, series, mutant }: Job): Promise<Outcome> {
+async function run({ series, mutant }: Job): Promise<Outcome> {
   if (!series) {
-    const checks = [
-      ...listChecks().filter((check) => check.suite <= suite),
-      ...USE_CHECKS.filter((check) => check.suite <= suite),
-    ];
+    const checks = [...listChecks(), ...USE_CHECKS];
     return { reached: [], series: [...new Set(checks.map(({ id }) => findSeries(id)))] };
   }
   const reached = switchboard.turnOn(mutant ? [mutant] : [], MAX_STEPS);
@@ -61,7 +57,7 @@ async function run({ suite, series, mutant }: Job): Promise<Outcome> {
   const work = async (): Promise<void> => {
     for (const id of queue) {
       // A failure must repeat, so that a busy machine catches no mutant.
-      const repeated = (await findFailure(suite, id, stop.signal)) && (await findFailure(suite, id, stop.signal));
+      const repeated = (await findFailure(id, stop.signal)) && (await findFailure(id, stop.signal));
       failure ??= repeated;
       if (failure) return stop.abort();
     }
@@ -71,14 +67,13 @@ async function run({ suite, series, mutant }: Job): Promise<Outcome> {
   return { failure, reached: [...reached], series };
 }
 
-async function findFailure(suite: number, series: string, signal: AbortSignal): Promise<string | undefined> {
+async function findFailure(series: string, signal: AbortSignal): Promise<string | undefined> {
   const cluster = createCluster();
   const server = await serveCluster(cluster, { onCall() {}, onError() {} });
   const stop = new AbortController();
   let failure: string | undefined;
   await runConformance(targetOf({ to: server.bootstrap, write: true, timeoutMs: TIMEOUT_MS }), {
     expectations,
-    suite,
     keep: true,
     signal: AbortSignal.any([signal, stop.signal]),
     isWanted: (id) => findSeries(id) === series && !isUnscripted(id),

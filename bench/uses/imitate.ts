@@ -1,4 +1,3 @@
-import { LATEST_BROKER_SUITE } from "../../src/conformance/broker/checks/all.ts";
 import { Cluster } from "../../src/conformance/broker/connections/cluster.ts";
 import { Links } from "../../src/conformance/broker/connections/links.ts";
 import { cleanUp, type Traces } from "../../src/conformance/broker/preparation/clean-up.ts";
@@ -10,7 +9,7 @@ import { targetOf } from "../../src/live/client/index.ts";
 let runCount = 0;
 
 export async function connect(to: string): Promise<{ links: Links; cluster: Cluster } & Disposable> {
-  const links = new Links(targetOf({ to, write: true }), LATEST_BROKER_SUITE);
+  const links = new Links(targetOf({ to, write: true }));
   await links.start();
   const cluster = new Cluster(links, undefined);
   return { links, cluster, [Symbol.dispose]: () => links.close() };

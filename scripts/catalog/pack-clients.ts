@@ -49,7 +49,7 @@ export interface ClientFiles {
 export function packLibraries(files: ClientFiles): KnownLibrary[] {
   const { checks } = files.results;
   return files.results.libraries.map((library) => {
-    const { name, version, suite, date } = library;
+    const { name, version, date } = library;
     const untestedCount = listOutcomes(checks, name, "absent", "skipped").length;
     const causes = files.confirmations[`${name} ${version}`] ?? [];
     const checkedProblems = causes.flatMap((cause) => packProblem(files, library, cause));
@@ -64,7 +64,7 @@ export function packLibraries(files: ClientFiles): KnownLibrary[] {
       wrappers: [],
       languages: [],
       ...files.libraries[name]!,
-      checks: { suite, date, total: checks.length, tested: checks.length - untestedCount },
+      checks: { date, total: checks.length, tested: checks.length - untestedCount },
       defaults: packDefaults(
         name,
         `${name} ${defaults.sourceRelease ?? defaults.release}`,
@@ -137,10 +137,7 @@ function packProblem(files: ClientFiles, library: TestedLibrary, confirmation: C
       ...(report ? packReport(files, id!, report) : { conditions: [worst.story], remedies: [], releases: [] }),
       place,
       cause,
-      commands: [
-        ...library.setup,
-        `kwire test client --suite ${library.suite} --only ${worst.id} -- ${library.adapter}`,
-      ],
+      commands: [...library.setup, `kwire test client --only ${worst.id} -- ${library.adapter}`],
       ...(upstream && { upstream }),
       ...(reportedAt && { reportedAt }),
       page: `clients/${library.name}/#${worst.id}`,

@@ -1,11 +1,11 @@
-// Records the responses of real Kafka brokers that `kwire conformance` expects. Needs Java 17 and Maven.
+// Records the responses of real Kafka brokers that `kwire test broker` expects. Needs Java 17 and Maven.
 // Run: npm run script -- record/conformance [--only ID] [--to HOST:PORT --release 4.4]
 // With --only, the other checks keep their recordings. With --to, it records a running broker, but no logins.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { LATEST_BROKER_SUITE, runConformance } from "../../src/conformance/broker/index.ts";
+import { runConformance } from "../../src/conformance/broker/index.ts";
 import type { Expectations, StoredResponse } from "../../src/conformance/broker/model/expectations.ts";
 import { compilePatterns } from "../../src/conformance/shared/index.ts";
 import { type BrokerTarget, targetOf } from "../../src/live/client/index.ts";
@@ -63,7 +63,6 @@ async function record(release: string, target: BrokerTarget, isChosen: (id: stri
       isAskedFor(id) && (versionsBack === 0 ? isChosen(id) : wanted.has(seriesOf(id)));
     const { checks, error, leftovers } = await runConformance(target, {
       expectations,
-      suite: LATEST_BROKER_SUITE,
       versionsBack,
       isWanted,
     });

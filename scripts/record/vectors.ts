@@ -2,7 +2,7 @@
 // It only adds the vectors that are missing, because a released vector must keep its bytes.
 
 import { readFileSync, writeFileSync } from "node:fs";
-import { LATEST_CODEC_SUITE, type Recordings } from "../../src/conformance/vectors/recorded-vectors.ts";
+import type { Recordings } from "../../src/conformance/vectors/recorded-vectors.ts";
 import { toBase64 } from "../../src/core/wire/index.ts";
 import { Cluster } from "../../test/e2e/kafka/cluster.ts";
 import { NEWEST_RELEASE } from "../catalog/releases.ts";
@@ -20,7 +20,7 @@ for (const release of [OLD_RELEASE, NEWEST_RELEASE.jars]) {
   for (const record of release === OLD_RELEASE ? [recordResponses, recordRecords] : [recordResponses])
     for await (const { setId, name, writer, bytes } of record(cluster, `Kafka ${release}`)) {
       recordings[setId] ??= {};
-      recordings[setId][name] ??= { suite: LATEST_CODEC_SUITE, writer, base64: toBase64(bytes) };
+      recordings[setId][name] ??= { writer, base64: toBase64(bytes) };
       writeFileSync(FILE, `${JSON.stringify(recordings, null, 2)}\n`);
     }
 }

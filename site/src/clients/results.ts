@@ -11,7 +11,6 @@ export interface ClientResults {
 export interface TestedLibrary {
   name: string;
   version: string;
-  suite: number;
   date: string;
   /** The commands that save its shipped adapter and install it. */
   setup: string[];

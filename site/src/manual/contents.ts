@@ -61,14 +61,14 @@ export const GROUPS: readonly Group[] = [
       listPage("write", "Write a client or a broker", "What to read, build and check in each step."),
     ],
     reference: [
-      listPage("broker-checks", "Broker checks", "Results, suites, time limits, and what isn't checked."),
+      listPage("broker-checks", "Broker checks", "Results, time limits, and what isn't checked."),
       listPage("durability", "Restarts and crashes", "What a broker must keep after SIGTERM and SIGKILL."),
       listPage("failover", "Failover checks", "What a cluster must keep when one node fails."),
       listPage("codecs-reference", "Codec checks", "A codec adapter's replies, and the format of test vectors."),
       listPage("clients-reference", "Client checks", "Results, random faults with `--explore`, and limits."),
       listPage("adapters-reference", "The adapter contract", "What a client's adapter reads and prints."),
       listPage("cases", "Case files", "Describe faults for a client in a few lines."),
-      listPage("ci", "Checks in CI", "Baselines, known failures and suites, for all three kinds of test."),
+      listPage("ci", "Checks in CI", "Baselines and known failures, for all three kinds of test."),
     ],
   },
   {

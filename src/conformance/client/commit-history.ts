@@ -26,8 +26,8 @@ export class CommitHistory {
       this.#stored.add(`${partition} ${offset}`);
       this.#latest.set(partition, { offset, connection });
       const position = this.#deliveries.getPosition(this.#state.cluster.getPartition(partition));
-      // After a second assignment, the position itself may have gone back.
-      if (assignmentCount > 1 || position?.hasSought || former?.connection !== connection) continue;
+      const mayHaveGoneBack = assignmentCount > 1 || position?.hasSought || position?.isTruncated;
+      if (mayHaveGoneBack || former?.connection !== connection) continue;
       if (offset >= former.offset) continue;
       const reason = `The commit of partition \`${partition}\` went back from offset ${former.offset} to ${offset}, without a seek or a rebalance.`;
       const subject = { offsets: [former.offset, offset] };

@@ -75,6 +75,12 @@ export class DeliveredRecords {
     });
   }
 
+  /** Expects the records of a topic that was deleted and created again. */
+  followRecreation(log: ScriptedLog): void {
+    this.expect(log);
+    this.#positions.get(log.name)!.isTruncated = true;
+  }
+
   /** Expects the records from the offset of the job's seek again. */
   followSeek(): void {
     const position = this.#positions.get(`${SEEK.topic}-${SEEK.partition}`)!;

@@ -22,7 +22,7 @@ export interface KnownLibrary {
   caveat?: string;
   tracker: string;
   /** Its last run of `kwire test client`, on the simulated cluster. */
-  checks: { suite: number; date: string; total: number; tested: number };
+  checks: { date: string; total: number; tested: number };
   /** What it does without any setting. */
   defaults: LibraryDefault[];
   /** The worst first. */

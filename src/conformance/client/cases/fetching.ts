@@ -172,7 +172,7 @@ export const FETCH_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
       async run(test) {
         await test.delivered();
         recreateTopic(test.cluster);
-        test.deliveries.expect(test.cluster.getPartition("a-0"));
+        test.deliveries.followRecreation(test.cluster.getPartition("a-0"));
         test.write();
       },
     },
