@@ -60,25 +60,6 @@ test("the manual links to no source of a page, which wouldn't help on GitHub", (
   expect(targets.filter((file) => file.startsWith("site/"))).toEqual([]);
 });
 
-test("the examples teach kwire test, and the manual names kwire conformance once", () => {
-  const pages = manual.map(({ file }) => file).filter((file) => !["CHANGELOG.md", "docs/upgrading.md"].includes(file));
-  const files = ["README.md", ...pages, ...filesBelow("adapters", /\.\w+$/), ...filesBelow("examples", /\.ts$/)];
-  const mentions = files.flatMap((file) => Array.from(readText(file).matchAll(/kwire conformance/g), () => file));
-  expect(mentions).toEqual(["docs/broker-checks.md"]);
-  const outdated = /kwire conformance [^`"<\n]*(?: -- |localhost:|--print-adapter)|kwire test [^`"<\n]*--suite latest/;
-  const siteFiles = filesBelow("site/src", /\.(?:ts|astro|txt)$/);
-  expect([...files, ...siteFiles].filter((file) => outdated.test(readText(file)))).toEqual([]);
-});
-
-test("each example for CI pins its suite, or has a baseline", () => {
-  const sections = manual
-    .flatMap(({ file }) => readText(file).split(/^## /m))
-    .filter((text) => /^.* in CI\n/.test(text));
-  const commands = sections.flatMap((section) => section.match(/^kwire test .*/gm) ?? []);
-  expect(commands).not.toEqual([]);
-  expect(commands.filter((command) => !/ --(?:suite \d|baseline )/.test(command))).toEqual([]);
-});
-
 /** Returns the links to files of the repository. */
 function listLinks(document: string): { file: string; anchor: string | undefined }[] {
   return Array.from(

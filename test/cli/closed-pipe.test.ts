@@ -72,7 +72,7 @@ const FINISHING: [line: string, code: number, file?: string][] = [
   ["test broker WRONG_BROKER --allow-changes --only behaviour/records --json --junit broker.xml", 3, "broker.xml"],
   ["test client --list", 0],
   ["test cluster --list", 0],
-  ["conformance --to WRONG_BROKER --allow-changes --only behaviour/records --json", 3],
+  ["test broker --to WRONG_BROKER --allow-changes --only behaviour/records --json", 3],
   ["diagnose stuck.pcap.gz --json", 3],
   ["diagnose stuck.pcap.gz --html page.html", 3, "page.html"],
   ["capture truncated.pcap --summary", 1],

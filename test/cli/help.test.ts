@@ -41,7 +41,6 @@ test("the program's help fits on a screen, with one line for each common command
 });
 
 test.each([
-  [[], /^ {2}conformance /m],
   [[], /^Exit codes: /m],
   [["send"], /^ {2}--sasl /m],
   [["test", "cluster"], /^ {2}--tls-ca /m],

@@ -31,8 +31,8 @@ async function textOf(args: readonly string[], input?: string | Uint8Array): Pro
   return (stdout + stderr).replace(/\s+/g, " ");
 }
 
-async function jsonOf([command, ...args]: readonly string[]) {
-  return JSON.parse((await kwire([command!, "--json", ...args])).stdout);
+async function jsonOf(args: readonly string[]) {
+  return JSON.parse((await kwire(args.toSpliced(args[0] === "test" ? 2 : 1, 0, "--json"))).stdout);
 }
 
 function captureOf(request: string): Buffer {
@@ -91,7 +91,7 @@ test.each([
   [["decode"], WRONG_REQUEST, true],
   [["capture", WRONG_CAPTURE], "", false],
   [["send", "--help"], "", false],
-  [["conformance", "--list"], "", false],
+  [["test", "broker", "--list"], "", false],
 ])("the search is only loaded if it is needed (%#)", (args, input, isLoaded) => {
   const hook = `import { registerHooks } from "node:module";
     registerHooks({ load(url, context, next) { if (url.endsWith("find-mistakes.ts")) console.error("LOADED"); return next(url, context); } })`;
@@ -153,10 +153,10 @@ describe.each([
   });
 });
 
-describe("conformance", () => {
+describe("test", () => {
   test("a broker's failure has its mistakes, and no misread values", async () => {
     using broker = await startWrongBroker();
-    const args = ["conformance", broker.to, "--only", "bytes/ApiVersions/v3"];
+    const args = ["test", "broker", broker.to, "--only", "bytes/ApiVersions/v3"];
     const text = await textOf(args);
     expect(text).toMatch(WRONG_COUNT);
     expect(text).not.toContain("yours");
@@ -168,14 +168,14 @@ describe("conformance", () => {
 
   test("a use has the mistakes of the response that stops it", async () => {
     using broker = await startWrongBroker();
-    const args = ["conformance", broker.to, "--suite", "4", "--allow-changes", "--only", "uses"];
+    const args = ["test", "broker", broker.to, "--allow-changes", "--only", "uses"];
     expect(await textOf(args)).toMatch(WRONG_COUNT);
   });
 
   test("a run that can't start has the mistakes of ApiVersions", async () => {
     using broker = await startWrongBroker(0);
-    expect(await textOf(["conformance", broker.to])).toMatch(WRONG_COUNT);
-    expect((await jsonOf(["conformance", broker.to])).mistakes.lines.join()).toMatch(WRONG_COUNT);
+    expect(await textOf(["test", "broker", broker.to])).toMatch(WRONG_COUNT);
+    expect((await jsonOf(["test", "broker", broker.to])).mistakes.lines.join()).toMatch(WRONG_COUNT);
   });
 
   test.each([
@@ -186,7 +186,7 @@ describe("conformance", () => {
       const [host, port] = JSON.parse(line).bootstrap.split(":");
       require("net").connect(port, host).on("error", () => {}).write(Buffer.from("${request}", "hex"));
     })`;
-    const args = ["conformance", "--client", "--only", "producer/records/plain", "--", process.execPath, "-e", adapter];
+    const args = ["test", "client", "--only", "producer/records/plain", "--", process.execPath, "-e", adapter];
     expect(await textOf(args)).toMatch(answer);
     expect(JSON.stringify((await jsonOf(args)).checks[0].mistakes)).toMatch(answer);
   });
@@ -198,7 +198,7 @@ describe("conformance", () => {
       const { id, hex } = JSON.parse(line);
       console.log(JSON.stringify({ id, hex: hex.slice(8) }));
     })`;
-      const args = ["conformance", "--codec", "--only", `${id}/response`, "--", process.execPath, "-e", adapter];
+      const args = ["test", "codec", "--only", `${id}/response`, "--", process.execPath, "-e", adapter];
       const text = await textOf(args);
       expect(text).toContain("lacks ThrottleTimeMs");
       expect(text).not.toContain("errorMessage");
@@ -212,7 +212,7 @@ describe("conformance", () => {
       const { id, hex } = JSON.parse(line);
       console.log(JSON.stringify({ id, hex: hex.replace(/(?<=ffffffff02).{8}/, "00000000") }));
     })`;
-    const args = ["conformance", "--codec", "--only", "Produce/v3/request", "--", process.execPath, "-e", adapter];
+    const args = ["test", "codec", "--only", "Produce/v3/request", "--", process.execPath, "-e", adapter];
     expect(await textOf(args)).toMatch(/1 likely mistake .*CRC/);
   });
 });

@@ -8,9 +8,9 @@ const REFUSAL = "002300000001001200000000";
 
 test.each([
   ["send Metadata", 4, FLEXIBLE, "The size may count its own four bytes"],
-  ["conformance", 4, FLEXIBLE, "The size may count its own four bytes"],
+  ["test broker", 4, FLEXIBLE, "The size may count its own four bytes"],
   ["send Metadata", -4, FLEXIBLE, "The size is wrong: expected 19, got 15"],
-  ["conformance", -4, FLEXIBLE, "The size is wrong: expected 19, got 15"],
+  ["test broker", -4, FLEXIBLE, "The size is wrong: expected 19, got 15"],
   ["send ApiVersions 4", -4, FLEXIBLE, "The size is wrong: expected 19, got 15"],
   ["send Metadata", -4, REFUSAL, "The size of the response before it may be too low"],
 ])("%s suspects a size that is off by %i", async (command, error, newBody, doubt) => {

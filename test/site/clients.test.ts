@@ -48,7 +48,7 @@ test("the published data has no local path", () => {
 
 test("a cause only confirms its own checks, in the version that was read", () => {
   const results: ClientResults = {
-    libraries: [{ name: "lib", version: "2", suite: 1, date: "", setup: [], adapter: "" }],
+    libraries: [{ name: "lib", version: "2", date: "", setup: [], adapter: "" }],
     checks: (["fail", "timeout", "note"] as const).map((result) => makeCheck(result, "r", { result, reason: "" })),
   };
   const causes = [{ title: "", place: "a.go:1", cause: "", checks: ["fail"] }];
@@ -98,7 +98,7 @@ test("a cause is listed under its worst harm on today's Kafka, and its other cas
   expect(listed).toEqual(["lost: loss,stop", "duplicated: early-start", "stalled: stall", "latent: future-loss"]);
 });
 
-test("a cause's first check is its example, even if a rare race comes earlier in the suite", () => {
+test("a cause's first check is its example, even if a rare race comes earlier in the list", () => {
   const checks = [makeFailure("race", "lost"), makeFailure("reliable", "lost")];
   const [lost] = listProblemSections(checks, "lib", [
     { title: "A", place: "", cause: "", checks: ["reliable", "race"] },

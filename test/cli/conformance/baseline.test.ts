@@ -7,10 +7,11 @@ import { ADDRESS, MadeUpBroker, type MadeUpReply } from "../../conformance/broke
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
 import { posixTest } from "../../posix.ts";
 import { kwire, type Run } from "../run.ts";
+import { flatten } from "./virtual-command.ts";
 import { formatRun } from "./with-model.ts";
 
 const { file, folder } = temporaryFiles();
-const HEADER = "kwire-baseline 1 broker --suite 1";
+const HEADER = "kwire-baseline 1 broker";
 const ID = "bytes/ListGroups";
 const TRUNCATED = new Uint8Array(1);
 const NO_PERMISSION = { errorCode: 31 };
@@ -21,7 +22,7 @@ const withVersions = (versions: string): string => `${HEADER}\n${ID}/v${versions
 function checkBroker(path: string, replies: MadeUpReply[], flags = `--only ${ID}`): Promise<Run> {
   const broker = new MadeUpBroker(`ListGroups:0-${replies.length - 1}`);
   broker.replies.ListGroups = ({ version }) => replies[version];
-  return kwire(["conformance", ADDRESS, "--suite", "1", "--baseline", path, ...flags.split(" ")], "", { columns: 80 });
+  return kwire(["test", "broker", ADDRESS, "--baseline", path, ...flags.split(" ")], "", { columns: 80 });
 }
 
 test("--update-baseline writes the passes, and a run with other failures then passes", async () => {
@@ -43,8 +44,8 @@ test("a check is lost if it fails, is skipped or is absent, and the text, JSON a
   const replies = [TRUNCATED, NO_PERMISSION, {}, TRUNCATED];
   const text = await checkBroker(path, replies, `--only ${ID} --junit ${folder}/lost.xml`);
   // The length of the temporary folder's path decides where these lines wrap.
-  const unwrapped = text.stdout.replace(/^Compared with.*?gained$/gms, (line) => line.replaceAll("\n", " "));
-  expect(unwrapped).toMatch(/3 checks lost, 1 gained\n$/);
+  const unwrapped = text.stdout.replace(/^Compared with.*?outside\sit$/gms, (line) => line.replaceAll("\n", " "));
+  expect(unwrapped).toMatch(/3 checks lost, 1 gained, 1 failed outside it\n$/);
   const stdout = `${unwrapped.replaceAll(`${folder}/`, "").split("\n\n")[0]}\n`;
   await expect(formatRun({ ...text, stdout })).toMatchFileSnapshot("golden/baseline-lost.txt");
   expect(read(`${folder}/lost.xml`)).toMatch(
@@ -58,6 +59,7 @@ test("a check is lost if it fails, is skipped or is absent, and the text, JSON a
       { id: `${ID}/v4`, result: "absent" },
     ],
     gained: [`${ID}/v2`],
+    failedOutside: [`${ID}/v3`],
   });
   expect((await checkBroker(path, replies, `--only ${ID} --update-baseline`)).code).toBe(0);
   expect(read(path)).toBe(withVersions("2"));
@@ -85,18 +87,54 @@ test.each([`--only ${ID}/v0`, `--only ${ID} --skip ${ID}/v1`, `--only ${ID} --kn
   },
 );
 
-test("--strict still fails for a skipped check outside the baseline", async () => {
+test("--strict names a skipped check outside the baseline, and only fails for it when it writes the file", async () => {
   const path = file(withVersions("0"));
-  expect((await checkBroker(path, [{}, NO_PERMISSION])).code).toBe(0);
-  expect((await checkBroker(path, [{}, NO_PERMISSION], `--only ${ID} --strict`)).code).toBe(3);
+  const run = (flags: string): Promise<Run> => checkBroker(path, [{}, NO_PERMISSION], `--only ${ID}${flags}`);
+  const named = expect.stringContaining(`FAILED outside the baseline: ${ID}/v1`);
+  expect(await run("")).toMatchObject({ code: 0, stdout: expect.not.stringContaining("outside") });
+  expect(await run(" --strict")).toMatchObject({ code: 0, stdout: named });
+  expect((await run(" --strict --update-baseline")).code).toBe(3);
+});
+
+test("the report counts the failures outside the baseline and names five, but no known or lost ones", async () => {
+  const flags = `--only ${ID},bytes/DescribeGroups --known-failures ${file(`${ID}/v1`)} --update-baseline`;
+  const broker = new MadeUpBroker("ListGroups:0-2 DescribeGroups:0-5");
+  broker.replies.ListGroups = ({ version }) => (version < 2 ? TRUNCATED : {});
+  broker.replies.DescribeGroups = () => TRUNCATED;
+  const { code, stdout } = await kwire([
+    "test",
+    "broker",
+    ADDRESS,
+    "--baseline",
+    file(withVersions("0")),
+    ...flags.split(" "),
+  ]);
+  const names = [0, 1, 2, 3, 4].map((version) => `bytes/DescribeGroups/v${version}`);
+  expect(flatten(stdout)).toContain(`FAILED outside the baseline: ${names.join(", ")} and 1 more `);
+  expect([code, flatten(stdout)]).toEqual([0, expect.stringMatching(/1 check lost, 1 gained, 6 failed outside it $/)]);
 });
 
 test.each([
-  ["my notes\n", 1, 'line 1: expected a line like "kwire-baseline 1 broker --suite 1", got "my notes"'],
+  [" --suite 1", [TRUNCATED], "", true],
+  [" --suite 1", [{}], "", false],
+  [" --suite 1", [TRUNCATED], " --update-baseline", false],
+  ["", [TRUNCATED], "", false],
+])("only a loss from a file with a suite may be due to a stricter check (%#)", async (suite, replies, flag, isSaid) => {
+  const { stderr } = await checkBroker(
+    file(`${HEADER}${suite}
+${ID}/v0
+`),
+    replies,
+    `--only ${ID}${flag}`,
+  );
+  expect(flatten(stderr).includes("may be lost because it has become stricter")).toBe(isSaid);
+});
+
+test.each([
+  ["my notes\n", 1, 'line 1: expected a line like "kwire-baseline 1 broker", got "my notes"'],
   ["", 1, "line 1: expected a line like"],
   [`${HEADER}\n=======\n`, 1, "line 2: expected the ID of a check"],
-  ["kwire-baseline 1 client --suite 1\n", 2, "is the baseline of a client, not a broker"],
-  ["kwire-baseline 1 broker --suite 2\n", 2, "was written with --suite 2"],
+  ["kwire-baseline 1 client\n", 2, "is the baseline of a client, not a broker"],
   [`${HEADER} --allow-changes\n`, 2, "was written with --allow-changes"],
 ])("the file %j is refused, and stays as it is", async (text, code, message) => {
   const path = file(text);
@@ -106,16 +144,13 @@ test.each([
 });
 
 // On Windows, an ordinary user can't create a link to a file.
-posixTest(
-  "a later suite can use and update the file, also through a link, with CRLF and a byte order mark",
-  async () => {
-    const path = file(`\ufeff${withVersions("0").replaceAll("\n", "\r\n")}`);
-    symlinkSync(path, `${folder}/link`);
-    expect((await checkBroker(`${folder}/link`, [{}, {}], `--only ${ID} --suite 2 --update-baseline`)).code).toBe(0);
-    expect(read(path)).toBe(`kwire-baseline 1 broker --suite 2\n${ID}/v{0-1}\n`);
-    expect(lstatSync(`${folder}/link`).isSymbolicLink()).toBe(true);
-  },
-);
+posixTest("a file is updated through a link, also with CRLF, a byte order mark and a suite", async () => {
+  const path = file(`\ufeff${withVersions("0").replace("\n", " --suite 2\n").replaceAll("\n", "\r\n")}`);
+  symlinkSync(path, `${folder}/link`);
+  expect((await checkBroker(`${folder}/link`, [{}, {}], `--only ${ID} --update-baseline`)).code).toBe(0);
+  expect(read(path)).toBe(withVersions("{0-1}"));
+  expect(lstatSync(`${folder}/link`).isSymbolicLink()).toBe(true);
+});
 
 test.each<[string, (broker: MadeUpBroker, path: string) => MadeUpReply, string | false]>([
   ["the broker dies", (broker) => Object.assign(broker, { isDead: true }) && "closed", false],
@@ -125,18 +160,18 @@ test.each<[string, (broker: MadeUpBroker, path: string) => MadeUpReply, string |
   const path = `${folder}/${name}`;
   const broker = new MadeUpBroker("ListGroups:0-1");
   broker.replies.ListGroups = ({ version }) => (version === 1 ? happen(broker, path) : {});
-  const run = await kwire(["conformance", ADDRESS, "--only", ID, "--baseline", path, "--update-baseline", "--json"]);
+  const run = await kwire(["test", "broker", ADDRESS, "--only", ID, "--baseline", path, "--update-baseline", "--json"]);
   expect([run.code, JSON.parse(run.stdout).baseline]).toEqual([1, undefined]);
   expect(existsSync(path) && read(path)).toBe(content);
 });
 
 test.each([
-  ["--update-baseline", 2, "--update-baseline needs --baseline FILE"],
-  [`--baseline ${folder}/a --junit ${folder}/./a`, 2, "--junit would overwrite the baseline"],
-  [`--baseline ${folder}/a --client --explore 1s`, 2, "--explore"],
-  [`--baseline ${folder}/missing/a --update-baseline`, 1, "its folder doesn't exist"],
+  [`broker ${ADDRESS} --update-baseline`, 2, "--update-baseline needs --baseline FILE"],
+  [`broker ${ADDRESS} --baseline ${folder}/a --junit ${folder}/./a`, 2, "--junit would overwrite the baseline"],
+  [`client --baseline ${folder}/a --explore 1s`, 2, "--explore"],
+  [`broker ${ADDRESS} --baseline ${folder}/missing/a --update-baseline`, 1, "its folder doesn't exist"],
 ])("%s is refused before the run", async (flags, code, message) => {
-  expect(await kwire(["conformance", ...flags.split(" ")])).toMatchObject({
+  expect(await kwire(["test", ...flags.split(" ")])).toMatchObject({
     code,
     stderr: expect.stringContaining(message),
   });
@@ -150,6 +185,6 @@ test("a check that is skipped for a known failure isn't lost", async () => {
   const path = file(`${HEADER} --allow-changes\n${series}/another-producer\n${series}/init\n`);
   const flags = ["--allow-changes", "--baseline", path, "--only", `${series}/init,${series}/another-producer`];
   const run = (known: string): Promise<Run> =>
-    kwire(["conformance", ADDRESS, ...flags, "--known-failures", file(known)]);
+    kwire(["test", "broker", ADDRESS, ...flags, "--known-failures", file(known)]);
   expect([(await run(`${series}/init`)).code, (await run("")).code]).toEqual([0, 3]);
 });

@@ -149,11 +149,6 @@ describe("a cell isn't played again", () => {
     const { results } = await runForJson(TRANSACTION);
     expect(results).toEqual(["pass uses/java/transaction", "absent durability/uses/java/transaction"]);
   });
-
-  test("in suite 8", async () => {
-    const { code, results } = await runForJson("--suite 8 --only uses,durability -- broker", refuseJoins);
-    expect([code, results.filter((result: string) => result.includes("durability/uses"))]).toEqual([0, []]);
-  });
 });
 
 test("kwire only sends the signals that --skip leaves", async () => {

@@ -19,7 +19,7 @@ test.each([
   expect([code, stderr.match(/kwire test .*/g)]).toEqual([2, [`kwire test broker ${corrected}`]]);
 });
 
-test.each(["--allow-changes", "--suite", "--skip", "--baseline", "--update-baseline", "--junit"])(
+test.each(["--allow-changes", "--skip", "--baseline", "--update-baseline", "--junit"])(
   "%s in the broker's command gets a warning",
   async (flag) => {
     const { stderr } = await testBroker(`--list --only manners/stays-up -- ./broker ${flag}`);

@@ -1,5 +1,6 @@
 // A broker that stops responding, and keeps its connections open.
 import { setTimeout as sleep } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
 import { describe, expect, test } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { DecodedFrame } from "../../../src/core/protocol/index.ts";
@@ -38,6 +39,22 @@ function hang(isTrigger: Trigger, apis = /^(?!ApiVersions)/, ms = Infinity): Rou
   };
 }
 
+/** From the durability checks on, the broker ignores the new requests of an API. It still responds to kwire's probes. */
+function stall(name: string): RoughFault {
+  const answeredBodies: Body[] = [];
+  let hasBegun = false;
+  return {
+    intercept(request) {
+      hasBegun ||= AT_DURABILITY(request);
+      if (request.api.name !== name) return false;
+      if (!hasBegun) answeredBodies.push(request.body);
+      const isProbe =
+        atTopic(/-probe\d+$/)(request) || answeredBodies.some((body) => isDeepStrictEqual(body, request.body));
+      return !isProbe && "silent";
+    },
+  };
+}
+
 function run(flags: string, ...faults: RoughFault[]) {
   const words = `test broker 127.0.0.1:1 --allow-changes ${flags}`.split(" ");
   return runOnVirtualBroker(words, makeApplicationBroker(...faults));
@@ -56,7 +73,7 @@ test("a hang is one thing to fix, with the last requests and no advice to skip",
   expect(stdout).toMatchInlineSnapshot(`
     "The run ended early: the broker stopped responding
 
-    127.0.0.1:1 has 1 thing that you must fix (suite 9).
+    127.0.0.1:1 has 1 thing that you must fix.
     12 checks passed, 1 failed, 10 skipped.
 
     behaviour: values and errors     12 passed
@@ -109,12 +126,12 @@ test.each<[string, string, string, () => RoughFault]>([
 test.each([
   "--skip manners/stays-up",
   `--known-failures ${file("manners/stays-up")}`,
-  `--baseline ${file("kwire-baseline 1 broker --suite 9\n")}`,
+  `--baseline ${file("kwire-baseline 1 broker\n")}`,
 ])("%s doesn't excuse a hang", async (flags) => {
   expect(await runForJson(`${SERIES} ${flags}`, hang(atApi("SyncGroup")))).toMatchObject({ code: 3, titles: [WHOLE] });
 });
 
-describe("it is no hang, and the entries are those of suite 8,", () => {
+describe("it is no hang, and each failure has its own entry,", () => {
   const slowMetadata = (): RoughFault => {
     let isSlow = false;
     return {
@@ -130,22 +147,21 @@ describe("it is no hang, and the entries are those of suite 8,", () => {
   const ignore = (isIgnored: Trigger): RoughFault => ({ intercept: (request) => isIgnored(request) && "silent" });
 
   // biome-ignore format: a table
-  test.each<[string, () => RoughFault]>([
-    ["if one API is ignored", () => ignore(atApi("SyncGroup"))],
-    ["if one unusual request is ignored", () => ignore(({ api, body }) => api.name === "JoinGroup" && body.groupId.includes(":"))],
-    ["if CreateTopics has never worked", () => ignore(atApi("CreateTopics"))],
-    ["if Metadata only works with a topic", () => ignore(({ api, body }) => api.name === "SyncGroup" || (api.name === "Metadata" && !body.topics?.length))],
-    ["if the third attempt gets a response", () => hang(atApi("SyncGroup"), undefined, 29_000)],
-    ["if each response is late", slowMetadata],
-  ])("%s", async (_, makeFault) => {
+  test.each<[string, string, () => RoughFault]>([
+    ["if one API is ignored", "SyncGroup", () => ignore(atApi("SyncGroup"))],
+    ["if one unusual request is ignored", "JoinGroup", () => ignore(({ api, body }) => api.name === "JoinGroup" && body.groupId.includes(":"))],
+    ["if CreateTopics has never worked", "CreateTopics", () => ignore(atApi("CreateTopics"))],
+    ["if Metadata only works with a topic", "SyncGroup", () => ignore(({ api, body }) => api.name === "SyncGroup" || (api.name === "Metadata" && !body.topics?.length))],
+    ["if the third attempt gets a response", "SyncGroup", () => hang(atApi("SyncGroup"), undefined, 29_000)],
+    ["if each response is late", "SyncGroup", slowMetadata],
+  ])("%s", async (_, api, makeFault) => {
     const flags = "--only behaviour/lookup-none,behaviour/odd-group-id/sync,behaviour/default-partitions";
     const { titles, error } = await runForJson(flags, makeFault());
-    expect([titles.length > 0, error]).toEqual([true, null]);
-    expect(titles).toEqual((await runForJson(`${flags} --suite 8`, makeFault())).titles);
+    expect([titles, error]).toEqual([[`${api} gets no response.`], null]);
   });
 });
 
-test("a broker that ignores one version of Produce in the table gets the entries of suite 8", async () => {
+test("a broker that ignores one version of Produce in the table has no hang", async () => {
   const ignoreV7: RoughFault = { intercept: ({ api, version }) => api.name === "Produce" && version === 7 && "silent" };
   const { titles, error } = await runForJson("--only uses/*/write", ignoreV7);
   expect([titles, error]).toEqual([["Produce v7 gets no response within 30 s."], null]);
@@ -153,13 +169,13 @@ test("a broker that ignores one version of Produce in the table gets the entries
 
 test("a restart doesn't clear an API that had stopped responding", async () => {
   const broker = makeApplicationBroker();
-  const stall = hang(AT_DURABILITY, /^InitProducerId$/);
-  broker.faults.push({ intercept: (request) => broker.receivedSignals.length === 0 && stall.intercept!(request) });
-  const flags = "--suite 8 --only uses/java/idempotent-write,durability/kill -- broker";
+  const stalling = stall("EndTxn");
+  broker.faults.push({ intercept: (request) => broker.receivedSignals.length === 0 && stalling.intercept!(request) });
+  const flags = "--only uses/java/transaction,durability/kill -- broker";
   const { stdout } = await runOnVirtualBroker(`test broker 127.0.0.1:1 --allow-changes ${flags}`.split(" "), broker);
   expect([broker.receivedSignals.length, stdout]).toEqual([
     3,
-    expect.stringMatching(/^Your broker may hang: InitProducerId/),
+    expect.stringMatching(/^Your broker may hang: EndTxn/),
   ]);
 });
 
@@ -196,15 +212,12 @@ describe("there is no all-clear", () => {
   const difference: RoughFault = {
     intercept: ({ api, version }) => api.name === "OffsetCommit" && version === 1 && "closed",
   };
-  const readAnswer = async (suite: number, ...faults: RoughFault[]) =>
-    (await run(`${flags} --suite ${suite}`, difference, ...faults)).stdout.replaceAll("\n", " ");
+  const readAnswer = async (...faults: RoughFault[]) =>
+    (await run(flags, difference, ...faults)).stdout.replaceAll("\n", " ");
 
-  test.each([
-    [8, "CreateTopics"],
-    [8, "Produce"],
-  ])("in suite %i if %s stops getting responses", async (suite, api) => {
-    expect(await readAnswer(suite)).toContain("has nothing that you must fix");
-    const answer = await readAnswer(suite, hang(AT_DURABILITY, new RegExp(`^${api}$`)));
+  test.each(["CreateTopics", "Produce"])("if %s stops getting responses", async (api) => {
+    expect(await readAnswer()).toContain("has nothing that you must fix");
+    const answer = await readAnswer(stall(api));
     expect(answer).not.toContain("nothing that you must fix");
     expect(answer).toMatch(new RegExp(`^Your broker may hang: ${api} worked at first`));
     expect(answer).toMatch(

@@ -197,7 +197,7 @@ posixDescribe("a broker that no longer starts after a crash", () => {
 
   test.each([
     ["--known-failures", () => file("manners/stays-up")],
-    ["--baseline", () => file("kwire-baseline 1 broker --suite 5\nbytes/DeleteRecords/v0\n")],
+    ["--baseline", () => file("kwire-baseline 1 broker\nbytes/DeleteRecords/v0\n")],
     ["--skip", () => "manners/stays-up"],
   ])("isn't excused by %s", async (flag, makeValue) => {
     const { code, stdout } = await testBroker(
@@ -368,10 +368,10 @@ posixDescribe("bad input:", () => {
 });
 
 posixDescribe("the command line:", () => {
-  test("kwire conformance takes a command, and stops it with its children", async () => {
+  test("kwire takes a command, and stops it with its children", async () => {
     const program = track(await makeRelay());
-    const flags = "--suite 5 --allow-changes --only durability/kill/after-term/records";
-    const run = await kwire(["conformance", ...listArguments(program, flags)]);
+    const flags = "--allow-changes --only durability/kill/after-term/records";
+    const run = await kwire(["test", "broker", ...listArguments(program, flags)]);
     expect(run).toMatchObject({
       code: 0,
       stdout: expect.stringContaining("SIGKILL: records survived as far as tested."),
@@ -383,7 +383,7 @@ posixDescribe("the command line:", () => {
   test("a lone host:port after -- is the address", async () => {
     const address = `127.0.0.1:${await serveBroker()}`;
     const report = JSON.parse(
-      (await kwire(["conformance", "--only", "bytes/Metadata/v1", "--json", "--", address])).stdout,
+      (await kwire(["test", "broker", "--only", "bytes/Metadata/v1", "--json", "--", address])).stdout,
     );
     expect(report).toMatchObject({ broker: address, checks: [{ result: "pass" }] });
     expect(report).not.toHaveProperty("restarts");

@@ -1,4 +1,4 @@
-// Whole reports, in virtual time. They pin a released suite, so that new checks don't change their counts.
+// Whole reports, in virtual time.
 import { expect, test } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
@@ -14,10 +14,9 @@ const COMMAND = "kwire test broker 127.0.0.1:1 --allow-changes";
 /** Leaves the uses, and the bytes of Heartbeat and OffsetCommit. */
 const FEW = `${COMMAND} --skip manners,behaviour,${"A C D E F I J L M OffsetF P S T".split(" ").map((start) => `bytes/${start}*`)}`;
 
-async function run(command: string, ...faults: RoughFault[]) {
+function run(command: string, ...faults: RoughFault[]) {
   const words = command.replaceAll("'", "").split(" ").slice(1);
-  const { code, stdout } = await runOnVirtualBroker([...words, "--suite", "8"], makeApplicationBroker(...faults));
-  return { code, stdout: stdout.replaceAll(" --suite 8", "") };
+  return runOnVirtualBroker(words, makeApplicationBroker(...faults));
 }
 
 const closeAt = (name: ApiName, broken: number): RoughFault => ({
@@ -33,12 +32,12 @@ test("a correct broker passes every cell", async () => {
   const { code, stdout } = await run(FEW);
   expect(code).toBe(0);
   expect(stdout).toMatchInlineSnapshot(`
-    "127.0.0.1:1 has no failure (suite 8).
+    "127.0.0.1:1 has no failure.
     It lacks APIs that common clients or tools use: DeleteGroups,
     ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
     AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
     AlterClientQuotas, DescribeUserScramCredentials, DescribeProducers and 4 more.
-    57 checks passed, 1554 skipped, 127 not applicable.
+    57 checks passed, 1555 skipped, 165 not applicable.
 
                            Java    librdkafka  kafkajs  franz-go
     write                  passed  passed      passed   passed
@@ -63,13 +62,12 @@ test("only what you must fix is listed, and the differences are one line", async
   const { code, stdout } = await run(FEW, offerUpTo("TxnOffsetCommit", 2), ...DIFFERENCES);
   expect(code).toBe(3);
   expect(stdout).toMatchInlineSnapshot(`
-    "127.0.0.1:1 has 1 thing that you must fix, and 2 other differences from Kafka
-    (suite 8).
+    "127.0.0.1:1 has 1 thing that you must fix, and 2 other differences from Kafka.
     It lacks APIs that common clients or tools use: DeleteGroups,
     ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
     AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
     AlterClientQuotas, DescribeUserScramCredentials, DescribeProducers and 4 more.
-    54 checks passed, 3 failed, 1553 skipped, 127 not applicable.
+    54 checks passed, 3 failed, 1554 skipped, 165 not applicable.
 
                            Java        librdkafka  kafkajs  franz-go
     write                  passed      passed      passed   passed
@@ -123,14 +121,14 @@ test("differences alone fail the run, until the suggested command has written a 
   expect(code).toBe(3);
   expect(stdout).toMatchInlineSnapshot(`
     "127.0.0.1:1 has nothing that you must fix in the checks that ran, and 2
-    differences from Kafka (suite 8).
+    differences from Kafka.
     It lacks APIs that common clients or tools use: DeleteGroups,
     ConsumerGroupHeartbeat, DescribeAcls, CreateAcls, DeleteAcls, ElectLeaders,
     AlterPartitionReassignments, ListPartitionReassignments, OffsetDelete,
     AlterClientQuotas, DescribeUserScramCredentials, DescribeProducers and 4 more.
     That doesn't prove that an application works: kwire ran none, and a program can
     depend on any difference.
-    55 checks passed, 2 failed, 1554 skipped, 127 not applicable.
+    55 checks passed, 2 failed, 1555 skipped, 165 not applicable.
 
                            Java    librdkafka  kafkajs  franz-go
     write                  passed  passed      passed   passed
@@ -180,7 +178,7 @@ test.each<[string, RoughFault]>([
   ],
 ])("the suggested --skip '%s' removes the entry of a missing feature", async (pattern, fault) => {
   const { stdout } = await run(`${COMMAND} --only uses`, fault);
-  expect(stdout).toContain("has 1 thing that you must fix (suite 8).");
+  expect(stdout).toContain("has 1 thing that you must fix.");
   expect(/To do without it, add --skip\s+'(\S+)'/.exec(stdout)?.[1]).toBe(pattern);
   expect(await run(`${COMMAND} --only uses --skip ${pattern}`, fault)).toEqual({
     code: 0,

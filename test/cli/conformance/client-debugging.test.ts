@@ -15,22 +15,22 @@ const BUGS = "-- model confirms-errors skips-records";
 test("a saved case runs again with --case, and keeps the files of earlier runs", async () => {
   const saved = mkdtempSync(`${folder}/`);
   const path = join(saved, MOVE.replaceAll("/", "."));
-  const first = await checkModel(`--suite 2 --only ${MOVE} --save ${saved} ${BUGS}`);
+  const first = await checkModel(`--only ${MOVE} --save ${saved} ${BUGS}`);
   expect(first.stdout).toContain(`  kwire serve ${shellWord(`${path}.pcapng`)}\n`);
   expect(first.stdout).not.toContain("add --save");
   const again = await checkModel(`--case ${saved} --save ${saved} --json ${BUGS}`);
-  const command = `kwire conformance --client --case ${shellWord(`${path}.case`)} --only ${MOVE} ${BUGS}`;
-  expect(JSON.parse(again.stdout)).toMatchObject({ suite: null, checks: [{ command, capture: `${path}.2.pcapng` }] });
+  const command = `kwire test client --case ${shellWord(`${path}.case`)} --only ${MOVE} ${BUGS}`;
+  expect(JSON.parse(again.stdout)).toMatchObject({ checks: [{ command, capture: `${path}.2.pcapng` }] });
   // Equal files aren't written twice.
   expect(readdirSync(saved).filter((name) => /job|case/.test(name))).toHaveLength(2);
-  expect((await checkModel(`--case ${saved} -- model`)).stdout).toMatch(
-    /^1 check passed, none failed \(case files\)\n/,
+  expect((await checkModel(`--case ${saved} -- model`)).stdout).toBe(
+    "Your client has no failure (case files).\n1 check passed.\n",
   );
 });
 
 test("--save writes nothing for a check that passes, and no case for a check without one", async () => {
   const saved = mkdtempSync(`${folder}/`);
-  expect((await checkModel(`--suite 2 --only ${MOVE} --save ${saved} -- model`)).code).toBe(0);
+  expect((await checkModel(`--only ${MOVE} --save ${saved} -- model`)).code).toBe(0);
   expect(readdirSync(saved)).toEqual([]);
   expect((await checkModel(`--only consumer/records/plain --save ${saved} ${BUGS}`)).code).toBe(3);
   expect(readdirSync(saved).filter((name) => /\.(?:case|pcapng)$/.test(name))).toEqual([
@@ -40,7 +40,7 @@ test("--save writes nothing for a check that passes, and no case for a check wit
 
 test.each([
   [PLAIN, "none", 0, "1 check passed"],
-  [MOVE, "confirms-errors", 3, `kwire conformance --client --serve --suite 2 --only ${MOVE}\n`],
+  [MOVE, "confirms-errors", 3, `kwire test client --serve --only ${MOVE}\n`],
 ])(
   "--serve shows the job and the exchanges of %s, and judges an adapter with the bug %s",
   async (id, bug, code, result) => {
@@ -58,7 +58,7 @@ test.each([
       });
     });
     onTestFinished(() => spy.mockRestore());
-    const run = await checkModel(`--serve --suite 2 --only ${id}`);
+    const run = await checkModel(`--serve --only ${id}`);
     expect([run.code, run.stdout]).toEqual([code, expect.stringContaining(result)]);
     expect(run.stderr).toContain(`This is the adapter's job:\n\n${started.job}\nStart your adapter`);
     expect(run.stderr).toMatch(/^Produce v\d+ to node \d: /m);

@@ -22,8 +22,8 @@ for (const [type, name] of Object.entries({ request: "HeartbeatRequest", respons
 }
 const ONLY = "--only Heartbeat/v1/response";
 
-/** Runs `kwire conformance --codec` with a function in place of the adapter's process. */
-async function checkCodec(flags: string, codec: Codec, command = ["conformance", "--codec"]): Promise<Run> {
+/** Runs `kwire test codec` with a function in place of the adapter's process. */
+async function checkCodec(flags: string, codec: Codec): Promise<Run> {
   const start = vi.spyOn(AdapterProcess, "start").mockImplementation(async (_, onLine) => {
     const adapter = { kill() {}, readStderr: (): string[] => ["a log line"] } as AdapterProcess;
     adapter.sendLines = (lines) => {
@@ -35,7 +35,7 @@ async function checkCodec(flags: string, codec: Codec, command = ["conformance",
     };
     return adapter;
   });
-  const words = [...command, "--schemas", schemas.folder, ...flags.split(" "), "--", "codec"];
+  const words = ["test", "codec", "--schemas", schemas.folder, ...flags.split(" "), "--", "codec"];
   const run = await kwire(words).finally(() => start.mockRestore());
   return { ...run, stdout: run.stdout.replaceAll(schemas.folder, "SCHEMAS") };
 }
@@ -125,9 +125,7 @@ test("a vector of the baseline is lost if its plain one fails, but not if you sk
 test("kwire test codec lists each bug once, and counts what a broken version blocks", async () => {
   const codec: Codec = (input) =>
     input.id === "Heartbeat/v0/request/plain" ? { error: "too short" } : hasTwoBugs(input);
-  await expect(formatRun(await checkCodec("--skip records", codec, ["test", "codec"]))).toMatchFileSnapshot(
-    "golden/test-codec.txt",
-  );
+  await expect(formatRun(await checkCodec("--skip records", codec))).toMatchFileSnapshot("golden/test-codec.txt");
 });
 
 // The body is an int32 and an int16.

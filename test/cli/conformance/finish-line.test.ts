@@ -13,7 +13,6 @@ function finish(causes: object[], facts: object = {}, flags: object = {}) {
   const report = {
     checks: [],
     stalledApis: [],
-    options: { suite: 6 },
     baselineCommand: "kwire",
     listUses: () => PASSES,
     ...facts,
@@ -54,7 +53,6 @@ test.each<[string, object, object?]>([
   ["the run ended early", { error: new Error() }],
   ["it imitated no library", { listUses: () => [] }],
   ["it only ran some checks", {}, { only: ["uses"] }],
-  ["suite 5 lacks the rows for applications", { options: { suite: 5 }, listUses: () => PASSES.slice(0, 24) }],
   ["uses/java/write has failed", withFirstCell("stops")],
   [
     "uses/java/write is unclear. Fix the cause, or try the real library and add `--skip uses/java/write`",

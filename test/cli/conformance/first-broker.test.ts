@@ -77,7 +77,7 @@ describe("connections:", () => {
   });
 
   test("a baseline that can't watch that entry doesn't excuse it", async () => {
-    const baseline = file("kwire-baseline 1 broker --suite 5\nmanners/null-client-id\n");
+    const baseline = file("kwire-baseline 1 broker\nmanners/null-client-id\n");
     expect(await testBroker(admitInTurn(), `--only manners/null-client-id --baseline ${baseline}`)).toMatchObject({
       code: 3,
     });

@@ -1,6 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { readAdapterOptions } from "../../../src/cli/commands/conformance/adapter-options.ts";
-import { chooseSuite } from "../../../src/cli/commands/conformance/choose-suite.ts";
 import { showProgress } from "../../../src/cli/commands/conformance/progress.ts";
 import { listSome } from "../../../src/cli/commands/conformance/report-parts.ts";
 import type { Terminal } from "../../../src/cli/io/terminal.ts";
@@ -14,57 +13,49 @@ test.each(["broker", "client", "codec"])("the help of test %s has only its own f
   await expect(stdout).toMatchFileSnapshot(`golden/help-${subject}.txt`);
 });
 
-test("the help of conformance has the flags of all three, in groups", async () => {
-  const { stdout } = await kwire(["conformance", "--help"], "", { columns: 120 });
-  await expect(stdout).toMatchFileSnapshot("golden/help-conformance.txt");
-});
-
 // Each row has flags that are refused, and similar ones that are accepted.
 test.each([
-  ["--client --explore 25h", "--client --explore 24h", "expected a time such as 90s, 5m or 8h, up to 24h"],
-  ["--client --explore 1441m", "--client --explore 1440m", "up to 24h"],
-  ["--client --explore 0s", "--client --explore 0.5s", "up to 24h"],
+  ["client --explore 25h", "client --explore 24h", "expected a time such as 90s, 5m or 8h, up to 24h"],
+  ["client --explore 1441m", "client --explore 1440m", "up to 24h"],
+  ["client --explore 0s", "client --explore 0.5s", "up to 24h"],
   [
-    "--client --explore 1s --seed 1234567890123456",
-    "--client --explore 1s --seed 123456789012345",
+    "client --explore 1s --seed 1234567890123456",
+    "client --explore 1s --seed 123456789012345",
     "expected an integer of up to 15 digits",
   ],
-  ["--client --explore 1s --seed 1x", "--client --explore 1s --seed 0", "expected an integer of up to 15 digits"],
-  ["--client --jobs 65", "--client --jobs 64", "expected a number from 1 to 64"],
-  ["--client --jobs 0", "--client --jobs 1", "expected a number from 1 to 64"],
-  ["--client --explore 1s --case a.case", "--client --explore 1s", "--case"],
-  ["--client --explore 1s --serve", "--client --serve", "--serve"],
-  ["--client --case a.case --suite 1", "--client --suite 1", "--suite"],
-  ["--client a.case", "--client -- node a.case", "put --case before each file, or give it their folder"],
-  ["--client --release 4.0", "--client --timeout 5", "--release needs --codec"],
-  ["--save a", "--client --save a", "--save needs --client or --codec"],
-  ["--client --to a:1", "--client", "--to is for a broker, and doesn't go with --client"],
+  ["client --explore 1s --seed 1x", "client --explore 1s --seed 0", "expected an integer of up to 15 digits"],
+  ["client --jobs 65", "client --jobs 64", "expected a number from 1 to 64"],
+  ["client --jobs 0", "client --jobs 1", "expected a number from 1 to 64"],
+  ["client --explore 1s --case a.case", "client --explore 1s", "--case"],
+  ["client --explore 1s --serve", "client --serve", "--serve"],
+  ["client a.case", "client -- node a.case", "kwire test client --list --case a.case"],
+  ["client --release 4.0", "client --timeout 5", "unknown option '--release'"],
+  ["broker --save a", "client --save a", "unknown option '--save'"],
+  ["client --to a:1", "client", "unknown option '--to'"],
   [
-    "--client --only consumer/sticky",
-    "--client --suite 2 --only consumer/sticky/",
-    '--only: "consumer/sticky" isn\'t in suite 1. Add --suite 2',
-  ],
-  [
-    "--client --skip zzzzzzzz",
-    "--client --skip CONSUMER/sticky,,producer",
+    "client --skip zzzzzzzz",
+    "client --skip CONSUMER/sticky,,producer",
     '--skip: no check matches "zzzzzzzz". --list prints the IDs',
   ],
-])("conformance refuses %s, and accepts %s", async (wrong, right, reason) => {
-  const list = (flags: string) => kwire(["conformance", "--list", ...flags.split(" ")]);
+])("test refuses %s, and accepts %s", async (wrong, right, reason) => {
+  const list = (flags: string) => kwire(["test", ...flags.split(" ").toSpliced(1, 0, "--list")]);
   expect(await list(wrong)).toMatchObject({ code: 2, stderr: expect.stringContaining(reason) });
   expect(await list(right)).toMatchObject({ code: 0, stderr: "" });
 });
 
-test("the suite is 1 by default, and at most the latest", () => {
-  expect([{}, { suite: "latest" }, { suite: "12" }].map((flags) => chooseSuite(flags, 12).suite)).toEqual([1, 12, 12]);
-  for (const suite of ["13", "0", "1.5", "+1"])
-    expect(() => chooseSuite({ suite }, 12)).toThrow(`--suite: expected 1 to 12 or latest, got "${suite}"`);
-  expect(() => chooseSuite({ suite: "2" }, 1)).toThrow("expected 1 or latest");
+test.each([
+  ["test broker localhost:1 --suite 9", "unknown option '--suite'"],
+  ["test broker localhost:1 --write", "unknown option '--write'"],
+  ["test client --suite 3 -- node", "unknown option '--suite'"],
+  ["test codec --suite 2 -- node", "unknown option '--suite'"],
+  ["generate vectors --out vectors --suite 2", "unknown option '--suite'"],
+])("%s is an ordinary wrong call", async (words, message) => {
+  expect(await kwire(words.split(" "))).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
 });
 
 test("an adapter gets 30 seconds by default, and any time in a debugger", () => {
   const timeouts = [{}, { serve: true }, { serve: true, timeout: 2 }].map(
-    (flags) => readAdapterOptions([], flags, 1).timeoutMs,
+    (flags) => readAdapterOptions([], { ...flags, subject: "client", testWords: [] }).timeoutMs,
   );
   expect(timeouts).toEqual([30_000, Infinity, 2000]);
 });

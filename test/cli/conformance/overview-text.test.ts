@@ -5,7 +5,7 @@ const PASSED = { result: "pass" };
 const SKIPPED = { result: "skipped" };
 
 function format(results: object[], facts: object = {}): string[] {
-  const report = { scope: "suite 1", checks: results.map((result, index) => ({ id: `${index}`, ...result })) };
+  const report = { scope: "case files", checks: results.map((result, index) => ({ id: `${index}`, ...result })) };
   const overview = { subject: "It", entries: [], caveats: [], table: [], ...facts };
   return formatOverview(report as never, overview as never, {} as never, 200).split("\n");
 }
@@ -25,7 +25,7 @@ test.each<[string, object[], object?]>([
   ],
   ["no longer passes 2 checks of its baseline", [PASSED], { lostCount: 2 }],
 ])("the first line says: %s", (answer, results, facts = {}) => {
-  expect(format(results, facts)[0]).toContain(`It ${answer} (suite 1).`);
+  expect(format(results, facts)[0]).toContain(`It ${answer} (case files).`);
 });
 
 test("--strict is only named if a skipped check fails the run", () => {

@@ -11,7 +11,7 @@ function describeResults(results: Record<string, object>, command = ["./broker"]
     reason: "its reason",
     ...outcome,
   }));
-  return describeSurvival({ checks, options: { command, suite: 5 } } as unknown as BrokerReport);
+  return describeSurvival({ checks, options: { command } } as unknown as BrokerReport);
 }
 
 test.each<[string, Record<string, object>]>([

@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { stripVTControlCharacters } from "node:util";
 import { describe, expect, test } from "vitest";
 import { slowTest } from "../../sample.ts";
@@ -6,13 +5,12 @@ import { slowTest } from "../../sample.ts";
 import "../../../src/cli/commands/conformance/test-command.ts";
 import "../../../src/cli/commands/conformance/broker/broker-command.ts";
 import "../../../src/conformance/broker/model/recorded.json" with { type: "json" };
-import { LATEST_BROKER_SUITE } from "../../../src/conformance/broker/index.ts";
 import { ADDRESS, MadeUpBroker } from "../../conformance/broker/made-up-broker.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
 import { kwire, type RunOptions } from "../run.ts";
 import { formatRun } from "./with-model.ts";
 
-const { file, folder } = temporaryFiles();
+const { file } = temporaryFiles();
 const BROKEN_APIS = [
   "ListGroups",
   "DescribeGroups",
@@ -40,9 +38,7 @@ describe("the report", () => {
 
   test("has the result, the table, what you must fix and the command for the first", async () => {
     startBroker();
-    // The counts of a released suite stay the same.
-    const output = formatRun(await testBroker(`${ALL} --suite 8`));
-    await expect(output.replaceAll(" --suite 8", "")).toMatchFileSnapshot("golden/test-broker.txt");
+    await expect(formatRun(await testBroker(ALL))).toMatchFileSnapshot("golden/test-broker.txt");
   });
 
   slowTest("has details with --only, and everything with --verbose", async () => {
@@ -55,11 +51,11 @@ describe("the report", () => {
     ]);
   });
 
-  test("is complete in JSON, and its commands repeat the suite unless that is the latest", async () => {
+  test("is complete in JSON, with a command for each cause", async () => {
     startBroker();
-    const { causes } = JSON.parse((await testBroker("--only bytes --suite 2 --json")).stdout);
+    const { causes } = JSON.parse((await testBroker("--only bytes --json")).stdout);
     expect(causes).toHaveLength(6);
-    expect(causes[0].command).toMatch(/^kwire test broker \S+ --suite 2 --only bytes\//);
+    expect(causes[0].command).toMatch(/^kwire test broker \S+ --only bytes\//);
   });
 
   test.each([
@@ -119,26 +115,8 @@ describe("consent", () => {
     const command = `\n  kwire test broker ${ADDRESS} --only 'bytes/DeleteGroups,bytes/ApiVersions'`;
     const { stdout } = await testBroker(ONLY);
     expect(stdout).toMatch(/^kwire left out 1 check /);
-    expect(stdout).toContain(
-      `${command} --allow-changes\n\n${ADDRESS} has no failure in the checks that ran (suite ${LATEST_BROKER_SUITE}).`,
-    );
+    expect(stdout).toContain(`${command} --allow-changes\n\n${ADDRESS} has no failure in the checks that ran.`);
     expect((await testBroker(`${ONLY} --json`)).stderr).toContain(`${command} --json --allow-changes\n`);
-  });
-});
-
-test("with a baseline, the default is that file's suite", async () => {
-  startBroker();
-  const findSuite = async (flags: string) =>
-    JSON.parse((await testBroker(`--only bytes/ApiVersions --json ${flags}`)).stdout).suite;
-  const baseline = `--baseline ${file("kwire-baseline 1 broker --suite 2\r\n")}`;
-  expect([await findSuite(baseline), await findSuite(`${baseline} --suite 3`)]).toEqual([2, 3]);
-  await findSuite(`--baseline ${folder}/new.txt --update-baseline`);
-  const [firstLine] = readFileSync(`${folder}/new.txt`, "utf8").split("\n");
-  expect(firstLine).toBe(`kwire-baseline 1 broker --suite ${LATEST_BROKER_SUITE}`);
-  const newer = await testBroker(`--baseline ${file("kwire-baseline 1 broker --suite 99\n")}`);
-  expect(newer).toMatchObject({
-    code: 2,
-    stderr: expect.stringMatching(/a\s+newer\s+kwire\n {2}see kwire test broker --help/),
   });
 });
 
@@ -178,7 +156,7 @@ test("a misspelt flag isn't taken for an adapter", async () => {
 
 test("a lost check comes before the report, in the report's words", async () => {
   startBroker().replies.ListGroups = () => ({ throttleTimeMs: -1 });
-  const baseline = file("kwire-baseline 1 broker --suite 5\nbytes/ListGroups/v1\n");
+  const baseline = file("kwire-baseline 1 broker\nbytes/ListGroups/v1\n");
   const { code, stdout } = await testBroker(`--only bytes --baseline ${baseline}`);
   expect([code, stdout]).toEqual([
     3,
@@ -200,7 +178,7 @@ test.each([
 test.each(
   [
     [
-      `--only bytes/ApiVersions --baseline ${file(`kwire-baseline 1 broker --suite ${LATEST_BROKER_SUITE}\nbytes/ApiVersions/v4\n`)}`,
+      `--only bytes/ApiVersions --baseline ${file(`kwire-baseline 1 broker\nbytes/ApiVersions/v4\n`)}`,
       3,
       "no longer passes 1 check of its baseline",
     ],
@@ -211,7 +189,7 @@ test.each(
   startBroker();
   expect(await testBroker(flags)).toMatchObject({
     code,
-    stdout: expect.stringContaining(`${ADDRESS} ${answer} (suite ${LATEST_BROKER_SUITE}).`),
+    stdout: expect.stringContaining(`${ADDRESS} ${answer}.`),
   });
 });
 

@@ -6,12 +6,8 @@ import { kwire, type Run, type RunOptions } from "../run.ts";
 
 const PROGRESS = /^\d+ of \d+ checks, .*\n/gm;
 
-/** Runs `kwire conformance --client` with the model client. The words after `--` are its quirks. */
-export async function checkModel(
-  words: string,
-  options: RunOptions = {},
-  command = ["conformance", "--client"],
-): Promise<Run> {
+/** Runs `kwire test client` with the model client. The words after `--` are its quirks. */
+export async function checkModel(words: string, options: RunOptions = {}): Promise<Run> {
   await loadCodecs();
   const { run } = AdapterReport.prototype;
   const spy = vi.spyOn(AdapterReport.prototype, "run").mockImplementation(function (
@@ -21,7 +17,7 @@ export async function checkModel(
     return withModelAdapter(() => run.call(this, signal));
   });
   try {
-    const { stderr, ...rest } = await kwire([...command, ...words.split(" ")], "", options);
+    const { stderr, ...rest } = await kwire(["test", "client", ...words.split(" ")], "", options);
     return { ...rest, stderr: stderr.replaceAll(PROGRESS, "") };
   } finally {
     spy.mockRestore();

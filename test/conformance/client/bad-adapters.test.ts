@@ -10,7 +10,7 @@ const READ_JOB =
   'const job = JSON.parse(fs.readFileSync(0, "utf8")); const print = (line) => console.log(JSON.stringify(line));';
 
 function runScript(script: string, flags: string[] = []) {
-  return kwire(["conformance", "--client", ...flags, "--", process.execPath, "-e", `${READ_JOB} ${script}`]);
+  return kwire(["test", "client", ...flags, "--", process.execPath, "-e", `${READ_JOB} ${script}`]);
 }
 
 test.each([
@@ -34,7 +34,7 @@ test("an adapter that hangs before it connects ends the run", async () => {
 });
 
 test("a program that doesn't exist is in the JSON's error", async () => {
-  const { stdout, code } = await kwire(["conformance", "--client", "--json", "--", "./no-such-adapter"]);
+  const { stdout, code } = await kwire(["test", "client", "--json", "--", "./no-such-adapter"]);
   expect([JSON.parse(stdout).error, code]).toEqual([expect.stringContaining("no such program"), 1]);
 });
 
@@ -50,7 +50,7 @@ test.each(["SIGINT", "SIGKILL"] as const)("after %s, the adapter's own child has
   const child = `net.connect(${(server.address() as AddressInfo).port}, "127.0.0.1")`;
   const adapter = `child_process.spawn(process.execPath, ["-e", ${JSON.stringify(child)}])`;
   const main = join(import.meta.dirname, "../../../src/cli/main.ts");
-  const run = spawn(process.execPath, [main, "conformance", "--client", "--", process.execPath, "-e", adapter]);
+  const run = spawn(process.execPath, [main, "test", "client", "--", process.execPath, "-e", adapter]);
   const [socket] = await once(server, "connection");
   onTestFinished(() => void socket.destroy());
   run.kill(signal);

@@ -1,6 +1,6 @@
 import { copyFileSync, mkdtempSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
-import { delimiter, join, parse } from "node:path";
+import { delimiter, join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { CheckRun } from "../../../src/conformance/client/check-run.ts";
 import { defineConsumerChecks } from "../../../src/conformance/client/consumer-check.ts";
@@ -11,7 +11,6 @@ import type { ClientCheck, ClientEntry } from "../../../src/conformance/client/i
 import { defineProducerChecks, round } from "../../../src/conformance/client/producer-check.ts";
 import { checkModel } from "../../cli/conformance/with-model.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { readRecording, type Suites } from "../../releases/release.ts";
 import {
   confirmAll,
   connect,
@@ -151,14 +150,6 @@ test.each([
   expect(report).toContain(`kwire test client --print-adapter ${name} > adapter.${extension}\n`);
   expect(report).toContain(`kwire test client --case bug.case -- ${command}\n`);
   expect(report).not.toContain(own);
-});
-
-test("the adapters that 0.7.0 printed count as unchanged", () => {
-  const { adapters } = readRecording<Suites>("0.7.0/suites");
-  const released = Object.entries(adapters).filter(([path]) => path.includes("client/"));
-  expect(released).toHaveLength(9);
-  for (const [path, source] of released)
-    expect(format({}, { adapterCommand: [file(source)] })).toContain(`--print-adapter ${parse(path).name} >`);
 });
 
 test("a changed adapter must be attached, and another version must be installed", () => {

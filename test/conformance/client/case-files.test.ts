@@ -12,10 +12,10 @@ import { readText } from "../../source-file.ts";
 const folder = mkdtempSync(join(tmpdir(), "kwire-cases-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("the file of each case in a suite gives the same check", () => {
+test("the file of each of kwire's cases gives the same check", () => {
   const checks = CLIENT_CHECKS.filter(({ caseFile }) => caseFile);
   expect(checks.length).toBeGreaterThan(100);
-  for (const { begin: _begin, suite: _suite, ...facts } of checks)
+  for (const { begin: _begin, ...facts } of checks)
     expect(toCheck(parseCase(facts.caseFile!.split("\n"), facts.id))).toMatchObject(facts);
 });
 
@@ -86,6 +86,6 @@ test.each([
 
 test("a folder without cases is no pass", async () => {
   mkdirSync(join(folder, "empty"));
-  const { code, stderr } = await kwire(["conformance", "--client", "--case", join(folder, "empty"), "--", "node"]);
+  const { code, stderr } = await kwire(["test", "client", "--case", join(folder, "empty"), "--", "node"]);
   expect([code, stderr]).toEqual([1, expect.stringContaining("expected files that end with .case")]);
 });

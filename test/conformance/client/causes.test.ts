@@ -135,7 +135,7 @@ test.each([
 
 test("an assignment without user data only fails the check of its encoding", async () => {
   const only = "consumer/mixed-group,consumer/cooperative";
-  const { stdout } = await checkModel(`--suite 3 --only ${only} --json -- model no-user-data`);
+  const { stdout } = await checkModel(`--only ${only} --json -- model no-user-data`);
   expect(JSON.parse(stdout).causes).toMatchObject([
     { ruleId: "embedded-version", checks: ["consumer/mixed-group/own-subscription"] },
   ]);

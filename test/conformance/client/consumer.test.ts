@@ -168,11 +168,28 @@ const beforeTruncation = [connect, deliver([0, 1, 2, 3, 4]), wait()];
 testHistories("consumer/fetch/log-truncated", [
   ["from the new end", [...beforeTruncation, deliver([2, 3, 4, 5, 6])], "pass"],
   ["from the start", [...beforeTruncation, deliver([0, 1, 2, 3, 4, 5, 6])], "pass"],
+  [
+    "a commit that goes back with the log",
+    [...beforeTruncation, commit(5n), commit(3n), deliver([2, 3, 4, 5, 6])],
+    "pass",
+  ],
   ["from the old end", [...beforeTruncation, deliver([5])], delivered(5, ", but offset 2 was skipped", "note")],
   [
     "wrong data",
     [connect, deliver([0], { value: null })],
     delivered(0, ' with the value null instead of "v0"', "fail opaque-bytes"),
+  ],
+]);
+
+testHistories("consumer/fetch/topic-recreated", [
+  ["a commit that starts again", [...beforeTruncation, commit(5n), commit(1n), deliver([0, 1])], "pass"],
+]);
+
+testHistories("consumer/records/plain", [
+  [
+    "a commit that goes back",
+    [connect, commit(3n), commit(2n)],
+    "fail commit-in-order: The commit of partition `a-0` went back from offset 3 to 2, without a seek or a rebalance.",
   ],
 ]);
 

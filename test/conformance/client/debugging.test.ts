@@ -15,7 +15,7 @@ const { file, folder } = temporaryFiles();
 const REJECTION = "producer/idempotence/after-rejection";
 
 function check(id: string, flags: string[], ...nodeArgs: string[]) {
-  return kwire(["conformance", "--client", "--only", id, ...flags, "--", process.execPath, ...nodeArgs]);
+  return kwire(["test", "client", "--only", id, ...flags, "--", process.execPath, ...nodeArgs]);
 }
 
 test.each([
@@ -36,7 +36,7 @@ test("--fail-on-notes fails a note, unless it is known", async () => {
   const junit = join(folder, "junit.xml");
   expect((await check(id, [], ADAPTER)).code).toBe(0);
   const { code, stdout } = await check(id, ["--fail-on-notes", "--junit", junit], ADAPTER);
-  expect([code, stdout]).toEqual([3, expect.stringContaining(`NEW NOTE ${id}`)]);
+  expect([code, stdout]).toEqual([3, expect.stringContaining(`Seen in ${id}`)]);
   expect(readFileSync(junit, "utf8")).toContain('failures="1"');
   expect((await check(id, ["--fail-on-notes", "--known-failures", file(`note ${id}`)], ADAPTER)).code).toBe(0);
   expect((await check(id, ["--known-failures", file(`note ${id}`)], ADAPTER, "wrong-crc")).code).toBe(3);
@@ -45,15 +45,15 @@ test("--fail-on-notes fails a note, unless it is known", async () => {
 test("the report begins with the worst harm", async () => {
   const { stdout } = await check("producer/records/headers,consumer/records/plain", [], ADAPTER, "skips");
   expect(stdout).toMatch(
-    /\n\nharm +rule +checks\nlost +deliver-in-order +1\nother +record-headers +1\n\nFAIL consumer/,
+    /\n 1\. The consumer loses records\..*\n 2\. The producer changes the headers.*\n1\. FAIL consumer/s,
   );
 });
 
 test.each([
   ["none", 0, "1 check passed"],
-  ["sequence-gap", 3, `--client --serve --only ${REJECTION}\n`],
+  ["sequence-gap", 3, `test client --serve --only ${REJECTION}\n`],
 ])("--serve judges an adapter with the bug %s, which the user starts", async (bug, code, result) => {
-  const run = spawn(process.execPath, [MAIN, "conformance", "--client", "--serve", "--only", REJECTION]);
+  const run = spawn(process.execPath, [MAIN, "test", "client", "--serve", "--only", REJECTION]);
   onTestFinished(() => void run.kill());
   const ending = Promise.all([once(run, "exit"), text(run.stdout)]);
   let events = "";

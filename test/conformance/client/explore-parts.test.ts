@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { expect, test } from "vitest";
 import type { CaseTrial } from "../../../src/conformance/client/explore/case-runner.ts";
 import { Dice } from "../../../src/conformance/client/explore/dice.ts";
@@ -8,9 +9,15 @@ import { toTapRules } from "../../../src/conformance/client/explore/tap-rules.ts
 import { toCheck } from "../../../src/conformance/client/fault-cases/case-check.ts";
 import { formatCase } from "../../../src/conformance/client/fault-cases/case-file.ts";
 import { completeCase, WORKLOADS, type Workload } from "../../../src/conformance/client/fault-cases/fault-case.ts";
-import { digest } from "./released-runs.ts";
 
-// The snapshots were recorded with the source of release 0.6.0.
+/** Returns a short hash. The order of an object's keys doesn't count. */
+function digest(value: unknown): string {
+  const sortKeys = (_: string, part: unknown): unknown =>
+    part?.constructor === Object ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1))) : part;
+  return hash("sha1", JSON.stringify(value, sortKeys)).slice(0, 8);
+}
+
+// Users note a seed to repeat a run.
 test.each(Object.keys(WORKLOADS) as Workload[])(
   "a seed gives the same %s cases and tap rules as before",
   (workload) => {

@@ -10,7 +10,7 @@ import { kwire } from "../../cli/run.ts";
 vi.setConfig({ testTimeout: 300_000 });
 const ADAPTER = ["--", process.execPath, join(import.meta.dirname, "two-fault-adapter.mjs")];
 /** The first case of this seed shows the bug, so the machine's speed doesn't matter. */
-const SEEDED = "conformance --client --only producer/idempotent --jobs 6 --seed 251".split(" ");
+const SEEDED = "test client --only producer/idempotent --jobs 6 --seed 251".split(" ");
 const ID = "explore/producer/duplicated/retry-unchanged";
 const CASE_FILE = `${ID.replaceAll("/", ".")}.case`;
 const folder = mkdtempSync(join(tmpdir(), "kwire-explore-"));
@@ -27,7 +27,7 @@ test.concurrent("a bug that needs two faults is found and shrunk, and its case i
   expect(readFileSync(failures[0].report, "utf8")).toContain("# The producer duplicates records");
   expect(readFileSync(join(folder, CASE_FILE), "utf8")).toBe("mine");
   rmSync(join(folder, CASE_FILE));
-  const replay = ["conformance", "--client", "--case", folder, ...ADAPTER];
+  const replay = ["test", "client", "--case", folder, ...ADAPTER];
   expect(await kwire(replay)).toMatchObject({ code: 3, stdout: expect.stringContaining(`FAIL ${ID}`) });
   expect((await kwire([...replay, "fixed"])).code).toBe(0);
 });

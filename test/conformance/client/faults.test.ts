@@ -10,7 +10,7 @@ const folder = mkdtempSync(join(tmpdir(), "kwire-client-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 function runWithBug(bug: string, id: string, flags: string[] = []) {
-  return kwire(["conformance", "--client", "--only", id, ...flags, "--", process.execPath, ADAPTER, bug]);
+  return kwire(["test", "client", "--only", id, ...flags, "--", process.execPath, ADAPTER, bug]);
 }
 
 // biome-ignore format: a bug is a line
@@ -60,7 +60,7 @@ test("a wrong offset in every result fails the check of offsets, and no other", 
 test("without its bugs, the client passes the same checks", async () => {
   const ids = [...new Set(PLANTED.map(([, id]) => id))];
   const { stdout, code } = await runWithBug("none", ids.join());
-  expect([stdout.split("\n")[0], code]).toEqual([`${ids.length} checks passed, none failed (suite 1)`, 0]);
+  expect([stdout.split("\n\n")[0], code]).toEqual([`Your client has no failure.\n${ids.length} checks passed.`, 0]);
 });
 
 test("a failure has its exchanges, its rule's page, its command and a capture, and the library's text stays text", async () => {

@@ -57,7 +57,7 @@ test("a flaw whose own checks are in --skip fails the chosen one", async () => {
 });
 
 const ROUTING = "--only producer/routing/node-zero,producer/routing/topic-recreated";
-const BASELINE_HEADER = "kwire-baseline 1 client --suite 1\n";
+const BASELINE_HEADER = "kwire-baseline 1 client\n";
 
 test("a flaw whose own check isn't chosen fails the chosen ones, and no record counts as lost", async () => {
   expect(await listCauses(ROUTING, "garbage")).toEqual([
@@ -97,7 +97,7 @@ test("kwire warns of a baseline that a flaw leaves empty", async () => {
   expect(await readWarnings("--update-baseline -- model")).not.toContain("warning");
 });
 
-test("a flaw fails a case file, although the suite has a check for it", async () => {
+test("a flaw fails a case file, although kwire has a check for it", async () => {
   const flags = `--case ${file("kwire-case 1\nworkload plain")} --known-failures ${file("producer/records")}`;
   expect(await checkModel(`${flags} -- model longer-values`)).toMatchObject({ code: 3 });
 });

@@ -16,15 +16,6 @@ test("each check has its own ID, and tests a rule for senders whose page lists i
   }
 });
 
-test("suite 1 keeps its checks and their strictness, so a new or harsher one needs a higher suite", async () => {
-  const { stdout } = await kwire(["conformance", "--client", "--list", "--json"]);
-  expect(
-    JSON.parse(stdout)
-      .map(({ id, rule }: Record<string, string>) => `${id} ${/\bmust\b/.test(rule!) ? "must" : "should"}\n`)
-      .join(""),
-  ).toBe(readText("test/conformance/client/suite-1.txt"));
-});
-
 test("the contract's page has each feature that a check needs", () => {
   const page = readText("docs/adapters-reference.md");
   expect(CLIENT_CHECKS.flatMap(({ needs }) => needs!).filter((feature) => !page.includes(`\`${feature}\``))).toEqual(
@@ -33,26 +24,24 @@ test("the contract's page has each feature that a check needs", () => {
 });
 
 test.each(listFolder(new URL("../../../adapters/client", import.meta.url)))("%s says how to run it", async (file) => {
-  const { stdout } = await kwire(["conformance", "--client", "--print-adapter", parse(file).name]);
+  const { stdout } = await kwire(["test", "client", "--print-adapter", parse(file).name]);
   expect(stdout.split("\n").slice(0, 15).join("\n")).toContain("kwire test client --");
 });
 
 test.each([
-  ["--client", "expected an adapter's command"],
-  ["--client node adapter.mjs", "Put -- before"],
-  ["-- node adapter.mjs", "add --client"],
-  ["--client --keep -- node", "--keep is for a broker"],
-  ["--client --serve --only producer", "expected one check"],
-  ["--client --serve -- node", "leave out its command"],
-  ["--client --explore 5 -- node", "expected a time such as 90s"],
-  ["--client --explore 5m --suite 2 -- node", "--suite"],
-  ["--client --seed 1 -- node", "--seed needs --explore"],
-  ["--codec --serve", "--serve needs --client"],
-  ["--list --save out", "--save needs --client"],
-  ["--client --suite 99 -- node", "--suite: expected 1"],
-  ["--client --only producer/records/plan -- node", "Did you mean producer/records/plain?"],
-  ["--client --print-adapter ../../package", "expected one of aiokafka"],
-])("conformance %s is wrong usage", async (words, message) => {
-  const { stderr, code } = await kwire(["conformance", ...words.split(" ")]);
+  ["client", "expected an adapter, a small program"],
+  ["client node adapter.mjs", "kwire test client -- node adapter.mjs"],
+  ["-- node adapter.mjs", "kwire test client -- node adapter.mjs"],
+  ["client --keep -- node", "unknown option '--keep'"],
+  ["client --serve --only producer", "expected one check"],
+  ["client --serve -- node", "leave out its command"],
+  ["client --explore 5 -- node", "expected a time such as 90s"],
+  ["client --seed 1 -- node", "--seed needs --explore"],
+  ["codec --serve", "unknown option '--serve'"],
+  ["broker --list --save out", "unknown option '--save'"],
+  ["client --only producer/records/plan -- node", "Did you mean producer/records/plain?"],
+  ["client --print-adapter ../../package", "expected one of aiokafka"],
+])("test %s is wrong usage", async (words, message) => {
+  const { stderr, code } = await kwire(["test", ...words.split(" ")]);
   expect([stderr, code]).toEqual([expect.stringContaining(message), 2]);
 });

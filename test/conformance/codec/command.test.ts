@@ -15,17 +15,7 @@ function run(fault: string, ...flags: string[]) {
     ${fault};
     console.log(JSON.stringify({ id, ...reply }));
   })`;
-  return kwire([
-    "conformance",
-    "--codec",
-    "--only",
-    "Heartbeat,LeaveGroup",
-    ...flags,
-    "--",
-    process.execPath,
-    "-e",
-    script,
-  ]);
+  return kwire(["test", "codec", "--only", "Heartbeat,LeaveGroup", ...flags, "--", process.execPath, "-e", script]);
 }
 const runJson = async (fault: string, ...flags: string[]) => JSON.parse((await run(fault, "--json", ...flags)).stdout);
 const REJECTS_ERRORS = 'if (id.includes("unknown-error")) reply = { error: "no \\x1b[2J such code" }';
@@ -94,13 +84,10 @@ test("a crash of an encoder only fails its vector", async () => {
   });
 });
 
-test("a codec that only knows Java's snappy framing fails from suite 2", async () => {
+test("a codec that only knows Java's snappy framing fails", async () => {
   const fault = 'if (id.includes("snappy") && !Buffer.from(hex, "hex").includes("SNAPPY")) reply = { error: "no" }';
   const only = ["--only", "records/v2/*snappy"];
-  expect((await runJson(fault, ...only)).causes).toEqual([]);
-  expect((await runJson(fault, ...only, "--suite", "2")).causes).toMatchObject([
-    { id: "records/v2/real-snappy/kcat", result: "fail" },
-  ]);
+  expect((await runJson(fault, ...only)).causes).toMatchObject([{ id: "records/v2/real-snappy/kcat", result: "fail" }]);
 });
 
 test("patterns hide no passing vector", async () => {

@@ -24,12 +24,7 @@ async function run(messages: string[], decode: Decode) {
     return adapter;
   });
   const sets = chooseVectorSets(defaultCatalog(), { messages });
-  const report = new CodecReport(
-    { command: ["codec"], timeoutMs: 0, suite: 1, save: undefined },
-    defaultCatalog(),
-    sets,
-    [],
-  );
+  const report = new CodecReport({ command: ["codec"], timeoutMs: 0, save: undefined }, defaultCatalog(), sets, []);
   await report.run(new AbortController().signal);
   const causes = report.findCauses();
   const failures = causes.filter(({ checks }) => checks[0].result === "fail");

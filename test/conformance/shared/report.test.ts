@@ -33,17 +33,25 @@ test.each<[Omit<BasicResult, "id">, Partial<ReportOptions>, string, boolean]>([
   [{ result: "note" }, NOTES, "note a", false],
   [{ result: "note" }, NOTES, "a", false],
 ])("%j with %j and the known failures %j fails the run: %s", (result, options, knownFailures, isProblem) => {
-  const report = new MadeUpReport({ suite: 1, ...options });
+  const report = new MadeUpReport(options);
   report.setKnownFailures(knownFailures);
   expect(report.failsWith(result)).toBe(isProblem);
 });
 
-test.each([
-  [{ wasFailure: true } as const, false],
-  [{}, true],
-])("with a baseline, --fail-on-notes and --strict, a note or a skip with %j fails the run: %s", (facts, isProblem) => {
-  const report = new MadeUpReport({ suite: 1, ...NOTES, ...STRICT });
-  report.mustPass = new Set();
-  expect(report.failsWith({ result: "note", ...facts })).toBe(isProblem);
-  expect(report.failsWith({ result: "skipped", ...facts })).toBe(isProblem);
+test.each<[BasicResult["result"], string[] | "updating", boolean]>([
+  ["fail", ["a"], true],
+  ["note", ["a"], true],
+  ["skipped", ["a"], true],
+  ["fail", ["b"], false],
+  ["note", ["b"], false],
+  ["skipped", ["b"], false],
+  ["skipped", [], false],
+  ["fail", "updating", false],
+  ["note", "updating", true],
+  ["skipped", "updating", true],
+])("with --fail-on-notes and --strict, %s with the baseline %j fails the run: %s", (result, baseline, isProblem) => {
+  const report = new MadeUpReport({ ...NOTES, ...STRICT });
+  report.baseline = baseline === "updating" ? baseline : new Set(baseline);
+  expect(report.failsWith({ result })).toBe(isProblem);
+  expect(report.checks[0]!.failsOutsideBaseline).toBe(!isProblem);
 });

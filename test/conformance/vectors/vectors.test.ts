@@ -23,11 +23,6 @@ test("IDs are unique, and rules exist", () => {
   for (const ruleId of new Set(vectors.map((vector) => vector.ruleId))) expect(getRule(ruleId).id).toBe(ruleId);
 });
 
-test("suite 1 keeps its kinds of change", () => {
-  const changes = new Set(sets.flatMap((set) => set.vectors.filter(({ suite }) => !suite).map(({ change }) => change)));
-  expect(changes.size, "a new kind needs a new suite").toBe(46);
-});
-
 test("a vector's bytes don't depend on the vectors that were made before it", () => {
   const make = () => chooseVectorSets(defaultCatalog(), { messages: ["FetchResponse:16"] })[0]!.vectors;
   const backwards = make()
@@ -64,17 +59,11 @@ test("a line has the ID, the bytes, the value and the rule", async () => {
   expect((await kwire([...args, "--check"])).code).toBe(0);
 });
 
-test("only --suite adds the recorded vectors", async () => {
-  const generate = (...flags: string[]) =>
-    kwire(["generate", "vectors", "--out", join(folder, "suites"), "--messages", "ApiVersionsResponse:3", ...flags]);
-  await generate();
-  const first = readLines("suites/ApiVersionsResponse.jsonl");
-  await generate("--suite", "2");
-  expect(readLines("suites/ApiVersionsResponse.jsonl")).toEqual([
-    ...first,
-    expect.objectContaining({ suite: 2, version: 3, bodyVersion: 0, hex: "002300000001001200000004" }),
-  ]);
-  expect((await generate("--suite", "99")).stderr).toContain('or latest, got "99"');
+test("the recorded vectors come last", async () => {
+  await kwire(["generate", "vectors", "--out", join(folder, "recorded"), "--messages", "ApiVersionsResponse:3"]);
+  const lines = readLines("recorded/ApiVersionsResponse.jsonl");
+  expect(lines.at(-1)).toMatchObject({ version: 3, bodyVersion: 0, hex: "002300000001001200000004" });
+  expect(lines.filter(({ id }) => id.includes("/real-"))).toHaveLength(1);
 });
 
 test("a fork with other fields doesn't get Kafka's recorded response", async () => {
@@ -86,17 +75,7 @@ test("a fork with other fields doesn't get Kafka's recorded response", async () 
       JSON.stringify({ apiKey: 14, type, name, validVersions: "0", flexibleVersions: "none", fields }),
     );
   const list = async (...flags: string[]) => {
-    await kwire([
-      "generate",
-      "vectors",
-      "--out",
-      join(folder, "sync"),
-      "--suite",
-      "2",
-      "--messages",
-      "SyncGroup:0",
-      ...flags,
-    ]);
+    await kwire(["generate", "vectors", "--out", join(folder, "sync"), "--messages", "SyncGroup:0", ...flags]);
     return readLines("sync/SyncGroupResponse.jsonl").map(({ id }) => id);
   };
   expect(await list()).toContain("SyncGroup/v0/response/real-error");

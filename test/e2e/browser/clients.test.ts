@@ -15,7 +15,7 @@ test("the home page leads to a library's losses, with a command to copy", async 
   expect(headings.slice(0, 5)).toEqual(["Defaults", "Known problems", "Lost records", "Duplicates", "Stalls"]);
   await page.locator("article .command button").first().click();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
-    "kwire test client --suite 3 --only consumer/found/classic/close-after-transaction -- python3 adapter.py",
+    "kwire test client --only consumer/found/classic/close-after-transaction -- python3 adapter.py",
   );
 });
 

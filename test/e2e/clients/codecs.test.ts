@@ -15,7 +15,7 @@ const ADAPTERS = join(import.meta.dirname, "../../../adapters/codec");
 /** Returns the smallest vector of each cause of failures. */
 async function findFailures(library: string): Promise<string[]> {
   const adapter = await prepareCodec(library);
-  const { stdout } = await kwire(["conformance", "--codec", "--suite", "latest", "--json", "--", ...adapter]);
+  const { stdout } = await kwire(["test", "codec", "--json", "--", ...adapter]);
   const { error, counts, causes }: CodecReport = JSON.parse(stdout);
   expect(error).toBeNull();
   expect(counts.pass).toBeGreaterThan(2000);
@@ -23,7 +23,7 @@ async function findFailures(library: string): Promise<string[]> {
 }
 
 test.each(listFolder(ADAPTERS))("--print-adapter prints %s, which says how to run it", async (file) => {
-  const { stdout } = await kwire(["conformance", "--codec", "--print-adapter", parse(file).name]);
+  const { stdout } = await kwire(["test", "codec", "--print-adapter", parse(file).name]);
   expect(stdout).toBe(readFileSync(join(ADAPTERS, file), "utf8"));
   expect(stdout).toContain("kwire test codec -- ");
 });

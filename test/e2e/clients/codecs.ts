@@ -3,7 +3,7 @@ import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ADVICE, copyAdapter, installWithPip, prepareGo, prepareNode, preparePython, run, TAP } from "./install.ts";
 
-/** What `kwire conformance --codec --json` prints. */
+/** What `kwire test codec --json` prints. */
 export interface CodecReport {
   counts: Record<string, number>;
   causes: { id: string; result: string; count: number; reason: string }[];

@@ -1,6 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { TEST_COMMANDS } from "../../../site/src/testing/commands.ts";
 import { CLIENT_CHECKS } from "../../../src/conformance/client/index.ts";
+import { compilePatterns } from "../../../src/conformance/shared/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { elided } from "../../elided.ts";
 import { chooseByTier, sample } from "../../sample.ts";
@@ -11,11 +12,17 @@ vi.setConfig({ testTimeout: 20 * 60_000 });
 
 type Result = { id: string; result: string; ruleId: string };
 
+/** These have at most one fault, so their results don't depend on timing. */
+const BASIC_CHECKS = [
+  ..."records results connection routing idempotence transactions".split(" ").map((area) => `producer/${area}`),
+  ..."records compaction transactions connection fetch offsets group mixed-group consumer-protocol"
+    .split(" ")
+    .map((area) => `consumer/${area}`),
+];
+
 async function runChecks(library: string, flags: string): Promise<Result[]> {
   const adapter = await LIBRARIES.find(({ name }) => name === library)!.prepare();
-  const report = JSON.parse(
-    (await kwire(["conformance", "--client", ...flags.split(" "), "--json", "--", ...adapter])).stdout,
-  );
+  const report = JSON.parse((await kwire(["test", "client", ...flags.split(" "), "--json", "--", ...adapter])).stdout);
   expect(report.error).toBeNull();
   return report.checks;
 }
@@ -31,16 +38,13 @@ const JAVA_RACES = [
   "fail producer/found/idempotent/later-batch-rejected: retry-unchanged",
 ];
 
-test("Java passes suite 1, and in later suites only fails for its known bugs", async () => {
+test("Java passes each basic check, and otherwise only fails for its known bugs", async () => {
   const ids = sample(CLIENT_CHECKS, { slow: CLIENT_CHECKS.length / 11 }).map(({ id }) => id);
-  const results = await runChecks(
-    "java",
-    chooseByTier({ all: "--suite latest", slow: `--suite latest --only ${ids}` }),
-  );
+  const results = await runChecks("java", chooseByTier({ all: "--only *", slow: `--only ${ids}` }));
   expect(results.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
   const others = results.filter((entry) => entry.result !== "pass" && !JAVA_RACES.includes(describeResult(entry)));
-  const isOfSuite1 = ({ id }: Result) => !CLIENT_CHECKS.find((check) => check.id === id)!.suite;
-  expect(others.filter((entry) => isProblem(entry) || isOfSuite1(entry))).toEqual([]);
+  const isBasic = compilePatterns(BASIC_CHECKS);
+  expect(others.filter((entry) => isProblem(entry) || isBasic(entry.id))).toEqual([]);
   // Whether a second fault meets its request depends on the timing.
   expect(others.length, others.map(describeResult).join("\n")).toBeLessThan(6);
 });
@@ -53,15 +57,23 @@ test("the page Test shows what kwire prints for a failure of kafkajs", async () 
   expect(elided(stdout, shown)).toBe(shown);
 });
 
-test("librdkafka fails no check of suite 1", async () => {
-  const flags = chooseByTier({ all: "--suite 1", slow: "--suite 1 --only */idempotence,*/transactions,*/group" });
+test("librdkafka fails no basic check", async () => {
+  const flags = chooseByTier({
+    all: `--only ${BASIC_CHECKS}`,
+    slow: "--only producer/idempotence,producer/transactions,consumer/transactions,consumer/group",
+  });
   expect((await runChecks("librdkafka", flags)).filter(isProblem)).toEqual([]);
 });
 
-test("kafkajs fails the checks of its known bugs in suite 1, and no others", async () => {
-  const patterns = "*/leaders-merge,*/other-*,*/idempotence,*/one-partition-rejected,*/compaction,*/aborted-*";
+test("kafkajs fails the checks of its known bugs, and no other basic check", async () => {
+  const isSampled = compilePatterns(
+    "*/leaders-merge,*/other-*,*/idempotence,*/one-partition-rejected,*/compaction,*/aborted-*".split(","),
+  );
+  const ids = CLIENT_CHECKS.map(({ id }) => id)
+    .filter(compilePatterns(BASIC_CHECKS))
+    .filter(isSampled);
   const problems = (
-    await runChecks("kafkajs", chooseByTier({ all: "--suite 1", slow: `--suite 1 --only ${patterns}` }))
+    await runChecks("kafkajs", chooseByTier({ all: `--only ${BASIC_CHECKS}`, slow: `--only ${ids}` }))
   ).filter(isProblem);
   expect(problems.map(describeResult)).toEqual([
     "fail producer/routing/leaders-merge: confirm-only-stored",

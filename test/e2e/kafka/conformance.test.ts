@@ -1,4 +1,4 @@
-// `kwire send` and `kwire conformance` against a real Kafka.
+// `kwire send` and `kwire test broker` against a real Kafka.
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,7 +6,6 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { NEWEST_RELEASE } from "../../../scripts/catalog/releases.ts";
 import { listRecordedChecks } from "../../../scripts/record/evidence/proven-rules.ts";
 import { workingRequest } from "../../../site/src/lib/working-request.ts";
-import { LATEST_BROKER_SUITE } from "../../../src/conformance/broker/index.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
 import { connect } from "../../../src/public/live.ts";
@@ -82,12 +81,12 @@ test("a wrong connection gets one line with the cause", async () => {
     [await send("sasl", ...wrong), "SASL_AUTHENTICATION_FAILED"],
     [await send("sasl", ...wrong, "--sasl", "SCRAM-SHA-256"), "SASL_AUTHENTICATION_FAILED"],
     [await send("sasl", "--token-file", inBroker("wrong")), "login failed"],
-    [await kwire(["conformance", cluster.address("sasl")]), "needs a login"],
+    [await kwire(["test", "broker", cluster.address("sasl")]), "needs a login"],
   ] as const)
     expect([run.code, run.stderr.split("\n")]).toEqual([1, [expect.stringContaining(cause), ""]]);
 });
 
-test("the requests that the site sends instead of its samples succeed, without --write", async () => {
+test("the requests that the site sends instead of its samples succeed, without --allow-changes", async () => {
   const catalog = defaultCatalog();
   const all = catalog.liveApis.flatMap((api) =>
     [...api.versions].flatMap((version) => workingRequest(catalog, api, version) ?? []),
@@ -105,17 +104,9 @@ test("compat names the release", async () => {
   expect([looksLike[0].release, brokers[0].reachable]).toEqual([NEWEST_RELEASE.name, true]);
 });
 
-test("Kafka passes, and only --write changes it: by its internal topics", async () => {
+test("Kafka passes, and only --allow-changes changes it: by its internal topics", async () => {
   const conformance = async (...flags: string[]) => {
-    const { code, stdout } = await kwire([
-      "conformance",
-      "--to",
-      cluster.address(),
-      "--suite",
-      "latest",
-      "--json",
-      ...flags,
-    ]);
+    const { code, stdout } = await kwire(["test", "broker", "--to", cluster.address(), "--json", ...flags]);
     const { checks, counts, leftovers } = JSON.parse(stdout);
     expect([checks.filter(({ result }: { result: string }) => result === "fail"), leftovers]).toEqual([[], []]);
     expect([code, counts.note]).toEqual([0, 0]);
@@ -124,7 +115,7 @@ test("Kafka passes, and only --write changes it: by its internal topics", async 
   const before = await snapshot();
   expect((await conformance()).length).toBeGreaterThan(100);
   expect(await snapshot()).toEqual(before);
-  const passedIds: string[] = await conformance("--write", "--strict");
+  const passedIds: string[] = await conformance("--allow-changes", "--strict");
   expect(passedIds.length).toBeGreaterThan(700);
   // The reference calls these rules proven. The tests below pass all checks that need a login or a second broker.
   const hasPassed = ({ id }: { id: string }) =>
@@ -144,7 +135,7 @@ test("if old versions of InitProducerId fail, only the uses of kafkajs that need
   });
   const flags = ["--allow-changes", "--timeout", "30", "--only", "uses"];
   const { code, stdout } = await kwire(["test", "broker", proxy.to, ...flags]);
-  expect(stdout).toContain(`has 1 thing that you must fix (suite ${LATEST_BROKER_SUITE}).
+  expect(stdout).toContain(`has 1 thing that you must fix.
 35 checks passed, 3 failed.
 
                        Java    librdkafka  kafkajs     franz-go
@@ -165,7 +156,7 @@ kwire imitated these libraries. Numbers point to the list below.
 });
 
 async function playUses(address: string, only: string) {
-  const flags = ["--allow-changes", "--suite", "6", "--json", "--only", only];
+  const flags = ["--allow-changes", "--json", "--only", only];
   const { code, stdout } = await kwire(["test", "broker", address, ...flags]);
   const { uses, causes } = JSON.parse(stdout);
   return {
@@ -176,7 +167,7 @@ async function playUses(address: string, only: string) {
   };
 }
 
-test("behind a proxy that changes nothing, every cell of suite 6 passes", async () => {
+test("behind a proxy that changes nothing, every cell passes", async () => {
   using proxy = await startWatchingProxy(cluster.address());
   expect(await playUses(proxy.to, "uses")).toEqual({ code: 0, causes: [], cellCount: 38, others: [] });
 });
@@ -200,11 +191,10 @@ async function runBehindProxies(nodes: readonly number[], check: string, bug?: P
     bug,
   );
   const { stdout } = await kwire([
-    "conformance",
+    "test",
+    "broker",
     proxies.to,
-    "--write",
-    "--suite",
-    "latest",
+    "--allow-changes",
     "--json",
     "--only",
     `behaviour/${check}`,
@@ -213,16 +203,24 @@ async function runBehindProxies(nodes: readonly number[], check: string, bug?: P
 }
 
 test.each(["plain", "scram256"])("Kafka refuses a wrong login with %s, as it was recorded", async (mechanism) => {
-  const flags = ["--config", inBroker(`client-${mechanism}.properties`), "--write", "--suite", "3", "--json"];
-  const { stdout } = await kwire(["conformance", cluster.address("sasl"), ...flags, "--only", "behaviour/login"]);
-  expect(JSON.parse(stdout).counts).toEqual({ pass: 6, fail: 0, absent: 0, skipped: 0 });
+  const flags = ["--config", inBroker(`client-${mechanism}.properties`), "--allow-changes", "--json"];
+  const { stdout } = await kwire(["test", "broker", cluster.address("sasl"), ...flags, "--only", "behaviour/login"]);
+  expect(JSON.parse(stdout).counts).toEqual({ pass: 6, fail: 0, absent: 0, skipped: 0, note: 0 });
 });
 
 test("an unreadable response to CreateTopics doesn't leave the other checks without a topic", async () => {
   using proxy = await startEditingProxy(cluster.address(), ["CreateTopics"], (response) => {
     if (response.version === 7) Object.assign(response, { version: 6 });
   });
-  const { stdout } = await kwire(["conformance", proxy.to, "--write", "--json", "--only", "behaviour/offsets/commit"]);
+  const { stdout } = await kwire([
+    "test",
+    "broker",
+    proxy.to,
+    "--allow-changes",
+    "--json",
+    "--only",
+    "behaviour/offsets/commit",
+  ]);
   expect(JSON.parse(stdout)).toMatchObject({ checks: [{ result: "pass" }], leftovers: [] });
 });
 

@@ -1,4 +1,4 @@
-// Suites 8 and 9 on a real Kafka: behind a proxy with one fault, and with ordinary settings.
+// The checks of what ordinary programs need, on a real Kafka: behind a proxy with one fault, and with ordinary settings.
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";

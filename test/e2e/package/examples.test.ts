@@ -91,7 +91,7 @@ const CONSUMER_ADAPTER = `import { json } from "node:stream/consumers";
 test("examples/consumer.ts passes the reading checks of conformance --client", async () => {
   writeFileSync(join(consumer, "adapter.mjs"), CONSUMER_ADAPTER);
   const only = ["records", "compaction", "transactions"].flatMap((topic) => ["--only", `consumer/${topic}`]);
-  const args = ["conformance", "--client", "--json", ...only, "--", NODE, "adapter.mjs"];
+  const args = ["test", "client", "--json", ...only, "--", NODE, "adapter.mjs"];
   const output = await outputOf(NODE, ["node_modules/kafka-wire/dist/bin/kwire.cjs", ...args], { cwd: consumer });
   const checks: { result: string }[] = JSON.parse(output).checks;
   expect(checks).toHaveLength(27);

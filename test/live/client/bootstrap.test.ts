@@ -22,11 +22,12 @@ test("each command goes on to the first address that responds", async () => {
   expect(connection.apiVersions.errorCode).toBe(0);
 });
 
-test("conformance checks the broker that responds", async () => {
+test("test broker checks the broker that responds", async () => {
   using broker = await startExample();
   const junit = file("");
-  await kwire(["conformance", "--to", `127.0.0.1:1,${broker.to}`, "--only", "bytes/Metadata", "--junit", junit]);
-  expect(readFileSync(junit, "utf8")).toContain(`name="kwire conformance ${broker.to}"`);
+  const flags = ["--only", "bytes/Metadata", "--json", "--junit", junit];
+  const { stdout } = await kwire(["test", "broker", "--to", `127.0.0.1:1,${broker.to}`, ...flags]);
+  expect(JSON.parse(stdout).broker).toBe(broker.to);
   expect(readFileSync(junit, "utf8")).toContain("bytes/Metadata");
 });
 

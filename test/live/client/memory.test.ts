@@ -32,10 +32,14 @@ function startHuge() {
 
 test.each([
   ["compat", "1 MiB"],
-  ["conformance", "64 KiB"],
+  ["test broker", "64 KiB"],
 ])("%s refuses an ApiVersions response of 98 MB", async (command, limit) => {
   using huge = await startHuge();
-  await expectRefusal([...CAPPED, command, "--to", huge.to], 1, `expected an ApiVersions response of at most ${limit}`);
+  await expectRefusal(
+    [...CAPPED, ...command.split(" "), "--to", huge.to],
+    1,
+    `expected an ApiVersions response of at most ${limit}`,
+  );
 });
 
 test("so are 20 of them at once, from advertised addresses", async () => {

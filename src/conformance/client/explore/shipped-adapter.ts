@@ -16,8 +16,6 @@ interface ShippedAdapter {
 const COMPILED = [".go", ".java"];
 /** The indented lines of an adapter's first comment. The last one runs the checks. */
 const COMMANDS = /(?<=^(?:#|\/\/)(?:\t| {3})).+/gm;
-/** How that line calls kwire, which differs between releases. */
-const KWIRE_CALL = /(?<=^(?:#|\/\/)(?:\t| {3}))kwire .+? -- /m;
 
 /** Finds the shipped adapter that a command runs unchanged. A compiled one needs its source next to it. */
 export function findShippedAdapter(command: readonly string[]): ShippedAdapter | undefined {
@@ -50,8 +48,8 @@ function listSources(path: string, extension: string): string[] {
 function isCopyOf(path: string, source: string): boolean {
   try {
     const stats = statSync(path);
-    if (!stats.isFile() || stats.size > 2 * Buffer.byteLength(source)) return false;
-    return readFileSync(path, "utf8").replace(KWIRE_CALL, "") === source.replace(KWIRE_CALL, "");
+    if (!stats.isFile() || stats.size !== Buffer.byteLength(source)) return false;
+    return readFileSync(path, "utf8") === source;
   } catch {
     // Most words of a command aren't files.
     return false;

@@ -105,7 +105,7 @@ describe.concurrent("a stopping response", () => {
     const check = USE_CHECKS.find(({ profile, use }) => profile.id === id && use.name === useName)!;
     using proxy = await startWatchingProxy(kafka.address(), edit);
     const [{ stdout }, played] = await Promise.all([
-      kwire(["conformance", proxy.to, ...FLAGS, "--suite", "latest", "--only", check.id]),
+      kwire(["test", "broker", proxy.to, ...FLAGS, "--only", check.id]),
       playRealUse(clients.get(id)!, check, {
         links,
         limitMs,
@@ -128,7 +128,7 @@ describe.concurrent("a missing value", () => {
     using proxy = await startWatchingProxy(kafka.address(), changeField(change));
     const name = `kwire-conformance-${id}-${field}`;
     const [{ stdout }, played] = await Promise.all([
-      kwire(["conformance", proxy.to, ...FLAGS, "--suite", "5", "--only", check.id]),
+      kwire(["test", "broker", proxy.to, ...FLAGS, "--only", check.id]),
       playRealUse(clients.get(id)!, check, { links, limitMs: 120_000, bootstrap: proxy.to, name }),
     ]);
     expect([played, JSON.parse(stdout).uses]).toMatchObject([{ isFinished: true }, [{ cell: "unclear" }]]);
@@ -151,7 +151,7 @@ describe.concurrent("a healthy broker", () => {
       // A member can finish a rebalance before its first heartbeat is due.
       const hasHeartbeat = (): boolean => rebalancing.connections.flat().some(({ api }) => api.name === "Heartbeat");
       const [{ stdout }, ...played] = await Promise.all([
-        kwire(["conformance", imitated.to, ...FLAGS, "--suite", "latest", "--only", `uses/${profile.id}`]),
+        kwire(["test", "broker", imitated.to, ...FLAGS, "--only", `uses/${profile.id}`]),
         ...checks.map((check) =>
           playRealUse(client, check, {
             links,

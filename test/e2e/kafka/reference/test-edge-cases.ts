@@ -8,7 +8,7 @@ import { produceBody } from "../formats/compression-cases.ts";
 const MAX_TIMESTAMP = -3n;
 const THROTTLED_CLIENT = "throttled";
 
-/** Adds tests of rules for which `kwire conformance` has no check. Each title starts with the rule's ID. */
+/** Adds tests of rules for which `kwire test broker` has no check. Each title starts with the rule's ID. */
 export function testEdgeCases(cluster: Cluster): void {
   async function write(topic: string, timestamps: bigint[], value = Buffer.from("1")): Promise<void> {
     const batch = encodeBatch({ records: timestamps.map((timestamp) => ({ value, timestamp })) });

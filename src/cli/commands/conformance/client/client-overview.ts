@@ -33,13 +33,7 @@ export function describeClient(report: ClientReport, columns: number | undefined
       ...groupsOf(newNotes, nameNote).map((notes) => toEntry(nameNote(notes[0]), notes)),
     ],
     caveats: [],
-    formatNotes: () => [
-      ...formatNotes(
-        checks.filter(({ isProblem }) => !isProblem),
-        paragraph,
-      ),
-      ...listRemarks(checks).map((remark) => paragraph(remark)),
-    ],
+    formatNotes: () => [...formatNotes(checks, paragraph), ...listRemarks(checks).map((remark) => paragraph(remark))],
   };
 }
 
