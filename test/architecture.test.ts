@@ -205,8 +205,6 @@ const PACKAGES: Record<string, readonly string[]> = {
 const NODE_ONLY = Object.keys(LIVE).concat("cli");
 
 const files = filesBelow("src", /\.ts$/);
-/** Earlier releases exported what is now inside the layers, so their adapters may import any file. */
-const layered = files.filter((file) => !file.startsWith("src/public/deprecated/"));
 const requests = new Map(files.map((file) => [file, requestsOf(file)]));
 
 function layerOf(file: string): string {
@@ -254,7 +252,7 @@ describe("the layers of src/", () => {
   });
 
   test("a folder imports only what the table allows", () => {
-    const faults = layered.flatMap((file) =>
+    const faults = files.flatMap((file) =>
       relativeImports(file)
         .filter((target) => !mayImport(layerOf(file), layerOf(target)))
         .map((target) => `${file} imports ${target}`),
@@ -263,7 +261,7 @@ describe("the layers of src/", () => {
   });
 
   test("a folder is imported through its index.ts", () => {
-    const faults = layered.flatMap((file) =>
+    const faults = files.flatMap((file) =>
       relativeImports(file)
         .filter((target) => layerOf(file) !== layerOf(target) && !/^src\/([\w-]+\/){1,2}index\.ts$/.test(target))
         .map((target) => `${file} imports ${target}`),
@@ -276,7 +274,7 @@ describe("the layers of src/", () => {
   });
 
   test("two types don't share a name, unless both are released", () => {
-    const names = layered.flatMap((file) => readText(file).match(/(?<=^export (?:interface|type|class) )\w+/gm) ?? []);
+    const names = files.flatMap((file) => readText(file).match(/(?<=^export (?:interface|type|class) )\w+/gm) ?? []);
     expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual(["Finding"]);
   });
 

@@ -7,7 +7,6 @@ import { Conversation } from "../../src/core/conversation/index.ts";
 import { checkHeaderVersions } from "../../src/core/schema/index.ts";
 import { generateTs, generateWireshark } from "../../src/generate/index.ts";
 import { withBlankHeader } from "../../src/live/record/blanked-frame.ts";
-import { frameCodec } from "../../src/public/deprecated/messages.ts";
 import { kwire } from "./run.ts";
 
 /** Ping v1 has a RequestHeader v3, whose tag 0 is a UUID. */
@@ -136,7 +135,6 @@ test("a header with another untagged field is decoded, or refused by code that w
   const refusal = "expected RequestHeader v3 to have int16, int16, int32, string, tagged fields";
   expect(() => [...generateTs(catalog, { messages: [{ name: "PingRequest", versions: [1] }] })]).toThrow(refusal);
   expect(() => generateWireshark(catalog)).toThrow(refusal);
-  expect(() => frameCodec(catalog, catalog.api("Ping"), "request", 1)).toThrow(refusal);
   const { stderr, stdout } = await kwire(["capture", "examples/broker.pcap.gz", "--add-schemas", folder]);
   expect([stdout, stderr.replace(/\s+/g, " ")]).toEqual(["", expect.stringContaining(refusal)]);
 });

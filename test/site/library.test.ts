@@ -1,4 +1,3 @@
-import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, test } from "vitest";
 import { escapeHtml } from "../../site/src/lib/html.ts";
@@ -22,21 +21,10 @@ describe.each(entries.map((entry) => [entry.name, entry] as const))("%s", (_, en
     one.home.slug === slug ? { ...one, html: exportHtml(entry, one) } : { ...one, html: pointerHtml(slug, one) },
   );
 
-  test("has what the module exports at run time, except the names of earlier releases", async () => {
-    const file = `${slug.replace("kafka-wire", "index")}.ts`;
-    const importNames = async (path: string): Promise<string[]> =>
-      existsSync(path) ? Object.keys(await import(resolve(path))) : [];
-    const all = await importNames(`src/public/${file}`);
-    const old = await importNames(`src/public/deprecated/${file}`);
+  test("has what the module exports at run time", async () => {
+    const module = await import(resolve(`src/public/${slug.replace("kafka-wire", "index")}.ts`));
     const values = exports.filter(({ declaration }) => ["function", "class", "constant"].includes(declaration.kind));
-    expect(new Set([...values.map((value) => value.name), ...old])).toEqual(new Set(all));
-    const named = readFileSync(`src/public/${file}`, "utf8").match(/\w+(?=[\w\s,]*\})/g)!;
-    const documented = exports.map((exported) => exported.name);
-    expect(old.filter((name) => documented.includes(name))).toEqual(old.filter((name) => named.includes(name)));
-  });
-
-  test("shows the current form of each export", () => {
-    expect(shown.filter(({ html }) => /\b(?:Span|SentRequest|maxSpans)\b/.test(html))).toEqual([]);
+    expect(values.map((value) => value.name).sort()).toEqual(Object.keys(module).sort());
   });
 
   test("has a docstring for every export", () => {

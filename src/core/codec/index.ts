@@ -4,21 +4,13 @@
  */
 
 export { type Codec, type CompileOptions, compile, compileDecoder } from "./compile/compile.ts";
-export { emitReader, type Int64As, type ReaderSourceOptions } from "./compile/emit-reader.ts";
-export { emitWriter, type WriterSourceOptions } from "./compile/emit-writer.ts";
+export { emitReader, type Int64As } from "./compile/emit-reader.ts";
+export { emitWriter } from "./compile/emit-writer.ts";
 export { identifier, type SourceTypes, tagsElsewhere } from "./compile/source.ts";
 export { type Decoded, type DecodeOptions, decode, type FieldPlace } from "./decode.ts";
-export { type EncodeOptions, encode, encodeValue } from "./encode.ts";
+export { encode, encodeValue } from "./encode.ts";
 export { valuesEqual } from "./equals.ts";
-export {
-  fromJson,
-  isObject,
-  type JsonObject,
-  type JsonValue,
-  type LeftOut,
-  type RecordsAsJson,
-  toJson,
-} from "./json.ts";
+export { fromJson, isObject, type JsonObject, type JsonValue, type RecordsAsJson, toJson } from "./json.ts";
 export { formatJson, parseJson, parseJsonAt } from "./json-text.ts";
 export { PRESENCE, TAG, TAG_COUNT, TAG_SIZE, TAGGED_FIELD, TAGGED_FIELDS, UNKNOWN_TAGGED_FIELD } from "./parts.ts";
 export { setPath } from "./set-path.ts";

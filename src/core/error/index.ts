@@ -4,7 +4,7 @@
  */
 
 export { escapeMarkup } from "./escape-markup.ts";
-export { type ErrorCode, KwireError, type KwireErrorOptions, NEWER_VERSION_HINT } from "./kwire-error.ts";
+export { type ErrorCode, KwireError, NEWER_VERSION_HINT } from "./kwire-error.ts";
 export { formatSchemaProblem, SchemaError, type SchemaProblem } from "./schema-error.ts";
 export { checkKeys, checkSpelling, didYouMean, nearestName, similarKey } from "./unknown-key.ts";
-export { leftoverError, WireError, type WireErrorOptions } from "./wire-error.ts";
+export { leftoverError, WireError } from "./wire-error.ts";

@@ -1,12 +1,11 @@
 /** Requests and responses with their headers, messages in logs, and the content of bytes fields. @module */
 
 export { type AdvertisedApis, readApiVersions } from "./api-versions-response.ts";
-export { openConsumerProtocol } from "./embedded/consumer-protocol.ts";
 export { CONTROL_MESSAGES } from "./embedded/control-records.ts";
 export { readConsumerMember, roleOf } from "./embedded/group-member.ts";
 export { coordinatorTopicOf, type LogRecordJson, logRecordJson } from "./embedded/log-record-json.ts";
 export { LOG_TOPICS } from "./embedded/log-topics.ts";
-export { readSaslToken, type SaslToken } from "./embedded/sasl-tokens.ts";
+export { readSaslToken } from "./embedded/sasl-tokens.ts";
 export { listUnreadableMembers, type UnreadableMember } from "./embedded/unreadable-members.ts";
 export {
   type DecodedFrame,
@@ -22,15 +21,8 @@ export {
 } from "./frame.ts";
 export { isTime, labelOf, namesOf } from "./labels.ts";
 export { decodeParts, encodeJson, encodeParts, isBatchJson, type MessageParts, messageToJson } from "./message-json.ts";
+export { decodeRecords, type PayloadOptions, traceRecords } from "./open-records.ts";
 export {
-  type DecodedBatches,
-  decodeRecords,
-  type PayloadOptions,
-  type RecordLimits,
-  traceRecords,
-} from "./open-records.ts";
-export {
-  ADDRESS,
   CONTROL_KEY_VERSION,
   CONTROL_TYPE,
   EMBEDDED_VERSION,

@@ -1,8 +1,8 @@
 /** Reads and writes record batches and message sets of every magic, as a whole or record by record. @module */
 
 export { assignOffsets, type PlacedBatch } from "./assign-offsets.ts";
-export { type AttributeBit, attributeBits, attributeNames, readAttributes } from "./attributes.ts";
-export type { ControlRecord, RecordBatch, RecordHeader, RecordValue, TimestampType } from "./batch.ts";
+export { attributeBits, attributeNames, readAttributes } from "./attributes.ts";
+export type { ControlRecord, RecordBatch, RecordHeader, RecordValue } from "./batch.ts";
 export { type BatchBuilder, createBatchBuilder } from "./batch-builder.ts";
 export { batchEnd } from "./batch-end.ts";
 export { batchesJson, type RecordsJson } from "./batches-json.ts";
@@ -14,7 +14,6 @@ export { encodeBatch, encodeBatchInto, type NewBatch } from "./encode-batch.ts";
 export { encodeMessageSet, type NewMessageSet } from "./encode-message-set.ts";
 export {
   BATCH,
-  BATCH_HEADER,
   BATCH_HEADER_SIZE,
   COMPRESSED_RECORDS,
   findMessageKey,

@@ -5,7 +5,7 @@
 
 export { checkHeaderVersions, checkSchemas } from "./check-schemas.ts";
 export { MAX_FIELDS } from "./code-rules.ts";
-export { type FieldType, formatFieldType, PRIMITIVE_TYPES, type PrimitiveType, parseFieldType } from "./field-type.ts";
+export { type FieldType, formatFieldType, PRIMITIVE_TYPES, parseFieldType } from "./field-type.ts";
 export type {
   FieldSchema,
   MessageSchema,
@@ -15,6 +15,5 @@ export type {
   TextRange,
 } from "./message-schema.ts";
 export { loadSchema, type ParsedSchema, type ParseSchemaOptions, parseSchema } from "./parse-schema.ts";
-export type { ReadMode } from "./read-context.ts";
 export type { GeneratorVersion } from "./schema-words.ts";
 export { MAX_VERSION, VersionRange } from "./version-range.ts";

@@ -7,7 +7,6 @@ export {
   findingOf,
   keyOf,
   kindOf,
-  type LengthPrefix,
   layoutOfNode,
   type Node,
   type NodeKind,

@@ -5,10 +5,10 @@
  */
 
 export { type Anatomy, anatomyOf } from "./anatomy.ts";
-export { applyEdit, type Edited } from "./apply.ts";
+export { applyEdit } from "./apply.ts";
 export { type Doc, openDoc, type Subject, type View } from "./doc.ts";
 export { formatDocJson } from "./doc-json.ts";
-export { type Editing, editingOf, type Ghost, ghostsOf } from "./editing.ts";
+export { type Editing, editingOf, ghostsOf } from "./editing.ts";
 export type { Edit } from "./edits.ts";
 export { excuseHiddenRecords, FILLER, restoreFaults } from "./hidden-records.ts";
 export { History } from "./history.ts";
@@ -37,4 +37,3 @@ export {
   shareFragment,
 } from "./share.ts";
 export type { Change } from "./splice.ts";
-export type { Typed } from "./typed-value.ts";

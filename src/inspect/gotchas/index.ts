@@ -1,4 +1,4 @@
 /** Common mistakes with the protocol, with example bytes. @module */
 
 export { allGotchas, gotchasOf } from "./all.ts";
-export { GOTCHA_GROUPS, type Gotcha, type GotchaExample, type GotchaGroup } from "./gotcha.ts";
+export { GOTCHA_GROUPS, type Gotcha, type GotchaGroup } from "./gotcha.ts";

@@ -112,7 +112,7 @@ export function describeReleases(
  * `2.7 and later`, `0.8.0 to 3.9, removed in 4.0`, `3.9 and later, stable since 4.0`.
  * @param format formats the name of each release
  */
-export function formatReleases(
+function formatReleases(
   { first, last, removedIn, stableFrom }: VersionReleases,
   format: (release: string) => string = String,
 ): string {

@@ -10,7 +10,7 @@ const SLICE_BYTES = 4096 * TEXT_WIDTH;
 type Paint = (text: string, region: Region | undefined) => string;
 
 /** Consecutive bytes of one leaf in a row. */
-export interface GridRun {
+interface GridRun {
   leaf: RegionLeaf | undefined;
   /** Position of its first byte. */
   start: number;
@@ -19,14 +19,14 @@ export interface GridRun {
 }
 
 /** A row of a byte grid. */
-export interface GridRow {
+interface GridRow {
   /** Position of the row's first byte, as text. */
   label: string;
   runs: readonly GridRun[];
 }
 
 /** Arranges bytes in rows. Each row is split where one leaf ends and the next begins. */
-export function gridRows(bytes: Uint8Array, leaves: readonly RegionLeaf[], width = 16): GridRow[] {
+function gridRows(bytes: Uint8Array, leaves: readonly RegionLeaf[], width: number): GridRow[] {
   return [...rowsIn(bytes, leaves, width, 0, bytes.length)];
 }
 

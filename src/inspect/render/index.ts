@@ -3,17 +3,9 @@
 export { type AbsentField, listAbsentFields } from "./absent-fields.ts";
 export { guideFacts, limitsText } from "./api-guide.ts";
 export { groupByNode } from "./api-nodes.ts";
-export {
-  type ByteRow,
-  type DiffLeaf,
-  diffBytes,
-  type FoldedRows,
-  foldRows,
-  foldText,
-  type TracedBytes,
-} from "./byte-diff.ts";
+export { type ByteRow, type DiffLeaf, diffBytes, foldRows, foldText, type TracedBytes } from "./byte-diff.ts";
 export { apiErrorObject, catalogObject } from "./catalog-json.ts";
-export { byteDiffLines, type PaintDiff, renderByteDiff, renderChanges } from "./diff-listing.ts";
+export { byteDiffLines, renderByteDiff, renderChanges } from "./diff-listing.ts";
 export { type ChangeLine, changeLines, changeNotes, type DiffMark } from "./diff-words.ts";
 export { type ErrorCodes, errorCodesOf, errorCodesText } from "./error-codes.ts";
 export {
@@ -22,13 +14,12 @@ export {
   currentVersions,
   describeReleases,
   type Fact,
-  formatReleases,
   messageFacts,
   openingParagraph,
   renameOfApi,
   renameText,
 } from "./facts.ts";
-export { describeDefault, type FieldFacts, fieldFacts, fieldFactsText, isNullable } from "./field-facts.ts";
+export { describeDefault, type FieldFacts, isNullable } from "./field-facts.ts";
 export { type FieldHistory, groupVersions, linkFields, listFieldHistories } from "./field-history.ts";
 export {
   describeField,
@@ -41,7 +32,7 @@ export {
   type VersionField,
 } from "./field-list.ts";
 export { listFieldValues, renderFieldValues } from "./field-values.ts";
-export { type GridRow, type GridRun, gridRows, gridTitle, hexGridLines, renderHexGrid } from "./hex-grid.ts";
+export { gridTitle, hexGridLines, renderHexGrid } from "./hex-grid.ts";
 export { diffLayouts, type FieldChange, type LayoutDiff } from "./layout-diff.ts";
 export { fieldsOf } from "./layout-fields.ts";
 export { LITERALS } from "./literals.ts";
@@ -50,12 +41,11 @@ export { type ServerWords, type UnusedApis, unusedApis } from "./negotiation.ts"
 export { bytesCount, type FieldReading, readingOf, summaryOf } from "./reading.ts";
 export { REGIONS, type Region, type RegionLeaf, regionInside, regionLeaves, regionOf } from "./regions.ts";
 export { describeGuesses, type GuessText } from "./release-guess.ts";
-export { type RenderSchemaJsonOptions, renderSchemaJson, schemaObject } from "./schema-json.ts";
-export { type SchemaLine, schemaLines } from "./schema-lines.ts";
+export { renderSchemaJson, schemaObject } from "./schema-json.ts";
+export { schemaLines } from "./schema-lines.ts";
 export {
   eachLine,
   formatOffset,
-  headText,
   linesOf,
   offsetDigits,
   renderTree,

@@ -16,7 +16,7 @@ import { tilingProblems } from "../../trace.ts";
 /** A million takes too long for CI: set `KWIRE_FUZZ_COUNT` for that. */
 const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? chooseByTier({ all: 200_000, slow: 20_000 }));
 const LARGEST_HEAP = 3e9;
-const RECORD_LIMITS = { maxInflatedBytes: 1 << 20, maxSpans: 100_000 };
+const RECORD_LIMITS = { maxInflatedBytes: 1 << 20, maxNodes: 100_000 };
 
 await loadCodecs();
 const catalog = defaultCatalog();

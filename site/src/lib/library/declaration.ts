@@ -129,7 +129,6 @@ function memberOf(module: Module, node: Node): Member[] {
   if ("accessibility" in node && node.accessibility === "private") return [];
   if ("key" in node && node.key?.type === "PrivateIdentifier") return [];
   const doc = module.docstringBefore(node.start);
-  if (doc?.deprecated !== undefined) return [];
   const signature = (end: number): Member[] => [{ signature: tidy(cut(module, node.start, end)), doc }];
   switch (node.type) {
     case "MethodDefinition":

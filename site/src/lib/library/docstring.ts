@@ -6,8 +6,6 @@ export interface Docstring {
   returns: string | undefined;
   throws: readonly string[];
   source: string | undefined;
-  /** What to use instead. */
-  deprecated: string | undefined;
 }
 
 /**
@@ -35,6 +33,5 @@ export function parseDocstring(comment: string): Docstring {
     returns,
     throws: contents("throws"),
     source,
-    deprecated: contents("deprecated")[0],
   };
 }
