@@ -26,22 +26,12 @@ interface GridRow {
 }
 
 /** Arranges bytes in rows. Each row is split where one leaf ends and the next begins. */
-function gridRows(bytes: Uint8Array, leaves: readonly RegionLeaf[], width: number): GridRow[] {
-  return [...rowsIn(bytes, leaves, width, 0, bytes.length)];
-}
-
-function* rowsIn(
-  bytes: Uint8Array,
-  leaves: readonly RegionLeaf[],
-  width: number,
-  from: number,
-  to: number,
-): Generator<GridRow> {
+function* rowsIn(bytes: Uint8Array, leaves: readonly RegionLeaf[], from: number, to: number): Generator<GridRow> {
   const digits = offsetDigits(bytes.length);
   let next = 0;
-  for (let start = from; start < to; start += width) {
+  for (let start = from; start < to; start += TEXT_WIDTH) {
     const runs: GridRun[] = [];
-    const end = Math.min(start + width, bytes.length);
+    const end = Math.min(start + TEXT_WIDTH, bytes.length);
     for (let at = start; at < end; ) {
       while (next < leaves.length && leaves[next]!.node.end <= at) next++;
       const leaf = leaves[next];
@@ -65,12 +55,8 @@ export function gridTitle(size: number, width = 16): string {
  * @param paint colours text by its region; by default, there are no colours
  */
 export function renderHexGrid(bytes: Uint8Array, leaves: readonly RegionLeaf[], paint: Paint = (text) => text): string {
-  return (
-    headLine(bytes) +
-    gridRows(bytes, leaves, TEXT_WIDTH)
-      .map((row) => rowLine(row, paint))
-      .join("")
-  );
+  const lines = Array.from(rowsIn(bytes, leaves, 0, bytes.length), (row) => rowLine(row, paint));
+  return headLine(bytes) + lines.join("");
 }
 
 /** Returns the text of {@link renderHexGrid} line by line, so that a large one needn't fit into memory. */
@@ -84,7 +70,7 @@ export function* hexGridLines(
   for (let start = 0; start < bytes.length; start += SLICE_BYTES) {
     const end = Math.min(start + SLICE_BYTES, bytes.length);
     const leaves = regionLeaves(root, body, { start, end });
-    for (const row of rowsIn(bytes, leaves, TEXT_WIDTH, start, end)) yield rowLine(row, paint);
+    for (const row of rowsIn(bytes, leaves, start, end)) yield rowLine(row, paint);
   }
 }
 
