@@ -10,17 +10,17 @@ test("each file is in a tier, and a fast file with a sample is in both", () => {
   expect([fast, slow].map((files) => files.includes("test/scripts/tally.test.ts"))).toEqual([true, false]);
 });
 
-test("npm test has the Vote page, Java's bytes, the guards of the repository and the cheap tests of releases", () => {
+test("npm test has the Vote page, Java's bytes, the guards of the repository and the cheap tests of stored formats", () => {
   const names = [
     "inspect/page/vote core/vectors/conformance",
     "architecture docstrings documents paths regular-expressions seeds spread-arguments",
-    "releases/command releases/ids releases/library releases/suites",
+    "stored/generated-code stored/links stored/messages stored/recordings stored/runtime stored/tables",
     "cli/guess inspect/recognize/mistakes",
   ].flatMap((line) => line.split(" "));
   const releasedChecks = all.filter((file) => /^test\/conformance\/.*released/.test(file));
   const required = [...names.map((name) => `test/${name}.test.ts`), ...releasedChecks];
   expect(required.filter((file) => !fast.includes(file))).toEqual([]);
-  expect([fast, slow].map((files) => files.includes("test/releases/results.test.ts"))).toEqual([false, true]);
+  expect([fast, slow].map((files) => files.includes("test/stored/scenarios.test.ts"))).toEqual([false, true]);
 });
 
 test("a file that mocks a module has its own process", () => {

@@ -8,7 +8,7 @@ import { dateChangelog, toPublishedReadme } from "./release-documents.ts";
 import { run } from "./run.mjs";
 
 /**
- * Edits, builds, records, tests, commits and tags a release. For one that has its tag, it only builds the tarball.
+ * Edits, builds, tests, commits and tags a release. For one that has its tag, it only builds the tarball.
  * @throws ReleaseError if a command fails. The release's changes are then in git's stash, so that it can start again
  */
 export async function prepareRelease(plan: ReleasePlan, date: string): Promise<void> {
@@ -31,20 +31,13 @@ export async function prepareRelease(plan: ReleasePlan, date: string): Promise<v
   editFile(checkout, "README.md", (readme) => toPublishedReadme(readme, addresses));
   editFile(checkout, "docs/install.md", (page) => fillAddresses(page, addresses));
   editFile(checkout, "CHANGELOG.md", (changelog) => dateChangelog(changelog, version, date));
-  editFile(checkout, "test/releases/changes.ts", (source) => nameNextRelease(source, version));
   await runStep("npm", "pkg", "set", `repository=${repository}`, `homepage=${homepage}`);
   await runStep("npm", "version", "--no-git-tag-version", "--allow-same-version", version);
   await runStep("npm", "run", "package");
-  await runStep("npm", "run", "record-release", "--", version);
   await runStep("npm", "test");
   await runStep("git", "add", "--all");
   await runStep("git", "commit", "--quiet", "--message", `Release ${version}`);
   await runStep("git", "tag", "--annotate", "--message", `kwire ${version}`, tag);
-}
-
-/** Gives the version to the changes since the last release, and puts it into `RELEASE_ORDER`. */
-function nameNextRelease(source: string, version: string): string {
-  return source.replaceAll('since: "next"', `since: "${version}"`).replace('\n  "next",', `\n  "${version}",$&`);
 }
 
 function editFile(checkout: string, file: string, edit: (text: string) => string): void {

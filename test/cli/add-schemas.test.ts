@@ -21,7 +21,7 @@ function writeFork(api: string, apiKey: number, endings: readonly string[] = ["R
 
 const fork = writeFork("ListLinks", 10_001);
 const CAPTURE = "examples/broker.pcap.gz";
-const LATE = "test/releases/data/inputs/consumer-lag-java-late.pcap.gz";
+const LATE = "test/troubleshoot/diagnosis/data/consumer-lag-java-late.pcap.gz";
 const LIST_LINKS = "0000000e 2711 0000 00000001 ffff 00 0261 00";
 const API_VERSIONS = "0000000e 0012 0000 00000001 0004 64656d6f";
 
@@ -29,7 +29,7 @@ test.each([
   "show Produce 2",
   `capture ${CAPTURE} --ndjson`,
   `diagnose ${CAPTURE} --json`,
-  "log test/releases/data/inputs/logs/__consumer_offsets-0 --ndjson --records",
+  "log examples/kafka-logs/__consumer_offsets-0/00000000000000000000.log --ndjson --records",
 ])("--add-schemas leaves the result of %s as it is", async (line) => {
   const args = line.split(" ");
   expect(await kwire([...args, "--add-schemas", fork])).toEqual({ ...(await kwire(args)), code: 0 });

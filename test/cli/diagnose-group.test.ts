@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { renderGroup } from "../../src/cli/commands/diagnose/group-text.ts";
 import { kwire } from "./run.ts";
 
-const RECORDING = "test/releases/data/inputs/probe-scenes.pcapng.gz";
+const RECORDING = "test/troubleshoot/diagnosis/cluster/scenes.pcapng.gz";
 
 test("only a named group gets its members and the lag of each partition", async () => {
   expect((await kwire(["diagnose", RECORDING, "--group", "ok-keeping-up"])).stdout).toContain(`

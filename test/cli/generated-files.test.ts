@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { isGeneratedTs } from "../../src/cli/io/generated-files.ts";
-import { readReleases } from "../releases/release.ts";
+import { GENERATING_COMMITS, readGeneratedCode } from "../stored/generated-code.ts";
 import { kwire } from "./run.ts";
 
 const MODULE = "metadata-response.ts";
@@ -78,16 +78,12 @@ const EDITS: Record<string, (text: string) => string> = {
   "with a block comment": (text) => text.replace(/\/\/ (.*)/, "/*\n * $1\n */"),
   formatted: (text) => `\uFEFF${text.replaceAll('"', "'").replaceAll("(w: ", "(\n\tw: ").replaceAll("\n", "\r\n")}`,
 };
-const releases = readReleases();
 
-test.each(Object.entries(EDITS))("the code of each release can be replaced, %s", (_, edit) => {
-  for (const [release, { programs }] of releases) {
-    const files = {
-      "index.ts": edit(programs["generated/index.ts"]!),
-      [MODULE]: edit(programs[`generated/${MODULE}`]!),
-    };
-    const folder = makeFolder(files);
-    const results = Object.entries(files).map(([name, text]) => isGeneratedTs(text, join(folder, name)));
-    expect(results, release).toEqual([true, true]);
+test.each(Object.entries(EDITS))("stored code can be replaced, %s", (_, edit) => {
+  for (const commit of GENERATING_COMMITS) {
+    const files = Object.entries(readGeneratedCode(commit)).map(([name, text]) => [name, edit(text)] as const);
+    const folder = makeFolder(Object.fromEntries(files));
+    const results = files.map(([name, text]) => isGeneratedTs(text, join(folder, name)));
+    expect(results, commit).toEqual([true, true, true, true]);
   }
 });

@@ -9,7 +9,7 @@ const DATA = "test/troubleshoot/diagnosis/data";
 const STUCK = `${DATA}/stuck-consumer-java.pcap.gz`;
 const DUPLICATES = `${DATA}/duplicates-java.pcap.gz`;
 const ORDERS = "examples/orders.pcap.gz";
-const SEGMENT = "test/releases/data/inputs/logs/java-txn-0/00000000000000000002.log";
+const SEGMENT = "examples/kafka-logs/java-txn-0/00000000000000000002.log";
 
 const linesOf = (text: string) => text.split("\n").filter(Boolean);
 const rowsOf = async (...args: string[]) =>

@@ -20,7 +20,6 @@ import {
 } from "../../src/public/records.ts";
 import { diagnose, readCapture, readLog } from "../../src/public/traffic.ts";
 import { FastWriter, toHex } from "../../src/public/wire.ts";
-import { INPUTS } from "../releases/release.ts";
 
 await loadCodecs();
 
@@ -91,16 +90,16 @@ describe("a frame reader", () => {
 });
 
 describe.each([3, 100, 4096])("a stream that reuses a buffer of %i bytes", (size) => {
-  const gzip = readFileSync(`${INPUTS}/broker.pcap.gz`);
-  const keylog = readFileSync(`${INPUTS}/tls13-kcat-broker-keys.keylog`);
-  const readUnzipped = (name: string) => gunzipSync(readFileSync(`${INPUTS}/${name}.gz`));
+  const gzip = readFileSync("examples/broker.pcap.gz");
+  const keylog = readFileSync("test/traffic/tls/data/tls13-kcat-broker-keys.keylog");
+  const readUnzipped = (path: string) => gunzipSync(readFileSync(path));
 
   test.each([
     ["pcap", gunzipSync(gzip)],
     ["gzip", gzip],
     ["zstd", zstdCompressSync(gunzipSync(gzip))],
-    ["pcapng", readUnzipped("tap-duplicates.pcapng")],
-    ["TLS", readUnzipped("tls13-kcat-broker-keys.pcap")],
+    ["pcapng", readUnzipped("test/troubleshoot/diagnosis/advice/duplicates-with-one-ack.pcapng.gz")],
+    ["TLS", readUnzipped("test/traffic/tls/data/tls13-kcat-broker-keys.pcap.gz")],
   ])("gives readCapture and diagnose the whole of a file with %s", async (_, file) => {
     const read = async (open: () => AsyncIterable<Uint8Array>) => ({
       bodies: (await collect(readCapture(open(), { keylog }))).map((exchange) => exchange.decode()),
@@ -112,7 +111,7 @@ describe.each([3, 100, 4096])("a stream that reuses a buffer of %i bytes", (size
   });
 
   test("gives readLog every batch", async () => {
-    const file = readFileSync(`${INPUTS}/logs/java-txn-0/00000000000000000002.log`);
+    const file = readFileSync("examples/kafka-logs/java-txn-0/00000000000000000002.log");
     const batches = await collect(readLog(streamThroughOneBuffer(file, size)));
     expect(Buffer.concat(batches.map(({ bytes }) => transfer(bytes)))).toEqual(file);
   });

@@ -5,7 +5,7 @@ import { parquetMetadata } from "hyparquet";
 import { expect, onTestFinished, test } from "vitest";
 import { createParquet, type ParquetFile, type TableSchema } from "../../../src/cli/io/parquet-file.ts";
 import { encodeBatch, type NewRecord } from "../../../src/core/records/index.ts";
-import { INPUTS } from "../../releases/release.ts";
+import { locateStored } from "../../stored/stored-files.ts";
 import { kwire } from "../run.ts";
 import { readParquet } from "./read-parquet.ts";
 
@@ -70,13 +70,14 @@ test("a time says that it is in UTC", () => {
   expect(schema[1]!.logical_type).toEqual({ type: "TIMESTAMP", unit: "MICROS", isAdjustedToUTC: true });
 });
 
-test("writing into a folder of release e8d0598 replaces its tables, and no name begins with _", async () => {
+test("writing into a folder of e8d0598 replaces its tables, and no name begins with _", async () => {
   const folder = newFolder();
-  cpSync(join(INPUTS, "../e8d0598/records"), folder, { recursive: true });
+  cpSync(locateStored("tables/e8d0598/records"), folder, { recursive: true });
   const readAll = async (): Promise<unknown[]> =>
     (await Promise.all(readdirSync(folder).map((name) => readParquet(readFileSync(join(folder, name)))))).flat();
   const [oldNames, oldRows] = [readdirSync(folder), await readAll()];
-  await kwire(["log", join(INPUTS, "logs"), "--parquet", folder]);
+  for (const segment of ["__consumer_offsets-0/00000000000000000000.log", "java-txn-0/00000000000000000002.log"])
+    await kwire(["log", `examples/kafka-logs/${segment}`, "--parquet", folder]);
   expect(oldNames.filter((name) => name.startsWith("_"))).toHaveLength(1);
   expect(readdirSync(folder).filter((name) => /^[_.]/.test(name))).toEqual([]);
   const rows = await readAll();

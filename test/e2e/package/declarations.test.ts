@@ -4,9 +4,8 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { ENTRY_POINTS } from "../../../scripts/lib/entry-points.ts";
-import { declaredExports } from "../../releases/declared-exports.ts";
-import { writeProject } from "../../releases/release.ts";
 import { installPackage, outputOf, ROOT } from "./packed.ts";
+import { writeProject } from "./write-project.ts";
 
 const INFER_RESULT = `declare function inferResult<Value>(value: Value):
   Value extends (...args: never) => infer Result ? Awaited<Result>
@@ -43,8 +42,8 @@ afterAll(() => rmSync(cwd, { recursive: true, force: true }));
 
 /** Writes a module that exports the result of each function and class of an entry point. */
 function exportResults(specifier: string): string {
-  const exports = declaredExports(createRequire(join(cwd, "package.json")).resolve(specifier));
-  const names = Object.keys(exports).filter((name) => !exports[name]!.isType);
+  const require = createRequire(join(cwd, "package.json"));
+  const names = Object.keys(require(specifier));
   const lines = names.map((name) => `export const ${name}Result = inferResult(${name});`);
   return [`import { ${names.join()} } from "${specifier}";`, INFER_RESULT, ...lines].join("\n");
 }

@@ -8,12 +8,10 @@ import manifest from "../../../package.json" with { type: "json" };
 import { ENTRY_POINTS } from "../../../scripts/lib/entry-points.ts";
 import { exportedNames } from "../../../site/src/lib/library/module.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
-import { declaredExports } from "../../releases/declared-exports.ts";
-import { writePrograms } from "../../releases/library.ts";
-import { readReleases } from "../../releases/release.ts";
 import { installPackage, outputOf, ROOT } from "./packed.ts";
+import { writeProject } from "./write-project.ts";
 
-const [, newest] = readReleases().findLast(([name]) => name.includes("."))!;
+const PUBLIC = ENTRY_POINTS.filter(({ source }) => source.startsWith("public/"));
 let cwd: string;
 
 beforeAll(async () => {
@@ -43,21 +41,21 @@ describe("the export paths", () => {
   });
 
   test("lead to no file but the entry points", () => {
-    const files = ["public", "deprecated", "internal"].flatMap((folder) =>
+    const files = ["public", "internal"].flatMap((folder) =>
       readdirSync(join(cwd, "node_modules/kafka-wire/dist", folder)).map((file) => `${folder}/${file}`),
     );
     expect(files.filter((file) => file !== "internal/types").sort()).toEqual(
       ENTRY_POINTS.flatMap(({ target }) => [`${target}.js`, `${target}.d.ts`]).sort(),
     );
-    for (const path of ["span", "index", "catalog", "dist/public/wire", "../public/wire", "internal/types/public/wire"])
+    for (const path of [
+      "codec",
+      "index",
+      "catalog",
+      "dist/public/wire",
+      "../public/wire",
+      "internal/types/public/wire",
+    ])
       expect(() => resolve(`kafka-wire/${path}`), path).toThrow();
-  });
-
-  test("declare the released names in a way that the next release can record", () => {
-    for (const [path, names] of Object.entries(newest.exports))
-      expect(Object.keys(declaredExports(resolve(`kafka-wire${path}`))), path).toEqual(
-        expect.arrayContaining(Object.keys(names)),
-      );
   });
 
   test.each([
@@ -65,21 +63,23 @@ describe("the export paths", () => {
     ["node16", "node16"],
     ["bundler", "esnext"],
   ])("have their types in TypeScript 5 with moduleResolution %s", async (resolution, module) => {
-    writePrograms(join(cwd, resolution), newest);
+    const lines = PUBLIC.map(({ specifier, source }, i) => {
+      const names = exportedNames(`src/${source}.ts`).map((name) => `${name} as ${name}_${i}`);
+      return `import { ${names.join()} } from "${specifier}";`;
+    });
+    lines.push('import { fetchRequestV12 } from "kafka-wire/codecs/fetch-request";');
+    writeProject(join(cwd, resolution), { "uses-exports.ts": lines.join("\n") });
     const flags = `--noEmit --strict --skipLibCheck --target es2023 --module ${module} --moduleResolution ${resolution}`;
     const args = ["node_modules/typescript/bin/tsc", ...flags.split(" "), `${resolution}/uses-exports.ts`];
     expect(await outputOf(process.execPath, args, { cwd })).toBe("");
   });
 });
 
-test("an editor strikes through every name that the reference lacks, and no other", async () => {
-  const entryPoints = ENTRY_POINTS.filter(({ source }) => source.startsWith("public/"));
-  for (const [i, { specifier }] of entryPoints.entries()) {
-    const names = Object.keys(declaredExports(resolve(specifier)));
-    writeFileSync(join(cwd, `${i}.mts`), `import {} from "${specifier}";\nimport { ${names} } from "${specifier}";`);
-  }
+test("an editor offers the names of the reference, and no other", async () => {
+  for (const [i, { specifier }] of PUBLIC.entries())
+    writeFileSync(join(cwd, `${i}.mts`), `import {} from "${specifier}";`);
   const output = await run(`import ts from "typescript";
-    const files = Array.from({ length: ${entryPoints.length} }, (_, i) => i + ".mts");
+    const files = Array.from({ length: ${PUBLIC.length} }, (_, i) => i + ".mts");
     const service = ts.createLanguageService({
       ...ts.sys,
       useCaseSensitiveFileNames: () => true,
@@ -91,17 +91,9 @@ test("an editor strikes through every name that the reference lacks, and no othe
     });
     console.log(JSON.stringify(files.map((file) => {
       const entries = service.getCompletionsAtPosition(file, "import {".length).entries.filter((entry) => entry.kind !== "keyword");
-      const struck = service.getSuggestionDiagnostics(file).filter((hint) => hint.reportsDeprecated)
-        .map((hint) => hint.file.text.slice(hint.start, hint.start + hint.length));
-      return {
-        offered: entries.filter((entry) => !entry.kindModifiers.includes("deprecated")).map((entry) => entry.name).sort(),
-        imported: entries.map((entry) => entry.name).filter((name) => !struck.includes(name)).sort(),
-      };
+      return entries.map((entry) => entry.name).sort();
     })));`);
-  const current = entryPoints.map(({ source }) =>
-    source.includes("deprecated") ? [] : exportedNames(`src/${source}.ts`).sort(),
-  );
-  expect(JSON.parse(output)).toEqual(current.map((names) => ({ offered: names, imported: names })));
+  expect(JSON.parse(output)).toEqual(PUBLIC.map(({ source }) => exportedNames(`src/${source}.ts`).sort()));
 });
 
 describe("the bundled library", () => {

@@ -1,4 +1,4 @@
-import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { publint } from "publint";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
@@ -6,6 +6,7 @@ import manifest from "../../../package.json" with { type: "json" };
 import { readRecordsVectors } from "../../core/records/vectors.ts";
 import { longTest } from "../../sample.ts";
 import { readText } from "../../source-file.ts";
+import { locateStored } from "../../stored/stored-files.ts";
 import { launchBrowser } from "../browser/open-site.ts";
 import { copyInstalledProject } from "./installed-project.ts";
 import { bytesBelow, outputOf, ROOT } from "./packed.ts";
@@ -161,6 +162,14 @@ test("--check exits with 1 for a missing or changed runtime, and --out keeps the
   await expect(generate("runtime", "--out", "changed")).rejects.toThrow("Nothing was written");
   expect(read("changed/index.js")).toMatch(/mine$/);
   rmSync(join(cwd, "changed"), { recursive: true });
+});
+
+test("a stored runtime can be updated", async () => {
+  cpSync(locateStored("runtime/6ce290e"), join(cwd, "stored"), { recursive: true });
+  await generate("runtime", "--out", "stored");
+  expect(read("stored/kwire-files.json")).toBe(read("kwire/kwire-files.json"));
+  await generate("runtime", "--out", "stored", "--check");
+  rmSync(join(cwd, "stored"), { recursive: true });
 });
 
 longTest("publint and attw find nothing", async () => {

@@ -1,14 +1,13 @@
 /// <reference lib="dom" />
 
 import { once } from "node:events";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, inject, onTestFinished, test } from "vitest";
 import { posixTest } from "../../posix.ts";
-import { sampleReleases, testPrograms, writePrograms } from "../../releases/library.ts";
 import { chooseByTier } from "../../sample.ts";
 import { readData } from "../../traffic/dissect/data.ts";
 import { launchBrowser } from "../browser/open-site.ts";
@@ -80,14 +79,9 @@ test("the installed command exports the site", async () => {
   expect(readFileSync(join(project, "public/Vote/v2/index.html"), "utf8")).toContain("PreVote");
 });
 
-describe.each(sampleReleases())("with the programs of release %s", (name, release) => {
-  const cwd = join(directory, name);
-  beforeAll(() => {
-    writePrograms(cwd, release);
-    mkdirSync(join(cwd, "node_modules"));
-    symlinkSync(join(project, "node_modules/kafka-wire"), join(cwd, "node_modules", release.packageName), "junction");
-  });
-  testPrograms(cwd, name, release);
+test("a program can import the installed library", async () => {
+  const program = 'import { apiKeys } from "kafka-wire/messages"; console.log(String(apiKeys.Vote));';
+  expect(await outputOf(process.execPath, ["--input-type=module", "-e", program], { cwd: project })).toBe("52\n");
 });
 
 test("you can read Vote v2, and drop a capture on the workbench", async () => {

@@ -1,4 +1,4 @@
-// `npm run release` in a small repository. Its build, recording and tests are stand-ins, which other tests cover.
+// `npm run release` in a small repository. Its build and tests are stand-ins, which other tests cover.
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -13,7 +13,6 @@ const { folder } = temporaryFiles();
 const readReal = (file: string) => readFileSync(join(ROOT, file), "utf8");
 const SCRIPTS = {
   package: "echo $npm_package_version | tee built.tgz > kafka-wire-$npm_package_version.tgz",
-  "record-release": "cp code test/releases/data/$npm_package_version.json.gz && echo Recorded",
   test: "grep -q good code",
 };
 const FILES = {
@@ -22,8 +21,6 @@ const FILES = {
   "README.md": readReal("README.md"),
   "docs/install.md": "npm install git+URL\n",
   "CHANGELOG.md": "## Unreleased\n\nThe next release is 1.0.0.\n\n- New.\n\n## 0.10.0 - 2027-01-02\n",
-  "test/releases/changes.ts": 'order = [\n  "0.10.0",\n  "next",\n];\nchange = { since: "next" };\n',
-  "test/releases/data/0.10.0.json.gz": "old",
   ".gitignore": "*.tgz\n",
   code: "good",
 };
@@ -94,23 +91,20 @@ test("a launch ends with a tagged commit, and a second release only needs its ve
   git("remote set-url origin git@github.com:Jo/Kwire.git");
   expect(formatOwnerSteps(planRelease(cwd, "1.0.1", undefined))).toContain("release.\n     git push --atomic origin ");
   expect([git("describe"), read("built.tgz")]).toEqual(["v1.0.1", "1.0.1\n"]);
-  expect(read("test/releases/changes.ts")).toBe(
-    'order = [\n  "0.10.0",\n  "1.0.0",\n  "1.0.1",\n  "next",\n];\nchange = { since: "1.0.0" };\n',
-  );
 });
 
-test("after failed tests, a second run records the fixed code", async () => {
+test("after failed tests, a second run releases the fixed code", async () => {
   const { cwd, git, read, commit, release } = createCheckout({ code: "bad" });
   await expect(release("1.1.0", "jo/kwire")).rejects.toThrow(/^npm test failed.* stash/);
   expect([git("status --short"), git("tag")]).toEqual(["", ""]);
   expect([read("built.tgz"), existsSync(join(cwd, "kafka-wire-1.1.0.tgz"))]).toEqual(["1.1.0\n", false]);
-  expect(git("stash show --include-untracked --name-only")).toContain("1.1.0.json.gz");
+  expect(git("stash show --name-only")).toContain("CHANGELOG.md");
   commit({ code: "good" });
   await release("1.0.0", "jo/kwire");
-  expect([git("describe"), read("test/releases/data/1.0.0.json.gz")]).toEqual(["v1.0.0", "good"]);
+  expect([git("describe"), git("show v1.0.0:code")]).toEqual(["v1.0.0", "good"]);
 });
 
-test("a release isn't recorded again without its tag, and a revert undoes it", async () => {
+test("a release isn't prepared again without its tag, and a revert undoes it", async () => {
   const { cwd, git, read, release } = createCheckout();
   await release("1.0.0", "jo/typo");
   git("tag -d v1.0.0");

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { listFolder } from "../../../../src/live/folders/index.ts";
 import { kwire } from "../../../cli/run.ts";
 import { longTest } from "../../../sample.ts";
+import { locateStored } from "../../../stored/stored-files.ts";
 import { ENGINES, installEngines } from "./engines.ts";
 
 const ROOT = fileURLToPath(new URL("../../../../", import.meta.url));
@@ -55,37 +56,38 @@ longTest(
   600_000,
 );
 
-test("a folder with tables of release e8d0598 and of today is one table in DuckDB, pyarrow and Spark", () => {
-  const data = `${ROOT}test/releases/data/`;
+const OFFSETS = `${ROOT}examples/kafka-logs/__consumer_offsets-0/00000000000000000000.log`;
+const TRANSACTIONS = `${ROOT}examples/kafka-logs/java-txn-0/00000000000000000002.log`;
+
+test("a folder with tables of e8d0598 and of today is one table in DuckDB, pyarrow and Spark", () => {
   const [exchanges, records] = [join(directory, "exchanges"), join(directory, "records")];
   for (const name of ["exchanges", "records"])
-    cpSync(`${data}e8d0598/${name}`, join(directory, name), { recursive: true });
+    cpSync(locateStored(`tables/e8d0598/${name}`), join(directory, name), { recursive: true });
   const runBuilt = (...args: string[]) => execFileSync(COMMAND[0]!, [COMMAND[1]!, ...args], { stdio: "ignore" });
   // Readers take the types from the first file. That is a new one for the exchanges, and an old one for the records.
-  copyFileSync(`${data}inputs/broker.pcap.gz`, join(directory, "a.pcap.gz"));
+  copyFileSync(`${ROOT}examples/broker.pcap.gz`, join(directory, "a.pcap.gz"));
   runBuilt("capture", join(directory, "a.pcap.gz"), "--parquet", exchanges);
-  runBuilt("log", `${data}inputs/logs/__consumer_offsets-0`, "--parquet", records);
+  runBuilt("log", OFFSETS, "--parquet", records);
   const lines = run("test/e2e/tools/analytics/count.py", exchanges, "time", records, "timestamp");
   // pyarrow gives these figures for the old files alone, one by one. The capture is there twice now.
   const expected = ["142 71 1796074337728255", "39 22 1796076753391000"];
   expect(lines).toEqual(expected.flatMap((text) => ["DuckDB", "pyarrow", "Spark"].map((name) => `${name} ${text}`)));
 }, 600_000);
 
-const RELEASES = `${ROOT}test/releases/data/`;
-
-/** Writes today's tables of a release test's inputs, in a zone that isn't UTC. */
+/** Writes today's tables of a capture and two segments, in a zone that isn't UTC. */
 function writeTables(folder: string, capture: string): void {
   const options = { stdio: "ignore", env: { ...process.env, TZ: "Europe/Berlin" } } as const;
   for (const [command, input] of [
-    ["capture", capture],
-    ["log", "logs"],
+    ["capture", ROOT + capture],
+    ["log", OFFSETS],
+    ["log", TRANSACTIONS],
   ])
-    execFileSync(COMMAND[0]!, [COMMAND[1]!, command!, `${RELEASES}inputs/${input}`, "--parquet", folder], options);
+    execFileSync(COMMAND[0]!, [COMMAND[1]!, command!, input!, "--parquet", folder], options);
 }
 
-test("queries in another zone get the same rows from the tables of release 0.2.0 and of today", () => {
-  const today = join(directory, "since-0.2.0");
-  writeTables(today, "kafkajs-group.pcap.gz");
+test("queries in another zone get the same rows from the tables of ec49830 and of today", () => {
+  const today = join(directory, "since-ec49830");
+  writeTables(today, "test/traffic/dissect/data/kafkajs-group.pcap.gz");
   const queries = [
     "SELECT count(*) FROM 'kafkajs*' WHERE time >= '2026-11-30 21:00Z' AND time < '2026-11-30 22:00Z'",
     "SELECT count(*) FROM 'kafkajs*' WHERE time >= '2026-11-30 16:00' AND time < '2026-11-30 17:00'",
@@ -95,20 +97,23 @@ test("queries in another zone get the same rows from the tables of release 0.2.0
     `SELECT "offset", timestamp::varchar, control, key, value FROM 'java-txn*' ORDER BY ALL`,
     "SELECT key, value FROM 'table-__consumer_offsets*' ORDER BY ALL",
   ].map((query) => query.replace("*' ", "*.parquet' "));
-  const stored = run("test/e2e/tools/analytics/query.py", `${RELEASES}0.2.0/tables`, ...queries);
+  const old = join(directory, "ec49830");
+  for (const name of ["exchanges", "records"]) cpSync(locateStored(`tables/ec49830/${name}`), old, { recursive: true });
+  const stored = run("test/e2e/tools/analytics/query.py", old, ...queries);
   // 21:00 UTC is 16:00 in New York.
   expect(stored.slice(0, 2)).toEqual(["[(58,)]", "[(58,)]"]);
   expect(run("test/e2e/tools/analytics/query.py", today, ...queries)).toEqual(stored);
 });
 
-test("the statements of docs/upgrading.md give the rows of release e8d0598", () => {
+test("with the zone UTC, a query gets the same rows from the tables of e8d0598 and of today", () => {
   const today = join(directory, "since-e8d0598");
-  writeTables(today, "broker.pcap.gz");
+  writeTables(today, "examples/broker.pcap.gz");
   const hour = "SELECT count(*) FROM 'broker*.parquet' WHERE time >= '2026-11-30 21:00' AND time < '2026-11-30 22:00'";
   const offsets = "SELECT count(*) FROM '*__consumer_offsets*.parquet'";
   const query = (folder: string, ...statements: string[]) =>
     run("test/e2e/tools/analytics/query.py", folder, ...statements);
-  const stored = [query(`${RELEASES}e8d0598/exchanges`, hour), query(`${RELEASES}e8d0598/records`, offsets)].flat();
+  const old = locateStored("tables/e8d0598");
+  const stored = [query(`${old}/exchanges`, hour), query(`${old}/records`, offsets)].flat();
   expect(stored).toEqual(["[(71,)]", "[(32,)]"]);
   expect(query(today, "SET TimeZone = 'UTC'", hour, offsets).slice(1)).toEqual(stored);
 });
