@@ -56,7 +56,7 @@ const OUTPUTS: Record<string, readonly string[]> = {
   "log .txnindex": [`kwire log ${SEGMENT}.txnindex --ndjson`],
   send: ["kwire send ApiVersions 3 --to BROKER --json"],
   show: ["kwire show Vote 2 --request --json"],
-  "test broker": ["kwire test broker BROKER --only bytes/ApiVersions --json"],
+  "test broker": ["kwire test broker BROKER --only bytes/Fetch/v12 --json"],
   "test client": [
     `kwire test client --only producer/records/null-and-empty --json -- ${NODE} test/conformance/client/faulty-adapter.ts empty-as-null`,
   ],
@@ -68,7 +68,7 @@ const DATA_KEYS: ReadonlySet<string> = new Set(["request", "response", "body", "
 
 /** Lists the keys of the commands' JSON: `json errors CODE: .apis[].api`. It only finds those that these inputs cause. */
 export async function listJsonKeys(): Promise<string[]> {
-  using broker = await startExample();
+  using broker = await startExample("mock-broker", plantNullRecords);
   const keys: string[][] = [];
   for (const [name, lines] of Object.entries(OUTPUTS))
     for (const line of lines) {
@@ -78,6 +78,11 @@ export async function listJsonKeys(): Promise<string[]> {
   const { report } = await runBehindTap(["--scenario", "lost-responses", "--expect", "count orders = 1"], PRODUCER);
   keys.push(listKeys(report, "json tap --report: "));
   return keys.flat();
+}
+
+/** Plants a bug, so that the report of `test broker` has a failure. */
+function plantNullRecords(source: string): string {
+  return source.replace("records: new Uint8Array(0)", "records: null");
 }
 
 async function readDocuments(line: string): Promise<unknown[]> {
@@ -92,7 +97,8 @@ function listKeys(value: unknown, path: string): string[] {
   if (typeof value !== "object" || value === null) return [];
   if (Array.isArray(value)) return value.flatMap((element) => listKeys(element, `${path}[]`));
   return Object.entries(value).flatMap(([key, inner]) => {
-    const innerPath = `${path}.${key}`;
+    const name = /^\d/.test(key) ? "NUMBER" : key;
+    const innerPath = `${path}.${name}`;
     // A nested field of a schema has the same keys as its parent.
     const isNestedField = key === "fields" && path.endsWith(".fields[]");
     // A client's versions are listed by API.

@@ -176,7 +176,8 @@ describe("descriptions", () => {
             return loaded;
           },
         });
-        (await import("${specifier}")).requests.Vote(2).encode({});`);
+        await import("${specifier}");
+        (await import("kafka-wire/messages")).requests.Vote(2).encode({});`);
       expect(samples.filter((text) => code.includes(text))).toEqual(expected);
     });
   });
