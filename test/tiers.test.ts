@@ -15,10 +15,10 @@ test("npm test has the Vote page, Java's bytes, the guards of the repository and
     "inspect/page/vote core/vectors/conformance",
     "architecture docstrings documents paths regular-expressions seeds spread-arguments",
     "stored/generated-code stored/links stored/messages stored/recordings stored/runtime stored/tables",
+    "stored/conformance/check-ids stored/conformance/cases-and-vectors",
     "cli/guess inspect/recognize/mistakes",
   ].flatMap((line) => line.split(" "));
-  const releasedChecks = all.filter((file) => /^test\/conformance\/.*released/.test(file));
-  const required = [...names.map((name) => `test/${name}.test.ts`), ...releasedChecks];
+  const required = names.map((name) => `test/${name}.test.ts`);
   expect(required.filter((file) => !fast.includes(file))).toEqual([]);
   expect([fast, slow].map((files) => files.includes("test/stored/scenarios.test.ts"))).toEqual([false, true]);
 });

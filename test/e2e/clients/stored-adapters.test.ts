@@ -5,7 +5,7 @@ import { ADVICE, prepareNode, preparePython, TAP } from "./install.ts";
 
 vi.setConfig({ testTimeout: 5 * 60_000 });
 
-const FOLDER = "test/stored/conformance/data/adapters/549f749";
+const FOLDER = "test/stored/data/conformance/adapters/549f749";
 const CLIENT_CHECKS = "client --only producer/records/plain --only consumer/group/rebalance --only */commit-marker";
 const CODEC_CHECKS = "codec --only Metadata/v1/*/plain";
 

@@ -7,7 +7,7 @@ import { startExample } from "../../live/client/brokers.ts";
 import { chooseByTier } from "../../sample.ts";
 
 interface StoredFile {
-  /** From `data/`. Its folder names the commit that wrote it, and its name begins with the kind of test. */
+  /** From `DATA`. Its folder names the commit that wrote it, and its name begins with the kind of test. */
   path: string;
   kind: string;
   flag: string;
@@ -18,7 +18,7 @@ interface Report {
   baseline?: { lost: { id: string }[]; failedOutside: string[] };
 }
 
-const DATA = join(import.meta.dirname, "data");
+const DATA = join(import.meta.dirname, "../data/conformance");
 const MAIN = join(import.meta.dirname, "../../../src/cli/main.ts");
 const CLIENT = join(import.meta.dirname, "../../conformance/client/faulty-adapter.ts");
 const CODEC = join(import.meta.dirname, "faulty-codec.ts");

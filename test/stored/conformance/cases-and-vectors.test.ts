@@ -6,7 +6,7 @@ import { checkModel } from "../../cli/conformance/with-model.ts";
 import { kwire } from "../../cli/run.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
 
-const DATA = join(import.meta.dirname, "data");
+const DATA = join(import.meta.dirname, "../data/conformance");
 const { file, folder } = temporaryFiles();
 
 /** Returns the text of each case file, by the ID of its check. */

@@ -7,7 +7,7 @@ import { kwire } from "../../cli/run.ts";
 import { readText } from "../../source-file.ts";
 
 const readLines = (kind: string): string[] =>
-  readText(`test/stored/conformance/data/ids/${kind}.txt`).trimEnd().split("\n");
+  readText(`test/stored/data/conformance/ids/${kind}.txt`).trimEnd().split("\n");
 
 /** The vectors are too many for a line each. */
 function summarizeSet(setId: string, ids: readonly string[]): string {
@@ -19,7 +19,7 @@ test.each(["broker", "client", "cluster"])("no ID of test %s disappears", async 
   const ids = new Set<string>(JSON.parse(stdout).map(({ id }: { id: string }) => id));
   const lostIds = readLines(kind).filter((id) => !ids.has(id));
   expect(lostIds, "Keep these IDs, or make kwire read them as the new ones").toEqual([]);
-  await expect(`${[...ids].join("\n")}\n`).toMatchFileSnapshot(`data/ids/${kind}.txt`);
+  await expect(`${[...ids].join("\n")}\n`).toMatchFileSnapshot(`../data/conformance/ids/${kind}.txt`);
 });
 
 test("new vectors are only appended to their set", async () => {
@@ -31,5 +31,5 @@ test("new vectors are only appended to their set", async () => {
   });
   expect(changedLines, "A baseline's `SET/* N` means the first N vectors, so put new ones last").toEqual([]);
   const lines = Array.from(idsBySet, ([setId, ids]) => `${summarizeSet(setId, ids)}\n`);
-  await expect(lines.join("")).toMatchFileSnapshot("data/ids/codec.txt");
+  await expect(lines.join("")).toMatchFileSnapshot("../data/conformance/ids/codec.txt");
 });
