@@ -8,8 +8,7 @@ import { ADDRESS, MadeUpBroker } from "./made-up-broker.ts";
 
 const FIND = "bytes/FindCoordinator/v0";
 const nodeAt = (port: number, nodeId = 1): Body => ({ nodeId, host: "127.0.0.1", port });
-const run = (to: string, only: string, ...flags: string[]) =>
-  kwire(["conformance", to, "--suite", "4", "--only", only, ...flags]);
+const run = (to: string, only: string, ...flags: string[]) => kwire(["test", "broker", to, "--only", only, ...flags]);
 const readReport = async (...args: Parameters<typeof run>): Promise<Body> =>
   JSON.parse((await run(...args, "--json")).stdout);
 
@@ -48,14 +47,15 @@ test.each([
     "the value changed, and the Metadata request to confirm that failed: silent",
   ],
 ] as const)("both reports name a comparison that kwire gave up: case %#", async (laterReply, subject, reason) => {
-  const broker = new MadeUpBroker("Metadata DescribeCluster");
+  const broker = new MadeUpBroker("Metadata:13-13 DescribeCluster");
   broker.replies.Metadata = (_, count) => (count % 2 === 1 ? { clusterId: "" } : laterReply);
   broker.replies.DescribeCluster = () => ({ controllerId: 1, brokers: [{ brokerId: 1, host: "127.0.0.1", port: 3 }] });
   expect((await readReport(ADDRESS, "bytes/DescribeCluster/v0")).uncompared).toEqual([{ subject, reason }]);
+  // The replies count from the start again.
+  broker.requests.length = 0;
   const { code, stdout } = await run(ADDRESS, "bytes/DescribeCluster/v0");
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    `kwire gave up comparing these values, so a check may have passed with a wrong one: ${subject}: ${reason}`,
+    `kwire gave up comparing 1 value, such as ${subject}. So a check may have passed with a wrong one.`,
   );
-  expect(stdout).not.toContain("more, which --json lists");
   expect(code).toBe(0);
 });

@@ -72,7 +72,7 @@ function listGroups(...checks: CheckResult[]): string[] {
 
 const CLOSED = "a closed connection";
 const AWAITED: Details = { step: { connection: { kind: "awaited" } } };
-const NOT_NULL = { relation: { suite: 1, text: "", isUnreadable: true } };
+const NOT_NULL = { relation: { text: "", isUnreadable: true } };
 const INNER_ERROR = {
   kafka: { release: "4.4", rows: { errorCode: "NONE (0)", "topics[0].errorCode": "INVALID_REQUEST (42)" } },
 };
@@ -109,7 +109,7 @@ test.each<[RegExp, ApiName, WrongRow, Details?]>([
   [/^invalid-request: .*only matters/, "Produce", OTHER_ERROR, INVALID],
   [/^invalid-request: .*only matters/, "ListOffsets", ACCEPTED, INVALID],
   [/^invalid-request: Produce closes the connection.*only matters/, "Produce", [OUTCOME, RESPONDED, CLOSED], INVALID],
-  [/^wrong-data: /, "Fetch", WRONG_OFFSET, { ...INVALID, relation: { suite: 1, text: "" } }],
+  [/^wrong-data: /, "Fetch", WRONG_OFFSET, { ...INVALID, relation: { text: "" } }],
   [/^crash: .* takes the broker away from all clients\.$/, "Fetch", [OUTCOME, RESPONDED, CRASHED]],
   [/^open-access: Fetch is served without a valid login,/, "Fetch", [SERVED, "false", "true"]],
   [/^unreadable: Fetch returns records that don't decode, in \S+ Programs that get this response fail\.$/, "Fetch", WRONG_OFFSET, { fault: "content" }],
@@ -237,8 +237,8 @@ test.each<[string | undefined, ApiName, WrongRow, Details?]>([
   ["assign-offsets", "Produce", ["a.baseOffset", "0", "1"]],
   ["change-named-settings", "DescribeConfigs", ["results[0].configs[0].value", '"1"', '"2"'], { step: { rule: "change-named-settings" } }],
   ["remember-session", "Fetch", ["responses.length", "1", "0"], { step: { rule: "remember-session" } }],
-  ["listener-address", "FindCoordinator", ["host", "a", "b"], { relation: { suite: 1, text: "" } }],
-  [undefined, "FindCoordinator", ["host", "a", "b"], { relation: { suite: 1, text: "", isCosmetic: true } }],
+  ["listener-address", "FindCoordinator", ["host", "a", "b"], { relation: { text: "" } }],
+  [undefined, "FindCoordinator", ["host", "a", "b"], { relation: { text: "", isCosmetic: true } }],
   ["new-generation", "JoinGroup", [OUTCOME, RESPONDED, "silence"], { step: { ...AWAITED.step, rule: "new-generation" } }],
 ])("the rule %s is broken if %s has the row %j", (ruleId, api, row, details) => {
   expect(findCauses(fail("a", api, row, details))[0]!.brokenRule?.id).toBe(ruleId);
@@ -301,7 +301,7 @@ describe("a later failure", () => {
     ["another error", 2, OTHER_ERROR, {}],
     ["another error under the same rule", 1, OTHER_ERROR, { step: { rule: "a/write" } }],
     ["another error, when both are about each entry", 2, OTHER_ERROR, EACH_ENTRY, EACH_ENTRY],
-    ["a broken relation", 2, WRONG_OFFSET, { relation: { suite: 1, text: "" } }],
+    ["a broken relation", 2, WRONG_OFFSET, { relation: { text: "" } }],
     ["unreadable", 2, WRONG_OFFSET, { fault: "layout", step: { rule: "a/write" } }],
     ["an open access", 2, [SERVED, "false", "true"], { step: { rule: "a/write" } }],
     ["about an invalid request too", 1, WRONG_OFFSET, INVALID, INVALID],

@@ -49,11 +49,12 @@ test("in the APIs of the census, each array has several entries in some check", 
   expect(inCensus.sort()).toEqual(Object.keys(NEVER_SEVERAL));
 });
 
-test("suite 2 lacks shapes that brokers have failed on", () => {
-  const shapes = ["Fetch topics has several entries", "Produce records.partitionLeaderEpoch is 0"];
-  const sentEarlier = listSentShapes(2);
-  expect(shapes.filter((shape) => sent.has(shape) && !sentEarlier.has(shape))).toEqual(shapes);
-});
+test.each(["Fetch topics has several entries", "Produce records.partitionLeaderEpoch is 0"])(
+  "the checks send a shape that brokers have failed on: %s",
+  (shape) => {
+    expect(sent).toContain(shape);
+  },
+);
 
 function listShapesOf(api: ApiName, version: number, body: Body): string[] {
   return listShapes(outgoingOf(requestFrame(api, version, {}, body)).frame!);

@@ -4,7 +4,7 @@ import { recordedExpectations } from "../../../src/conformance/broker/index.ts";
 import type { Body, CheckStep } from "../../../src/conformance/broker/model/check.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { readBatches } from "../../../src/core/records/index.ts";
-import { STATE } from "./released/situations.ts";
+import { STATE } from "./series-state.ts";
 
 const catalog = defaultCatalog();
 const apiKeys = catalog.liveApis.map(({ apiKey, versions }) => ({
@@ -17,10 +17,10 @@ const ALL_SERIES = listSeries({ errorCode: 0, apiKeys });
 const stepsOf = (id: string): readonly CheckStep[] => ALL_SERIES.find((one) => one.id === `behaviour/${id}`)!.steps;
 const stepOf = (id: string, name: string): CheckStep => stepsOf(id).find((one) => one.name === name)!;
 
-test("each check from suite 2 on has Kafka's response in each version that it can send", async () => {
+test("each check has Kafka's response in each version that it can send", async () => {
   const findResponses = await recordedExpectations();
   const missing: string[] = [];
-  for (const { id, steps } of ALL_SERIES.filter(({ suite }) => (suite ?? 1) >= 2))
+  for (const { id, steps } of ALL_SERIES.filter(({ oldest }) => !oldest))
     for (const { name, api, versions: [first, last = Infinity] = [0] } of steps.filter(
       ({ connection }) => connection?.kind !== "background",
     ))
@@ -31,6 +31,16 @@ test("each check from suite 2 on has Kafka's response in each version that it ca
           missing.push(`${id}/${name} v${version}`);
       }
   expect(missing).toEqual([]);
+});
+
+test("each series has the kind that its ID names, and those about waiting measure time", () => {
+  for (const { id, kind, measuresTime = false } of ALL_SERIES)
+    expect([kind, measuresTime], id).toEqual([id.split("/")[0], /^behaviour\/wa(?:it|k)ing/.test(id)]);
+});
+
+test("only the two series about records have plain writes", () => {
+  const plain = ALL_SERIES.filter((series) => series.hasPlainWrites);
+  expect(plain.map(({ id }) => id)).toEqual(["behaviour/records", "behaviour/records-oldest"]);
 });
 
 test("the batches of the idempotence checks have the epochs and sequences that their names say", () => {

@@ -17,7 +17,7 @@ function advertise(ranges: string): RoughFault {
   });
 }
 
-const run = (...faults: RoughFault[]) => testRoughBroker("common-versions", faults, { suite: 9 });
+const run = (...faults: RoughFault[]) => testRoughBroker("common-versions", faults);
 
 test.each([
   ["Fetch=4-4", "Fetch v5"],
@@ -31,7 +31,9 @@ test.each([
 ])("%s gets one entry, which names %s and can be declined", async (ranges, missing) => {
   const { causes, checks } = await run(advertise(ranges));
   expect(causes).toMatchObject([{ class: "must-fix", title: `ApiVersions doesn't list ${missing}.` }]);
-  expect(describeDeclining(causes[0]!, checks, {})).toBe("To do without it, add --skip 'behaviour/common-versions'");
+  expect(describeDeclining(causes[0]!, checks, { testWords: [] })).toBe(
+    "To do without it, add --skip 'behaviour/common-versions'",
+  );
 });
 
 test.each([

@@ -2,7 +2,11 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
+import { ADMIN } from "../../../src/conformance/broker/checks/admin.ts";
+import { GROUPS } from "../../../src/conformance/broker/checks/groups.ts";
+import { PRODUCERS } from "../../../src/conformance/broker/checks/producers.ts";
 import { REALISTIC } from "../../../src/conformance/broker/checks/realistic.ts";
+import { RECORDS } from "../../../src/conformance/broker/checks/records.ts";
 import { createFrameReader, requests, responses } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { startExample, startScripted, startServer } from "../../live/client/brokers.ts";
@@ -12,7 +16,7 @@ import { ask, dial, freePort } from "../../troubleshoot/tap/sockets.ts";
 const { broker, folder: directory } = await exampleFixture();
 
 async function check(to: string, ...flags: string[]) {
-  const { code, stdout, stderr } = await kwire(["conformance", to, "--json", ...flags]);
+  const { code, stdout, stderr } = await kwire(["test", "broker", to, "--json", ...flags]);
   const json = JSON.parse(stdout);
   const byId = Object.fromEntries(json.checks.map((one: { id: string }) => [one.id, one]));
   const failed = Object.keys(byId).filter((id) => byId[id].result === "fail");
@@ -34,9 +38,12 @@ function withListGroups(
 }
 
 describe("the example brokers", () => {
-  test("the mock passes all three levels, and keeps only its own topics", async () => {
+  const basicSeries = [...RECORDS, ...PRODUCERS, ...GROUPS, ...ADMIN].map(({ id }) => id);
+  const BASICS = ["--allow-changes", "--only", ["bytes", "manners", ...basicSeries].join()];
+
+  test("the mock passes the basics of all three levels, and keeps only its own topics", async () => {
     await ask(broker.to, requests.Metadata(12), { topics: [{ name: "orders" }] });
-    const { code, failed, counts, byId, leftovers } = await check(broker.to, "--write");
+    const { code, failed, counts, byId, leftovers } = await check(broker.to, ...BASICS);
     expect({ code, failed, leftovers, skipped: counts.skipped }).toEqual({
       code: 0,
       failed: [],
@@ -49,15 +56,15 @@ describe("the example brokers", () => {
     expect(await topicsOf(broker.to)).toEqual(["orders"]);
   });
 
-  test("the small one passes what it advertises", async () => {
+  test("the small one passes the basics of what it advertises", async () => {
     using small = await startExample("small-broker");
-    const { code, failed, counts } = await check(small.to, "--write");
+    const { code, failed, counts } = await check(small.to, ...BASICS);
     expect({ code, failed }).toEqual({ code: 0, failed: [] });
     expect(counts.pass).toBeGreaterThan(30);
   });
 });
 
-test("without --write, the broker only gets requests that read", async () => {
+test("without --allow-changes, the broker only gets requests that read", async () => {
   const seen = new Set<string>();
   using spy = await startServer((socket) => {
     const reader = createFrameReader("server");
@@ -69,7 +76,11 @@ test("without --write, the broker only gets requests that read", async () => {
   const before = await topicsOf(broker.to);
   const { code, byId } = await check(spy.to, "--only", "bytes,behaviour,manners/acks*,manners/order*");
   expect([...seen].sort()).toEqual(["ApiVersions", "Fetch", "ListOffsets", "Metadata", "OffsetFetch"]);
-  expect([code, byId["bytes/Produce/v9"].reason, await topicsOf(broker.to)]).toEqual([0, "needs --write", before]);
+  expect([code, byId["bytes/Produce/v9"].reason, await topicsOf(broker.to)]).toEqual([
+    0,
+    "needs --allow-changes",
+    before,
+  ]);
 });
 
 test("brokers, voters, features and tokens have no request", () => {
@@ -79,7 +90,7 @@ test("brokers, voters, features and tokens have no request", () => {
 });
 
 test("--keep leaves the topic, and a pattern that matches nothing is an error", async () => {
-  const { prefix } = await check(broker.to, "--write", "--keep", "--only", "behaviour/compression-lz4");
+  const { prefix } = await check(broker.to, "--allow-changes", "--keep", "--only", "behaviour/compression-lz4");
   expect((await topicsOf(broker.to)).filter((name) => name!.startsWith(prefix))).toHaveLength(1);
   expect((await check(broker.to, "--only", "byte")).code).toBe(2);
 });
@@ -91,10 +102,10 @@ describe("a failure", () => {
 
   test("shows the field, the byte, the mistake and a command that repeats it", async () => {
     using server = await start();
-    const { code, stdout } = await kwire(["conformance", server.to, ...ONLY], "", { columns: 80 });
+    const { code, stdout } = await kwire(["test", "broker", server.to, ...ONLY], "", { columns: 80 });
     expect(code).toBe(3);
     expect(stdout).toMatch(
-      /: 2 checks failed, 1 passed\n\n 1\. unreadable: ListGroups [^(]+\(fails\s+2\s+checks\)\n\nFAIL bytes\/ListGroups\/v1\n {2}Sent ListGroups v1\. Kafka responds to each version [^.]*\.\n {2}ListGroups v1, byte 0xe, groups: /,
+      /\n1 check passed, 2 failed\.\n\n 1\. ListGroups returns bytes that don't decode\..*\n\nFAIL bytes\/ListGroups\/v1\n {2}Sent ListGroups v1\. Kafka responds to each version [^.]*\.\n {2}Request: \{\}\n {2}ListGroups v1, byte 0xe, groups: /s,
     );
     expect(stdout).toMatch(/00 \[end\]\n +ListGroups response v1: 1 likely mistake\n/);
     expect(stdout).toContain("Similar failures: bytes/ListGroups/v2");
@@ -109,7 +120,10 @@ describe("a failure", () => {
     writeFileSync(known, "# ours\r\nbytes/ListGroups/v1 # no throttle time\r\nbytes/ListGroups/v0\r\n");
     const { code, byId, errors } = await check(server.to, ...flags);
     expect([code, byId["bytes/ListGroups/v1"].known, byId["bytes/ListGroups/v2"].known]).toEqual([3, true, false]);
-    expect(errors).toEqual([`warning: bytes/ListGroups/v0 passes: remove it from ${known}`]);
+    expect(errors).toEqual([
+      "FAIL bytes/ListGroups/v2: ListGroups returns bytes that don't decode.",
+      `warning: bytes/ListGroups/v0 passes: remove it from ${known}`,
+    ]);
     expect(readFileSync(junit, "utf8")).toMatch(
       /tests="3" failures="1" errors="0" skipped="1">\n.*v0"><\/testcase>\n.*<skipped message="known failure.*\n.*<failure message="Sent ListGroups v2\. Kafka .* ListGroups v2, byte 0xe/,
     );
@@ -119,7 +133,7 @@ describe("a failure", () => {
 });
 
 test("--skip also skips the checks that depend on one", async () => {
-  const { checks } = await check(broker.to, "--write", "--only", "*/compression-none", "--skip", "*/produce");
+  const { checks } = await check(broker.to, "--allow-changes", "--only", "*/compression-none", "--skip", "*/produce");
   expect(checks).toMatchObject([{ reason: "left out with --skip" }, { reason: "left out with --skip" }]);
 });
 
@@ -132,18 +146,19 @@ test("a missing permission skips a check", async () => {
 });
 
 describe("bad input", () => {
-  test("a broker that dies gets one line, and the results so far are kept", async () => {
+  test("a broker that dies ends the run, and the results so far are kept", async () => {
     using server = await withListGroups((request) =>
       request.apiVersion === 0 ? responses.ListGroups(0).encodeFrame(request, {}) : void server[Symbol.dispose](),
     );
     const { code, checks, errors } = await check(server.to, "--only", "bytes/ListGroups");
     expect([code, ...checks.map(({ result }: { result: string }) => result)]).toEqual([1, "pass", "fail", "skipped"]);
     expect(errors).toEqual([
+      "FAIL bytes/ListGroups/v1: ListGroups was the last request before the broker stopped.",
       `${server.to}: the broker stopped responding after bytes/ListGroups/v1: connection refused`,
     ]);
   });
 
-  test("silence fails a check, and after two the API is skipped", async () => {
+  test("silence fails two checks of an API, and skips the third", async () => {
     using server = await withListGroups(() => new Uint8Array(0));
     const { checks } = await check(server.to, "--only", "bytes/ListGroups", "--timeout", "1");
     expect(checks).toMatchObject([
@@ -159,13 +174,13 @@ describe("bad input", () => {
     ["15030300020250", /needs TLS/],
   ])("a first response of %j gets one line", async (hex, cause) => {
     using server = await startServer((socket) => socket.write(Buffer.from(hex, "hex")));
-    const { code, stderr } = await kwire(["conformance", server.to, "--timeout", "1"]);
+    const { code, stderr } = await kwire(["test", "broker", server.to, "--only", "bytes", "--timeout", "1"]);
     expect([code, stderr.split("\n")]).toEqual([1, [expect.stringMatching(cause), ""]]);
   });
 
   test("a refused connection gets one line", async () => {
     const to = `127.0.0.1:${await freePort()}`;
-    expect(await kwire(["conformance", to])).toEqual({
+    expect(await kwire(["test", "broker", to])).toEqual({
       code: 1,
       stdout: "",
       stderr: `cannot connect to ${to}: connection refused\n`,

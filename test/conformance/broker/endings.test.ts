@@ -1,4 +1,4 @@
-// How a run of `kwire conformance` ends, and what it says then.
+// How a run of `kwire test broker` ends, and what it says then.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -7,7 +7,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
-import { LATEST_BROKER_SUITE } from "../../../src/conformance/broker/index.ts";
 import { responses } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { startScripted, startServer } from "../../live/client/brokers.ts";
@@ -36,7 +35,7 @@ function startBroker(errorCode: number | undefined, onListGroups = () => {}) {
 
 async function expectEnding(args: string[], code: number, error: RegExp) {
   writeFileSync(junit, STALE);
-  const run = await kwire(["conformance", ...args, ...OUTPUTS]);
+  const run = await kwire(["test", "broker", ...args, ...OUTPUTS]);
   expect([run.code, run.stderr]).toEqual([code, expect.stringMatching(error)]);
   const json = JSON.parse(run.stdout);
   expect(json).toMatchObject({ checks: [], counts: { pass: 0, fail: 0 }, error: expect.stringMatching(error) });
@@ -52,10 +51,15 @@ describe("--json and --junit have the error", () => {
   test.each([
     [["--config", join(directory, "missing.properties")], 1, /missing\.properties/],
     [["127.0.0.1:1", "--known-failures", join(directory, "missing.txt")], 1, /missing\.txt/],
-    [[], 2, /expected a broker/],
     [["127.0.0.1:1", "--to", "127.0.0.1:1"], 2, /only once/],
   ])("of the arguments %j", async (args, code, error) => {
     await expectEnding(args, code, error);
+  });
+
+  test("of a configuration without a broker", async () => {
+    const config = join(directory, "empty.properties");
+    writeFileSync(config, "client.id=a\n");
+    await expectEnding(["--config", config], 2, /expected a broker/);
   });
 
   test("of a failed login", async () => {
@@ -80,7 +84,7 @@ describe("--json and --junit have the error", () => {
       }),
     );
     const error = /the broker closed the connection after ApiVersions v0, and no longer accepts connections/;
-    const { json, stderr } = await expectEnding([server.to], 1, error);
+    const { json, stderr } = await expectEnding([server.to, "--only", "bytes"], 1, error);
     expect(json.command).toBe(`kwire send --to ${server.to} --bytes ${received[0]}`);
     expect(stderr).toContain(json.command);
   });
@@ -103,7 +107,7 @@ test.each([
   using server = await startBroker(undefined, () => {
     for (const signal of signals) child.kill(signal);
   });
-  const child = spawn(COMMAND, ["conformance", server.to, "--only", "bytes", "--timeout", timeout, ...OUTPUTS]);
+  const child = spawn(COMMAND, ["test", "broker", server.to, "--only", "bytes", "--timeout", timeout, ...OUTPUTS]);
   onTestFinished(() => void child.kill("SIGKILL"));
   const [chunks] = await Promise.all([child.stdout.toArray(), once(child, "close")]);
   const printed = Buffer.concat(chunks).toString();
@@ -142,7 +146,7 @@ test("a broker that hangs in the login of new connections gets its entry", { tim
 
 test("a run that sent no check has no verdict", async () => {
   using server = await startBroker(0);
-  const { code, stderr } = await kwire(["conformance", server.to, "--only", "bytes/UpdateFeatures", "--strict"]);
+  const { code, stderr } = await kwire(["test", "broker", server.to, "--only", "bytes/UpdateFeatures", "--strict"]);
   expect([code, stderr]).toEqual([1, expect.stringContaining("no check could run")]);
 });
 
@@ -151,9 +155,9 @@ describe("--strict", () => {
 
   test("fails if a permission is missing, and only with the flag", async () => {
     using server = await startBroker(31);
-    expect((await kwire(["conformance", server.to, ...ONLY])).code).toBe(0);
-    const { code, stdout } = await kwire(["conformance", server.to, ...ONLY, "--strict", "--junit", junit]);
-    expect([code, stdout]).toEqual([3, expect.stringContaining("--strict fails, because kwire skipped 1 check\n")]);
+    expect((await kwire(["test", "broker", server.to, ...ONLY])).code).toBe(0);
+    const { code, stdout } = await kwire(["test", "broker", server.to, ...ONLY, "--strict", "--junit", junit]);
+    expect([code, stdout]).toEqual([3, expect.stringContaining("With --strict, a skipped check fails the run.\n")]);
     expect(readFileSync(junit, "utf8")).toMatch(
       /failures="1".*<failure message="skipped with --strict: no permission/s,
     );
@@ -164,12 +168,12 @@ describe("--strict", () => {
     using denied = await startBroker(31);
     const known = join(directory, "known.txt");
     writeFileSync(known, "# CR line ends, Windows-1252: é\rbytes/ListGroups\rbytes/ListGroup\r", "latin1");
-    const run = (to: string, ...flags: string[]) => kwire(["conformance", to, ...ONLY, "--strict", ...flags]);
+    const run = (to: string, ...flags: string[]) => kwire(["test", "broker", to, ...ONLY, "--strict", ...flags]);
     expect((await run(allowed.to)).code).toBe(0);
     expect((await run(denied.to, "--skip", "bytes/ListGroups")).code).toBe(0);
     expect(await run(denied.to, "--known-failures", known)).toMatchObject({
       code: 0,
-      stderr: `warning: ${known}: no check matches "bytes/ListGroup"\nThis was suite 1. For more checks, add --suite ${LATEST_BROKER_SUITE}.\n`,
+      stderr: `warning: ${known}: no check matches "bytes/ListGroup"\n`,
     });
   });
 });

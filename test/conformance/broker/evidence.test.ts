@@ -4,7 +4,7 @@ import { failureDetails, failureText } from "../../../src/cli/commands/conforman
 import { Links } from "../../../src/conformance/broker/connections/links.ts";
 import type { BrokerCause, BrokerEntry, CheckFailure } from "../../../src/conformance/broker/index.ts";
 // The command loads these later, which would count as the time of the first test.
-import "../../../src/cli/commands/conformance/conformance.ts";
+import "../../../src/cli/commands/conformance/broker/broker-command.ts";
 import "../../../src/conformance/broker/model/recorded.json" with { type: "json" };
 import { kwire } from "../../cli/run.ts";
 import { ADDRESS, MadeUpBroker } from "./made-up-broker.ts";
@@ -12,7 +12,7 @@ import { ADDRESS, MadeUpBroker } from "./made-up-broker.ts";
 const TOPICS = "Metadata CreateTopics DeleteTopics Produce:3-9";
 
 async function check(only: string): Promise<string> {
-  const args = ["conformance", ADDRESS, "--allow-changes", "--suite", "3", "--only", only];
+  const args = ["test", "broker", ADDRESS, "--allow-changes", "--only", only];
   return (await kwire(args, "", { columns: 200 })).stdout;
 }
 

@@ -13,7 +13,7 @@ const TIMED_CHECKS = [
 
 test("the example broker passes the checks whose failure would depend on timing", async () => {
   using broker = await startExample();
-  const flags = ["--suite", "4", "--allow-changes", "--json", "--only", TIMED_CHECKS.join(",")];
-  const { checks } = JSON.parse((await kwire(["conformance", broker.to, ...flags])).stdout);
+  const flags = ["--allow-changes", "--json", "--only", TIMED_CHECKS.join(",")];
+  const { checks } = JSON.parse((await kwire(["test", "broker", broker.to, ...flags])).stdout);
   expect(checks).toMatchObject(TIMED_CHECKS.map((id) => ({ id, result: "pass" })));
 });

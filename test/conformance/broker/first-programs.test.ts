@@ -1,4 +1,5 @@
-// Suite 8 on the scripted cluster. `test/e2e/kafka/first-programs.test.ts` has the same on Kafka.
+// What the first programs on a broker need, on the scripted cluster.
+// `test/e2e/kafka/first-programs.test.ts` has the same on Kafka.
 import { expect, test } from "vitest";
 import { listHints } from "../../../src/cli/commands/conformance/broker/cause-text.ts";
 import { describeDeclining } from "../../../src/cli/commands/conformance/broker/declining.ts";
@@ -10,12 +11,12 @@ import { editBatches } from "./editing-proxy.ts";
 import { type RoughFault, testRoughBroker } from "./rough-broker.ts";
 
 async function run(ids: string, faults: RoughFault[] = [], traits = {}) {
-  const result = await testRoughBroker(ids, faults, { suite: 8, hasAdminApis: true, ...traits });
+  const result = await testRoughBroker(ids, faults, { hasAdminApis: true, ...traits });
   const toFix = result.causes.filter((cause) => cause.class === "must-fix");
   return {
     ...result,
     toFix: toFix.map(({ title }) => title),
-    advice: toFix.map((cause) => describeDeclining(cause, result.checks, {})),
+    advice: toFix.map((cause) => describeDeclining(cause, result.checks, { testWords: [] })),
     sentences: describeSettings(result as never, result.causes),
   };
 }
@@ -67,7 +68,7 @@ test("no advice replaces an entry with that of a missing API", async () => {
   ]);
   expect(advice).toEqual(["Kafka handles this request. To do without it, add --skip 'bytes/DeleteRecords'"]);
   const wrongValue = { ...causes[0]!, brokenRule: { ...causes[0]!.brokenRule!, isUnserved: false } };
-  expect(describeDeclining(wrongValue, checks, {})).toBe(
+  expect(describeDeclining(wrongValue, checks, { testWords: [] })).toBe(
     "To do without it, stop advertising DeleteRecords, and add --skip 'behaviour/common-apis/DeleteRecords'",
   );
 });
@@ -134,13 +135,12 @@ const recompress = (compression: string): RoughFault =>
   );
 
 test.each([
-  ["gzip", 8, []],
-  ["lz4", 8, ["Fetch returns the wrong `compression`."]],
-  ["producer", 8, ["Fetch returns the wrong `compression`."]],
-  ["gzip", 7, ["Fetch returns the wrong `compression`."]],
-])("with compression.type=%s in suite %i, a batch in gzip leaves %j to fix", async (setting, suite, toFix) => {
+  ["gzip", []],
+  ["lz4", ["Fetch returns the wrong `compression`."]],
+  ["producer", ["Fetch returns the wrong `compression`."]],
+])("with compression.type=%s, a batch in gzip leaves %j to fix", async (setting, toFix) => {
   const faults = [reportSettings({ "compression.type": setting }), recompress("gzip")];
-  expect(await run("records/fetch-all", faults, { suite })).toMatchObject({
+  expect(await run("records/fetch-all", faults)).toMatchObject({
     failed: ["records/fetch-all"],
     toFix,
     sentences:
@@ -153,7 +153,6 @@ test.each([
 test.each([
   ["zstd", 76, []],
   ["zstd", 1, ["Fetch returns null for `records`."]],
-  ["gzip", 76, ["Fetch returns null for `records`."]],
 ])(
   "with compression.type=%s, null records with error %i in Fetch v4 leave %j to fix",
   async (setting, errorCode, toFix) => {

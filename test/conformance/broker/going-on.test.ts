@@ -48,11 +48,6 @@ describe("each field", () => {
     ]);
   });
 
-  test("isn't listed in suite 4", async () => {
-    const { titles } = await testRoughBroker("records", [HIGH_WATERMARKS, NO_HEADERS], { suite: 4 });
-    expect(titles).toEqual(["Fetch returns the wrong `highWatermark`."]);
-  });
-
   test("is judged in spite of spare bytes, which many APIs share", async () => {
     const run = await testRoughBroker("records", [insertBytes("Produce Fetch ListOffsets", 4), NO_HEADERS]);
     expect(run.titles).toEqual([
@@ -60,8 +55,6 @@ describe("each field", () => {
       expect.stringMatching(/^\w+ returns 4 bytes after its last field \(also \w+, \w+\)\.$/),
     ]);
     expect(run.skipped).toEqual([]);
-    const old = await testRoughBroker("records", [insertBytes("Produce", 4)], { suite: 4 });
-    expect(old.skipped).toContain("records/fetch-all");
   });
 
   test("isn't blamed if a field too many has shifted it", async () => {
@@ -102,13 +95,9 @@ describe("a wrong offset in a Produce response", () => {
   });
 });
 
-test.each([
-  [5, 0n, "records/first-batch"],
-  [5, 1_700_000_000_000n, "records/first-batch"],
-  [4, 0n, "records/fetch-all"],
-])("suite %i blames Produce for an append time of %i", async (suite, logAppendTimeMs, firstFailure) => {
-  const { titles, failed } = await testRoughBroker("records", [editProduced(set({ logAppendTimeMs }))], { suite });
-  expect([titles, failed[0]]).toEqual([["Produce returns the wrong `logAppendTimeMs`."], firstFailure]);
+test.each([0n, 1_700_000_000_000n])("Produce gets the blame for an append time of %i", async (logAppendTimeMs) => {
+  const { titles, failed } = await testRoughBroker("records", [editProduced(set({ logAppendTimeMs }))]);
+  expect([titles, failed[0]]).toEqual([["Produce returns the wrong `logAppendTimeMs`."], "records/first-batch"]);
 });
 
 describe("a step", () => {
@@ -156,7 +145,6 @@ describe("a second member joins", () => {
       failed: ["rebalance-follower/member-id-required"],
       skipped: ["rebalance-follower/second-member-id"],
     });
-    expect((await testRoughBroker("rebalance-follower", [DIRECT_JOINS], { suite: 4 })).passed).toEqual([]);
   });
 
   test("a broker whose JoinGroup is older than that error", async () => {
@@ -209,7 +197,6 @@ describe("a series gets its topic", () => {
     ],
   ])("%s", async (_, fault) => {
     expect(await testRoughBroker("records-oldest", [fault])).toMatchObject({ titles: [], skipped: [] });
-    expect((await testRoughBroker("records-oldest", [fault], { suite: 4 })).passed).toEqual([]);
   });
 
   test("or else the list says why not", async () => {
@@ -265,7 +252,6 @@ describe("silences", () => {
       skipped: ["bytes/Fetch/v8"],
     });
     expect(run.causes).toMatchObject([{ blocked: { length: 1 } }]);
-    expect((await testRoughBroker("bytes/Fetch", [fault], { suite: 4 })).passed).toEqual(["bytes/Fetch/v5"]);
   });
 
   test("end the run after 30 timeouts", async () => {

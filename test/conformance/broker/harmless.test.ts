@@ -15,12 +15,11 @@ const GENERATION = 1;
 const recorded = await recordedExpectations();
 
 /** Runs the checks with these IDs. In the steps that lead up to them, Kafka responds like the broker. */
-async function runChecks(suite: number, ...ids: string[]) {
+async function runChecks(...ids: string[]) {
   const { checks } = await withoutWaiting(() =>
     runConformance(targetOf({ to: ADDRESS, write: true }), {
       expectations: (id, version, rows) =>
         ids.includes(id) ? recorded(id, version, rows) : [{ release: "4.4", rows }],
-      suite,
       isWanted: (id) => ids.includes(id),
     }),
   );
@@ -38,15 +37,15 @@ function startCoordinator(syncResponse: Body = {}): MadeUpBroker {
 const SYNC = "behaviour/session-timeout/sync";
 const REMOVED = "behaviour/session-timeout/removed";
 
-test.each<[string, number, Body, RegExp]>([
-  ["both values", 4, { protocolType: "consumer", protocolName: "range" }, /^pass: undefined$/],
-  ["null", 3, { protocolType: null, protocolName: null }, /^pass: undefined$/],
-  ["null", 4, { protocolType: "consumer", protocolName: null }, /^note: SyncGroup returns null/],
-  ["an empty name", 4, { protocolType: null, protocolName: "" }, /^fail: expected "range", got ""$/],
-  ["no assignment", 4, { protocolType: null, protocolName: null, assignment: new Uint8Array(0) }, /^fail: expected 0/],
-])("SyncGroup with %s for its protocol has its result in suite %i", async (_, suite, response, pattern) => {
+test.each<[string, Body, RegExp]>([
+  ["both values", { protocolType: "consumer", protocolName: "range" }, /^pass: undefined$/],
+  ["two nulls", { protocolType: null, protocolName: null }, /^note: SyncGroup returns null/],
+  ["a null name", { protocolType: "consumer", protocolName: null }, /^note: SyncGroup returns null/],
+  ["an empty name", { protocolType: null, protocolName: "" }, /^fail: expected "range", got ""$/],
+  ["no assignment", { protocolType: null, protocolName: null, assignment: new Uint8Array(0) }, /^fail: expected 0/],
+])("SyncGroup with %s for its protocol has its result", async (_, response, pattern) => {
   startCoordinator(response);
-  const { result, reason } = (await runChecks(suite, SYNC)).at(-1)!;
+  const { result, reason } = (await runChecks(SYNC)).at(-1)!;
   expect(`${result}: ${reason}`).toMatch(pattern);
 });
 
@@ -54,35 +53,31 @@ test("a series goes on after a note", async () => {
   startCoordinator({ protocolType: null, protocolName: null }).replies.Heartbeat = () => ({
     errorCode: UNKNOWN_MEMBER_ID,
   });
-  expect(await runChecks(4, SYNC, REMOVED)).toMatchObject([{ result: "note" }, { result: "pass" }]);
+  expect(await runChecks(SYNC, REMOVED)).toMatchObject([{ result: "note" }, { result: "pass" }]);
 });
 
-test.each<[ownGenerationError: number, suite: number, RegExp]>([
-  [UNKNOWN_MEMBER_ID, 3, /^pass/],
-  [UNKNOWN_MEMBER_ID, 4, /^note: Heartbeat checks the generation before the member ID/],
-  [ILLEGAL_GENERATION, 4, /^note: Heartbeat checks the generation before the member ID/],
-  [NONE, 3, /^fail: Heartbeat shows that a silent member stays/],
-  [GROUP_ID_NOT_FOUND, 3, /^fail: Heartbeat returns GROUP_ID_NOT_FOUND instead of UNKNOWN_MEMBER_ID/],
-])(
-  "after ILLEGAL_GENERATION, the error %i for the own generation decides in suite %i",
-  async (error, suite, pattern) => {
-    const broker = startCoordinator();
-    broker.replies.Heartbeat = ({ body }) => ({
-      errorCode: body.generationId === GENERATION ? error : ILLEGAL_GENERATION,
-    });
-    const checks = await runChecks(suite, REMOVED);
-    const { result, reason } = checks.at(-1)!;
-    expect(`${result}: ${result === "fail" ? listCauses(checks, checks)[0]!.summary : reason}`).toMatch(pattern);
-    // An earlier one would extend the session.
-    const generations = broker.list("Heartbeat").map(({ body }) => body.generationId);
-    expect(generations.indexOf(GENERATION)).toBe(generations.length - 1);
-  },
-);
+test.each<[ownGenerationError: number, RegExp]>([
+  [UNKNOWN_MEMBER_ID, /^note: Heartbeat checks the generation before the member ID/],
+  [ILLEGAL_GENERATION, /^note: Heartbeat checks the generation before the member ID/],
+  [NONE, /^fail: Heartbeat shows that a silent member stays/],
+  [GROUP_ID_NOT_FOUND, /^fail: Heartbeat returns GROUP_ID_NOT_FOUND instead of UNKNOWN_MEMBER_ID/],
+])("after ILLEGAL_GENERATION, the error %i for the own generation decides", async (error, pattern) => {
+  const broker = startCoordinator();
+  broker.replies.Heartbeat = ({ body }) => ({
+    errorCode: body.generationId === GENERATION ? error : ILLEGAL_GENERATION,
+  });
+  const checks = await runChecks(REMOVED);
+  const { result, reason } = checks.at(-1)!;
+  expect(`${result}: ${result === "fail" ? listCauses(checks, checks)[0]!.summary : reason}`).toMatch(pattern);
+  // An earlier one would extend the session.
+  const generations = broker.list("Heartbeat").map(({ body }) => body.generationId);
+  expect(generations.indexOf(GENERATION)).toBe(generations.length - 1);
+});
 
 test("a broker that responds like Kafka gets no second heartbeat", async () => {
   const broker = startCoordinator();
   broker.replies.Heartbeat = () => ({ errorCode: UNKNOWN_MEMBER_ID });
-  expect(await runChecks(4, REMOVED)).toMatchObject([{ result: "pass" }]);
+  expect(await runChecks(REMOVED)).toMatchObject([{ result: "pass" }]);
   expect(broker.list("Heartbeat")).toHaveLength(1);
 });
 
@@ -95,12 +90,12 @@ test.each([
   new MadeUpBroker("Metadata CreateTopics DeleteTopics Produce:3-9 ListOffsets:11-11").replies.ListOffsets = ({
     body,
   }) => ({ topics: [{ name: body.topics[0].name, partitions: errors.map((errorCode) => ({ errorCode })) }] });
-  expect(await runChecks(4, "behaviour/lookups/repeated-partition")).toMatchObject([{ result }]);
+  expect(await runChecks("behaviour/lookups/repeated-partition")).toMatchObject([{ result }]);
 });
 
 test("a failure has the earlier steps that changed something", async () => {
   startCoordinator().replies.Heartbeat = () => ({ errorCode: NONE });
-  const [{ failure } = {}] = await runChecks(3, REMOVED);
+  const [{ failure } = {}] = await runChecks(REMOVED);
   expect(failure!.earlierSteps).toEqual([
     { name: "join", api: "JoinGroup", version: 3, sent: "JoinGroup v3" },
     { name: "sync", api: "SyncGroup", version: 5, sent: "SyncGroup v5" },
@@ -108,27 +103,23 @@ test("a failure has the earlier steps that changed something", async () => {
 });
 
 test.each([
-  [NONE, 3, "pass"],
-  [NONE, 4, "note"],
-  [UNKNOWN_MEMBER_ID, 4, "fail"],
-])(
-  "after MEMBER_ID_REQUIRED, a static member's second join with the error %i decides in suite %i",
-  async (errorCode, suite, result) => {
-    const broker = new MadeUpBroker("Metadata FindCoordinator JoinGroup:5-5 SyncGroup Heartbeat");
-    broker.replies.JoinGroup = ({ body: { memberId, groupInstanceId, protocols } }) => {
-      if (!memberId) return { errorCode: errorCodes.MEMBER_ID_REQUIRED, memberId: "me" };
-      const members = [{ memberId, groupInstanceId, metadata: protocols[0].metadata }];
-      return { errorCode, memberId, leader: memberId, generationId: GENERATION, protocolName: "range", members };
-    };
-    expect(await runChecks(suite, "behaviour/classic-group-static/join")).toMatchObject([{ result }]);
-  },
-);
+  [NONE, "note"],
+  [UNKNOWN_MEMBER_ID, "fail"],
+])("after MEMBER_ID_REQUIRED, a static member's second join with the error %i is a %s", async (errorCode, result) => {
+  const broker = new MadeUpBroker("Metadata FindCoordinator JoinGroup:5-5 SyncGroup Heartbeat");
+  broker.replies.JoinGroup = ({ body: { memberId, groupInstanceId, protocols } }) => {
+    if (!memberId) return { errorCode: errorCodes.MEMBER_ID_REQUIRED, memberId: "me" };
+    const members = [{ memberId, groupInstanceId, metadata: protocols[0].metadata }];
+    return { errorCode, memberId, leader: memberId, generationId: GENERATION, protocolName: "range", members };
+  };
+  expect(await runChecks("behaviour/classic-group-static/join")).toMatchObject([{ result }]);
+});
 
 test("a member syncs in the generation of its last join", async () => {
   const broker = startCoordinator();
   let generationId = 0;
   broker.replies.JoinGroup = () => ({ memberId: "me", leader: "me", generationId: ++generationId });
-  await runChecks(3, "behaviour/classic-group-versions/sync");
+  await runChecks("behaviour/classic-group-versions/sync");
   expect(broker.list("SyncGroup").map(({ body }) => body.generationId)).toEqual([generationId]);
   expect(generationId).toBeGreaterThan(1);
 });
@@ -160,5 +151,5 @@ test.each([
     topics: (body.topics ?? []).map(({ name }: Body) => ({ name, partitions })),
   });
   broker.replies.Produce = ({ body }) => ({ responses: [{ name: body.topicData[0].name, partitionResponses: [{}] }] });
-  expect((await runChecks(2, "behaviour/read-versions/metadata/v0")).at(-1)).toMatchObject({ result });
+  expect((await runChecks("behaviour/read-versions/metadata/v0")).at(-1)).toMatchObject({ result });
 });

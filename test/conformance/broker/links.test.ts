@@ -15,8 +15,9 @@ async function startLinks(to = ADDRESS): Promise<Links> {
 
 test.each([
   [0, [0]],
-  [1, [0, 3]],
-  [2, [0, 3, 4]],
+  [1, [0, 2]],
+  [2, [0, 2, 3]],
+  [3, [0, 2, 3, 4]],
 ])("after %i broken responses, a run has asked for the versions with %j", async (brokenCount, versions) => {
   const broker = new MadeUpBroker("Metadata:1-2");
   broker.replies.ApiVersions = (_, count) => (count <= brokenCount ? Uint8Array.of(0) : {});
@@ -25,8 +26,8 @@ test.each([
 });
 
 test("an error in ApiVersions ends the run", async () => {
-  new MadeUpBroker("Metadata").replies.ApiVersions = () => ({ errorCode: 35 });
-  await expect(startLinks()).rejects.toThrow(`${ADDRESS}: ApiVersions failed with error 35`);
+  new MadeUpBroker("Metadata").replies.ApiVersions = () => ({ errorCode: 42 });
+  await expect(startLinks()).rejects.toThrow(`${ADDRESS}: ApiVersions failed with error 42`);
 });
 
 describe("a request that isn't a check", () => {
@@ -34,7 +35,7 @@ describe("a request that isn't a check", () => {
 
   test.each<[string, MadeUpReply, number[], RegExp]>([
     ["a closed connection", "closed", [2, 1, 2, 1], /: closed$/],
-    ["silence", "silent", [2, 2], /: silent$/],
+    ["silence", "silent", [2, 1, 2, 1], /: silent$/],
     ["bytes that don't decode", Uint8Array.of(0), [2, 1], /^\S+: ListGroups: needs 4 bytes/],
   ])("fails after %s, and tries the versions that may still work", async (_, reply, versions, error) => {
     const broker = new MadeUpBroker("ListGroups:1-2");
@@ -50,11 +51,11 @@ describe("a request that isn't a check", () => {
     await expect((await startLinks()).ask("ListGroups", {})).rejects.toThrow("has no version of ListGroups that works");
   });
 
-  test("accepts bytes after the response, but replaces the connection", async () => {
+  test("accepts bytes after the response, and keeps the connection", async () => {
     const broker = new MadeUpBroker("ListGroups:2-2");
     broker.replies.ListGroups = () => WITH_EXTRA_BYTE;
     expect(await (await startLinks()).ask("ListGroups", {})).toMatchObject({ groups: [] });
-    expect(broker.connections).toMatchObject([{ isOpen: false }]);
+    expect(broker.connections).toMatchObject([{ isOpen: true }]);
   });
 });
 

@@ -51,10 +51,9 @@ async function checkLogins(openStage: LoginStage, refusal: number, flags = ["--a
   writeFileSync(join(folder, "password"), "secret");
   const login = ["--user", "alice", "--password-file", join(folder, "password")];
   const { stdout } = await kwire([
-    "conformance",
+    "test",
+    "broker",
     broker.to,
-    "--suite",
-    "3",
     "--only",
     "behaviour/login",
     "--json",

@@ -1,4 +1,4 @@
-// Bugs that real clients notice, and that suite 3 misses. Each is planted in the scripted cluster.
+// Bugs that real clients notice. Each is planted in the scripted cluster.
 import { expect, test } from "vitest";
 import { recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
@@ -13,13 +13,12 @@ type Plant = (cluster: ScriptedCluster) => void;
 const expectations = await recordedExpectations();
 
 /** Returns the results of the checks under an ID, by their IDs without `behaviour/`. */
-async function runChecks(id: string, plant?: Plant, { suite = 4, ...traits }: ClusterTraits & { suite?: number } = {}) {
+async function runChecks(id: string, plant?: Plant, traits: ClusterTraits = {}) {
   const cluster = new ScriptedCluster({ createsTopics: true, hasCreateTopics: true, ...traits });
   plant?.(cluster);
   const server = await serveCluster(cluster, { onCall() {}, onError: (error) => expect.unreachable(error.stack) });
   const { checks } = await runConformance(targetOf({ to: server.bootstrap, write: true, timeoutMs: 30_000 }), {
     expectations,
-    suite,
     keep: true,
     isWanted: compilePatterns([`behaviour/${id}`]),
   }).finally(server.close);
@@ -99,20 +98,16 @@ test.concurrent.each(BUGS)("%s fails if %s", async (check, _bug, plant) => {
   expect([healthy[check], planted[check]]).toEqual(["pass", "fail"]);
 });
 
-test.concurrent("from suite 4 on, only one check sends a Fetch request that doesn't wait", async () => {
+test.concurrent("only one check sends a Fetch request that doesn't wait", async () => {
   const plant = BUGS.find(([check]) => check === "seeking/without-wait")![2];
   const check = "records/fetch-all";
-  expect(await runChecks(check, plant, { suite: 3 })).toEqual({ [check]: "fail" });
   expect(await runChecks(check, plant)).toEqual({ [check]: "pass" });
 });
 
-test.concurrent("from suite 4 on, a broker without CreatePartitions gets several partitions from CreateTopics", async () => {
+test.concurrent("a broker without CreatePartitions gets several partitions from CreateTopics", async () => {
   const writeToFirst = changeRequest("Produce", ({ topicData }) => {
     for (const partition of topicData[0].partitionData) if (partition.index === 1) partition.index = 0;
   });
-  expect(new Set(Object.values(await runChecks("partitions", writeToFirst, { suite: 3 })))).toEqual(
-    new Set(["absent"]),
-  );
   expect(await runChecks("partitions")).toMatchObject({
     "partitions/find-leader": "pass",
     "partitions/add": "absent",
@@ -131,10 +126,7 @@ test.concurrent("checks of several partitions are absent if the broker spreads t
   expect(await runChecks("own-logs/produce", undefined, { hasCreateTopics: false })).toEqual(absent);
 });
 
-test.concurrent("from suite 4 on, a missing API only hides the steps after it", async () => {
-  expect(new Set(Object.values(await runChecks("offset-details", undefined, { suite: 3 })))).toEqual(
-    new Set(["absent"]),
-  );
+test.concurrent("a missing API only hides the steps after it", async () => {
   expect(await runChecks("offset-details")).toMatchObject({
     "offset-details/long-metadata": "pass",
     "offset-details/delete": "absent",

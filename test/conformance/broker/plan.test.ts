@@ -5,8 +5,8 @@ import { takeTurns } from "../../../src/conformance/broker/series/take-turns.ts"
 import { compilePatterns } from "../../../src/conformance/shared/index.ts";
 
 /** Returns the names of the steps that run. Those that aren't reported are in brackets. */
-function listSteps(suite: number, ...only: string[]): string[] {
-  return planRun(listSeries({ errorCode: 0, apiKeys: [] }, suite), suite, compilePatterns(only))
+function listSteps(...only: string[]): string[] {
+  return planRun(listSeries({ errorCode: 0, apiKeys: [] }), compilePatterns(only))
     .flat()
     .map(({ series, reported }) =>
       series.steps.map((step) => (reported.has(step) ? step.name : `(${step.name})`)).join(" "),
@@ -14,7 +14,7 @@ function listSteps(suite: number, ...only: string[]): string[] {
 }
 
 test("invalid requests run last, after the steps that they need", () => {
-  expect(listSteps(3, "manners/unknown-api-key", "behaviour/settings", "*/request-before-handshake")).toEqual([
+  expect(listSteps("manners/unknown-api-key", "behaviour/settings", "*/request-before-handshake")).toEqual([
     "set describe",
     "request-before-handshake",
     "(set) (describe) invalid-value",
@@ -22,15 +22,8 @@ test("invalid requests run last, after the steps that they need", () => {
   ]);
 });
 
-test("a released suite keeps the steps of a behaviour together", () => {
-  expect(listSteps(2, "manners/unknown-api-key", "behaviour/settings")).toEqual([
-    "set describe invalid-value",
-    "unknown-api-key",
-  ]);
-});
-
 test("a series that waits begins first", () => {
-  expect(listSteps(3, "manners/pipelining", "behaviour/session-timeout-static")).toEqual([
+  expect(listSteps("manners/pipelining", "behaviour/session-timeout-static")).toEqual([
     "join sync removed",
     "pipelining",
   ]);

@@ -1,12 +1,7 @@
 // Each mistake is an edit of the example broker. All of them are in one process, and a variable turns one on.
 // @isolated: the checks must load their compression codecs themselves.
 import { afterAll, beforeAll, expect, test } from "vitest";
-import {
-  LATEST_BROKER_SUITE,
-  listChecks,
-  recordedExpectations,
-  runConformance,
-} from "../../../src/conformance/broker/index.ts";
+import { recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
 import { kwire } from "../../cli/run.ts";
@@ -89,8 +84,7 @@ test.each(MISTAKES.map((mistake, i) => ({ ...mistake, i })))(
   "finds $title",
   async ({ i, id, field, byteOffset, reason }) => {
     await plant(i);
-    const { suite } = listChecks().find((listed) => listed.id === id)!;
-    const run = await kwire(["conformance", broker.to, "--suite", `${suite}`, "--write", "--json", "--only", id]);
+    const run = await kwire(["test", "broker", broker.to, "--allow-changes", "--json", "--only", id]);
     const check = JSON.parse(run.stdout).checks.at(-1);
     expect(check).toMatchObject({ id, result: "fail", field, reason: expect.stringMatching(reason) });
     expect(run.code).toBe(3);
@@ -104,24 +98,9 @@ test.each(MISTAKES.map((mistake, i) => ({ ...mistake, i })))(
   },
 );
 
-test("a check of a newer suite needs its flag, which the repeat command keeps", async () => {
-  using broker = await startExample("mock-broker", (source) => source.replaceAll("acks !== 0", "true"));
-  const run = (...flags: string[]) => kwire(["conformance", broker.to, ...flags]);
-  expect(await run("--only", "behaviour/lookups")).toMatchObject({
-    stdout: "",
-    stderr: expect.stringContaining("Add --suite 2"),
-  });
-  expect((await run()).stderr).toContain(`For more checks, add --suite ${LATEST_BROKER_SUITE}.`);
-  expect((await run("--only", "manners/null-client-id")).stderr).toContain(
-    `For more checks, add --suite ${LATEST_BROKER_SUITE}.`,
-  );
-  const { stdout } = await run("--write", "--suite", "latest", "--only", "manners/acks-0-has-no-response");
-  expect(stdout).toContain(`--allow-changes --suite ${LATEST_BROKER_SUITE} --only manners/acks-0-has-no-response`);
-});
-
 test("a response to acks=0 is named as that, by the check and by its commands", async () => {
   using broker = await startExample("mock-broker", (source) => source.replaceAll("acks !== 0", "true"));
-  const args = ["conformance", broker.to, "--allow-changes", "--only", "manners/acks-0-has-no-response"];
+  const args = ["test", "broker", broker.to, "--allow-changes", "--only", "manners/acks-0-has-no-response"];
   const { stdout } = await kwire(args);
   expect(stdout).toMatch(
     /FAIL \S+\n {2}Sent Produce v9 with acks=0, then ApiVersions v0\. Kafka doesn't respond to Produce/,
@@ -148,7 +127,6 @@ test("each batch that a broker refuses fails one check", async () => {
   using broker = await startExample("mock-broker", (source) => source.replace("!batch?.valid", isRefused));
   const { checks } = await runConformance(targetOf({ to: broker.to, write: true }), {
     expectations: await recordedExpectations(),
-    suite: 3,
     isWanted: (id) => /^behaviour\/clients-(?:uncompressed|gzip|snappy|lz4|zstd|many-records)\//.test(id),
   });
   const failed = checks.flatMap(({ id, result }) => (result === "fail" ? id.replace("behaviour/clients-", "") : []));

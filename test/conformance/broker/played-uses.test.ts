@@ -14,8 +14,8 @@ async function play(
   prepare(cluster);
   const server = await serveCluster(cluster, { onCall() {}, onError: (error) => expect.fail(String(error)) });
   onTestFinished(server.close);
-  const flags = ["--suite", "4", "--allow-changes", "--timeout", timeout, "--json", "--only", only];
-  const { uses } = JSON.parse((await kwire(["conformance", server.bootstrap, ...flags])).stdout);
+  const flags = ["--allow-changes", "--timeout", timeout, "--json", "--only", only];
+  const { uses } = JSON.parse((await kwire(["test", "broker", server.bootstrap, ...flags])).stdout);
   return uses.map(({ cell, reason }: { cell: string; reason: string | null }) =>
     [cell, reason].filter(Boolean).join(": "),
   );
@@ -24,9 +24,14 @@ async function play(
 test.each([2, 0] as const)(
   "with transaction.version %i, each client writes, reads and commits",
   async (transactionVersion) => {
-    const cells = await play("uses/*/*write,uses/*/transaction,uses/*/read-in-group", () => {}, "20", {
-      transactionVersion,
-    });
+    const cells = await play(
+      "uses/*/write,uses/*/idempotent-write,uses/*/transaction,uses/*/read-in-group",
+      () => {},
+      "20",
+      {
+        transactionVersion,
+      },
+    );
     expect(cells).toEqual(Array(16).fill("passes"));
   },
 );
@@ -52,17 +57,18 @@ test.each<[string, (cluster: ScriptedCluster) => void, RegExp]>([
     "a changed assignment",
     ({ script }) =>
       script.after("SyncGroup", "each", (response) => Object.assign(response, { assignment: new Uint8Array(2) })),
-    /^unclear: SyncGroup v5 lacks the assignment/,
+    /^stops: SyncGroup v5 lacks the assignment/,
   ],
   [
     "another assignor",
     ({ script }) => script.after("JoinGroup", "each", (response) => Object.assign(response, { protocolName: "other" })),
-    /^unclear: JoinGroup v9 lacks one of the member's assignors/,
+    /^stops: JoinGroup v9 lacks one of the member's assignors/,
   ],
   [
+    // The real library finishes with this response.
     "a commit without its partition",
     ({ script }) => script.after("OffsetCommit", "each", (response) => Object.assign(response, { topics: [] })),
-    /^unclear: OffsetCommit v9 lacks the partition/,
+    /^passes$/,
   ],
   [
     "a changed subscription",
@@ -70,7 +76,7 @@ test.each<[string, (cluster: ScriptedCluster) => void, RegExp]>([
       script.after("JoinGroup", "each", ({ members = [] }) =>
         members.map((member) => Object.assign(member, { metadata: new Uint8Array(1) })),
       ),
-    /^unclear: JoinGroup v9 lacks the subscriptions/,
+    /^stops: JoinGroup v9 lacks the subscriptions/,
   ],
   [
     "one unknown error in Fetch",
@@ -89,7 +95,7 @@ test.each<[string, (cluster: ScriptedCluster) => void, RegExp]>([
   expect(await play("uses/java/read-in-group", prepare)).toEqual([expect.stringMatching(cell)]);
 });
 
-test("a group that always rebalances is unclear, and a Fetch that hangs stops the use", async () => {
+test("a group that always rebalances and a Fetch that hangs both stop the use", async () => {
   const cells = await Promise.all([
     play(
       "uses/java/read-in-group",
@@ -100,7 +106,7 @@ test("a group that always rebalances is unclear, and a Fetch that hangs stops th
   ]);
   expect(cells.flat()).toEqual([
     expect.stringMatching(
-      /^unclear: the group doesn't become stable\. Last, Heartbeat v4 returned REBALANCE_IN_PROGRESS/,
+      /^stops: the group doesn't become stable\. Last, Heartbeat v4 returned REBALANCE_IN_PROGRESS/,
     ),
     expect.stringMatching(/^stops: Fetch v18 gets no response within \d+ s$/),
   ]);
@@ -131,8 +137,8 @@ test("a member whose use stops is removed from its group", async () => {
   expect(leaveCount).toBe(1);
 });
 
-test("two members with one partition are unclear", async () => {
+test("two members with one partition blame the lack of CreateTopics", async () => {
   expect(await play("uses/kafkajs/two-members", () => {})).toEqual([
-    "unclear: the topic has one partition, so the second member had nothing to read",
+    "stops: no client can create a topic: the broker doesn't advertise CreateTopics. So the second member had no partition to read",
   ]);
 });

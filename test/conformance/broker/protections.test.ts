@@ -8,7 +8,7 @@ import { findSourceUrl, getProtections, listRules } from "../../../src/core/rule
 import { edit, editPartitions, editRequest, hide, offerUpTo, respond } from "./applications/faults.ts";
 import { type RoughFault, testRoughBroker } from "./rough-broker.ts";
 
-const SUITE_7 = { suite: 7, hasAdminApis: true };
+const WITH_ADMIN_APIS = { hasAdminApis: true };
 const protections = Object.entries(getProtections());
 
 test("each tested rule has a decision, and each decision has a rule", () => {
@@ -63,8 +63,8 @@ const refuseTransactionalId = respond(
 
 /** Returns the rule of each cause that the faults add to those of the scripted cluster. */
 async function findRules(ids: string, ...faults: RoughFault[]) {
-  const { titles } = await testRoughBroker(ids, [], SUITE_7);
-  const { causes } = await testRoughBroker(ids, faults, SUITE_7);
+  const { titles } = await testRoughBroker(ids, [], WITH_ADMIN_APIS);
+  const { causes } = await testRoughBroker(ids, faults, WITH_ADMIN_APIS);
   return causes.filter(({ title }) => !titles.includes(title)).map((cause) => cause.brokenRule?.id ?? cause.class);
 }
 
@@ -106,7 +106,7 @@ test.each<[string, string, string, ...RoughFault[]]>([
 
 // The scripted cluster lets no session expire.
 test("an entry says what breaks", async () => {
-  const { causes } = await testRoughBroker("session-timeout", [], SUITE_7);
+  const { causes } = await testRoughBroker("session-timeout", [], WITH_ADMIN_APIS);
   expect(causes).toMatchObject([
     { class: "must-fix", effect: "If a consumer dies, nobody takes over its partitions." },
   ]);
@@ -118,7 +118,7 @@ test.each(["offset-details", "offset-details/leader-epoch"])(
     const shortenMetadata = editRequest("OffsetCommit", ({ topics: [{ partitions }] }) => {
       partitions[0].committedMetadata = partitions[0].committedMetadata?.slice(0, 100);
     });
-    const { failed, causes } = await testRoughBroker(ids, [shortenMetadata], SUITE_7);
+    const { failed, causes } = await testRoughBroker(ids, [shortenMetadata], WITH_ADMIN_APIS);
     expect(failed).toContain("offset-details/leader-epoch");
     expect(causes.map((cause) => cause.class)).toEqual(["difference"]);
   },
@@ -134,7 +134,7 @@ function admitFirstMember(): RoughFault {
 }
 
 test.each(["rebalance-timeout", "rebalance"])("%s doesn't demand a second join without an ID", async (ids) => {
-  const { checks, causes } = await testRoughBroker(ids, [admitFirstMember()], SUITE_7);
+  const { checks, causes } = await testRoughBroker(ids, [admitFirstMember()], WITH_ADMIN_APIS);
   expect(causes.filter((cause) => cause.class === "must-fix")).toEqual([]);
   expect(checks.at(-1)).toMatchObject({ result: "skipped", blockedBy: `behaviour/${ids}/member-id-required` });
 });
@@ -149,12 +149,12 @@ test.each(["rebalance-follower", "rebalance-follower/*sync*"])(
     const forgetFollower = edit("SyncGroup", (body, { generationId }) => {
       if (generationId > 1) body.errorCode = 25;
     });
-    const { failed, causes } = await testRoughBroker(ids, [electOther, forgetFollower], SUITE_7);
+    const { failed, causes } = await testRoughBroker(ids, [electOther, forgetFollower], WITH_ADMIN_APIS);
     expect([failed, causes.map((cause) => cause.class)]).toEqual([["rebalance-follower/rejoin"], ["difference"]]);
   },
 );
 
 test("a request without the missing ID still fails", async () => {
   const ids = "clients-start/init";
-  expect((await testRoughBroker(ids, [replaceError("InitProducerId", 0, 42)], SUITE_7)).failed).toHaveLength(2);
+  expect((await testRoughBroker(ids, [replaceError("InitProducerId", 0, 42)], WITH_ADMIN_APIS)).failed).toHaveLength(2);
 });

@@ -6,10 +6,11 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { failureDetails } from "../../../src/cli/commands/conformance/broker/failure-text.ts";
 import { formatBody } from "../../../src/cli/commands/conformance/broker/obstacle-text.ts";
-import { type CheckFailure, LATEST_BROKER_SUITE, listChecks } from "../../../src/conformance/broker/index.ts";
+import { type CheckFailure, listChecks } from "../../../src/conformance/broker/index.ts";
+import { readBatches } from "../../../src/core/records/index.ts";
 import { listRules } from "../../../src/core/rules/index.ts";
 // The command loads these later, which would count as the time of the first test.
-import "../../../src/cli/commands/conformance/conformance.ts";
+import "../../../src/cli/commands/conformance/broker/broker-command.ts";
 import "../../../src/conformance/broker/model/recorded.json" with { type: "json" };
 import { kwire } from "../../cli/run.ts";
 import { ADDRESS, MadeUpBroker } from "./made-up-broker.ts";
@@ -19,14 +20,10 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const [KNOWN, JUNIT] = [join(folder, "known.txt"), join(folder, "junit.xml")];
 const TOPICS = "Metadata CreateTopics DeleteTopics Produce:3-9 ListOffsets:1-1";
 
-/** Returns the exit code and both outputs, with fixed words for the prefix and the latest suite. */
+/** Returns the exit code and both outputs, with a fixed word for the prefix. */
 async function check(only: string, flags: string[] = [], options?: { columns: number; isTTY?: boolean }) {
-  const { code, stdout, stderr } = await kwire(["conformance", ADDRESS, "--only", only, ...flags], "", options);
-  const mask = (text: string): string =>
-    text
-      .replaceAll(/kwire-conformance-\w{8}/g, "PREFIX")
-      .replace(`add --suite ${LATEST_BROKER_SUITE}.`, "add --suite LATEST.")
-      .replace(`"latestSuite": ${LATEST_BROKER_SUITE},`, '"latestSuite": "LATEST",');
+  const { code, stdout, stderr } = await kwire(["test", "broker", ADDRESS, "--only", only, ...flags], "", options);
+  const mask = (text: string): string => text.replaceAll(/kwire-conformance-\w{8}/g, "PREFIX");
   return { code, stdout: mask(stdout), stderr: mask(stderr) };
 }
 
@@ -40,17 +37,14 @@ function startFaultyBroker(): MadeUpBroker {
 const FAULTY = "bytes/ListGroups,bytes/Produce,manners/split-frame";
 
 describe("the text", () => {
-  test("of a run without failures has its counts, and advises the latest suite", async () => {
+  test("of a run without failures has its counts", async () => {
     new MadeUpBroker("ListGroups:0-1");
     expect(await check("bytes/ListGroups")).toMatchInlineSnapshot(`
       {
         "code": 0,
-        "stderr": "This was suite 1. For more checks, add --suite LATEST.
-      ",
-        "stdout": "127.0.0.1:1: 2 checks passed, none failed
-
-      level  pass  fail  absent  skipped
-      bytes  2     0     0       0
+        "stderr": "",
+        "stdout": "127.0.0.1:1 has no failure.
+      2 checks passed.
       ",
       }
     `);
@@ -61,16 +55,25 @@ describe("the text", () => {
     const { code, stdout } = await check(FAULTY, ["--strict"], { columns: 80 });
     expect(code).toBe(3);
     expect(stdout).toMatchInlineSnapshot(`
-      "127.0.0.1:1: 2 checks failed, 2 passed. --strict fails, because kwire skipped 1
-      check
+      "127.0.0.1:1 has 1 thing that you must fix.
+      2 checks passed, 2 failed, 1 skipped, 1 not applicable. With --strict, a skipped
+      check fails the run.
 
-       1. unreadable: ListGroups returns bytes that don't decode, in
-          bytes/ListGroups/v1. That happens in v1 and v2, but not in v0. Programs that
-          get this response fail. (fails 2 checks)
+      bytes: responses decode          2 of 3 failed (1)
+      manners: frames and connections  1 passed
+
+       1. ListGroups returns bytes that don't decode. That happens in v1 and v2, but
+          not in v0. The request is v1, but the response is v0. The message lacks
+          ThrottleTimeMs, an int32 before ErrorCode (new in v1). The fix makes up a
+          value: 0. Or, about as likely: The message lacks Groups, an…
+          Kafka handles this request. To do without it, add --skip
+          'bytes/ListGroups/v1,bytes/ListGroups/v2'
+          Fails bytes/ListGroups/v1 and 1 more
 
       FAIL bytes/ListGroups/v1
         Sent ListGroups v1. Kafka responds to each version that it advertises, with
         the request's correlation ID and exactly that version's fields.
+        Request: {}
         ListGroups v1, byte 0xe, groups: needs 4 bytes, 0 left
         0x0006  00 03 00 00 00 00 00 00 [end]
         ListGroups response v1: 1 likely mistake
@@ -82,37 +85,43 @@ describe("the text", () => {
         Guide (run kwire serve): http://127.0.0.1:4321/guides/messages/
         Similar failures: bytes/ListGroups/v2
 
-      level    pass  fail  absent  skipped
-      bytes    1     2     1       1
-      manners  1     0     0       0
-
       1 skipped: no permission: CLUSTER_AUTHORIZATION_FAILED
-
-      1 absent: --json has each reason
+      1 not applicable: the broker doesn't advertise Produce
       "
     `);
   });
 
-  test("of several causes numbers them, and shows the rows around each wrong one", async () => {
+  test("of several causes numbers those to fix, and shows the rows around each wrong one", async () => {
     const broker = new MadeUpBroker(TOPICS);
     broker.replies.Produce = ({ body }) => ({
       responses: [{ name: body.topicData[0].name, partitionResponses: [{ logAppendTimeMs: -1, logStartOffset: 7 }] }],
     });
     broker.replies.ListOffsets = () => "closed";
     const only = "behaviour/lookups/produce,behaviour/lookups/time-in-empty-log";
-    const { stdout } = await check(only, ["--allow-changes", "--suite", "3"], { columns: 60 });
-    expect(stdout.replace(/(?<=^ {2}0x0\w+ ).*/m, "…")).toMatchInlineSnapshot(`
-      "127.0.0.1:1: 2 checks failed, 0 passed
+    const { stdout } = await check(only, ["--allow-changes"], { columns: 60 });
+    expect(stdout.replace(/(?<=^ {2}0x0\w+ ).*/m, "…").replace(/\d{13}/, "TIME")).toMatchInlineSnapshot(`
+      "127.0.0.1:1 has 1 thing that you must fix, and 1 other
+      difference from Kafka.
+      0 checks passed, 2 failed.
 
-       1. refused: ListOffsets closes the connection, in
-          behaviour/lookups/time-in-empty-log. Programs that send
-          it fail or stall. (fails 1 check)
-       2. wrong-data: Produce returns the wrong logStartOffset, in
-          behaviour/lookups/produce. (fails 1 check)
+       1. ListOffsets closes the connection. Programs that send it
+          fail or stall. Expected: In an empty partition, any time
+          returns offset -1.
+          Kafka handles this request. To do without it, add --skip
+          'behaviour/lookups/time-in-empty-log'
+          Fails behaviour/lookups/time-in-empty-log
 
-      FAIL behaviour/lookups/time-in-empty-log (cause 1)
+      Other differences from Kafka:
+        - Produce returns the wrong logStartOffset. Expected 0,
+          got 7.
+          Fails behaviour/lookups/produce
+
+      1. FAIL behaviour/lookups/time-in-empty-log
         Sent ListOffsets v1. In an empty partition, any time
         returns offset -1.
+        Request: {replicaId: -1, topics: [{name: "<name>",
+        partitions: [{partitionIndex: 0, timestamp:
+        TIME}]}]}
         ListOffsets v1: expected a response, got a closed
         connection
                                    Kafka 4.4   yours
@@ -124,12 +133,15 @@ describe("the text", () => {
         > …artitions[0].errorCode  NONE (0)    -
         > …artitions[0].timestamp  -1          -
         > …].partitions[0].offset  -1          -
-        kwire conformance 127.0.0.1:1 --allow-changes --suite 3 --only behaviour/lookups/time-in-empty-log
+        kwire test broker 127.0.0.1:1 --allow-changes --only behaviour/lookups/time-in-empty-log
         Guide (run kwire serve): http://127.0.0.1:4321/guides/read-records/#where
 
-      FAIL behaviour/lookups/produce (cause 2)
+      FAIL behaviour/lookups/produce
         Sent Produce v9. Kafka gives a batch the next offsets of
         its partition.
+        Request: {transactionalId: null, acks: -1, timeoutMs:
+        10000, topicData: [{name: "<name>", partitionData:
+        [{index: 0, records: <110 bytes>}]}]}
         Produce v9, byte 0x3f,
         responses[0].partitionResponses[0].logStartOffset:
         expected 0, got 7
@@ -140,40 +152,37 @@ describe("the text", () => {
           …0].partitionResponses[0].errorCode  NONE (0)   NONE (0)
           …].partitionResponses[0].baseOffset  0          0
         > …rtitionResponses[0].logStartOffset  0          7
-        kwire conformance 127.0.0.1:1 --allow-changes --suite 3 --only behaviour/lookups/produce
+        kwire test broker 127.0.0.1:1 --allow-changes --only behaviour/lookups/produce
         Guide (run kwire serve): http://127.0.0.1:4321/guides/build-a-broker/#store
         Clients that send Produce v9 include sarama.
-
-      level      pass  fail  absent  skipped
-      behaviour  0     2     0       0
       "
     `);
   });
 
-  test("of a compression type that no passed request has names it, and who sends it", async () => {
+  test("of a compression type that no passed request has names it, and --json has who sends it", async () => {
     const broker = new MadeUpBroker(TOPICS);
-    broker.replies.Produce = ({ body }, count) => ({
-      responses: [
-        { name: body.topicData[0].name, partitionResponses: [{ errorCode: count - 1 && 2, logStartOffset: 0 }] },
-      ],
-    });
+    broker.replies.Produce = ({ body }) => {
+      const [{ name, partitionData }] = body.topicData;
+      const isCompressed = readBatches(partitionData[0].records).batches[0]!.compression !== "none";
+      return { responses: [{ name, partitionResponses: [{ errorCode: isCompressed ? 2 : 0, logStartOffset: 0 }] }] };
+    };
     const only = "behaviour/compression-none/produce,behaviour/compression-gzip/produce";
     const { stdout } = await check(only, ["--allow-changes"], { columns: 100 });
-    expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-      "That happens with gzip, but not with uncompressed batches. Programs that send it fail or stall. Senders include sarama. (fails 1 check)",
-    );
+    expect(stdout).toContain("That happens with gzip, but not with uncompressed batches.");
+    const json = await check(only, ["--allow-changes", "--json"]);
+    expect(JSON.parse(json.stdout).causes).toMatchObject([{ clients: ["sarama"] }]);
   });
 
   test("of an API that no client of the census uses names none", async () => {
     new MadeUpBroker("PushTelemetry:0-0").replies.PushTelemetry = () => "closed";
     const { stdout } = await check("bytes/PushTelemetry", ["--allow-changes"]);
-    expect(stdout).toMatch(/\n {2}kwire send .*\n {2}Guide .*\n\nlevel/);
+    expect(stdout).toMatch(/\n {2}kwire send .*\n {2}Guide .*\n$/);
   });
 
   test("has the check's command instead of a long request", async () => {
     new MadeUpBroker(TOPICS).replies.Produce = () => "closed";
     const { stdout } = await check("bytes/Produce/v9", ["--allow-changes"]);
-    expect(stdout).toContain(`\n  kwire conformance ${ADDRESS} --allow-changes --only bytes/Produce/v9\n`);
+    expect(stdout).toContain(`\n  kwire test broker ${ADDRESS} --allow-changes --only bytes/Produce/v9\n`);
   });
 
   test("counts known failures apart", async () => {
@@ -181,24 +190,26 @@ describe("the text", () => {
     writeFileSync(KNOWN, "bytes/ListGroups/v1");
     const run = () => check(FAULTY, ["--known-failures", KNOWN]);
     expect((await run()).stdout).toMatch(
-      /^\S+ 1 check failed, 2 passed, 1 known failure\n\n 1\. [^(]*\(fails 1 check\)\n/,
+      /^\S+ has 1 thing that you must fix\.\n2 checks passed, 1 failed, 1 known failure, .* {4}Fails bytes\/ListGroups\/v2\n/s,
     );
     writeFileSync(KNOWN, "bytes/ListGroups");
     const { code, stdout } = await run();
     expect([code, stdout]).toEqual([
       0,
-      expect.stringMatching(/^\S+ 2 checks passed, none failed, 2 known failures\n\nlevel/),
+      expect.stringMatching(/^\S+ has no new failure\.\n2 checks passed, 2 known failures, /),
     ]);
   });
 
   test.each([
-    ["bytes/ListGroups/v0", [], "\x1b[32m1 check passed, none failed"],
-    ["bytes/ListGroups/v0,bytes/ListGroups/v3", [], "\x1b[32m1 check passed, none failed"],
-    ["bytes/ListGroups/v0,bytes/ListGroups/v3", ["--strict"], "\x1b[33m1 check passed, none failed"],
-    ["bytes/ListGroups/v1", [], "\x1b[31m1 check failed, 0 passed"],
-  ])("of %s with %j has the verdict %j", async (only, flags, verdict) => {
+    ["bytes/ListGroups/v0", [], "\x1b[32m", "has no failure."],
+    ["bytes/ListGroups/v0,bytes/ListGroups/v3", [], "\x1b[32m", "has no failure."],
+    ["bytes/ListGroups/v0,bytes/ListGroups/v3", ["--strict"], "\x1b[31m", "wasn't checked completely."],
+    ["bytes/ListGroups/v1", [], "\x1b[31m", "has 1 thing that you must fix."],
+  ])("of %s with %j has the colour %j and says that it %s", async (only, flags, colour, verdict) => {
     startFaultyBroker();
-    expect((await check(only, flags, { columns: 200, isTTY: true })).stdout).toContain(`${ADDRESS}: ${verdict}`);
+    expect((await check(only, flags, { columns: 200, isTTY: true })).stdout).toContain(
+      `${colour}${ADDRESS} ${verdict}`,
+    );
   });
 
   test("of a crash says that the run ended early", async () => {
@@ -208,10 +219,11 @@ describe("the text", () => {
     const { code, stdout, stderr } = await check("bytes/ListGroups");
     expect([code, stderr]).toEqual([
       1,
-      `${ADDRESS}: the broker stopped responding after bytes/ListGroups/v0: refused\n`,
+      "FAIL bytes/ListGroups/v0: ListGroups was the last request before the broker stopped.\n\n" +
+        `${ADDRESS}: the broker stopped responding after bytes/ListGroups/v0: refused\n`,
     ]);
     expect(stdout).toMatch(
-      /^The run ended early: the broker stopped [^:]+: refused\n\n\S+ 1 check failed, 0 passed\n\n 1\. crash: /,
+      /^The run ended early: the broker stopped [^:]+: refused\n\n\S+ has 1 thing that you must fix\.\n0 checks passed, 1 failed, 1 skipped\.\n\n 1\. ListGroups was the last request/,
     );
   });
 
@@ -229,14 +241,16 @@ describe("the text", () => {
     new MadeUpBroker("Vote Fetch");
     const { code, stdout } = await check("behaviour,bytes/ApiVersions/v0", ["--allow-changes"]);
     expect(code).toBe(0);
-    expect(stdout).toMatch(/1 check passed, none failed\n\nThis port is a KRaft controller's\. kwire only checks its/);
+    expect(stdout).toMatch(
+      /\n1 check passed, \d+ not applicable\..*\n\nThis port is a KRaft controller's\. kwire only checks its/s,
+    );
   });
 });
 
 test("--json has the evidence of a failure", async () => {
   startFaultyBroker();
   const { stdout, stderr } = await check("bytes/ListGroups/v0,bytes/ListGroups/v1,bytes/Produce", ["--json"]);
-  expect(stderr).toBe("");
+  expect(stderr).toBe("FAIL bytes/ListGroups/v1: ListGroups returns bytes that don't decode.\n\n");
   expect(JSON.parse(stdout)).toMatchInlineSnapshot(`
     {
       "broker": "127.0.0.1:1",
@@ -249,7 +263,7 @@ test("--json has the evidence of a failure", async () => {
           ],
           "class": "must-fix",
           "clients": [],
-          "command": "kwire conformance 127.0.0.1:1 --only bytes/ListGroups/v1",
+          "command": "kwire test broker 127.0.0.1:1 --only bytes/ListGroups/v1",
           "compression": null,
           "effect": "Programs that get this response fail.",
           "harm": "unreadable",
@@ -329,15 +343,15 @@ test("--json has the evidence of a failure", async () => {
       "counts": {
         "absent": 1,
         "fail": 1,
+        "note": 0,
         "pass": 1,
         "skipped": 0,
       },
       "error": null,
-      "latestSuite": "LATEST",
       "leftovers": [],
       "prefix": "PREFIX",
-      "suite": 1,
       "uncompared": [],
+      "uses": [],
     }
   `);
 });
@@ -348,7 +362,7 @@ test("--junit has a case for each check", async () => {
   await check(FAULTY, ["--junit", JUNIT, "--known-failures", KNOWN, "--strict"]);
   expect(readFileSync(JUNIT, "utf8")).toMatchInlineSnapshot(`
     "<?xml version="1.0" encoding="UTF-8"?>
-    <testsuites><testsuite name="kwire conformance 127.0.0.1:1" tests="6" failures="2" errors="0" skipped="2">
+    <testsuites><testsuite name="kwire test broker" tests="6" failures="2" errors="0" skipped="2">
     <testcase classname="bytes" name="bytes/Produce"><skipped message="absent: the broker doesn&#39;t advertise Produce"/></testcase>
     <testcase classname="bytes" name="bytes/ListGroups/v0"></testcase>
     <testcase classname="bytes" name="bytes/ListGroups/v1"><failure message="Sent ListGroups v1. Kafka responds to each version that it advertises, with the request&#39;s correlation ID and exactly that version&#39;s fields. ListGroups v1, byte 0xe, groups: needs 4 bytes, 0 left">Sent ListGroups v1. Kafka responds to each version that it advertises, with the request&#39;s correlation ID and exactly that version&#39;s fields.
@@ -370,11 +384,11 @@ test("--junit has a case for each check", async () => {
 describe("the command of a failure", () => {
   test.each([
     ["manners/split-frame", "ApiVersions", /^kwire send --to \S+ --timeout 3 --split 1 --bytes 0000/],
-    ["bytes/Heartbeat/v0", "Heartbeat", /^kwire send --to \S+ --timeout 3 --write --bytes 0000/],
+    ["bytes/Heartbeat/v0", "Heartbeat", /^kwire send --to \S+ --timeout 3 --allow-changes --bytes 0000/],
     [
       "behaviour/login/request-before-handshake",
       undefined,
-      /^kwire conformance \S+ --user a .* --timeout 3 --allow-changes --suite 3 --only behaviour\/login\/request-before-handshake$/,
+      /^kwire test broker \S+ --user a .* --timeout 3 --allow-changes --only behaviour\/login\/request-before-handshake$/,
     ],
   ] as const)("of %s repeats what matters", async (id, closingApi, command) => {
     const broker = new MadeUpBroker(`${TOPICS} Heartbeat`);
@@ -382,7 +396,7 @@ describe("the command of a failure", () => {
       broker.replies[closingApi] = (_, count) => (closingApi === "Heartbeat" || count > 1 ? "closed" : {});
     writeFileSync(KNOWN, "secret");
     const login = closingApi ? [] : ["--user", "a", "--password-file", KNOWN];
-    const { stdout } = await check(id, ["--json", "--allow-changes", "--suite", "3", "--timeout", "3", ...login]);
+    const { stdout } = await check(id, ["--json", "--allow-changes", "--timeout", "3", ...login]);
     expect(JSON.parse(stdout).checks).toMatchObject([{ result: "fail", command: expect.stringMatching(command) }]);
   });
 });
@@ -394,7 +408,7 @@ test("a step that fails in its rerun is listed once, in the order of --list", as
       ? "closed"
       : { responses: [{ name: body.topicData[0].name, partitionResponses: [{ logStartOffset: 0 }] }] };
   const only = "behaviour/lookups/produce,behaviour/lookups/unknown-timestamp,manners/unknown-api-key";
-  const { checks } = JSON.parse((await check(only, ["--json", "--allow-changes", "--suite", "3"])).stdout);
+  const { checks } = JSON.parse((await check(only, ["--json", "--allow-changes"])).stdout);
   expect(checks).toMatchObject([
     { id: "manners/unknown-api-key" },
     { result: "fail", reason: expect.stringContaining("It passed at first") },
@@ -404,22 +418,22 @@ test("a step that fails in its rerun is listed once, in the order of --list", as
 
 describe("what is left in the cluster", () => {
   const ONLY = "bytes/ListOffsets,behaviour/two-topics/second-is-empty";
-  const FLAGS = ["--allow-changes", "--suite", "3"];
+  const FLAGS = ["--allow-changes"];
 
   test.each([
     [FLAGS, ""],
     [[...FLAGS, "--keep"], "Kept the topics and groups that start with PREFIX.\n"],
-    [["--suite", "3", "--keep"], ""],
+    [["--keep"], ""],
   ])("with %j gets the note %j", async (flags, stderr) => {
     const broker = new MadeUpBroker(TOPICS);
     expect((await check(ONLY, flags)).stderr).toBe(stderr);
     expect(broker.topics.size).toBe(stderr ? 1 : 0);
   });
 
-  test("is named if kwire can't delete it", async () => {
+  test("is named with --verbose if kwire can't delete it", async () => {
     new MadeUpBroker("Metadata CreateTopics Produce Fetch");
-    expect((await check("behaviour/two-topics/second-is-empty", FLAGS)).stderr).toMatch(
-      /^warning: could not remove 2 of the topics and groups that start with PREFIX\. The broker lacks DeleteTopics\n {2}topic PREFIX-(\d+), -\1-second\n$/,
+    expect((await check("behaviour/two-topics/second-is-empty", [...FLAGS, "--verbose"])).stderr).toMatch(
+      /\nwarning: could not remove 2 of the topics and groups that start with PREFIX\. The broker lacks DeleteTopics\n {2}topic PREFIX-(\d+), -\1-second\n\n$/,
     );
   });
 });
@@ -428,7 +442,6 @@ test.each([
   ["bytes/ListGroups/v0", ["--to", ADDRESS], "name the broker only once: as an argument, or with --to"],
   ["bytes/ListGroups/v0", ["--skip", "bytes/ListGroup"], '--skip: no check matches "bytes/ListGroup"'],
   ["bytes/ListGroups/v0,bytes/ListGroup", [], '--only: no check matches "bytes/ListGroup"'],
-  ["behaviour/lookups", [], "Add --suite 2"],
 ])("--only %s with %j is a wrong use", async (only, flags, error) => {
   startFaultyBroker();
   expect(await check(only, flags)).toMatchObject({ code: 2, stderr: expect.stringContaining(error) });
@@ -441,33 +454,31 @@ test("--skip leaves a check out, and ignores an empty pattern", async () => {
 });
 
 describe("--list", () => {
-  const list = (...flags: string[]) => kwire(["conformance", "--list", ...flags]);
+  const list = (...flags: string[]) => kwire(["test", "broker", "--list", ...flags]);
 
-  test("has each check's rule, page and suite", async () => {
-    const { stdout, stderr } = await list("--json", "--suite", "2", "--only", "*/rebalance/second*,*/lookups/produce");
+  test("has each check's rule and page", async () => {
+    const { stdout, stderr } = await list("--json", "--only", "*/rebalance/second*,*/lookups/produce");
     expect([stderr, ...JSON.parse(stdout)]).toEqual([
       "",
       expect.objectContaining({
         id: "behaviour/rebalance/second-member-id",
         page: "guides/consumer-groups/#member",
-        suite: 1,
       }),
       {
         id: "behaviour/lookups/produce",
         rule: "Kafka gives a batch the next offsets of its partition.",
         ruleId: "assign-offsets",
         page: "guides/build-a-broker/#store",
-        suite: 2,
       },
     ]);
   });
 
-  test("counts the rules that its suite doesn't check, unless it is filtered", async () => {
-    const ruleIds = new Set(listChecks().flatMap(({ suite, rule }) => (suite < 3 ? rule.ruleId : [])));
+  test("counts the rules that have no check, unless it is filtered", async () => {
+    const ruleIds = new Set(listChecks().flatMap(({ rule }) => rule.ruleId));
     const rules = listRules().filter(({ who }) => who !== "sender");
     const unchecked = rules.filter(({ id }) => !ruleIds.has(id));
-    expect((await list("--suite", "2")).stderr).toBe(
-      `${unchecked.length} of the ${rules.length} rules for brokers and controllers have no check of their own in suite 2.\n`,
+    expect((await list()).stderr).toBe(
+      `${unchecked.length} of the ${rules.length} rules for brokers and controllers have no check of their own.\n`,
     );
     expect(await list("--only", "manners/null*")).toEqual({
       code: 0,

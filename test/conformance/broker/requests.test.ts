@@ -3,7 +3,7 @@ import { listSeries } from "../../../src/conformance/broker/checks/all.ts";
 import { requestFrame } from "../../../src/conformance/broker/model/request-frame.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
-import { STATE } from "./released/situations.ts";
+import { STATE } from "./series-state.ts";
 
 const catalog = defaultCatalog();
 const apiKeys = catalog.liveApis.map(({ apiKey, versions }) => ({

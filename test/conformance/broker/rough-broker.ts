@@ -82,7 +82,7 @@ function openChannel(cluster: ScriptedCluster, faults: readonly RoughFault[], ad
 export async function testRoughBroker(
   ids: string,
   faults: readonly RoughFault[],
-  { suite = 5, jobs = 1, ...traits }: ClusterTraits & { suite?: number; jobs?: number } = {},
+  { jobs = 1, ...traits }: ClusterTraits & { jobs?: number } = {},
 ) {
   const cluster = new ScriptedCluster({ createsTopics: true, hasCreateTopics: true, ...traits });
   for (const node of cluster.nodes) node.port = node.nodeId;
@@ -95,7 +95,7 @@ export async function testRoughBroker(
   const isWanted = compilePatterns(ids.split(" ").flatMap((id) => [id, `behaviour/${id}`]));
   const target = targetOf({ to: "127.0.0.1:1", write: true });
   const { checks, error } = await inVirtualTime(
-    () => runConformance(target, { expectations, suite, jobs, keep: true, isWanted }),
+    () => runConformance(target, { expectations, jobs, keep: true, isWanted }),
     1_000_000,
   );
   const causes = listCauses(checks, checks);

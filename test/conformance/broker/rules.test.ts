@@ -1,4 +1,4 @@
-// What `kwire conformance` says about its checks, and which ones a first broker gets.
+// What `kwire test broker` says about its checks, and which ones a first broker gets.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import recorded from "../../../src/conformance/broker/model/recorded.json" with { type: "json" };
@@ -14,25 +14,24 @@ interface Listed {
   page: string;
 }
 
-const listed = async (): Promise<Listed[]> =>
-  JSON.parse((await kwire(["conformance", "--list", "--suite", "latest", "--json"])).stdout);
+const listed = async (): Promise<Listed[]> => JSON.parse((await kwire(["test", "broker", "--list", "--json"])).stdout);
 
 test("--list has every check that was recorded, once", async () => {
   const ids = (await listed()).map(({ id }) => id);
   expect(recorded.map(({ id }) => id).filter((id) => !ids.includes(id))).toEqual([]);
   expect(new Set(ids).size).toBe(ids.length);
-  expect((await kwire(["conformance", "--list", "--only", "manners/null*"])).stdout).toBe(
+  expect((await kwire(["test", "broker", "--list", "--only", "manners/null*"])).stdout).toBe(
     "manners/null-client-id  Kafka accepts a client ID that is null.\n",
   );
 });
 
 test.each(["", "manners,"])("--list refuses the empty pattern in --only %j", async (only) => {
-  const { stdout, stderr } = await kwire(["conformance", "--list", "--only", only]);
+  const { stdout, stderr } = await kwire(["test", "broker", "--list", "--only", only]);
   expect(stdout).toBe("");
   expect(stderr).toContain('no check matches ""');
 });
 
-test("the count of unchecked rules agrees with the rules' pages, whose commands run the latest suite", () => {
+test("the count of unchecked rules agrees with the rules' pages, whose commands allow changes", () => {
   const checks = groupChecksByRule();
   const findChecks = (id: string) => checks.get(id)?.find(({ subject }) => subject === "broker");
   const unchecked = listRules().filter(({ id, who }) => who !== "sender" && !findChecks(id));
@@ -70,17 +69,26 @@ function startFirstBroker(partition: { errorCode: number; records?: Uint8Array }
 }
 
 async function checksOf(to: string, only: string): Promise<Record<string, string>[]> {
-  return JSON.parse((await kwire(["conformance", to, "--write", "--json", "--only", only])).stdout).checks;
+  return JSON.parse((await kwire(["test", "broker", to, "--allow-changes", "--json", "--only", only])).stdout).checks;
 }
 
 test("a broker without Metadata or topics gets the checks that don't need them", async () => {
   using broker = await startFirstBroker({ errorCode: 100, records: new Uint8Array(0) });
   const checks = await checksOf(broker.to, "manners,behaviour");
   const idsWith = (result: string) => checks.filter((check) => check.result === result).map(({ id }) => id);
-  expect(idsWith("fail")).toEqual([]);
+  // These only fail for what it doesn't advertise.
+  expect(idsWith("fail")).toEqual([
+    "behaviour/common-apis/DeleteTopics",
+    "behaviour/common-apis/DeleteGroups",
+    "behaviour/common-apis/CreatePartitions",
+    "behaviour/common-apis/DeleteRecords",
+    "behaviour/batch-versions/advertised",
+    "behaviour/common-versions/advertised",
+  ]);
   expect(idsWith("absent").filter((id) => id!.startsWith("manners/"))).toEqual([
     "manners/acks-0-has-no-response",
     "manners/acks-0-error-closes",
+    "manners/stays-up",
   ]);
   expect(idsWith("pass")).toHaveLength(15);
   expect(idsWith("pass").at(-1)).toBe("behaviour/record-errors/fetch-unknown-topic-id");

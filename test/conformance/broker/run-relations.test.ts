@@ -1,5 +1,5 @@
 // Relations in made-up histories of two exchanges.
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { Links } from "../../../src/conformance/broker/connections/links.ts";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import { requestFrame } from "../../../src/conformance/broker/model/request-frame.ts";
@@ -20,18 +20,14 @@ const name = "kwire-conformance-1";
 const catalog = defaultCatalog();
 
 /** Learns from exchanges, and judges another. From then on, the broker responds like `later`, or with a broken frame. */
-async function findDifference(
-  history: Turn[],
-  suite = 2,
-  later: Turn | null = history[0]!,
-): Promise<Difference | undefined> {
+async function findDifference(history: Turn[], later: Turn | null = history[0]!): Promise<Difference | undefined> {
   const turns = [...history];
   const reply = (): MadeUpReply => {
     const turn = turns.shift() ?? later;
     return turn ? { brokers: [], topics: [], responses: [], controllerId: -1, ...turn[2] } : new Uint8Array(1);
   };
   new MadeUpBroker("Metadata").replies = Object.fromEntries([...history, ["Metadata"]].map(([api]) => [api, reply]));
-  const links = new Links(targetOf({ to: ADDRESS, write: true }), suite);
+  const links = new Links(targetOf({ to: ADDRESS, write: true }));
   links.advertised.apiKeys = catalog.apis.map(({ apiKey }) => ({ apiKey, minVersion: 0, maxVersion: 99 }));
   const relations = new RunRelations(links);
   for (const [api, body] of history.slice(0, -1)) await links.ask(api, body);
@@ -59,54 +55,76 @@ const LEAK: Turn = ["DescribeCluster", {}, { brokers: [{ brokerId: 1, host: "a",
 
 test("an address that DescribeCluster leaks is shown with Metadata's", async () => {
   // Size 4, correlation ID 4, tags 1, throttle time 4, count 1, node ID 4, host 2.
-  expect(await findContradiction([metadata(), LEAK], 1)).toBe(
+  expect(await findContradiction([metadata(), LEAK])).toBe(
     "brokers[0].port: expected 1, got 2. Compare the port of node 1 in the Metadata v13 response, byte 0x14, brokers[0].port",
   );
 });
 
-test("an address is right if the same node's Metadata has it now", async () => {
-  expect(await findContradiction([metadata(), LEAK], 1, metadata({ port: 2 }))).toBeUndefined();
+describe("an address in an otherwise right DescribeCluster response", () => {
+  const withPort = (port: number): Turn => {
+    const [api, request, response] = metadata({ port });
+    return [api, request, { ...response, clusterId: "one" }];
+  };
+  const brokers = [
+    { brokerId: 1, host: "a", port: 2 },
+    { brokerId: 2, host: "b", port: 1 },
+  ];
+  const history: Turn[] = [withPort(1), ["DescribeCluster", {}, { clusterId: "one", brokers }]];
+
+  test("is only right if the same node's Metadata has it now", async () => {
+    expect(await findContradiction(history, withPort(2))).toBeUndefined();
+    expect(await findContradiction(history, withPort(1))).toMatch(/port: expected 1, got 2/);
+  });
+
+  test("isn't judged if Metadata can't be read", async () => {
+    expect(await findContradiction(history, null)).toBeUndefined();
+  });
+
+  test("isn't judged if the node has a new one in each response", async () => {
+    expect(await findContradiction(history, withPort(3))).toBeUndefined();
+  });
 });
 
-test("an address isn't judged if Metadata can't be read", async () => {
-  expect(await findContradiction([metadata(), LEAK], 1, null)).toBeUndefined();
-});
-
-test("a node may have a new address in each response", async () => {
-  expect(await findContradiction([metadata(), LEAK], 1, metadata({ port: 3 }))).toBeUndefined();
-  expect(await findContradiction([metadata(), metadata({ port: 2 })], 1)).toBeUndefined();
-  expect(await findContradiction([metadata(), metadata({ port: 2 })], 2)).toMatch(/port: expected 1, got 2/);
+test("an address in Metadata is wrong if the next response has the old one again", async () => {
+  expect(await findContradiction([metadata(), metadata({ port: 2 })])).toMatch(/port: expected 1, got 2/);
 });
 
 test("a leader must be among the brokers of its own response", async () => {
-  const listOnlyNode7 = (leaderId: number): Turn => {
-    const [api, request, response] = metadata({ leaderId });
-    return [api, request, { ...response, brokers: [{ nodeId: 7, host: "c", port: 1 }] }];
+  const findWithOnly = (broker: Body) => {
+    const [api, request, response] = metadata({ leaderId: 1 });
+    const shrunk: Turn = [api, request, { ...response, brokers: [broker] }];
+    return findContradiction([metadata(), shrunk], shrunk);
   };
-  expect(await findContradiction([metadata(), listOnlyNode7(7)], 1)).toBeUndefined();
-  expect(await findContradiction([metadata(), listOnlyNode7(1)], 1)).toMatch(/leaderId: .* got 1/);
+  expect(await findWithOnly({ nodeId: 1, host: "a", port: 1 })).toBeUndefined();
+  expect(await findWithOnly({ nodeId: 2, host: "b", port: 1 })).toMatch(/leaderId: .* got 1/);
 });
 
-test("in suite 1, a host has the same address under another name for loopback", async () => {
-  const at = (host: string): Turn => ["DescribeCluster", {}, { brokers: [{ brokerId: 1, host, port: 1 }] }];
-  const findAt = (host: string) => findContradiction([node({ host: "127.0.0.1" }), at(host)], 1);
-  expect([await findAt("LocalHost"), await findAt("::1")]).toEqual([undefined, undefined]);
-  expect(await findAt("localhost.inner")).toMatch(/^brokers\[0\].host: /);
+test.each([
+  ["LocalHost", true],
+  ["::1", true],
+  ["localhost.inner", false],
+])("the host %s instead of 127.0.0.1 only differs in its spelling: %s", async (host, isCosmetic) => {
+  const described: Turn = ["DescribeCluster", {}, { brokers: [{ brokerId: 1, host, port: 1 }] }];
+  const { field, relation } = (await findDifference([node({ host: "127.0.0.1" }), described]))!;
+  expect([field, Boolean(relation!.isCosmetic)]).toEqual(["brokers[0].host", isCosmetic]);
 });
 
-test("in suite 1, a topic may have the ID zero in some responses", async () => {
-  const withId = (id: string): Turn => cluster({ topics: [{ name, topicId: id }] });
-  expect(await findContradiction([withId(topicId), withId(ZERO_UUID)], 1)).toBeUndefined();
-  expect(await findContradiction([withId(ZERO_UUID), withId(topicId)], 1)).toBeUndefined();
-  expect(await findContradiction([withId(OTHER_ID), withId(topicId)], 1)).toMatch(/topicId: /);
+test("a topic with the ID zero in some responses breaks another relation than one with two IDs", async () => {
+  const findRule = async (...ids: string[]) => {
+    const history = ids.map((id) => cluster({ topics: [{ name, topicId: id }] }));
+    return (await findDifference(history))?.relation?.text;
+  };
+  expect(await findRule(topicId, ZERO_UUID)).toContain("in every version that has the field");
+  expect(await findRule(ZERO_UUID, topicId)).toContain("in every version that has the field");
+  expect(await findRule(OTHER_ID, topicId)).toContain("the same ID in every response");
 });
 
 test("a deleted topic has its own ID or the ID zero, and its offsets begin again", async () => {
   const deleted = (id: string): Turn => ["DeleteTopics", {}, { responses: [{ name, topicId: id }] }];
-  expect(await findContradiction([LED_TOPIC, deleted(OTHER_ID)], 2)).toMatch(/topicId: /);
-  expect(await findContradiction([LED_TOPIC, deleted(ZERO_UUID)], 2)).toBeUndefined();
-  expect(await findContradiction([LED_TOPIC, produce(0), produce(0)], 2)).toMatch(/baseOffset: /);
-  expect(await findContradiction([LED_TOPIC, produce(0), deleted(topicId), produce(0)], 2)).toBeUndefined();
+  expect(await findContradiction([LED_TOPIC, deleted(OTHER_ID)])).toMatch(/topicId: /);
+  expect(await findContradiction([LED_TOPIC, deleted(ZERO_UUID)])).toBeUndefined();
+  expect(await findContradiction([LED_TOPIC, produce(0), produce(0)])).toMatch(/baseOffset: /);
+  expect(await findContradiction([LED_TOPIC, produce(0), deleted(topicId), produce(0)])).toBeUndefined();
 });
 
 test("a run only keeps 100,000 values, and then compares none", () => {
@@ -136,7 +154,7 @@ test("long values that differ in their last element have different texts", () =>
 
 test("a leader may move, if it stays there", async () => {
   const moved = metadata({ leaderId: 2, leaderEpoch: 1 });
-  expect(await findContradiction([metadata(), moved], 2, moved)).toBeUndefined();
+  expect(await findContradiction([metadata(), moved], moved)).toBeUndefined();
   expect(await findContradiction([metadata(), moved])).toMatch(/leaderId: expected 1, got 2/);
 });
 
@@ -356,46 +374,44 @@ const BUGS: [bug: string, history: (value: Body[string]) => Turn[], right: unkno
   ["another client ID in a classic group", (clientId) => [joinClassic({}), ["DescribeGroups", {}, { groups: [{ groupId: name, members: [{ memberId: "m", clientId, clientHost: "/a" }] }] }]], "kwire", "x", /Compare the client ID of member m of/],
 ];
 
-test("each relation has its first suite, its rule and its text", async () => {
+test("each relation has its rule and its text", async () => {
   const lines = new Set<string>();
   for (const [, history, , wrong] of BUGS) {
-    const { suite, ruleId = "-", isUnreadable, text } = (await findDifference(history(wrong)))!.relation!;
-    lines.add(`${suite} ${ruleId}${isUnreadable ? " (unreadable)" : ""}: ${text}`);
+    const { ruleId = "-", isUnreadable, text } = (await findDifference(history(wrong)))!.relation!;
+    lines.add(`${ruleId}${isUnreadable ? " (unreadable)" : ""}: ${text}`);
   }
   expect([...lines].sort().join("\n")).toMatchInlineSnapshot(`
-    "1 -: Kafka gives a topic the same ID in every response.
-    1 describe-partitions: A partition's leader is one of the brokers that Metadata lists.
-    1 list-aborted: A transaction's batches, its marker and its entry in the aborted list have the producer's ID.
-    1 listener-address: Kafka gives a node the same address in every response. A proxy must rewrite each one.
-    1 marker-value (unreadable): The value of a marker has a version and the coordinator's epoch. sarama fails without them.
-    1 records-not-null (unreadable): librdkafka rejects null records, also with an error. Send empty records, as Kafka does here.
-    2 -: A group with a member has a heartbeat interval and an assignor.
-    2 -: A leader is in sync, each node in sync is a replica, and each replica is a listed broker or offline.
-    2 -: A member keeps the ID with which it joined.
-    2 -: A member's epoch is positive, only rises, and never passes that of its group's assignment.
-    2 -: A throttle time is never negative.
-    2 -: Kafka gives a partition the same leader and leader epoch everywhere, until the leader changes.
-    2 -: Kafka gives a producer the same ID in every response.
-    2 -: Kafka gives each topic its own ID, in every version that has the field.
-    2 -: Kafka gives the same cluster ID in every response.
-    2 -: Kafka gives the start of a transaction in milliseconds since 1970.
-    2 -: Kafka lists each group once.
-    2 -: Kafka names the same brokers, with the same racks, in every response.
-    2 -: Kafka only gives the authorized operations if the request asks for them.
-    2 -: Kafka only starts a fetch session if the request has epoch 0, and keeps its ID.
-    2 -: Kafka reports a member as it joined. An instance ID or a rack that was null stays null.
-    2 -: Kafka reports a new topic as it was created, with its settings.
-    2 -: Kafka reports the host from which a member joined.
-    2 -: Kafka responds about the topics, partitions and groups that the request names.
-    2 -: Kafka returns a record as it was produced. If Produce returned an append time, that is its timestamp.
-    2 -: Until you change it, a topic has the retention.ms that CreateTopics returned.
-    2 assign-offsets: Kafka gives each offset to one record.
-    2 describe-partitions: A partition's leader is one of the brokers that Metadata lists.
-    2 listener-address: Kafka gives a node the same address in every response. A proxy must rewrite each one.
-    2 listener-address: Kafka lists each broker once, with an address that a client can use.
-    2 new-producer-id: Each producer gets its own ID.
-    2 whole-batches: A batch's header describes its records, and no batch ends before the fetch offset.
-    2 write-markers: A marker is transactional, and has at least its producer's epoch."
+    "-: A group with a member has a heartbeat interval and an assignor.
+    -: A leader is in sync, each node in sync is a replica, and each replica is a listed broker or offline.
+    -: A member keeps the ID with which it joined.
+    -: A member's epoch is positive, only rises, and never passes that of its group's assignment.
+    -: A throttle time is never negative.
+    -: Kafka gives a partition the same leader and leader epoch everywhere, until the leader changes.
+    -: Kafka gives a producer the same ID in every response.
+    -: Kafka gives a topic the same ID in every response.
+    -: Kafka gives each topic its own ID, in every version that has the field.
+    -: Kafka gives the same cluster ID in every response.
+    -: Kafka gives the start of a transaction in milliseconds since 1970.
+    -: Kafka lists each group once.
+    -: Kafka names the same brokers, with the same racks, in every response.
+    -: Kafka only gives the authorized operations if the request asks for them.
+    -: Kafka only starts a fetch session if the request has epoch 0, and keeps its ID.
+    -: Kafka reports a member as it joined. An instance ID or a rack that was null stays null.
+    -: Kafka reports a new topic as it was created, with its settings.
+    -: Kafka reports the host from which a member joined.
+    -: Kafka responds about the topics, partitions and groups that the request names.
+    -: Kafka returns a record as it was produced. If Produce returned an append time, that is its timestamp.
+    -: Until you change it, a topic has the retention.ms that CreateTopics returned.
+    assign-offsets: Kafka gives each offset to one record.
+    describe-partitions: A partition's leader is one of the brokers that Metadata lists.
+    list-aborted: A transaction's batches, its marker and its entry in the aborted list have the producer's ID.
+    listener-address: Kafka gives a node the same address in every response. A proxy must rewrite each one.
+    listener-address: Kafka lists each broker once, with an address that a client can use.
+    marker-value (unreadable): The value of a marker has a version and the coordinator's epoch. sarama fails without them.
+    new-producer-id: Each producer gets its own ID.
+    records-not-null (unreadable): librdkafka rejects null records, also with an error. Send empty records, as Kafka does here.
+    whole-batches: A batch's header describes its records, and no batch ends before the fetch offset.
+    write-markers: A marker is transactional, and has at least its producer's epoch."
   `);
 });
 

@@ -1,10 +1,10 @@
 // Which steps a run sends and reports, and when it cleans up.
 import { describe, expect, test, vi } from "vitest";
+import { ClientPreparation } from "../../../src/conformance/broker/imitation/client-preparation.ts";
 import type { Body, Rows } from "../../../src/conformance/broker/model/check.ts";
 import { BrokerReport } from "../../../src/conformance/broker/report/report.ts";
 import type { RunOptions } from "../../../src/conformance/broker/run/options.ts";
 import { runConformance } from "../../../src/conformance/broker/run/run.ts";
-import { SharedPreparation } from "../../../src/conformance/broker/uses/shared-preparation.ts";
 import { compilePatterns } from "../../../src/conformance/shared/index.ts";
 import { KwireError } from "../../../src/core/error/index.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
@@ -14,13 +14,14 @@ const TOPICS = "Metadata CreateTopics DeleteTopics Produce:3-9 ListOffsets";
 const GROUPS = "Metadata FindCoordinator JoinGroup SyncGroup Heartbeat OffsetCommit:2-9";
 const WRONG_FIELD: Rows = { "responses.length": "7" };
 const REFUSED: Rows = { "(outcome)": "a closed connection" };
+const OTHER_ERROR: Rows = { "responses[0].partitionResponses[0].errorCode": "CORRUPT_MESSAGE (2)" };
 
 /** @param only patterns, without `behaviour/` */
 async function run(only: string, options: Partial<RunOptions> = {}) {
   const isWanted = compilePatterns(only.split(" ").flatMap((pattern) => [pattern, `behaviour/${pattern}`]));
   const target = targetOf({ to: ADDRESS, write: true });
   const report = await withoutWaiting(() =>
-    runConformance(target, { expectations: expectOwnRows(), suite: 3, isWanted, ...options }),
+    runConformance(target, { expectations: expectOwnRows(), isWanted, ...options }),
   );
   return { ...report, results: report.checks.map(({ id, result }) => `${id.split("/").at(-1)} ${result}`) };
 }
@@ -49,18 +50,14 @@ describe("the clean-up", () => {
     expect(broker.connections.filter(({ isOpen }) => isOpen)).toEqual([]);
   });
 
-  test.each([
-    [2, "produce unknown-api-key DeleteTopics"],
-    [3, "produce DeleteTopics unknown-api-key"],
-  ])("of suite %i comes in the order %s", async (suite, order) => {
+  test("comes before the invalid requests", async () => {
     const broker = new MadeUpBroker(TOPICS);
     const events: string[] = [];
     broker.replies.DeleteTopics = () => void events.push("DeleteTopics");
     await run("lookups/produce manners/unknown-api-key", {
-      suite,
       onResult: ({ id }) => events.push(id.split("/").at(-1)!),
     });
-    expect(events.join(" ")).toBe(order);
+    expect(events.join(" ")).toBe("produce DeleteTopics unknown-api-key");
   });
 
   test("names what each stage couldn't delete", async () => {
@@ -78,10 +75,10 @@ describe("the clean-up", () => {
   });
 });
 
-test("a run is of suite 1 by default, and announces its start and each result", async () => {
+test("a run announces its start and each result", async () => {
   new MadeUpBroker(TOPICS);
   const events: unknown[] = [];
-  const only = /^manners\/(?:unknown-api-key|pipelining)$|lookups/;
+  const only = /^manners\/(?:unknown-api-key|pipelining)$/;
   const { checks, prefix, error } = await withoutWaiting(() =>
     runConformance(targetOf({ to: ADDRESS }), {
       expectations: expectOwnRows(),
@@ -101,24 +98,23 @@ test("a run is of suite 1 by default, and announces its start and each result", 
 
 describe("a step that wasn't asked for", () => {
   test.each([
-    ["is reported if it stops the series", "produce", ["produce fail", "time-0 skipped"]],
-    ["isn't if the series goes on", "time-in-empty-log", ["time-0 pass"]],
-  ])("and fails %s", async (_, name, results) => {
+    ["is reported if it stops the series", "produce", OTHER_ERROR, ["produce fail", "time-0 skipped"]],
+    ["isn't if the series goes on", "time-in-empty-log", REFUSED, ["time-0 pass"]],
+  ])("and fails %s", async (_, name, rows, results) => {
     new MadeUpBroker(TOPICS);
-    expect((await run("lookups/time-0", failIn([name], REFUSED))).results).toEqual(results);
+    expect((await run("lookups/time-0", failIn([name], rows))).results).toEqual(results);
   });
 });
 
 test.each([
-  [3, "a wrong field", "pass", WRONG_FIELD],
-  [2, "a wrong field", "skipped", WRONG_FIELD],
-  [3, "another error", "skipped", { "responses[0].partitionResponses[0].errorCode": "CORRUPT_MESSAGE (2)" }],
-  [3, "another offset", "skipped", { "responses[0].partitionResponses[0].baseOffset": "5" }],
-])("in suite %i, after a write with %s, the next step's result is %s", async (suite, _, result, rows) => {
+  ["a wrong field", "pass", WRONG_FIELD],
+  ["another error", "skipped", OTHER_ERROR],
+  ["another offset", "skipped", { "responses[0].partitionResponses[0].baseOffset": "5" }],
+])("after a write with %s, the next step's result is %s", async (_, result, rows) => {
   new MadeUpBroker(TOPICS).replies.Produce = ({ body }) => ({
     responses: [{ name: body.topicData[0].name, partitionResponses: [{}] }],
   });
-  const { results } = await run("lookups/produce lookups/time-0", { suite, ...failIn(["produce"], rows) });
+  const { results } = await run("lookups/produce lookups/time-0", failIn(["produce"], rows));
   expect(results).toEqual(["produce fail", `time-0 ${result}`]);
 });
 
@@ -138,10 +134,10 @@ describe("a step that only fails when its series runs again", () => {
   ])("%s", async (_, series, names, failureCount, results) => {
     new MadeUpBroker(TOPICS);
     const only = names.map((name) => `${series}/${name}`).join(" ");
-    const { checks } = await run(only, failIn(names.slice(0, failureCount), REFUSED, 2));
+    const { checks } = await run(only, failIn(names.slice(0, failureCount), OTHER_ERROR, 2));
     expect(checks.map(({ result }) => result)).toEqual(results);
     const ending =
-      names[0] === "wrong-crc" ? /got a response$/ : /got a response\. It passed at first, and only failed/;
+      names[0] === "wrong-crc" ? /got no such field$/ : /got no such field\. It passed at first, and only failed/;
     expect(checks[0]!.reason).toMatch(ending);
   });
 
@@ -157,13 +153,12 @@ describe("a step that only fails when its series runs again", () => {
 });
 
 test.each([
-  [3, "member-id-required", "skipped"],
-  [2, "member-id-required", "pass"],
-  [3, "find-coordinator", "pass"],
-])("in suite %i, without the step %s, a join's result is %s", async (suite, banned, result) => {
+  ["member-id-required", "skipped"],
+  ["find-coordinator", "pass"],
+])("without the step %s, a join's result is %s", async (banned, result) => {
   new MadeUpBroker(`${GROUPS} LeaveGroup CreateTopics`);
   const isBanned = (id: string): boolean => id.endsWith(banned);
-  const { checks } = await run(`classic-group/${banned} classic-group/join`, { suite, isBanned });
+  const { checks } = await run(`classic-group/${banned} classic-group/join`, { isBanned });
   expect(checks).toMatchObject([{ result: "skipped", reason: "left out with --skip", isIntended: true }, { result }]);
 });
 
@@ -257,8 +252,8 @@ test("a group that must reach the wrong broker gets a name that the first broker
 test("a bug in kwire ends the run, and doesn't count as a use that passes", async () => {
   new MadeUpBroker(TOPICS);
   const bug = new TypeError("a bug");
-  using _stage = vi.spyOn(SharedPreparation.prototype, "createTopic").mockRejectedValue(bug);
-  await expect(run("uses/java/write", { suite: 4 })).rejects.toBe(bug);
+  using _stage = vi.spyOn(ClientPreparation.prototype, "createTopic").mockRejectedValue(bug);
+  await expect(run("uses/java/write")).rejects.toBe(bug);
 });
 
 test("a report tells of each check as it ends, with the number of all checks", async () => {
@@ -266,7 +261,6 @@ test("a report tells of each check as it ends, with the number of all checks", a
   const readTarget = () => targetOf({ to: ADDRESS });
   const report = new BrokerReport({
     to: ADDRESS,
-    suite: 1,
     only: ["bytes/ListGroups"],
     connectionFlags: [],
     readTarget,

@@ -45,14 +45,14 @@ const RESPONSE: Body = {
   responses: [{ partitionResponses: [{ logAppendTimeMs: 2000n }] }],
 };
 
-/** Returns the shapes that a suite sends to one broker with all versions. Invalid requests don't count. */
-export function listSentShapes(suite?: number): Set<string> {
+/** Returns the shapes that the checks send to one broker with all versions. Invalid requests don't count. */
+export function listSentShapes(): Set<string> {
   const apiKeys = catalog.liveApis.map(({ apiKey, versions }) => ({
     apiKey,
     minVersion: versions.lowest,
     maxVersion: versions.highest,
   }));
-  const allSeries = listSeries({ errorCode: 0, apiKeys }, suite).filter(({ needsSecondBroker }) => !needsSecondBroker);
+  const allSeries = listSeries({ errorCode: 0, apiKeys }).filter(({ needsSecondBroker }) => !needsSecondBroker);
   return new Set(allSeries.flatMap(listShapesOfSeries));
 }
 

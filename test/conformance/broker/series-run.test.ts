@@ -96,10 +96,10 @@ test.each<[string, number[], Partial<CheckSeries>, string[]]>([
     ["fail", "skipped"],
   ],
   [
-    "an absent step that stops the series makes all absent",
+    "an absent step that stops the series makes the later ones absent",
     [],
-    { steps: [beat(), beat({ stopsSeries: true, versions: [4] })] },
-    ["absent", "absent"],
+    { steps: [beat(), beat({ stopsSeries: true, versions: [4] }), beat()] },
+    ["pass", "absent", "absent"],
   ],
   [
     "an alternative replaces an absent step",
@@ -182,7 +182,7 @@ test("a request that isn't a check leaves out a version whose response was broke
 });
 
 test("without write, a request that isn't a check is refused too", async () => {
-  await expect((await linksTo(withCodes(), false)).ask("Heartbeat", {})).rejects.toThrow("add --write");
+  await expect((await linksTo(withCodes(), false)).ask("Heartbeat", {})).rejects.toThrow("add --allow-changes");
 });
 
 test("recorded responses are those of the version, the newest release first", async () => {

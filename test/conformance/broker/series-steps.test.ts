@@ -9,7 +9,14 @@ import type { RunContext } from "../../../src/conformance/broker/preparation/run
 import { RunRelations } from "../../../src/conformance/broker/relations/run-relations.ts";
 import { SeriesRun } from "../../../src/conformance/broker/series/series-run.ts";
 import { targetOf } from "../../../src/live/client/index.ts";
-import { ADDRESS, expectOwnRows, MadeUpBroker, type MadeUpReply, withoutWaiting } from "./made-up-broker.ts";
+import {
+  ADDRESS,
+  expectOwnRows,
+  MadeUpBroker,
+  type MadeUpReply,
+  type MadeUpRequest,
+  withoutWaiting,
+} from "./made-up-broker.ts";
 
 type OwnSeries = Partial<Omit<CheckSeries, "steps">> & { steps?: Partial<CheckStep>[] };
 
@@ -31,7 +38,7 @@ const SKIP_LOGIN = { kind: "login", insteadOfLogin: async () => ({ "(login)": "l
 function runSeries(allSeries: OwnSeries | OwnSeries[], { write = true, hasLogin, kafka, isFull }: Setup = {}) {
   return withoutWaiting(async () => {
     const login = hasLogin ? { sasl: { username: "a", password: "b" } } : {};
-    const links = new Links(targetOf({ to: ADDRESS, write, ...login }), 3);
+    const links = new Links(targetOf({ to: ADDRESS, write, ...login }));
     await links.start();
     const relations = new RunRelations(links);
     if (isFull) Object.defineProperty(relations, "isFull", { value: true });
@@ -58,6 +65,12 @@ function runSeries(allSeries: OwnSeries | OwnSeries[], { write = true, hasLogin,
     }
     return outcomes.at(-1)!;
   });
+}
+
+/** The made-up broker creates the topics that the request still has. */
+function refuseTopic({ body }: MadeUpRequest): MadeUpReply {
+  body.topics.pop();
+  return { topics: [{ errorCode: 40 }] };
 }
 
 /** Returns a broker that responds to heartbeats with each of these in turn, and then without an error. */
@@ -114,10 +127,10 @@ test.each([
 
 // biome-ignore format: a case is a line
 test.each<[string, OwnSeries, Setup?]>([
-  ["skipped: needs --write", { steps: [{ api: "ListGroups" }] }, { write: false }],
-  ["skipped: needs --write", { id: "manners", kind: "manners", topic: "needed", steps: [{ api: "ListGroups" }] }, { write: false }],
-  ["skipped: needs --write", { id: "manners", kind: "manners" }, { write: false }],
-  ["skipped: needs --write", { id: "manners", kind: "manners", steps: [{ connection: sendFrames() }] }, { write: false }],
+  ["skipped: needs --allow-changes", { steps: [{ api: "ListGroups" }] }, { write: false }],
+  ["skipped: needs --allow-changes", { id: "manners", kind: "manners", topic: "needed", steps: [{ api: "ListGroups" }] }, { write: false }],
+  ["skipped: needs --allow-changes", { id: "manners", kind: "manners" }, { write: false }],
+  ["skipped: needs --allow-changes", { id: "manners", kind: "manners", steps: [{ connection: sendFrames() }] }, { write: false }],
   ["pass", { id: "manners", kind: "manners", topic: "wanted", steps: [{ api: "ListGroups" }] }, { write: false }],
   ["absent: the broker doesn't advertise Produce", { steps: [{ api: "Produce" }] }],
   ["absent: the broker doesn't advertise Heartbeat v4 or later", { steps: [{ versions: [4] }] }],
@@ -140,11 +153,11 @@ test.each<[string, OwnSeries, Setup?]>([
 // biome-ignore format: a case is a line
 test.each<[string, Partial<CheckStep>, string, string[]]>([
   ["a request that reads", { api: "ListGroups" }, "pass", ["ListGroups"]],
-  ["a request that writes", {}, "skipped: needs --write", []],
+  ["a request that writes", {}, "skipped: needs --allow-changes", []],
   ["two frames that read", { api: "ListGroups", connection: sendFrames((make) => [make(), make()]) }, "pass", ["ListGroups", "ListGroups"]],
-  ["a frame that writes after one that reads", { api: "ListGroups", connection: sendFrames((make) => [make(), make({ api: "Heartbeat" })]) }, "skipped: needs --write", []],
-  ["a write in the background", { connection: IN_BACKGROUND }, "skipped: needs --write", []],
-  ["a write without a login", { connection: SKIP_LOGIN }, "skipped: needs --write", []],
+  ["a frame that writes after one that reads", { api: "ListGroups", connection: sendFrames((make) => [make(), make({ api: "Heartbeat" })]) }, "skipped: needs --allow-changes", []],
+  ["a write in the background", { connection: IN_BACKGROUND }, "skipped: needs --allow-changes", []],
+  ["a write without a login", { connection: SKIP_LOGIN }, "skipped: needs --allow-changes", []],
   ["a probe", { connection: sendFrames(undefined, { isProbe: true }) }, "pass", ["Heartbeat"]],
 ])("a run that only reads sends nothing that writes, except a probe: %s", async (_, step, line, sentApis) => {
   const broker = startBroker();
@@ -185,7 +198,7 @@ describe("the topic of a series", () => {
 
   function refuseFirstTopic(): MadeUpBroker {
     const broker = startBroker();
-    broker.replies.CreateTopics = (_, count) => (count === 1 ? { topics: [{ errorCode: 40 }] } : {});
+    broker.replies.CreateTopics = (request, count) => (count <= 2 ? refuseTopic(request) : {});
     return broker;
   }
 
@@ -239,10 +252,10 @@ describe("the topic of a series", () => {
   });
 
   test.each<[OwnSeries[], string, number]>([
-    [[{ topic: "needed" }, { topic: "needed" }], REFUSAL, 1],
-    [[{ topic: "needed" }, { topic: "wanted" }], "pass", 1],
-    [[{ topic: "needed", settings: { a: "1" } }], REFUSAL, 1],
-    [[{ topic: "needed", settings: { a: "1" } }, { topic: "needed" }], "pass", 2],
+    [[{ topic: "needed" }, { topic: "needed" }], REFUSAL, 2],
+    [[{ topic: "needed" }, { topic: "wanted" }], "pass", 2],
+    [[{ topic: "needed", settings: { a: "1" } }], REFUSAL, 2],
+    [[{ topic: "needed", settings: { a: "1" } }, { topic: "needed" }], "pass", 3],
   ])("can be refused: the series %j end with %j after %i tries", async (allSeries, line, count) => {
     const broker = refuseFirstTopic();
     expect([(await runSeries(allSeries)).lines, broker.list("CreateTopics").length]).toEqual([[line], count]);
@@ -315,10 +328,11 @@ describe("in a cluster of two brokers", () => {
 
   test.each([
     [2, "own-second.1", "pass", 3],
-    [3, undefined, "skipped: cannot create a topic: CreateTopics returns INVALID_CONFIG", 3],
+    [3, "own-second", "pass", 5],
+    [4, undefined, "skipped: cannot create a topic: CreateTopics returns INVALID_CONFIG", 4],
   ])("if requests 2 to %i for a topic are refused, the second is %s", async (last, name, line, requestCount) => {
     const broker = startCluster();
-    broker.replies.CreateTopics = (_, count) => (count >= 2 && count <= last ? { topics: [{ errorCode: 40 }] } : {});
+    broker.replies.CreateTopics = (request, count) => (count >= 2 && count <= last ? refuseTopic(request) : {});
     const { state, lines } = await runSeries({ topic: "needed", needsSecondTopic: true });
     expect([state.secondTopic?.name, lines, broker.list("CreateTopics").length]).toEqual([name, [line], requestCount]);
   });
@@ -412,10 +426,13 @@ describe("silence", () => {
     ["silent", [{}, OWN, {}], "pass"],
     ["silent", [{}, {}, OWN], "pass"],
     ["silent", [{}, {}, { api: "ListGroups" }], "pass"],
-  ])("only skips an API after two timeouts on the shared connection: case %#", async (reply, steps, line) => {
-    startBroker(reply, reply);
-    expect((await runSeries({ steps })).lines.at(-1)).toBe(line);
-  });
+  ])(
+    "only skips a check after two timeouts of its API on the shared connection: case %#",
+    async (reply, steps, line) => {
+      startBroker(reply, reply, reply);
+      expect((await runSeries({ steps })).lines.at(-1)).toBe(line);
+    },
+  );
 
   test("is named, and replaces the connection", async () => {
     const broker = startBroker("silent");
@@ -474,7 +491,9 @@ describe("a response", () => {
       memberId: "m",
       members: [{ memberId: "x" }],
     });
-    expect((await runSeries({ steps: [{ api: "JoinGroup" }] })).results).toMatchObject([{ result }]);
+    expect((await runSeries({ steps: [{ api: "JoinGroup", body: () => ({ memberId: "m" }) }] })).results).toMatchObject(
+      [{ result }],
+    );
   });
 
   test.each([

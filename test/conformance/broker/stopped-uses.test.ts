@@ -1,7 +1,6 @@
 // When a use stops, and which request gets the blame. The time is virtual.
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
-import { Cluster } from "../../../src/conformance/broker/connections/cluster.ts";
 import { Links } from "../../../src/conformance/broker/connections/links.ts";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import { type PlayedUses, playUses } from "../../../src/conformance/broker/uses/play-uses.ts";
@@ -84,14 +83,14 @@ const respond = (api: ApiName, reply: MadeUpReply): Fault => edit(api, () => rep
 const setInPartition = (api: ApiName, fields: Body): Fault =>
   edit(api, ({ topics, responses = topics }) => void Object.assign(responses[0].partitions[0], fields));
 
-function play(use: string, suite: number, ...faults: Fault[]): Promise<PlayedUses> {
+function play(use: string, ...faults: Fault[]): Promise<PlayedUses> {
   const broker = startBroker();
   for (const fault of faults) fault(broker);
   return withoutWaiting(async () => {
-    const links = new Links(targetOf({ to: ADDRESS, write: true }), suite);
+    const links = new Links(targetOf({ to: ADDRESS, write: true }));
     await links.start();
     const checks = USE_CHECKS.filter(({ id }) => id === `uses/${use}`);
-    return playUses({ links, cluster: new Cluster(links, undefined) }, checks, { prefix: "t", allTraces: [] });
+    return playUses({ links }, checks, { prefix: "t", allTraces: [] });
   });
 }
 
@@ -155,8 +154,8 @@ test.each<[string, string, Fault, string]>([
   ["librdkafka/write", "too high a count", respond("Produce", new Uint8Array([0, 99, 0])), "Produce unreadable layout"],
   ["franz-go/write", "no last tags", respond("Produce", new Uint8Array([0, 1, 0, 0, 0, 0])), "Produce unreadable layout"],
   ["kafkajs/write", "a part of the throttle", shortVersions(withSpareByte(SHORT_VERSIONS)), "ApiVersions unreadable layout"],
-])("%s stops with %s, and is unclear in suite 4", async (use, _what, fault, blamed) => {
-  expect([await judge(use, 5, fault), await judge(use, 4, fault)]).toEqual([`fail ${blamed}`, `note ${blamed}`]);
+])("%s stops with %s", async (use, _what, fault, blamed) => {
+  expect(await judge(use, fault)).toBe(`fail ${blamed}`);
 });
 
 // biome-ignore format: a table
@@ -170,12 +169,11 @@ describe.each<[string, string, Fault]>([
   const use = `${client}/read-in-group`;
 
   test("reads and commits", async () => {
-    expect(await judge(use, 5, fault)).toBe("pass");
+    expect(await judge(use, fault)).toBe("pass");
   });
 
-  test("shows a later fault, which doesn't fail suite 4", async () => {
-    expect(await judge(use, 5, fault, refusedCommit)).toBe("fail OffsetCommit error INVALID_COMMIT_OFFSET_SIZE");
-    expect(await judge(use, 4, fault, refusedCommit)).toBe("note OffsetCommit error INVALID_COMMIT_OFFSET_SIZE");
+  test("shows a later fault", async () => {
+    expect(await judge(use, fault, refusedCommit)).toBe("fail OffsetCommit error INVALID_COMMIT_OFFSET_SIZE");
   });
 });
 
@@ -187,20 +185,20 @@ test.each<[string, string, string, Fault[]]>([
   ["librdkafka/read-in-group", "an unknown coordinator", "pass", [respond("FindCoordinator", { nodeId: 0 })]],
   ["kafkajs/read-in-group", "a wrong CRC", "note Fetch unreadable content", [wrongCrc]],
   ["java/read-in-group", "a truncated heartbeat", "note Heartbeat unreadable layout", [respond("Heartbeat", new Uint8Array(2))]],
-  ["java/read-in-group", "a commit without a result", "note OffsetCommit value partitions", [respond("OffsetCommit", {})]],
-  ["kafkajs/write", "no result", "note Produce value responses", [respond("Produce", {})]],
+  ["java/read-in-group", "a commit without a result", "pass", [respond("OffsetCommit", {})]],
+  ["kafkajs/write", "no result", "pass", [respond("Produce", {})]],
   ["librdkafka/write", "a null list", "note Produce unreadable layout", [respond("Produce", new Uint8Array(7))]],
   ["librdkafka/write", "no last tags", "note Produce unreadable layout", [respond("Produce", new Uint8Array([0, 1, 0, 0, 0, 0]))]],
   ["kafkajs/write", "no throttle in ApiVersions", "pass", [shortVersions(SHORT_VERSIONS)]],
   ["franz-go/idempotent-write", "no producer IDs", "note InitProducerId missing-api", []],
   ["java/idempotent-write", "no producer IDs", "fail InitProducerId missing-api", []],
-  ["kafkajs/read-in-group", "a broker without a host", "note Metadata value host", [edit("Metadata", (usual) => ({ ...usual, brokers: [{ nodeId: 1, host: "", port: 1 }] }))]],
+  ["kafkajs/read-in-group", "a broker without a host", "fail Metadata value host", [edit("Metadata", (usual) => ({ ...usual, brokers: [{ nodeId: 1, host: "", port: 1 }] }))]],
   ["java/write", "a long throttle", "note Produce value throttleTimeMs", [respond("Produce", { throttleTimeMs: 30_001 })]],
   ["java/write", "an error for members in ApiVersions", "fail ApiVersions error UNKNOWN_MEMBER_ID", [edit("ApiVersions", (_, { version }) => ({ errorCode: version === 5 ? 25 : 0 }))]],
   ["java/read-in-group", "a cluster ID on only one node", "pass", [edit("Metadata", (_, { nodeId }) => ({ clusterId: nodeId === 1 ? "one" : null })), respond("FindCoordinator", { port: 2 })]],
   ["java/write", "no response", "fail Produce silent", [respond("Produce", "silent")]],
-])("in both suites, %s with %s is: %s", async (use, _what, result, faults) => {
-  expect([await judge(use, 5, ...faults), await judge(use, 4, ...faults)]).toEqual([result, result]);
+])("%s with %s is: %s", async (use, _what, result, faults) => {
+  expect(await judge(use, ...faults)).toBe(result);
 });
 
 test.each<[string, Fault]>([
@@ -208,14 +206,13 @@ test.each<[string, Fault]>([
   ["a silence", respond("Fetch", "silent")],
   ["a series of rebalances", rebalances],
 ])("if each round trip takes seconds, %s blames nothing", async (_what, fault) => {
-  expect(await judge("java/read-in-group", 5, fault, busy)).toBe("note");
+  expect(await judge("java/read-in-group", fault, busy)).toBe("note");
 });
 
 test("a crash casts doubt on a closed connection, but not on an error that the broker has sent", async () => {
   const dead: Fault = (broker) => Object.assign(broker, { isDead: true });
-  expect(await judge("java/write", 5, dead, respond("Produce", "closed"))).toBe("note Produce crash Produce v9");
-  expect(await judge("java/read-in-group", 5, dead, refusedCommit)).toMatch(/^fail/);
-  expect(await judge("java/read-in-group", 4, dead, refusedCommit)).toMatch(/^note/);
+  expect(await judge("java/write", dead, respond("Produce", "closed"))).toBe("note Produce crash Produce v9");
+  expect(await judge("java/read-in-group", dead, refusedCommit)).toMatch(/^fail/);
 });
 
 describe("the preparation", () => {
@@ -250,7 +247,7 @@ describe("the preparation", () => {
     ["java/read-in-group", "only old versions write", "pass", [edit("Produce", (_, { version }) => (version > 7 ? "silent" : undefined))]],
     ["java/read-in-group", "nothing writes", "fail Produce silent", [respond("Produce", "silent")]],
   ])("of %s, if %s, ends in: %s", async (use, _what, result, faults) => {
-    expect(await judge(use, 5, ...faults)).toBe(result);
+    expect(await judge(use, ...faults)).toBe(result);
   });
 
   test.each([
@@ -259,7 +256,7 @@ describe("the preparation", () => {
     ["librdkafka", [1], [4, 1]],
     ["librdkafka", [1, 2], [4, -1]],
   ])("of %s on the nodes %j has the version and the replicas %j", async (client, nodeIds, expected) => {
-    const { answered } = await play(`${client}/write`, 5, (broker) => Object.assign(broker, { nodeIds }));
+    const { answered } = await play(`${client}/write`, (broker) => Object.assign(broker, { nodeIds }));
     const { version, body } = answered.find(({ api }) => api.name === "CreateTopics")!;
     expect([version, (body as Body).topics[0].replicationFactor]).toEqual(expected);
   });
@@ -279,23 +276,23 @@ describe("two members on an auto-created topic", () => {
     };
 
   test("blame CreateTopics for its single partition", async () => {
-    expect(await judge("java/two-members", 5, ofTwo(1))).toBe("fail CreateTopics closed");
+    expect(await judge("java/two-members", ofTwo(1))).toBe("fail CreateTopics closed");
   });
 
   test("blame Heartbeat if they stay in different generations", async () => {
-    expect(await judge("java/two-members", 5, ofTwo(2))).toBe("fail Heartbeat value errorCode");
+    expect(await judge("java/two-members", ofTwo(2))).toBe("fail Heartbeat value errorCode");
   });
 });
 
 test("a client ignores other topics in Metadata", async () => {
   const own = { name: "t-librdkafka-write", partitions: [{ leaderId: 1, replicaNodes: [1], isrNodes: [1] }] };
-  expect(await judge("librdkafka/write", 5, respond("Metadata", { topics: [{ name: "", errorCode: 17 }, own] }))).toBe(
+  expect(await judge("librdkafka/write", respond("Metadata", { topics: [{ name: "", errorCode: 17 }, own] }))).toBe(
     "pass",
   );
 });
 
 test("a use without records blames its last Fetch, and keeps one request of each kind", async () => {
-  const { results, answered } = await play("kafkajs/read-in-group", 5, noRecords);
+  const { results, answered } = await play("kafkajs/read-in-group", noRecords);
   const { request, obstacle } = results[0]!;
   const exchange = obstacle!.exchange!;
   const { correlationId } = request!.header;
@@ -307,7 +304,7 @@ test("a use without records blames its last Fetch, and keeps one request of each
 
 test("an address of another cluster blames the response that has it", async () => {
   const twoClusters = edit("Metadata", (_, { nodeId }) => ({ clusterId: `${nodeId}` }));
-  expect(await judge("java/read-in-group", 5, twoClusters, respond("FindCoordinator", { port: 2 }))).toBe(
+  expect(await judge("java/read-in-group", twoClusters, respond("FindCoordinator", { port: 2 }))).toBe(
     "fail FindCoordinator unreachable",
   );
 });
@@ -315,7 +312,6 @@ test("an address of another cluster blames the response that has it", async () =
 test("negative versions aren't shown as a range", async () => {
   const { results } = await play(
     "java/write",
-    5,
     respond("ApiVersions", { apiKeys: [{ apiKey: 3, minVersion: -1, maxVersion: -1 }] }),
   );
   expect(results[0]!.reason).toBe("the broker advertises Metadata without a valid version");

@@ -9,7 +9,7 @@ import { edit, offerUpTo, respond } from "./applications/faults.ts";
 import { runVirtually } from "./durability/virtual-run.ts";
 import { editResponses, insertBytes, type RoughFault, testRoughBroker } from "./rough-broker.ts";
 
-const SUITE_7 = { suite: 7, hasAdminApis: true };
+const WITH_ADMIN_APIS = { hasAdminApis: true };
 
 const close = (name: ApiName, isBroken: (version: number) => boolean = () => true): RoughFault => ({
   intercept: ({ api, version }) => api.name === name && isBroken(version) && "closed",
@@ -36,8 +36,8 @@ const offerOldCommits = edit("ApiVersions", ({ apiKeys }) => {
 
 /** Returns the causes that a fault adds to those of the scripted cluster. */
 async function findCauses(ids: string, ...faults: RoughFault[]) {
-  const { titles } = await testRoughBroker(ids, [], SUITE_7);
-  const { causes } = await testRoughBroker(ids, faults, SUITE_7);
+  const { titles } = await testRoughBroker(ids, [], WITH_ADMIN_APIS);
+  const { causes } = await testRoughBroker(ids, faults, WITH_ADMIN_APIS);
   return causes.filter(({ title }) => !titles.includes(title));
 }
 
@@ -98,12 +98,9 @@ test.each([
   expect(cause!.compression).toEqual(compression);
 });
 
-test.each([
-  [6, []],
-  [7, ["uses/franz-go/write"]],
-])("in suite %i, a broker without snappy fails the cells %j", async (suite, cells) => {
+test("a broker without snappy only fails the cell of franz-go", async () => {
   const broker = makeApplicationBroker(refuseCompression("snappy"));
-  expect((await runVirtually("uses/*/write", broker, { suite, broker: undefined })).failed).toEqual(cells);
+  expect((await runVirtually("uses/*/write", broker, { broker: undefined })).failed).toEqual(["uses/franz-go/write"]);
 });
 
 test("franz-go's cell sends a raw block of snappy, as that library does", async () => {
@@ -112,7 +109,7 @@ test("franz-go's cell sends a raw block of snappy, as that library does", async 
     batches.push(Buffer.from(partitionData[0].records));
     return false;
   });
-  await runVirtually("uses/franz-go/write", makeApplicationBroker(watch), { suite: 7, broker: undefined });
+  await runVirtually("uses/franz-go/write", makeApplicationBroker(watch), { broker: undefined });
   expect(batches.map((bytes) => [readBatches(bytes).batches[0]!.compression, bytes.includes("SNAPPY")])).toEqual([
     ["snappy", false],
   ]);
@@ -130,7 +127,7 @@ test.each([
   [["broker-settings/num.partitions"], SETTINGS.slice(1)],
   [["broker-settings/message.max.bytes"], SETTINGS.with(2, { name: "message.max.bytes", value: "" })],
 ])("the checks %j fail for the settings %j", async (ids, configs) => {
-  const { failed, causes } = await testRoughBroker("broker-settings", [listSettings(configs)], SUITE_7);
+  const { failed, causes } = await testRoughBroker("broker-settings", [listSettings(configs)], WITH_ADMIN_APIS);
   expect([failed, causes.map((cause) => cause.class)]).toEqual([ids, ids.map(() => "must-fix")]);
 });
 

@@ -3,10 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { findOddValue } from "../../../src/conformance/broker/imitation/pinned-values.ts";
 import { CLIENT_PROFILES } from "../../../src/conformance/broker/imitation/profiles.ts";
 import { chooseVersion, listSharedVersions } from "../../../src/conformance/broker/imitation/versions.ts";
-import "../../../src/cli/commands/conformance/conformance.ts";
 import "../../../src/cli/commands/conformance/broker/broker-command.ts";
 import "../../../src/conformance/broker/model/recorded.json" with { type: "json" };
 import { kwire } from "../../cli/run.ts";
@@ -15,7 +13,7 @@ import { ADDRESS, MadeUpBroker, type MadeUpReply, type MadeUpRequest, withoutWai
 const WRITING = "Metadata CreateTopics DeleteTopics Produce:3-9 Fetch";
 
 function play(only: string, ...flags: string[]): ReturnType<typeof kwire> {
-  const args = ["conformance", ADDRESS, "--suite", "4", "--allow-changes", "--only", only, ...flags];
+  const args = ["test", "broker", ADDRESS, "--allow-changes", "--only", only, ...flags];
   return withoutWaiting(() => kwire(args, "", { columns: 80 }));
 }
 
@@ -30,7 +28,7 @@ async function describeCells(only: string): Promise<string[]> {
   return uses.map(({ cell, reason }) => (reason ? `${cell}: ${reason}` : cell));
 }
 
-function accept({ body }: MadeUpRequest, partition: object = {}): MadeUpReply {
+function accept({ body }: MadeUpRequest, partition: object = {}): object {
   return { responses: [{ name: body.topicData[0].name, partitionResponses: [{ index: 0, ...partition }] }] };
 }
 
@@ -45,52 +43,52 @@ test("a broker with only ApiVersions stops every use, and the report names what 
   new MadeUpBroker("Vote:0-0 Produce");
   const { code, stdout } = await play("uses");
   expect(code).toBe(3);
-  expect(stdout).toMatch(/^127\.0\.0\.1:1: 24 checks failed, 0 passed\n\n0 of 24 uses pass, 24 stop\./);
-  expect(stdout).toContain(" 1. missing-api: The broker doesn't advertise Metadata");
-  expect(stdout).toContain("\nMissing APIs: Metadata, FindCoordinator, JoinGroup, SyncGroup,");
+  expect(stdout).toMatch(/^127\.0\.0\.1:1 has 1 thing that you must fix\.\n0 checks passed, 38 failed\.\n/);
+  expect(stdout).toContain(" 1. The broker doesn't advertise Metadata.");
+  expect(stdout).toContain("Fails uses/java/write and 37 more\n");
 });
 
 test("the table has a column for each client, and a reason for each cell that doesn't pass", async () => {
   const broker = startWritable(`${WRITING} InitProducerId`);
   broker.replies.InitProducerId = ({ version }) => ({ producerId: 7n, errorCode: version < 3 ? -1 : 0 });
-  broker.replies.Produce = (request) => accept(request, { baseOffset: request.version === 7 ? -1n : 0n });
-  const { code, stdout } = await play("uses/*/*write", "--skip", "uses/franz-go/write");
-  expect(
-    stdout.slice(0, stdout.indexOf("\nlevel")).replaceAll(/(?<=conformance-)\w{8}|(?<=--bytes )\w+/g, "…"),
-  ).toMatchInlineSnapshot(`
-    "127.0.0.1:1: 1 check failed, 5 passed, 1 unclear, 1 skipped
+  broker.replies.Produce = (request) => ({ ...accept(request), throttleTimeMs: request.version === 7 ? 30_001 : 0 });
+  const { code, stdout } = await play("uses/*/write,uses/*/idempotent-write", "--skip", "uses/franz-go/write");
+  expect(stdout.replaceAll(/(?<=conformance-)\w{8}|(?<=--bytes )\w+/g, "…")).toMatchInlineSnapshot(`
+    "127.0.0.1:1 has 1 thing that you must fix, and 1 other difference from Kafka.
+    5 checks passed, 1 failed, 1 unclear, 1 skipped.
 
-    5 of 8 uses pass, 1 stops, 1 is unclear, 1 skipped. kwire imitates the
-    libraries, and doesn't run them.
-                      Java    librdkafka  kafkajs      franz-go
-                      4.4.0   2.16.1      2.2.4        1.22.3
-    write             passes  passes      unclear (2)  skipped
-    idempotent write  passes  passes      stops (1)    passes
+                      Java    librdkafka  kafkajs     franz-go
+    write             passed  passed      unclear     skipped
+    idempotent write  passed  passed      failed (1)  passed
+    kwire imitated these libraries. Numbers point to the list below.
 
-     1. refused: InitProducerId v1 returns UNKNOWN_SERVER_ERROR, in
-        uses/kafkajs/idempotent-write. (stops 1 use)
-     2. unclear: Produce v7: responses.partitionResponses.baseOffset is negative,
-        unlike Kafka's, in uses/kafkajs/write. kwire doesn't know whether the real
-        library accepts that, so try it. (may stop 1 use)
+     1. InitProducerId v1 returns UNKNOWN_SERVER_ERROR.
+        Fails uses/kafkajs/idempotent-write
 
-    FAIL uses/kafkajs/idempotent-write (cause 1)
+    Other differences from Kafka:
+      - Produce v7 has a throttleTimeMs of 30001. kwire doesn't know whether the
+        real library accepts that, so try it.
+        Seen in uses/kafkajs/write
+
+    1. FAIL uses/kafkajs/idempotent-write
       InitProducerId v1 returns UNKNOWN_SERVER_ERROR.
       Request: InitProducerId v1 {transactionalId: null, transactionTimeoutMs:
       60000}
       Response: {throttleTimeMs: 0, errorCode: -1, producerId: 7, producerEpoch: 0}
-      kwire send --to 127.0.0.1:1 --write --bytes …
-      kwire conformance 127.0.0.1:1 --allow-changes --suite 4 --only uses/kafkajs/idempotent-write
+      kwire send --to 127.0.0.1:1 --allow-changes --bytes …
+      kwire test broker 127.0.0.1:1 --allow-changes --only uses/kafkajs/idempotent-write
 
-    UNCLEAR uses/kafkajs/write (cause 2)
-      Produce v7: responses.partitionResponses.baseOffset is negative, unlike
-      Kafka's.
+    UNCLEAR uses/kafkajs/write
+      Produce v7 has a throttleTimeMs of 30001.
       Request: Produce v7 {transactionalId: null, acks: -1, timeoutMs: 30000,
       topicData: [{name: "kwire-conformance-…-kafkajs-write", partitionData:
       [{index: 0, records: <88 bytes>}]}]}
       Response: {responses: [{name: "kwire-conformance-…-kafkajs-write",
-      partitionResponses: [{index: 0, errorCode: 0, baseOffset: -1, logAppendTimeMs:
-      -1, logStartOffset: -1}]}], throttleTimeMs: 0}
-      kwire conformance 127.0.0.1:1 --allow-changes --suite 4 --only uses/kafkajs/write
+      partitionResponses: [{index: 0, errorCode: 0, baseOffset: 0, logAppendTimeMs:
+      -1, logStartOffset: -1}]}], throttleTimeMs: 30001}
+      kwire test broker 127.0.0.1:1 --allow-changes --only uses/kafkajs/write
+
+    1 skipped: left out with --skip
     "
   `);
   expect([code, broker.topics.size]).toEqual([3, 0]);
@@ -100,19 +98,25 @@ test("a known stop is marked, and is no thing to fix", async () => {
   new MadeUpBroker("Vote:0-0 Produce");
   const file = join(mkdtempSync(join(tmpdir(), "kwire-")), "known.txt");
   onTestFinished(() => rmSync(dirname(file), { recursive: true }));
-  writeFileSync(file, "uses/java/write\n");
-  const { stdout } = await play("uses/java/write", "--known-failures", file);
-  expect(stdout).toContain("\n0 of 1 use passes, 1 stops.");
-  expect(stdout).toContain("stops (known)\nknown: the broker doesn't advertise Metadata.");
-  expect(stdout).not.toContain(" 1. ");
+  writeFileSync(file, "uses/*/write\n");
+  const { stdout } = await play("uses/*/write", "--known-failures", file);
+  expect(stdout).toMatchInlineSnapshot(`
+    "127.0.0.1:1 has no new failure.
+    0 checks passed, 4 known failures.
+
+           Java           librdkafka     kafkajs        franz-go
+    write  known failure  known failure  known failure  known failure
+    kwire imitated these libraries.
+    "
+  `);
 });
 
 test("without --allow-changes, kwire plays no use and prints no table", async () => {
   const broker = startWritable();
-  const flags = ["--suite", "4", "--only", "uses,manners/null-client-id"];
-  const { code, stdout } = await withoutWaiting(() => kwire(["conformance", ADDRESS, ...flags]));
+  const flags = ["--only", "uses,manners/null-client-id"];
+  const { code, stdout } = await withoutWaiting(() => kwire(["test", "broker", ADDRESS, ...flags]));
   expect([code, broker.list("Produce"), broker.list("CreateTopics")]).toEqual([0, [], []]);
-  expect(stdout).toMatch(/^127\.0\.0\.1:1: 1 check passed, none failed, 24 skipped\n/);
+  expect(stdout).toMatch(/\n1 check passed, 38 skipped\.\n\n38 skipped: needs --allow-changes\n$/);
 });
 
 describe("a write", () => {
@@ -153,18 +157,13 @@ describe("a write", () => {
     [
       "gets another partition's result",
       (request) => accept(request, { index: 1 }),
-      "unclear",
+      "stops",
       "Produce v9 lacks the partition",
     ],
-    [
-      "is throttled for 30 s",
-      (request) => ({ ...(accept(request) as object), throttleTimeMs: 30_000 }),
-      "passes",
-      null,
-    ],
+    ["is throttled for 30 s", (request) => ({ ...accept(request), throttleTimeMs: 30_000 }), "passes", null],
     [
       "is throttled for longer",
-      (request) => ({ ...(accept(request) as object), throttleTimeMs: 30_001 }),
+      (request) => ({ ...accept(request), throttleTimeMs: 30_001 }),
       "unclear",
       "Produce v9 has a `throttleTimeMs` of 30001",
     ],
@@ -173,13 +172,10 @@ describe("a write", () => {
     expect(await playOne("uses/java/write")).toEqual({ code: cell === "stops" ? 3 : 0, cell, reason });
   });
 
-  test.each([
-    ["java", "stops"],
-    ["librdkafka", "unclear"],
-  ])("whose response is truncated, by %s: %s", async (client, cell) => {
+  test.each(["java", "librdkafka"])("whose response is truncated stops %s", async (client) => {
     startWritable().replies.Produce = () => new Uint8Array([0, 2]);
     expect(await playOne(`uses/${client}/write`)).toMatchObject({
-      cell,
+      cell: "stops",
       reason: expect.stringContaining("doesn't decode"),
     });
   });
@@ -209,8 +205,8 @@ describe("a write", () => {
       return "closed";
     };
     const { code, stdout, stderr } = await play("uses/*/write");
-    expect(stdout).toMatch(/^The run ended early: .*\n0 of 4 uses pass, 4 are unclear\./s);
-    expect(stdout).toMatch(/ 1\. crash: The broker stopped after Produce v/);
+    expect(stdout).toMatch(/^The run ended early: .*\nwrite( +unclear \(1\)){4}\n/s);
+    expect(stdout).toMatch(/ 1\. The broker stopped after Produce v/);
     expect([code, stderr]).toEqual([
       1,
       expect.stringContaining("the broker stopped responding to the imitated clients"),
@@ -368,7 +364,7 @@ test("a transaction is unclear if FindCoordinator can't name its type", async ()
   expect(await playOne("uses/java/transaction")).toMatchObject({ cell: "unclear", reason });
 });
 
-test("a coordinator with a negative node ID is unclear, and isn't named in ApiVersions", async () => {
+test("a coordinator with a negative node ID isn't named in ApiVersions", async () => {
   const broker = startWritable(`${WRITING} InitProducerId AddPartitionsToTxn EndTxn FindCoordinator:0-3`);
   broker.replies.FindCoordinator = () => ({ nodeId: -1, host: "127.0.0.1", port: 1 });
   broker.replies.ApiVersions = ({ body }) => (body.clusterId && body.nodeId < 0 ? { errorCode: 42 } : undefined);
@@ -376,8 +372,7 @@ test("a coordinator with a negative node ID is unclear, and isn't named in ApiVe
   broker.replies.AddPartitionsToTxn = ({ body }) => ({
     resultsByTopicV3AndBelow: [{ name: body.v3AndBelowTopics[0].name, resultsByPartition: [{ partitionIndex: 0 }] }],
   });
-  const reason = "FindCoordinator v3: `nodeId` is negative, unlike Kafka's";
-  expect(await playOne("uses/java/transaction")).toMatchObject({ cell: "unclear", reason });
+  expect(await playOne("uses/java/transaction")).toEqual({ code: 0, cell: "passes", reason: null });
 });
 
 test("librdkafka joins a group if the broker only has versions of LeaveGroup that it can't send", async () => {
@@ -406,32 +401,13 @@ test.each([
 });
 
 test.each([
-  ["Metadata", { clusterId: "", brokers: [{ rack: null }] }, "`clusterId` is empty"],
-  ["Metadata", { brokers: [{ rack: null }, { rack: "" }] }, "`brokers.rack` is empty"],
-  ["FindCoordinator", { errorMessage: null, nodeId: -1 }, "`nodeId` is negative"],
-  ["Metadata", { clusterId: null, throttleTimeMs: -1 }, undefined],
-  ["CreateTopics", { topics: [{ configs: [{ name: "" }] }] }, "`topics.configs.name` is empty"],
-  ["CreateTopics", { topics: [{ configs: [] }] }, undefined],
-  ["Fetch", { responses: [{ partitions: [{ currentLeader: { leaderId: -1 }, highWatermark: 0n }] }] }, undefined],
-  [
-    "Fetch",
-    { responses: [{ partitions: [{ highWatermark: -1n }] }] },
-    "`responses.partitions.highWatermark` is negative",
-  ],
-])("in %s, the odd value of %o is %s", (api, body, text) => {
-  const odd = findOddValue(api, body);
-  expect(odd && `\`${odd.path}\` is ${odd.oddity}`).toBe(text);
-});
-
-test.each([
-  [29, "skipped", "TOPIC_AUTHORIZATION_FAILED"],
-  [44, "note", "POLICY_VIOLATION"],
-])("if kwire's own CreateTopics gets error %i, a write is %s", async (errorCode, result, name) => {
-  startWritable().replies.CreateTopics = () => ({ topics: [{ name: "any", errorCode }] });
+  [29, "skipped", "no permission: TOPIC_AUTHORIZATION_FAILED"],
+  [44, "note", "no client can create a topic: CreateTopics v7 returns POLICY_VIOLATION"],
+])("if CreateTopics gets error %i in the preparation, a write is %s", async (errorCode, result, reason) => {
+  // The made-up broker creates the topics that the request still has.
+  startWritable().replies.CreateTopics = ({ body }) => ({ topics: [{ name: body.topics.pop().name, errorCode }] });
   const { checks } = JSON.parse((await play("uses/java/write", "--json")).stdout);
-  expect(checks).toEqual([
-    { id: "uses/java/write", result, reason: `kwire can't create a topic: CreateTopics returns ${name}` },
-  ]);
+  expect(checks).toMatchObject([{ id: "uses/java/write", result, reason }]);
 });
 
 test.each([
@@ -449,9 +425,12 @@ test.each<[MadeUpReply, string, string]>([
   [new Uint8Array(1), "unclear", "ApiVersions returns bytes that don't decode."],
 ])("a broker whose only reply is %j still gets its table and its list", async (reply, cell, title) => {
   startWritable().replies.ApiVersions = () => reply;
-  const { code, stdout } = await play("uses/java", "--suite", "5", "--json");
+  const { code, stdout } = await play("uses/java", "--json");
   expect(code).toBe(1);
-  expect(JSON.parse(stdout)).toMatchObject({ uses: Array(6).fill({ cell }), causes: [{ title, uses: { length: 6 } }] });
+  expect(JSON.parse(stdout)).toMatchObject({
+    uses: Array(10).fill({ cell }),
+    causes: [{ title, uses: { length: 10 } }],
+  });
 });
 
 test("a stopped use joins the entry of a check with the same symptom, which then comes first", async () => {
@@ -469,7 +448,7 @@ test("a run that ends early says that it wrote no baseline", async () => {
   startWritable().replies.ApiVersions = () => "closed";
   const file = join(mkdtempSync(join(tmpdir(), "kwire-")), "baseline.txt");
   onTestFinished(() => rmSync(dirname(file), { recursive: true }));
-  const flags = ["--suite", "5", "--baseline", file, "--update-baseline"];
+  const flags = ["--baseline", file, "--update-baseline"];
   expect((await play("uses", ...flags)).stdout).toMatch(/^The run ended early: closed\nkwire wrote no baseline/);
   expect((await play("uses", ...flags, "--json")).stderr).toContain("kwire wrote no baseline");
 });
@@ -480,6 +459,6 @@ test("a broker that freezes at kwire's first Metadata request gets that blamed",
     broker.isDead = true;
     return "silent";
   };
-  const { causes } = JSON.parse((await play("uses/java", "--suite", "5", "--json")).stdout);
+  const { causes } = JSON.parse((await play("uses/java", "--json")).stdout);
   expect(causes).toMatchObject([{ harm: "crash", title: "The broker stopped after Metadata v4." }]);
 });

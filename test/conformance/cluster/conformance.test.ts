@@ -13,10 +13,9 @@ test("the scripted cluster responds like Kafka in each API that it offers", { ti
   onTestFinished(server.close);
 
   const { stdout, code } = await kwire([
-    "conformance",
+    "test",
+    "broker",
     server.bootstrap,
-    "--suite",
-    "latest",
     "--allow-changes",
     "--timeout",
     "5s",

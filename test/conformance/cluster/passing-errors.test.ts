@@ -124,7 +124,7 @@ for (const [history, isPossible, play] of [
   });
 
 // Case files name these errors, and a seed of --explore depends on their order.
-test("the errors are those of release 0.6.0", () => {
+test("the errors keep their names and their order", () => {
   const lines = Array.from(
     Map.groupBy(
       PASSING_ERRORS.filter(({ isLostWithLeader }) => !isLostWithLeader),

@@ -80,13 +80,6 @@ test.each(["read-in-group", "two-members"])("the outcomes of read-in-group decid
   ]);
 });
 
-test.each([4, 5])("in suite %i, those cells stay unclear", async (suite) => {
-  record("Metadata.clusterId", "read-in-group");
-  expect((await playRow("read-in-group", emptyId, { suite, hasOutcomes: true })).problems).toEqual(
-    listProblems("java librdkafka kafkajs franz-go", "Metadata: `clusterId` is empty, unlike Kafka's", "note"),
-  );
-});
-
 test("a recorded stop hides a later stop, but a doubt doesn't", async () => {
   record("Metadata.clusterId", "read-in-group");
   const faults = [emptyId, editPartitions("OffsetCommit", set({ errorCode: -1 }))];

@@ -12,10 +12,10 @@ export type PlantedStop = [what: string, faults: Faults, libraries: string, reas
 export const ALL = "java librdkafka kafkajs franz-go";
 
 /** Plays a row for all its libraries. By default, only the script judges, and the recorded outcomes don't. */
-export async function playRow(row: string, faults: Faults, { suite = 6, timeoutMs = 4000, hasOutcomes = false } = {}) {
+export async function playRow(row: string, faults: Faults, { timeoutMs = 4000, hasOutcomes = false } = {}) {
   using _add = hasOutcomes ? undefined : vi.spyOn(OddValues.prototype, "add").mockReturnValue();
   const broker = makeApplicationBroker(...[faults].flat());
-  const report = await runVirtually(`uses/*/${row}`, broker, { suite, timeoutMs, broker: undefined });
+  const report = await runVirtually(`uses/*/${row}`, broker, { timeoutMs, broker: undefined });
   const problems = report.checks
     .filter(({ result }) => result !== "pass")
     .map(

@@ -96,8 +96,8 @@ const shortLeave: RoughFault = {
 };
 const NOT_SHARED = "SyncGroup lacks assignments that give each partition to one member";
 
-describe.each([4, 5, 6])("in suite %i", (suite) => {
-  const play = (row: string, faults: RoughFault[]) => playRow(row, faults, { suite, ...DEFAULT_TIMEOUT });
+describe("with the default timeout", () => {
+  const play = (row: string, faults: RoughFault[]) => playRow(row, faults, DEFAULT_TIMEOUT);
 
   test("two members pass, and the first sends a heartbeat every 3 s", async () => {
     const times: number[] = [];
@@ -141,9 +141,8 @@ describe.each([4, 5, 6])("in suite %i", (suite) => {
   });
 
   test("a follower's SyncGroup must wait for the leader's", async () => {
-    const result = suite === 4 ? "note" : "fail";
     expect((await play("two-members", [makeHastySync()])).problems).toEqual(
-      listProblems("java", "SyncGroup lacks the assignment that the leader sent", result),
+      listProblems("java", "SyncGroup lacks the assignment that the leader sent"),
     );
   });
 
@@ -185,9 +184,11 @@ test.each<[string, string, RoughFault[], string, string]>([
 });
 
 test("a group is unclear if the time is up before it is stable", async () => {
-  const { others } = await playRow("two-members", makeIdleCoordinator({}), { suite: 4, timeoutMs: 100 });
+  const { others } = await playRow("two-members", makeIdleCoordinator({}), { timeoutMs: 100 });
   expect(others).toEqual(
-    Array(4).fill(expect.stringMatching(/^note .*: the time was up before the group was stable$/)),
+    Array(4).fill(
+      expect.stringMatching(/^note .*: the time was up before the group was stable\. To wait longer, raise --timeout$/),
+    ),
   );
 });
 

@@ -1,18 +1,15 @@
 // The recorded outcomes of the real libraries overrule the scripts.
 import { expect, test } from "vitest";
 import { edit, editPartitions, editRequest, set } from "./faults.ts";
-import { ALL, listProblems, playRow } from "./play-row.ts";
+import { listProblems, playRow } from "./play-row.ts";
 
 const RECORDED = { hasOutcomes: true };
 
-test("an empty OffsetCommit response passes where the real library has finished with it, but not in suite 5", async () => {
+test("an empty OffsetCommit response passes where the real library has finished with it", async () => {
   const faults = [edit("OffsetCommit", set({ topics: [] }))];
   expect((await playRow("read-in-group", faults, RECORDED)).problems).toEqual([]);
   expect((await playRow("group-offsets", faults, RECORDED)).problems).toEqual(
     listProblems("franz-go", "OffsetCommit returns an empty `topics`, which stops the library"),
-  );
-  expect((await playRow("read-in-group", faults, { suite: 5 })).problems).toEqual(
-    listProblems(ALL, "OffsetCommit lacks the partition", "note"),
   );
 });
 

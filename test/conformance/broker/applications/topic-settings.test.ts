@@ -96,18 +96,3 @@ const RECORDED_STOPS: [row: string, ...PlantedStop][] = [
 test.each(RECORDED_STOPS)("in %s, the recorded outcomes stop Java at %s", async (row, ...stop) => {
   await expectStop(row, stop, { hasOutcomes: true });
 });
-
-test.each([4, 5])("in suite %i, both values leave their cells unclear", async (suite) => {
-  const play = async (index: number) =>
-    (await playRow("topics", RECORDED_STOPS[index]![2], { suite, hasOutcomes: true })).problems;
-  expect(await play(0)).toEqual(
-    listProblems(
-      "java",
-      "DescribeTopicPartitions: `topics.partitions.eligibleLeaderReplicas` is null, unlike Kafka's",
-      "note",
-    ),
-  );
-  expect(await play(1)).toEqual(
-    listProblems("java franz-go", "CreateTopics: `topics.configs.configSource` is negative, unlike Kafka's", "note"),
-  );
-});

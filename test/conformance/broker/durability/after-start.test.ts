@@ -52,8 +52,7 @@ describe("a second node", () => {
     [2500, []],
     [Infinity, [expect.stringMatching(`^fail .*: after a restart, .*${SECOND_NODE}`)]],
   ])("that starts after %d ms gives the table after the restart %j", async (ms, others) => {
-    const options = { ...HURRIED, suite: 9 };
-    expect(await runVirtually("durability/uses/kafkajs/write", startSecondAfter(ms), options)).toMatchObject({
+    expect(await runVirtually("durability/uses/kafkajs/write", startSecondAfter(ms), HURRIED)).toMatchObject({
       others,
     });
   });

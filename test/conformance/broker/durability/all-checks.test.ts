@@ -3,9 +3,12 @@ import { DURABILITY_CHECKS } from "../../../../src/conformance/broker/index.ts";
 import { edit } from "../applications/faults.ts";
 import { runVirtually, VirtualProcess } from "./virtual-run.ts";
 
+/** All durability checks, without the table of uses after the restarts. */
+const RESTARTS = "running term kill";
+
 test("without bugs, all checks pass, share four restarts and leave no topic", async () => {
   const broker = new VirtualProcess();
-  const run = await runVirtually("durability", broker, { suite: 8 });
+  const run = await runVirtually(RESTARTS, broker);
   expect(run).toMatchObject({ others: [], error: undefined, restartCount: 4, crashCount: 0 });
   // The broker has no DeleteGroups.
   expect(run.leftovers.filter((leftover) => !leftover.startsWith("group "))).toEqual([]);
@@ -14,7 +17,7 @@ test("without bugs, all checks pass, share four restarts and leave no topic", as
 });
 
 test("a broker that keeps nothing gets one entry for all checks, which says how to skip them", async () => {
-  const { causes, passed } = await runVirtually("durability", new VirtualProcess(["keeps-nothing"]), {
+  const { causes, passed } = await runVirtually(RESTARTS, new VirtualProcess(["keeps-nothing"]), {
     timeoutMs: 500,
   });
   expect(causes).toMatchObject([{ effect: expect.stringContaining("`--skip durability/term,durability/kill`") }]);
@@ -33,6 +36,6 @@ test("an automatic topic that never gets a leader is deleted too", async () => {
     for (const { name } of responses) listed.delete(name);
   });
   const broker = new VirtualProcess([], [hideLeaders, noteDeletions]);
-  const { absent } = await runVirtually("term/automatic-topic", broker, { suite: 8 });
+  const { absent } = await runVirtually("term/automatic-topic", broker);
   expect([absent, [...listed]]).toEqual([["term/automatic-topic"], []]);
 });

@@ -55,7 +55,7 @@ const ENTRIES: readonly [bug: string, cases: string, title: string][] = [
 /** Runs some cases with all their signals. */
 function runCases(cases: string, ...bugs: string[]) {
   const ids = DURABILITY_CHECKS.filter(({ script }) => cases.split(" ").includes(script.name)).map(({ id }) => id);
-  return runVirtually(ids.join(" "), new VirtualProcess(bugs), { timeoutMs: 1000, suite: 8 });
+  return runVirtually(ids.join(" "), new VirtualProcess(bugs), { timeoutMs: 1000 });
 }
 
 test("the table has every bug", () => {

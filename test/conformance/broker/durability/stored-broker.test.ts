@@ -42,7 +42,7 @@ test("the stored broker responds as Kafka does, although it is killed before eac
   using _clock = vi.spyOn(performance, "now").mockImplementation(() => Date.now());
   const isWanted = compilePatterns(SERIES.map((name) => `behaviour/${name}`));
   const { checks, error } = await inVirtualTime(() =>
-    runConformance(targetOf({ to: ADDRESS, write: true }), { expectations, suite: 4, jobs: 1, keep: true, isWanted }),
+    runConformance(targetOf({ to: ADDRESS, write: true }), { expectations, jobs: 1, keep: true, isWanted }),
   );
   const played = checks.filter(({ result }) => result !== "absent");
   expect(error).toBeUndefined();

@@ -79,16 +79,17 @@ export async function withVirtualBroker<Result>(broker: VirtualProcess, run: () 
   }, 3_000_000);
 }
 
-/** Runs the checks of suite 5 that match some patterns, which may leave out `durability/`. */
+/** Runs the checks that match some patterns, which may leave out `durability/`. `uses` is only the first table. */
 export async function runVirtually(
   patterns: string,
   broker: VirtualProcess = new VirtualProcess(),
   { timeoutMs = 10_000, ...options }: Partial<RunOptions> & { timeoutMs?: number } = {},
 ) {
-  const isWanted = compilePatterns(patterns.split(" ").flatMap((pattern) => [pattern, `durability/${pattern}`]));
+  const expand = (pattern: string) => (pattern.startsWith("uses") ? pattern : [pattern, `durability/${pattern}`]);
+  const isWanted = compilePatterns(patterns.split(" ").flatMap(expand));
   const target = targetOf({ to: "127.0.0.1:1", write: true, timeoutMs });
   const report = await withVirtualBroker(broker, () =>
-    runConformance(target, { expectations, suite: 5, isWanted, broker, ...options }),
+    runConformance(target, { expectations, isWanted, broker, ...options }),
   );
   const causes = listCauses(report.checks, report.checks);
   const listIds = (isListed: (result: string) => boolean) =>

@@ -10,6 +10,10 @@ type Trigger = (request: Parameters<NonNullable<RoughFault["intercept"]>>[0], br
 const STAYS_UP = "manners/stays-up";
 const SERIES = "behaviour/records behaviour/delete-records behaviour/idempotence/stored-once";
 const AT_MAX_TIME = "behaviour/records/offset-of-max-timestamp";
+/** The stored broker lacks what the rows for applications need. */
+const JAVA_USES = ["write", "read-in-group", "two-members", "idempotent-write", "transaction", "topics"]
+  .map((use) => `uses/java/${use}`)
+  .join(" ");
 type Ending = "exits" | "hangs" | "exits just after its response";
 
 const isApi =
@@ -75,7 +79,7 @@ describe.each([
     ["the start", "behaviour/delete-records", "Metadata", 1],
     ["a preparation", "behaviour/delete-records", "CreateTopics", 1],
     ["the clean-up", "behaviour/delete-records", "DeleteTopics", 1],
-    ["the uses", "uses/java", "Produce", 2],
+    ["the uses", JAVA_USES, "Produce", 2],
     ["a control", "running/concurrent-commits", "OffsetCommit", 1],
     ["a check under load", "running/concurrent-commits", "OffsetCommit", 20],
   ])("a single crash in %s only fails manners/stays-up", async (_, ids, api, occasion) => {
@@ -85,11 +89,7 @@ describe.each([
   });
 
   test("only the use that crashes it fails", async () => {
-    expectOnlyFailure(
-      await runVirtually("uses/java", crashAt(isApi("EndTxn"), bugs)),
-      "uses/java/transaction",
-      "EndTxn",
-    );
+    expectOnlyFailure(await runVirtually(JAVA_USES, crashAt(isApi("EndTxn"), bugs)), "uses/java/transaction", "EndTxn");
   });
 
   test.each([
@@ -160,7 +160,7 @@ describe("in a control,", () => {
 
 test.each([
   ["term/log-end term/commits", "OffsetCommit", "ListOffsets"],
-  ["uses/java", "Produce", "EndTxn"],
+  [JAVA_USES, "Produce", "EndTxn"],
 ])("in %s, a crash while the checks take turns must repeat before one is blamed", async (ids, firstApi, secondApi) => {
   const first = onlyAt(1, isApi(firstApi));
   const second = onlyAt(1, ({ api }, { receivedSignals }) => api.name === secondApi && receivedSignals.length > 0);

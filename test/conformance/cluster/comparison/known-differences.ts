@@ -31,8 +31,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
       "A follower only serves a fetch that names a rack, so that other consumers must find a new leader, as after a reassignment. A leader always has `RackAwareReplicaSelector`.",
   },
   {
-    reason:
-      "Metadata only lists a stopped node as an offline replica if a check asks for that, so that suite 1 stays as it is.",
+    reason: "Metadata only lists a stopped node as an offline replica if a check asks for that.",
   },
   {
     reason:

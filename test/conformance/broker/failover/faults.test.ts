@@ -1,4 +1,4 @@
-// Users run `kwire test cluster` in CI, so the released rows must keep their faults.
+// What each row of `kwire test cluster` does to the nodes.
 import { expect, test } from "vitest";
 import { FAILOVER_FAULTS, type FaultSteps } from "../../../../src/conformance/broker/failover/faults.ts";
 
@@ -24,6 +24,6 @@ test.each([
     "returned",
     "pause(follower,third) writeUnsafely() wait(1000) kill(leader) resume(follower,third) awaitClients() wait(1000) restoreLeader()",
   ],
-])("the row %s has the steps of its release", async (faultId, steps) => {
-  expect(await listSteps(faultId), "Put a new step into a new row.").toBe(steps);
+])("the row %s has the steps: %s", async (faultId, steps) => {
+  expect(await listSteps(faultId)).toBe(steps);
 });
