@@ -5,6 +5,7 @@ import { Links } from "../../../src/conformance/broker/connections/links.ts";
 import { recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
 import type { CheckSeries, CheckStep } from "../../../src/conformance/broker/model/check.ts";
 import { needsTopicId } from "../../../src/conformance/broker/model/request-frame.ts";
+import { HangWatch } from "../../../src/conformance/broker/preparation/hang-watch.ts";
 import { RunRelations } from "../../../src/conformance/broker/relations/run-relations.ts";
 import { sentText } from "../../../src/conformance/broker/series/sent-text.ts";
 import { SeriesRun } from "../../../src/conformance/broker/series/series-run.ts";
@@ -59,6 +60,7 @@ async function resultsOf(links: Links, own: Partial<CheckSeries>, versionsBack =
       links,
       cluster,
       relations: new RunRelations(links),
+      hangs: new HangWatch(links, { prefix: "n", allTraces: [] }),
       expectations,
       versionsBack,
       silences: new Map(),

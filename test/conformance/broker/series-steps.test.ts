@@ -5,6 +5,7 @@ import { hasNoError } from "../../../src/conformance/broker/checks/responses.ts"
 import { Cluster } from "../../../src/conformance/broker/connections/cluster.ts";
 import { Links } from "../../../src/conformance/broker/connections/links.ts";
 import type { Body, CheckSeries, CheckStep, Rows } from "../../../src/conformance/broker/model/check.ts";
+import { HangWatch } from "../../../src/conformance/broker/preparation/hang-watch.ts";
 import type { RunContext } from "../../../src/conformance/broker/preparation/run-context.ts";
 import { RunRelations } from "../../../src/conformance/broker/relations/run-relations.ts";
 import { SeriesRun } from "../../../src/conformance/broker/series/series-run.ts";
@@ -49,6 +50,7 @@ function runSeries(allSeries: OwnSeries | OwnSeries[], { write = true, hasLogin,
       links,
       cluster,
       relations,
+      hangs: new HangWatch(links, { prefix: "own", allTraces: [] }),
       expectations,
       versionsBack: 0,
       silences: new Map(),

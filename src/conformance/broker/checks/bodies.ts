@@ -22,6 +22,9 @@ export const READ_COMMITTED = { isolationLevel: 1 };
 /** The ID with which a member joins a consumer group. */
 export const NEW_MEMBER = "a3dpcmUtbmV3LW1lbWJlcg";
 
+/** Real clients let a Fetch request wait, most of them for 500 ms. That would make a run much longer. */
+const FETCH_WAIT_MS = 50;
+
 type Heartbeat = RequestTo<"ConsumerGroupHeartbeat">;
 
 /** The same series, but as its second member. */
@@ -107,13 +110,14 @@ export function produceInTransaction(series: SeriesState, baseSequence: number):
 
 /** A Fetch request for partition 0. */
 export function fetchFrom(
-  { name, topicId, maxWaitMs = 0 }: SeriesState,
+  { name, topicId }: SeriesState,
   fetchOffset: number,
   more: RequestTo<"Fetch"> = {},
   partition: Body = {},
 ): RequestTo<"Fetch"> {
   const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1 << 20, ...partition }];
-  return { maxWaitMs, minBytes: 1, maxBytes: 1 << 20, topics: [{ topic: name, topicId, partitions }], ...more };
+  const topics = [{ topic: name, topicId, partitions }];
+  return { maxWaitMs: FETCH_WAIT_MS, minBytes: 1, maxBytes: 1 << 20, topics, ...more };
 }
 
 /** A ListOffsets request. */

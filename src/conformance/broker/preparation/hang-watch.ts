@@ -15,7 +15,7 @@ import { createTraces, type Traces } from "./clean-up.ts";
 interface ProbeOptions {
   /** Starts the names of their topics. */
   prefix: string;
-  signal: AbortSignal | undefined;
+  signal?: AbortSignal | undefined;
   allTraces: Traces[];
 }
 

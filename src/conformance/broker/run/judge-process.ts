@@ -13,7 +13,7 @@ export function judgeProcess(
 ): CheckOutcome {
   const ofCrashes = judgeCrashes(supervisor?.crashes, death !== undefined || results.length === 0);
   const evidence = ofCrashes.crashes && { crashes: ofCrashes.crashes };
-  const hang = hangs?.hang;
+  const { hang } = hangs;
   if (hang) return { result: "fail", reason: `${describeHang(hang)}. ${explainHang(hang)}`, hang, ...evidence };
   const failedRestart = supervisor?.failedRestart;
   if (failedRestart && !results.some((result) => result.failedRestart))
