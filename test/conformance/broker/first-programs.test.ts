@@ -153,6 +153,7 @@ test.each([
 test.each([
   ["zstd", 76, []],
   ["zstd", 1, ["Fetch returns null for `records`."]],
+  ["gzip", 76, ["Fetch returns null for `records`."]],
 ])(
   "with compression.type=%s, null records with error %i in Fetch v4 leave %j to fix",
   async (setting, errorCode, toFix) => {

@@ -186,6 +186,8 @@ test.each<[string, string, string, Fault[]]>([
   ["kafkajs/read-in-group", "a wrong CRC", "note Fetch unreadable content", [wrongCrc]],
   ["java/read-in-group", "a truncated heartbeat", "note Heartbeat unreadable layout", [respond("Heartbeat", new Uint8Array(2))]],
   ["java/read-in-group", "a commit without a result", "pass", [respond("OffsetCommit", {})]],
+  ["java/read-in-group", "another partition's commit", "note OffsetCommit value partitions", [setInPartition("OffsetCommit", { partitionIndex: 1 })]],
+  ["kafkajs/write", "another partition's result", "note Produce value partitionResponses", [edit("Produce", ({ responses }) => void Object.assign(responses[0].partitionResponses[0], { index: 1 }))]],
   ["kafkajs/write", "no result", "pass", [respond("Produce", {})]],
   ["librdkafka/write", "a null list", "note Produce unreadable layout", [respond("Produce", new Uint8Array(7))]],
   ["librdkafka/write", "no last tags", "note Produce unreadable layout", [respond("Produce", new Uint8Array([0, 1, 0, 0, 0, 0]))]],
