@@ -5,6 +5,7 @@ import { Links } from "../../../src/conformance/broker/connections/links.ts";
 import { recordedExpectations, runConformance } from "../../../src/conformance/broker/index.ts";
 import type { CheckSeries, CheckStep } from "../../../src/conformance/broker/model/check.ts";
 import { needsTopicId } from "../../../src/conformance/broker/model/request-frame.ts";
+import { HangWatch } from "../../../src/conformance/broker/preparation/hang-watch.ts";
 import { RunRelations } from "../../../src/conformance/broker/relations/run-relations.ts";
 import { sentText } from "../../../src/conformance/broker/series/sent-text.ts";
 import { SeriesRun } from "../../../src/conformance/broker/series/series-run.ts";
@@ -59,6 +60,7 @@ async function resultsOf(links: Links, own: Partial<CheckSeries>, versionsBack =
       links,
       cluster,
       relations: new RunRelations(links),
+      hangs: new HangWatch(links, { prefix: "n", allTraces: [] }),
       expectations,
       versionsBack,
       silences: new Map(),
@@ -96,10 +98,10 @@ test.each<[string, number[], Partial<CheckSeries>, string[]]>([
     ["fail", "skipped"],
   ],
   [
-    "an absent step that stops the series makes all absent",
+    "an absent step that stops the series makes the later ones absent",
     [],
-    { steps: [beat(), beat({ stopsSeries: true, versions: [4] })] },
-    ["absent", "absent"],
+    { steps: [beat(), beat({ stopsSeries: true, versions: [4] }), beat()] },
+    ["pass", "absent", "absent"],
   ],
   [
     "an alternative replaces an absent step",
@@ -182,7 +184,7 @@ test("a request that isn't a check leaves out a version whose response was broke
 });
 
 test("without write, a request that isn't a check is refused too", async () => {
-  await expect((await linksTo(withCodes(), false)).ask("Heartbeat", {})).rejects.toThrow("add --write");
+  await expect((await linksTo(withCodes(), false)).ask("Heartbeat", {})).rejects.toThrow("add --allow-changes");
 });
 
 test("recorded responses are those of the version, the newest release first", async () => {
