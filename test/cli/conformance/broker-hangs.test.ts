@@ -173,10 +173,7 @@ test("a restart doesn't clear an API that had stopped responding", async () => {
   broker.faults.push({ intercept: (request) => broker.receivedSignals.length === 0 && stalling.intercept!(request) });
   const flags = "--only uses/java/transaction,durability/kill -- broker";
   const { stdout } = await runOnVirtualBroker(`test broker 127.0.0.1:1 --allow-changes ${flags}`.split(" "), broker);
-  expect([broker.receivedSignals.length, stdout]).toEqual([
-    3,
-    expect.stringMatching(/^Your broker may hang: EndTxn/),
-  ]);
+  expect([broker.receivedSignals.length, stdout]).toEqual([3, expect.stringMatching(/^Your broker may hang: EndTxn/)]);
 });
 
 test("a broker that refuses the probe's connection doesn't hang", async () => {

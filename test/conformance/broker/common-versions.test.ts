@@ -31,7 +31,7 @@ test.each([
 ])("%s gets one entry, which names %s and can be declined", async (ranges, missing) => {
   const { causes, checks } = await run(advertise(ranges));
   expect(causes).toMatchObject([{ class: "must-fix", title: `ApiVersions doesn't list ${missing}.` }]);
-  expect(describeDeclining(causes[0]!, checks, { testWords: [] })).toBe(
+  expect(describeDeclining(causes[0]!, checks, { subject: "broker", testWords: [] })).toBe(
     "To do without it, add --skip 'behaviour/common-versions'",
   );
 });

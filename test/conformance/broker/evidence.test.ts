@@ -48,7 +48,7 @@ test("of many earlier steps, the last six are named", () => {
   const failure = { earlierSteps, rule: {}, step: {} };
   const check = { id: "behaviour/a", kind: "behaviour", failure, command: "", checkCommand: "" };
   const cause = { example: check, checks: [check], uses: [] } as unknown as BrokerCause<BrokerEntry>;
-  expect(failureText(cause, "", 80)).toContain("Earlier steps: 2 more, c (X), d (X), e (X), f (X), g (X), h (X).\n");
+  expect(failureText(cause, 80)).toContain("Earlier steps: 2 more, c (X), d (X), e (X), f (X), g (X), h (X).\n");
 });
 
 test.each(["fallback", "retry"])("an unreadable response in api-versions-%s says to respond in v0", async (name) => {

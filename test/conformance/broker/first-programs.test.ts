@@ -16,7 +16,7 @@ async function run(ids: string, faults: RoughFault[] = [], traits = {}) {
   return {
     ...result,
     toFix: toFix.map(({ title }) => title),
-    advice: toFix.map((cause) => describeDeclining(cause, result.checks, { testWords: [] })),
+    advice: toFix.map((cause) => describeDeclining(cause, result.checks, { subject: "broker", testWords: [] })),
     sentences: describeSettings(result as never, result.causes),
   };
 }
@@ -68,7 +68,7 @@ test("no advice replaces an entry with that of a missing API", async () => {
   ]);
   expect(advice).toEqual(["Kafka handles this request. To do without it, add --skip 'bytes/DeleteRecords'"]);
   const wrongValue = { ...causes[0]!, brokenRule: { ...causes[0]!.brokenRule!, isUnserved: false } };
-  expect(describeDeclining(wrongValue, checks, { testWords: [] })).toBe(
+  expect(describeDeclining(wrongValue, checks, { subject: "broker", testWords: [] })).toBe(
     "To do without it, stop advertising DeleteRecords, and add --skip 'behaviour/common-apis/DeleteRecords'",
   );
 });

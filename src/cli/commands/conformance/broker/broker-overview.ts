@@ -94,7 +94,7 @@ function toEntry(cause: BrokerCause<BrokerEntry>, columns: number | undefined, b
     example: { id: example.id, command: example.checkCommand },
     checks: [...checks, ...uses],
     blockedCount: blocked.length,
-    formatDetails: () => failureText(cause, "", columns, true),
+    formatDetails: () => failureText(cause, columns),
   };
 }
 

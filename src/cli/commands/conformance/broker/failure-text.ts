@@ -23,36 +23,26 @@ const PIPE_WIDTH = 120;
 type FailedField = Pick<CheckResult, "api" | "version" | "reason" | "failure">;
 
 /** Returns the evidence for a cause. Checks with the same mistake are printed once. */
-export function failureText(
-  cause: BrokerCause<BrokerEntry>,
-  label: string,
-  columns: number | undefined,
-  showsRequest = false,
-): string {
+export function failureText(cause: BrokerCause<BrokerEntry>, columns: number | undefined): string {
   const { example, uses } = cause;
   if (!example.failure && (example.story || example.crashes || example.failedRestart))
-    return formatStory(example, [...cause.checks, ...uses], label, columns);
-  if (!example.failure) return formatObstacle(example, label, columns);
+    return formatStory(example, [...cause.checks, ...uses], columns);
+  if (!example.failure) return formatObstacle(example, columns);
   const use = uses.find(({ result }) => result === "fail") ?? uses[0];
-  return [
-    formatFailure(cause, label, columns, showsRequest),
-    ...(use ? [formatObstacle(use, label, columns)] : []),
-  ].join("\n\n");
+  return [formatFailure(cause, columns), ...(use ? [formatObstacle(use, columns)] : [])].join("\n\n");
 }
 
 function formatFailure(
   { example: first, checks: [, ...others] }: BrokerCause<BrokerEntry>,
-  label: string,
   columns: number | undefined,
-  showsRequest: boolean,
 ): string {
   const { id, kind, version, failure, mistakes, command, checkCommand } = first;
   const paragraph = (text: string): string => wrap(`  ${prose(text)}`, columns);
   const lines = [
-    `${style("red", "FAIL")} ${style("bold", id)}${label}`,
+    `${style("red", "FAIL")} ${style("bold", id)}`,
     ...(failure!.earlierSteps.length > 0 ? [paragraph(formatEarlierSteps(failure!))] : []),
     paragraph(ruleLine(failure!)),
-    ...(showsRequest ? listRequestLines(first).map(paragraph) : []),
+    ...listRequestLines(first).map(paragraph),
     paragraph(failureLine(first)),
     // The table only has the values that a recording has.
     ...listOtherFailures(first, (other) => other !== failure && other.relation !== undefined).map(paragraph),

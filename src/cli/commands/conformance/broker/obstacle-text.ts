@@ -24,10 +24,10 @@ const MEMBER_ROLES: Readonly<Record<string, "Assignment" | "Subscription">> = {
 const HEADINGS: Partial<Record<BrokerEntry["result"], string>> = { fail: "FAIL", note: "UNCLEAR", skipped: "SKIPPED" };
 
 /** Returns the evidence for a use that didn't pass, or for a check that got no topic. */
-export function formatObstacle(check: BrokerEntry, label: string, columns: number | undefined): string {
+export function formatObstacle(check: BrokerEntry, columns: number | undefined): string {
   const { id, result, reason, mistakes, command, checkCommand } = check;
   return [
-    `${style(result === "fail" ? "red" : "yellow", HEADINGS[result]!)} ${style("bold", id)}${label}`,
+    `${style(result === "fail" ? "red" : "yellow", HEADINGS[result]!)} ${style("bold", id)}`,
     ...[oneLine(`${reason}.`), ...listExchangeLines(check)].map((line) => wrap(`  ${prose(line)}`, columns)),
     ...(mistakes ? [wrap(formatMistakes(mistakes, "  "), columns)] : []),
     ...(command && command !== checkCommand && command.length <= LONGEST_COMMAND ? [formatToCopy(command)] : []),

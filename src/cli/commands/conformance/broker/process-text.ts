@@ -102,19 +102,14 @@ export function listCheckOutput({ story, crashes: [crash] = [], failedRestart }:
 }
 
 /** Returns the evidence for a failure with a story or a crash. */
-export function formatStory(
-  check: BrokerEntry,
-  similar: readonly BrokerEntry[],
-  label: string,
-  columns: number | undefined,
-): string {
+export function formatStory(check: BrokerEntry, similar: readonly BrokerEntry[], columns: number | undefined): string {
   const { id, story, checkCommand } = check;
   const paragraph = createParagraph(columns);
   const rule = DURABILITY_CHECKS.find((candidate) => candidate.id === id)?.rule;
   const similarIds = similar.map((other) => other.id).filter((otherId) => otherId !== id);
   const topics = Object.values(story?.topics ?? {});
   return [
-    `${style("red", "FAIL")} ${style("bold", id)}${label}`,
+    `${style("red", "FAIL")} ${style("bold", id)}`,
     ...listStoryLines(check).map((line) => paragraph(line, "  ")),
     ...listCheckOutput(check).map((line) => `  ${line}`),
     ...(topics.length > 0
