@@ -20,7 +20,7 @@ import { loadSchema, type MessageSchema } from "../src/core/schema/index.ts";
 import { listFolder } from "../src/live/folders/index.ts";
 import type { ClientErrors } from "../src/troubleshoot/error-texts/error-texts.ts";
 import type { Area, Situation } from "../src/troubleshoot/situations/situation.ts";
-import { checked, expandFollows, withSharedTexts } from "./catalog/check-situation.ts";
+import { checked, expandFollows } from "./catalog/check-situation.ts";
 import { schemaFacts } from "./catalog/facts.ts";
 import { type ClientFiles, packAdvice, packLibraries } from "./catalog/pack-clients.ts";
 import { packEvidence } from "./catalog/pack-evidence.ts";
@@ -232,7 +232,7 @@ const areas = areaTexts.map(([id, area]) => ({
   id,
   ...area,
   situations: written.get(id)!.map((situation) => ({
-    ...checked(expandFollows(withSharedTexts(situation, allWritten), allWritten), Object.keys(principles)),
+    ...checked(expandFollows(situation, allWritten), Object.keys(principles)),
     area: id,
   })),
 }));

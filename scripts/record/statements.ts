@@ -73,7 +73,7 @@ function applyLines(text: string, statements: readonly Statement[], labels: Labe
 function answerTo({ calls }: Statement): string | undefined {
   const { thrown = "", template } = calls[0]!;
   const { situation, certainty } = explain(catalog, `kafka ${thrown}: ${template.replaceAll(HOLE, "1")}`).verdicts[0]!;
-  return certainty === "possible" ? undefined : (situation?.variant ?? situation?.id);
+  return certainty === "possible" ? undefined : situation?.id;
 }
 
 /** An answer may be more general than the label, or name a special case of it. */

@@ -90,9 +90,7 @@ test("every message finds the page of its situation first, or of its cause", () 
     // The name of an error code finds that code first.
     const page = first?.kind === "Errors" && compact(first.title) === compact(text) ? second : first;
     const found = findSituation(page?.url.split("/")[1] ?? "");
-    return found && (found.id === (own.sameAs ?? own.id) || follows(own, found))
-      ? []
-      : [`${own.id}: ${text} | ${page?.url}`];
+    return found && (found.id === own.id || follows(own, found)) ? [] : [`${own.id}: ${text} | ${page?.url}`];
   });
   expect(missed).toEqual([]);
 });

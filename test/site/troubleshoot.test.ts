@@ -4,7 +4,6 @@ import { checkTable } from "../../site/src/troubleshoot/check-table.ts";
 import { headlineOf } from "../../site/src/troubleshoot/headline.ts";
 import { incidents } from "../../site/src/troubleshoot/incidents.ts";
 import { captureOf, diagnosisOf, recordingOf } from "../../site/src/troubleshoot/recording.ts";
-import { listedAreas } from "../../site/src/troubleshoot/situation-page.ts";
 import { recognize } from "../../site/src/workbench/recognition.ts";
 import { CHECKS } from "../../src/troubleshoot/diagnosis/checks/all.ts";
 import { allSituations, findSituation, follows } from "../../src/troubleshoot/situations/index.ts";
@@ -105,13 +104,16 @@ const AMBIGUOUS = [
   "skipped-records",
   "slow-replica",
 ];
+/** These pages quote lines that prove less than the incident, and so have another situation. */
+const LINE_SITUATIONS: Record<string, string> = { "lost-writes": "log-truncated", "stuck-consumer": "handler-failed" };
 const LINES = incidents.flatMap(({ id, logs }) => logs.map(([, line]) => [line, id] as const));
 
 test.each(LINES.filter(([, id]) => !AMBIGUOUS.includes(id)))("%j leads to %s or a related page", (line, id) => {
   const { situation, page } = recognize(line, {}).opinions[0]!;
   const [own, found] = [findSituation(id)!, findSituation(situation!.id)!];
-  expect(found === own || follows(found, own) || follows(own, found), found.id).toBe(true);
-  expect(page).toBe(`troubleshoot/${situation!.variant ?? found.sameAs ?? found.id}/`);
+  const isRelated = found === own || follows(found, own) || follows(own, found);
+  expect(isRelated || found.id === LINE_SITUATIONS[id], found.id).toBe(true);
+  expect(page).toBe(`troubleshoot/${found.id}/`);
 });
 
 test.each(LINES.filter(([, id]) => AMBIGUOUS.includes(id)))("%j isn't blamed on %s", (line, id) => {
@@ -131,9 +133,4 @@ test.each([
 ] as const)("the headline of a %s opinion is %j", (certainty, headline) => {
   const opinion = recognize("unknown-topic", {}).opinions[0]!;
   expect(headlineOf({ ...opinion, title: "A topic doesn't exist", certainty })).toBe(headline);
-});
-
-test("the lists leave out merged situations", () => {
-  const listed = listedAreas().flatMap(({ situations }) => situations);
-  expect(listed).toEqual(allSituations().filter(({ sameAs }) => !sameAs));
 });

@@ -1,7 +1,7 @@
 import { nameApi, nameError } from "kafka-wire/internal/catalog";
 import { findBestRemedy, listLibraryNames } from "kafka-wire/internal/known-problems";
 import { LOG_TOPICS } from "kafka-wire/internal/protocol";
-import { type Situation, stepsOf, withSettings } from "kafka-wire/internal/situations";
+import { allSituations, type Situation, stepsOf, withSettings } from "kafka-wire/internal/situations";
 import { indexNames, type ReferenceName } from "kafka-wire/internal/specification";
 import { type ClientPage, listClientPages } from "../clients/published.ts";
 import type { Guide } from "../guides/guide.ts";
@@ -17,7 +17,6 @@ import { commandPages } from "../manual/command-pages.ts";
 import { type ManualPage, manual } from "../manual/pages.ts";
 import { findIncident } from "../troubleshoot/incidents.ts";
 import { searchedText } from "../troubleshoot/settings.ts";
-import { listedAreas } from "../troubleshoot/situation-page.ts";
 import type { Entry, Kind } from "./entry.ts";
 import { listApiPassages, listFormatPassages, listGuidePassages } from "./passages.ts";
 import { shorten, splitSentences } from "./sentences.ts";
@@ -59,7 +58,7 @@ export const searchEntries: readonly Entry[] = [
   ...guides.flatMap(chapterEntries),
   ...names.gotchas.map(toEntry),
   ...names.rules.map(toEntry),
-  ...listedAreas().flatMap(({ situations }) => situations.map(situationEntry)),
+  ...allSituations().map(situationEntry),
   ...names.kips.map(toEntry),
   ...pageEntries(),
   ...manual.flatMap(manualEntries),

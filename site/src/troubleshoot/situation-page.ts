@@ -1,4 +1,4 @@
-import { type Area, findSituation, type Situation, situationAreas } from "kafka-wire/internal/situations";
+import { findSituation, type Situation, situationAreas } from "kafka-wire/internal/situations";
 
 /** A link from a situation's page. */
 interface Link {
@@ -13,11 +13,6 @@ const PROGRAM_LABELS: Readonly<Record<string, string>> = {
   other: "Other programs",
   any: "Any program, also without Kafka",
 };
-
-/** Returns the areas, without the situations that were merged into others. */
-export function listedAreas(): Area[] {
-  return situationAreas().map((area) => ({ ...area, situations: area.situations.filter(({ sameAs }) => !sameAs) }));
-}
 
 /** Returns the messages of a situation by the program that prints them. */
 export function messagesOf({ messages = {} }: Situation): { program: string; phrases: readonly string[] }[] {
@@ -38,6 +33,5 @@ export function relatedTo({ follows = [], atBootstrap, atAdvertised }: Situation
 function linkTo(name: string): Link {
   const area = situationAreas().find(({ id }) => id === name);
   if (area) return { href: `../#${name}`, text: `Any problem under "${area.title}"` };
-  const { id, sameAs = id, title } = findSituation(name)!;
-  return { href: `../${sameAs}/`, text: title };
+  return { href: `../${name}/`, text: findSituation(name)!.title };
 }

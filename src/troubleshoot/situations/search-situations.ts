@@ -39,9 +39,7 @@ export function searchSituations(words: string): SituationSearch {
   const meant = situationMeantBy(text);
   if (meant) return { symptom: undefined, situations: [meant] };
 
-  index ??= allSituations()
-    .filter(({ sameAs }) => sameAs === undefined)
-    .map(indexed);
+  index ??= allSituations().map(indexed);
   const asked = termsOf(text);
   const weights = weightsOf(asked, index);
   const symptom = symptomIn(asked);
@@ -67,19 +65,14 @@ export function searchSituations(words: string): SituationSearch {
 
 /** Returns the situations that a symptom lists. */
 export function situationsOfSymptom({ situations }: Symptom): Situation[] {
-  return [...new Set(situations.flatMap((id) => currentSituation(id) ?? []))];
+  return situations.flatMap((id) => findSituation(id) ?? []);
 }
 
 function situationMeantBy(text: string): Situation | undefined {
   if (!/^[a-z\d]{2,}(?:-[a-z\d]+)+$/i.test(text)) return undefined;
   const ids = allSituations().map(({ id }) => id);
   const id = similarKey(text, ids);
-  return id === undefined ? undefined : currentSituation(id);
-}
-
-/** Returns the situation with an ID, or the one that it was merged into. */
-function currentSituation(id: string): Situation | undefined {
-  return findSituation(findSituation(id)?.sameAs ?? id);
+  return id === undefined ? undefined : findSituation(id);
 }
 
 function indexed(situation: Situation): Indexed {

@@ -72,5 +72,5 @@ test("librdkafka's error for null records names them, under its released ID", ()
     catalog,
     "Protocol parse failure for Fetch v11 at 62/62: invalid MessageSetSize -1",
   ).verdicts;
-  expect(verdict!.situation).toMatchObject({ id: "unreadable-message", variant: "null-records" });
+  expect(verdict!.situation).toMatchObject({ id: "null-records" });
 });

@@ -147,9 +147,3 @@ test.each([true, false])(
     expect(await page.getByText("sudo").isVisible()).toBe(false);
   },
 );
-
-test("a merged situation keeps its address, and names the other page as canonical", async () => {
-  const { id, sameAs } = allSituations().find((situation) => situation.sameAs)!;
-  const page = await open(`troubleshoot/${id}/`);
-  expect(await page.getAttribute("link[rel=canonical]", "href")).toBe(`../${sameAs}/`);
-});

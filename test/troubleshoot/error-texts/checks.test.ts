@@ -120,7 +120,7 @@ test("each recorded log of a lasting fault starts with a check, unless its text 
   const without = LIBRARIES.flatMap(({ id }) => readLogs(id))
     .filter(({ failure, text }) => lasting.includes(failure) && checkOf(text) === undefined)
     .map(({ text }) => first(text).situation!)
-    .map(({ id, variant = id }) => variant);
+    .map(({ id }) => id);
   expect(new Set(without)).toEqual(new Set(["transactional-id-not-authorized", "unknown-partition"]));
 });
 

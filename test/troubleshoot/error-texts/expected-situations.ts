@@ -23,7 +23,7 @@ export const CAUSES: Readonly<Record<string, string>> = {
   "mechanism-not-enabled": "wrong-mechanism",
   "topic-not-authorized": "not-authorized",
   "group-not-authorized": "not-authorized",
-  "transactional-id-not-authorized": "not-authorized",
+  "transactional-id-not-authorized": "transactional-id-not-authorized",
   "unknown-topic": "unknown-topic",
   "unknown-topic-consumer": "unknown-topic",
   "invalid-topic-name": "invalid-topic",
@@ -127,6 +127,7 @@ export const VAGUE_LOGS: Readonly<Record<string, Readonly<Record<string, string>
     "no-sasl-at-sasl-port": "closed-at-start",
   },
   librdkafka: {
+    "tls-at-plain-port": "tls-suspected",
     "plain-at-tls-port": "closed-at-start",
     // It has one text for these three.
     "untrusted-ca": "certificate-rejected",
@@ -144,7 +145,7 @@ export const VAGUE_LOGS: Readonly<Record<string, Readonly<Record<string, string>
     "tls-at-plain-port": "closed-at-start",
     "plain-at-tls-port": "closed-at-start",
     "no-sasl-at-sasl-port": "connection-closed",
-    "deserializer-fails": "stuck-consumer",
+    "deserializer-fails": "handler-failed",
     "poll-interval-exceeded": "member-removed",
     "topic-already-exists": "topic-not-created",
   },
@@ -179,7 +180,7 @@ export const VAGUE_LOGS: Readonly<Record<string, Readonly<Record<string, string>
     "tls-at-plain-port": "closed-at-start",
     "plain-at-tls-port": "closed-at-start",
     "no-sasl-at-sasl-port": "closed-at-start",
-    "heartbeat-timeout": "connection-closed",
+    "heartbeat-timeout": "sarama-not-connected",
   },
   "kafka-go": {
     // It returns Go's own errors, without a word about Kafka.
@@ -194,6 +195,8 @@ export const VAGUE_LOGS: Readonly<Record<string, Readonly<Record<string, string>
     "heartbeat-timeout": "member-removed",
   },
   "franz-go": {
+    "tls-at-plain-port": "tls-suspected",
+    "no-sasl-at-sasl-port": "login-suspected",
     "record-too-large-for-client": "record-too-large",
     "not-enough-replicas": "delivery-timeout",
     "leader-moved": "delivery-timeout",
@@ -203,14 +206,18 @@ export const VAGUE_LOGS: Readonly<Record<string, Readonly<Record<string, string>
     "heartbeat-timeout": "member-removed",
   },
   broker: {
-    "plain-at-tls-port": "tls-failed",
-    "client-rejects-certificate": "tls-failed",
+    "plain-at-tls-port": "tls-rejected",
+    "client-rejects-certificate": "tls-rejected",
   },
 };
 
 /** What single entries tell of, although the catalogue doesn't link it to the cause. By program and failure. */
 export const SIDE_EFFECTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  librdkafka: { "heartbeat-timeout": "request-timeout", "unknown-setting": "invalid-setting" },
+  librdkafka: {
+    "tls-at-plain-port": "tls-suspected",
+    "heartbeat-timeout": "request-timeout",
+    "unknown-setting": "invalid-setting",
+  },
   kafkajs: { "illegal-generation": "rebalancing" },
   "kafka-python": {
     // The last try has only a few milliseconds left.
@@ -234,6 +241,10 @@ export const SIDE_EFFECTS: Readonly<Record<string, Readonly<Record<string, strin
     "transaction-timeout-too-high": "client-not-closed",
   },
   sarama: { "heartbeat-timeout": "sarama-not-connected" },
-  "franz-go": { "heartbeat-timeout": "request-timeout" },
+  "franz-go": {
+    "tls-at-plain-port": "tls-suspected",
+    "no-sasl-at-sasl-port": "login-suspected",
+    "heartbeat-timeout": "request-timeout",
+  },
   broker: { "segment-corrupt-after-kill": "damaged-index" },
 };

@@ -13,7 +13,7 @@ const NOT_GZIP = "java.util.zip.ZipException: Not in GZIP format";
 
 function answerTo(text: string): string | undefined {
   const { situation } = explain(defaultCatalog(), text).verdicts[0]!;
-  return situation?.variant ?? situation?.id;
+  return situation?.id;
 }
 
 test.each([
@@ -59,23 +59,23 @@ test.each([
 const LOGIN = "INFO [SocketServer listenerType=BROKER, nodeId=1] Failed authentication with /127.0.0.1 (channelId=x)";
 
 test.each([
-  ["append-failed", "decompression-failed", STREAM],
-  ["client-failed", "gzip-header-missing", `${KAFKA}: ${NOT_GZIP}`],
-  ["client-failed", "plain-malformed", `${LOGIN} (Invalid SASL/PLAIN response: expected 3 tokens, got 2)`],
-  ["client-failed", "token-rejected", `${LOGIN} ({"status":"invalid_token"})`],
-])("scripts still get the ID %s of 0.5.0 for %s", (id, variant, text) => {
-  expect(explain(defaultCatalog(), text).verdicts[0]!.situation).toMatchObject({ id, variant });
+  ["decompression-failed", STREAM],
+  ["gzip-header-missing", `${KAFKA}: ${NOT_GZIP}`],
+  ["plain-malformed", `${LOGIN} (Invalid SASL/PLAIN response: expected 3 tokens, got 2)`],
+  ["token-rejected", `${LOGIN} ({"status":"invalid_token"})`],
+])("the situation %s has its own ID (%#)", (id, text) => {
+  expect(answerTo(text)).toBe(id);
 });
 
 test("explain reads standard input for a dash", async () => {
   expect((await kwire(["explain", "--brief", "-"], STREAM)).stdout).toContain("couldn't decompress a batch");
 });
 
-test("a second ApiVersions request comes from a SASL listener, and scripts still get the ID of 0.9.0", async () => {
+test("a second ApiVersions request comes from a SASL listener", async () => {
   const text =
     "java.lang.IllegalStateException: Unexpected ApiVersions request received during SASL authentication state HANDSHAKE_REQUEST";
   const { situation } = explain(defaultCatalog(), text).verdicts[0]!;
-  expect(situation).toMatchObject({ id: "login-unexpected", variant: "api-versions-repeated" });
+  expect(situation).toMatchObject({ id: "api-versions-repeated" });
   const { stdout } = await kwire(["explain", text]);
   expect(stdout).toContain("Send ApiVersions once");
   expect(stdout).not.toMatch(/PLAINTEXT|remove/);

@@ -7,7 +7,7 @@ import { kwire } from "../../cli/run.ts";
 const catalog = defaultCatalog();
 const explained = (...lines: string[]) => explain(catalog, lines.join("\n"));
 const first = (...lines: string[]) => explained(...lines).verdicts[0]!;
-const pageOf = (line: string) => first(line).situation?.variant ?? first(line).situation?.id;
+const pageOf = (line: string) => first(line).situation?.id;
 
 describe("the class of an exception alone gives no causes", () => {
   test.each([
@@ -62,14 +62,15 @@ describe("the message of an exception beats its class", () => {
 });
 
 test.each([
-  ["Timeout expired while fetching topic metadata", "no-broker-reachable", "no-metadata"],
-  ["Connection setup timed out in state SSL_HANDSHAKE", "connect-timeout", "setup-timeout"],
-  ["Failed to read ApiVersionsResponse V3 header from a:9092: i/o timeout", "closed-at-start", "first-request-failed"],
-  ["Error retrieving Avro schema for id 7", "value-misfits-schema", "schema-not-fetched"],
-  ["Local: Inconsistent state", "sequence-gap", "producer-inconsistent"],
-  ["kafka.errors.Cancelled: Cancelled", "interrupted", "request-cancelled"],
-])("a message that proves less than its released situation keeps that ID: %s", (line, id, variant) => {
-  expect(first(line).situation).toMatchObject({ id, variant });
+  ["Timeout expired while fetching topic metadata", "no-metadata"],
+  ["Connection setup timed out in state SSL_HANDSHAKE", "setup-timeout"],
+  ["Failed to read ApiVersionsResponse V3 header from a:9092: i/o timeout", "first-request-failed"],
+  ["Error retrieving Avro schema for id 7", "schema-not-fetched"],
+  ["Local: Inconsistent state", "producer-inconsistent"],
+  ["kafka.errors.Cancelled: Cancelled", "request-cancelled"],
+  ["org.apache.kafka.clients.consumer.LogTruncationException", "log-truncated"],
+])("a message gets the situation that it proves, and no other: %s", (line, id) => {
+  expect(first(line).situation).toMatchObject({ id });
 });
 
 test.each([
@@ -129,8 +130,8 @@ describe("a wrapper", () => {
     expect(situation!.causes.length).toBeGreaterThan(1);
   });
 
-  test("keeps its released ID, and has its own page", () => {
-    expect(first(CONSTRUCT).situation).toMatchObject({ id: "client-failed", variant: "client-not-created" });
+  test("has its own situation", () => {
+    expect(first(CONSTRUCT).situation).toMatchObject({ id: "client-not-created" });
   });
 
   test("has no usual causes if the real error is there, and doesn't ask for it", () => {
@@ -249,11 +250,10 @@ test("a harmless line doesn't hide an unknown error, and the exit code stays 0",
   expect(code).toBe(0);
 });
 
-test("merged situations keep their IDs, and share one text", () => {
+test("one failed connection is often harmless, but having none is not", () => {
   const [one, other] = ["Local: Broker transport failure", "Local: All broker connections are down"].map((line) =>
     first(line),
   );
   expect([one!.situation!.id, other!.situation!.id]).toEqual(["connection-failed", "no-broker-reachable"]);
-  expect(one!.situation!.causes).toEqual(other!.situation!.causes);
-  expect(one!.title).toBe(other!.title);
+  expect([one!.situation!.harmless, other!.situation!.harmless]).toEqual(["often", "no"]);
 });

@@ -11,13 +11,13 @@ const catalog = defaultCatalog();
 /** How many logs of each program lead to their exact cause, to a general situation, or to nothing. */
 const COUNTS = [
   { program: "java", exact: 57, general: 4, unknown: 0 },
-  { program: "librdkafka", exact: 49, general: 9, unknown: 0 },
+  { program: "librdkafka", exact: 48, general: 10, unknown: 0 },
   { program: "kafkajs", exact: 44, general: 7, unknown: 0 },
   { program: "kafka-python", exact: 49, general: 9, unknown: 1 },
   { program: "aiokafka", exact: 46, general: 10, unknown: 1 },
   { program: "sarama", exact: 48, general: 4, unknown: 0 },
   { program: "kafka-go", exact: 37, general: 9, unknown: 0 },
-  { program: "franz-go", exact: 48, general: 6, unknown: 0 },
+  { program: "franz-go", exact: 46, general: 8, unknown: 0 },
   { program: "broker", exact: 56, general: 2, unknown: 0 },
 ];
 const MIN_EXACT = 25;
@@ -31,12 +31,7 @@ function fitsCause(id: string, causeId: string): boolean {
   const [own, cause] = [findSituation(id), findSituation(causeId)!];
   if (!own) return false;
   return (
-    own === cause ||
-    own.partOf === cause.id ||
-    follows(own, cause) ||
-    follows(cause, own) ||
-    own.wraps !== undefined ||
-    own.harmless === "yes"
+    own === cause || follows(own, cause) || follows(cause, own) || own.wraps !== undefined || own.harmless === "yes"
   );
 }
 
@@ -61,7 +56,7 @@ describe.each(COUNTS)("$program", ({ program, ...counts }) => {
         .flatMap((entry) => explain(catalog, entry).verdicts)
         // Other kinds are about bytes that an entry quotes.
         .filter(({ kind }) => kind === "log-line" || kind === "number")
-        .map((verdict) => verdict.situation?.variant ?? nameOf(verdict))
+        .map(nameOf)
         .filter((id) => !fitsCause(id, CAUSES[failure]!))
         .map((id) => `${failure}: ${id}`),
     );

@@ -31,8 +31,8 @@ test.each([
   expect((await findSituation(open)).causes.join()).toContain(cause);
 });
 
-test("librdkafka's code for an invalid argument keeps its released ID", async () => {
-  expect((await findSituation("Local: Invalid argument or configuration")).id).toBe("invalid-setting");
+test("librdkafka's code for an invalid argument has its own situation", async () => {
+  expect((await findSituation("Local: Invalid argument or configuration")).id).toBe("invalid-argument-or-setting");
 });
 
 test.each([

@@ -28,7 +28,7 @@ const OLD_RELEASE = `${ERRORS}.UnsupportedVersionException: Unable to register b
 /** Returns the situation that `explain` names, unless that is a guess. */
 function answerTo(text: string): string | undefined {
   const { situation, certainty } = explain(catalog, text).verdicts[0]!;
-  return certainty === "possible" ? undefined : (situation?.variant ?? situation?.id);
+  return certainty === "possible" ? undefined : situation?.id;
 }
 
 test.each([

@@ -49,10 +49,10 @@ test.each<[object, string]>([
 });
 
 test("a diagnosis has the causes that the catalogue lists for each finding and each error code", () => {
-  for (const { id, partOf = id, finding, follows = [], errors = [], causes } of SITUATIONS) {
+  for (const { id, finding, follows = [], errors = [], causes } of SITUATIONS) {
     const ofFindings = follows.filter((cause) => findSituation(cause)?.finding && !finding?.notUnder?.includes(cause));
     if (finding) expect(causesOfFinding(id as FindingId)).toEqual(ofFindings);
-    for (const name of errors) expect(causesOfError(name)).toMatchObject({ id: partOf, causes });
+    for (const name of errors) expect(causesOfError(name)).toMatchObject({ id, causes });
   }
 });
 
@@ -62,10 +62,10 @@ test("each situation and each area has its own ID", () => {
 });
 
 test("the situations and areas that a situation names exist", () => {
-  const missing = faultsOf(({ follows = [], atBootstrap = [], atAdvertised = [], partOf }) =>
+  const missing = faultsOf(({ follows = [], atBootstrap = [], atAdvertised = [] }) =>
     follows
       .filter((name) => !AREA_IDS.includes(name))
-      .concat(atBootstrap, atAdvertised, partOf?.split(" or ") ?? [])
+      .concat(atBootstrap, atAdvertised)
       .filter((id) => !findSituation(id)),
   );
   expect(missing).toEqual([]);
@@ -138,7 +138,7 @@ test("each message leads to its situation", () => {
   const misled = faultsOf((situation) =>
     messagesOf(situation).flatMap((message) => {
       const answer = explain(catalog, message.replaceAll(" … ", " ")).verdicts[0]!.situation;
-      const found = answer?.variant ?? answer?.id;
+      const found = answer?.id;
       // Some messages also show where the address is from.
       const isRight = found && [situation.id, situation.atBootstrap, situation.atAdvertised].includes(found);
       return isRight ? [] : [`"${message}" leads to ${found}`];

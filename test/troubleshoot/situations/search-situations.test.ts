@@ -9,7 +9,6 @@ import {
 } from "../../../src/troubleshoot/situations/index.ts";
 
 const idsFor = (words: string): string[] => searchSituations(words).situations.map(({ id }) => id);
-const current = (id: string): string => findSituation(id)!.sameAs ?? id;
 
 test.each([
   ["can't connect from docker", "cannot-connect", "advertised-address"],
@@ -21,7 +20,7 @@ test.each([
   ["broker disk is filling up", undefined, "disk-full"],
   ["login fails", "cannot-connect", "auth-failed"],
   ["wrong password", "cannot-connect", "auth-failed"],
-  ["SSL handshake fails", "cannot-connect", "tls-failed"],
+  ["SSL handshake fails", "cannot-connect", "tls-rejected"],
   ["access denied", "access-refused", "not-authorized"],
   ["no permission to write to topic", "access-refused", "not-authorized"],
   ["my consumer group is stuck", "consumer-stuck", "stuck-consumer"],
@@ -53,7 +52,7 @@ test.each([
   ["topic not found", undefined, "unknown-topic"],
 ])('"%s" has the symptom %s, and %s is one of its first two pages', (words, symptom, id) => {
   expect(searchSituations(words).symptom?.id).toBe(symptom);
-  expect(idsFor(words).slice(0, 2)).toContain(current(id));
+  expect(idsFor(words).slice(0, 2)).toContain(id);
   expect(idsFor(words).length).toBeLessThanOrEqual(5);
 });
 
@@ -62,7 +61,7 @@ test.each([
   ["stuck-consumr", "stuck-consumer"],
   ["Rebalance-Strom", "rebalance-storm"],
 ])("the mistyped ID %s finds only %s", (typed, id) => {
-  expect(idsFor(typed)).toEqual([current(id)]);
+  expect(idsFor(typed)).toEqual([id]);
 });
 
 test.each([
@@ -86,11 +85,6 @@ test.each([
 
 test("a long text finds nothing", () => {
   expect(idsFor("consumer lag ".repeat(1_000_000))).toEqual([]);
-});
-
-test("a merged situation is never found", () => {
-  const found = allSituations().flatMap(({ id, title }) => [...idsFor(id), ...idsFor(title)]);
-  expect(found.filter((id) => current(id) !== id)).toEqual([]);
 });
 
 test.each(SYMPTOMS)("$id is found by its title, and has a kwire command and existing situations", (symptom) => {

@@ -48,7 +48,7 @@ export function testFormats(cluster: Cluster, topic: string): void {
       return entries.find((text) => REFUSAL.test(text));
     });
     const { situation } = explain(catalog, entry).verdicts[0]!;
-    return situation?.variant ?? situation?.id;
+    return situation?.id;
   }
 
   async function produce(batch: Uint8Array, version: 6 | 7): Promise<string> {
