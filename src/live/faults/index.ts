@@ -7,6 +7,6 @@ export { parseRuleIn } from "./parse-rule.ts";
 export type { AnyKind, Rule } from "./rule.ts";
 export { type ArmedRule, RuleBook } from "./rule-book.ts";
 export { RULE_WORDS, type RuleWord } from "./rule-words.ts";
-export { locateScenario, readRuleLines, readScenario, scenarioNames } from "./scenario.ts";
+export { readRuleLines, readScenario, scenarioNames } from "./scenario.ts";
 export type { UnreadRequest } from "./sender.ts";
 export { entriesAt } from "./split-entries.ts";

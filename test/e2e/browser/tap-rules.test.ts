@@ -88,7 +88,7 @@ test("suggestions have what the tap has seen, and the scenarios", async () => {
   await offers(page, "client-id=", ["<img src=x> app", "test"]);
   await page.click(".tap [role=option]");
   expect(await page.inputValue(BOX)).toBe('client-id="<img src=x> app" ');
-  await offers(page, "flaky", ["flaky-network", "flaky-network@0.3"]);
+  await offers(page, "flaky", ["flaky-network"]);
   await page.click(".tap [role=option]");
   await page.click("text=Add rule");
   await hasRules(page, readScenario("flaky-network"));

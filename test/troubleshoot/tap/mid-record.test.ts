@@ -47,26 +47,16 @@ function playDroppingService(scenario: string, workMs: number): number[] {
   return dropped;
 }
 
-test.each([2, 100, 60_000])("only deployment-mid-record catches a service that drops a record of %i ms", (workMs) => {
-  expect(playDroppingService("deployment-mid-record", workMs)).toEqual([3]);
-  expect(playDroppingService("deployment", workMs)).toEqual([]);
+test.each([2, 100, 60_000])("deployment catches a service that drops a record of %i ms", (workMs) => {
+  expect(playDroppingService("deployment", workMs)).toEqual([3]);
 });
 
-test("deployment keeps its released rules, and stops at the request", () => {
-  const rules = readScenario("deployment");
-  expect(rules).toEqual([
-    "Fetch stop times=1 optional",
-    "api=Produce api=Heartbeat api=ConsumerGroupHeartbeat api=StreamsGroupHeartbeat stop times=1 optional",
-  ]);
-  const { client, broker, events } = scriptedTap(rules);
+test("deployment stops a service at its first write, which may be its only one", () => {
+  const { client, broker, events } = scriptedTap(readScenario("deployment"));
   client(produce(1));
   expect(events).toEqual(["stop"]);
   broker(produced(1));
   expect(events).toEqual(["stop"]);
-});
-
-test("deployment-mid-record has the stops of deployment, for a service that is done after one write", () => {
-  expect(readScenario("deployment-mid-record")).toEqual(expect.arrayContaining(readScenario("deployment")));
 });
 
 test("stop after waits for a quarter of the work, and only hits if input is still unfinished", () => {

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { checkKeys, didYouMean } from "../../../core/error/index.ts";
-import { locateScenario, scenarioNames } from "../../../live/faults/index.ts";
+import { scenarioNames } from "../../../live/faults/index.ts";
 import type { Trial, TypedPlan } from "../../../troubleshoot/verdict/index.ts";
 import { toPrintable } from "../../io/style.ts";
 import type { JsonReply } from "./json-reply.ts";
@@ -33,7 +33,7 @@ export async function planIn(request: IncomingMessage): Promise<TypedPlan> {
       `; expected one of ${names.join(", ")}. Send the rules of a file as "faults".`;
     throw new Error(`unknown scenario ${given}${advice}`);
   }
-  return { ...plan, scenario: chosen.map(locateScenario) };
+  return { ...plan, scenario: chosen };
 }
 
 /**

@@ -2,7 +2,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from "node:http
 import { pipeline } from "node:stream";
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import type { SchemaSource } from "../../../core/payload/index.ts";
-import { locateScenario, RULE_WORDS, scenarioNames } from "../../../live/faults/index.ts";
+import { RULE_WORDS, scenarioNames } from "../../../live/faults/index.ts";
 import type { DiagnosisReport } from "../../../troubleshoot/diagnosis/index.ts";
 import type { FlowOverview } from "../../../troubleshoot/ledger/index.ts";
 import { RecordFinder, type RecordQuery } from "../../../troubleshoot/story/index.ts";
@@ -96,7 +96,7 @@ function newsOf({ to, recent, watch, findings }: UiSource, after: number, figure
 function setupOf({ address, tap: { seed } }: UiSource): object {
   const scenarios = scenarioNames().map((name) => ({
     name,
-    rules: readPlan({ scenario: locateScenario(name) }).rules,
+    rules: readPlan({ scenario: name }).rules,
   }));
   return { address, seed, words: RULE_WORDS, scenarios };
 }
