@@ -1,14 +1,11 @@
 import { expect, test } from "vitest";
 import { renderLlmsText } from "../../site/src/lib/llms.ts";
 import { outputHtml } from "../../site/src/lib/output-html.ts";
-import { redirects } from "../../site/src/lib/redirects.ts";
 import { commandPages } from "../../site/src/manual/command-pages.ts";
 import { renderHelpMarkdown } from "../../site/src/manual/help-markdown.ts";
-import { FORMERLY_LINKED_FILES, listMovedSections, listSlugs } from "../../site/src/manual/moved.ts";
 import { type ManualPage, manual } from "../../site/src/manual/pages.ts";
-import { publishedName, renderPage } from "../../site/src/manual/render-page.ts";
+import { renderPage } from "../../site/src/manual/render-page.ts";
 import { kwire } from "../cli/run.ts";
-import { RELEASED_ADDRESSES } from "./released-manual.ts";
 
 function makePage(slug: string, text: string): ManualPage {
   const markdown = `# Title\n\n${text}`;
@@ -45,34 +42,6 @@ test.each(["  a  b  c\n  d  e  f", "     a  b  c\nrow  x     z", "     a  b  c\n
     expect(outputHtml(text)).toBe(text);
   },
 );
-
-test("a guide forwards the headings that only its reference page has", () => {
-  const pages = [makePage("a", "## Both"), makePage("a-reference", "## Both\n### Limits")];
-  expect(pages.map((page) => listMovedSections(page, pages))).toEqual([[["limits", "docs/a-reference/#limits"]], []]);
-});
-
-test("each moved section leads to a heading", () => {
-  const addresses = manual.flatMap((page) => listMovedSections(page, manual)).map(([, address]) => address);
-  const dead = addresses.filter((address) => {
-    const [path, id] = address.split("#");
-    return id && !manual.some(({ slug, html }) => path === `docs/${slug}/` && html.includes(` id="${id}"`));
-  });
-  expect(dead).toEqual([]);
-});
-
-test("the manual keeps each released page, anchor and file", () => {
-  const pages = [...manual, ...commandPages].flatMap((page) => {
-    const ids = [...(page.html.match(/(?<= id=")[^"]+/g) ?? []), ...listMovedSections(page, manual).map(([id]) => id)];
-    return listSlugs(page).flatMap((slug) => [`docs/${slug}/`, ...ids.map((id) => `docs/${slug}/#${id}`)]);
-  });
-  const files = [...manual.flatMap((page) => page.files), ...Object.keys(FORMERLY_LINKED_FILES)];
-  const addresses = new Set([
-    ...pages,
-    ...redirects.map(({ folder }) => folder),
-    ...files.map((file) => `docs/files/${publishedName(file)}`),
-  ]);
-  expect(RELEASED_ADDRESSES.filter((address) => !addresses.has(address))).toEqual([]);
-});
 
 test("llms.txt has each page of the manual in one part", () => {
   const parts = renderLlmsText()

@@ -28,7 +28,7 @@ export function listOfferedPresets({ name, schemas }: Subject, version: number):
   return offeredPresets.get(key)!;
 }
 
-/** Lists the pages of all samples. Made-up values always have one, because released links point at their bytes. */
+/** Lists the pages of all samples. Made-up values always have one, because stored links with `#realistic` lead there. */
 export function listSamplePages(): { subject: Subject; version: number; preset: PagePreset }[] {
   return subjects.flatMap((subject) =>
     subject.versions.flatMap((version) =>

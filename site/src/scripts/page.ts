@@ -24,7 +24,7 @@ function selected(by: MessageFields, row: HTMLElement | undefined): void {
 
 /** Opens the page where its address points. */
 function followLink(): void {
-  // Released links have the made-up sample in their anchor.
+  // Stored links can have the made-up sample in their anchor.
   const page = document.querySelector("main")!.dataset;
   if (/^#(?:\w+-tree-)?realistic\b/.test(location.hash) && !document.getElementById(location.hash.slice(1)))
     return location.replace(

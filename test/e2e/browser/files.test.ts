@@ -11,7 +11,6 @@ import { frameSpecimen, messageSpecimen, type Specimen } from "../../../src/core
 import { readShare } from "../../../src/inspect/edit/index.ts";
 import { renderTree } from "../../../src/inspect/render/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { RELEASED_ADDRESSES } from "../../site/released-manual.ts";
 import { leavesOf } from "../../trace.ts";
 
 const DIST = fileURLToPath(new URL("../../../site/dist/", import.meta.url));
@@ -75,11 +74,6 @@ test("every link has a target", () => {
     }
   }
   expect(broken).toEqual([]);
-});
-
-test("every released address of the manual has a target, and each page has its Markdown", () => {
-  const markdown = RELEASED_ADDRESSES.filter((url) => url.endsWith("/")).map((folder) => `${folder}index.md`);
-  expect([...RELEASED_ADDRESSES, ...markdown].filter((url) => !hasTarget(url))).toEqual([]);
 });
 
 test("every search result has its page and its anchor", () => {
@@ -242,8 +236,7 @@ test("every guide and every page of the manual has Markdown that llms.txt lists,
   const folders = pages.filter((page) => /^(?:guides|docs)\/[^/]+\/index/.test(page)).map(dirname);
   expect(folders).toEqual(expect.arrayContaining(["guides/transactions", "docs/install"]));
   for (const folder of folders) {
-    const isFormerAddress = /rel="canonical"|http-equiv="refresh"/.test(read(`${folder}/index.html`));
-    expect(read("llms.txt").includes(`](${folder}/index.md)`), folder).toBe(!isFormerAddress);
+    expect(read("llms.txt")).toContain(`](${folder}/index.md)`);
     const markdown = read(`${folder}/index.md`);
     expect(markdown, folder).toMatch(/^# /);
     const links = markdown.replace(/```.*?```|`[^`]*`/gs, "").match(/(?<=\]\()[^):]+(?=\))/g) ?? [];

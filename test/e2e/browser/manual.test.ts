@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
@@ -117,39 +116,6 @@ test("Copy takes every command of a block", async () => {
   await page.waitForSelector('button:text-is("Copied")');
   const commands = await block.locator("code").allTextContents();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(commands.join("\n"));
-});
-
-// A line has a page of release 0.4.0 and its anchors. The guides are there because the command prints links to them.
-const releasedPages = readFileSync(new URL("released-anchors.txt", import.meta.url), "utf8")
-  .trim()
-  .split("\n");
-
-test.each(releasedPages.map((line) => line.split(" ")))("%s keeps its released anchors", (path, ...anchors) => {
-  const html = readFileSync(new URL(`../../../site/dist/${path}index.html`, import.meta.url), "utf8");
-  expect(anchors.filter((anchor) => !html.includes(` id="${anchor}"`))).toEqual([]);
-});
-
-test("the address of a moved section leads to its new place", async () => {
-  const page = await open("docs/send/#oauth");
-  await page.waitForURL("**/docs/connect/#oauth");
-  expect(await page.textContent(":target")).toBe("OAuth");
-});
-
-test("a guide forwards a heading of its reference page", async () => {
-  const page = await open("docs/fix-an-encoder/#text-encodings");
-  await page.waitForURL("**/docs/look-up-decode-encode/#text-encodings");
-  expect(await page.textContent(":target")).toBe("Text encodings");
-});
-
-test("without scripts, that address shows a link", async () => {
-  const page = await open("docs/send/#oauth", { javaScriptEnabled: false });
-  expect(await page.locator(".moved-section a:visible").getAttribute("href")).toBe("../../docs/connect/#oauth");
-});
-
-test("without scripts, the former address of a page shows its section, and names today's address", async () => {
-  const page = await open("docs/tables/#exchanges", { javaScriptEnabled: false });
-  expect(await page.textContent("h2#exchanges")).toBe("Exchanges");
-  expect(await page.getAttribute("link[rel=canonical]", "href")).toBe("../output-formats/");
 });
 
 test.each([
