@@ -71,7 +71,7 @@ describe("explain", () => {
     expect(code).toBe(0);
   });
 
-  test("--json has the verdicts, their readings and repairs", async () => {
+  test("--json has the verdicts, their readings and fixes", async () => {
     const { stdout } = await kwire(["explain", "--json", "--as", "Vote 2 request", "00"]);
     expect(JSON.parse(stdout).verdicts[0]).toMatchObject({
       kind: "request",
@@ -440,8 +440,8 @@ describe("options that would do nothing are refused, with exit code 2", () => {
     [["encode", "Vote", "2", "--frame", "--body"], /'--body' cannot be used with option '--frame'/],
     [["encode", "Vote", "2", "--print-json", "--binary"], /'--print-json' cannot be used with option '--binary'/],
     [
-      ["encode", "Vote", "2", "--json", "-", "--sample"],
-      /'--from-json, --json <file>' cannot be used with option '--sample'/,
+      ["encode", "Vote", "2", "--from-json", "-", "--sample"],
+      /'--from-json <file>' cannot be used with option '--sample'/,
     ],
     [["encode", "Vote", "2", "--lines"], /--lines needs no name/],
     [["encode", "VoteRequest", "2", "--response"], /--response needs an API name, got VoteRequest/],
@@ -463,7 +463,7 @@ describe("options that would do nothing are refused, with exit code 2", () => {
 
 test("a file that cannot be read is named in the same words by every command, with exit code 1", async () => {
   const commands = (file: string): string[][] => [
-    ["encode", "Vote", "2", "--json", file],
+    ["encode", "Vote", "2", "--from-json", file],
     ["compat", "--response", file],
     ["schema", "check", file],
   ];
@@ -477,14 +477,14 @@ test("a file that cannot be read is named in the same words by every command, wi
     expect(await kwire(args)).toEqual({ stdout: "", stderr: `${directory}: it is a directory\n`, code: 1 });
   const broken = join(directory, "broken.json");
   writeFileSync(broken, "{");
-  expect((await kwire(["encode", "Vote", "2", "--json", broken])).stderr).toContain(
+  expect((await kwire(["encode", "Vote", "2", "--from-json", broken])).stderr).toContain(
     `${broken}, line 1, column 2: invalid JSON`,
   );
 });
 
 test("names that every object inherits aren't fields of JSON", async () => {
   for (const name of ["__proto__", "constructor", "toString"]) {
-    const { stderr, code } = await kwire(["encode", "Vote", "2", "--json", "-"], `{"${name}": {"voterId": 5}}`);
+    const { stderr, code } = await kwire(["encode", "Vote", "2", "--from-json", "-"], `{"${name}": {"voterId": 5}}`);
     expect({ stderr, code }).toMatchObject({ stderr: expect.stringContaining(`no field "${name}"`), code: 1 });
   }
 });

@@ -38,13 +38,6 @@ test("version is the same as --version", async () => {
   expect(await kwire(["version"])).toEqual(await kwire(["--version"]));
 });
 
-test("a flag with two meanings has a second name", async () => {
-  const json = '{"message":"ApiVersionsRequest","version":0,"request":{}}';
-  expect(await kwire(["encode", "--from-json", "-"], json)).toEqual({ stdout: "\n", stderr: "", code: 0 });
-  for (const flag of ["--allow-changes", "--write"])
-    expect((await kwire(["serve", flag])).stderr).toContain("needs --to");
-});
-
 test("schema check prints its problems as JSON", async () => {
   const { stdout, code } = await kwire(["schema", "check", "package.json", "--json"]);
   expect(code).toBe(1);

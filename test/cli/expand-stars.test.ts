@@ -55,7 +55,7 @@ test.each([
   ["explain *.hex", "explain request.hex"],
   ["diff --bytes *.hex r*", "diff --bytes request.hex request.hex"],
   ["schema check *.json", "schema check vote.json"],
-  ["encode Vote 2 --json *.json", "encode Vote 2 --json vote.json"],
+  ["encode Vote 2 --from-json *.json", "encode Vote 2 --from-json vote.json"],
 ])("kwire %s is kwire %s", async (typed, expanded) => {
   expect(await kwire(typed.split(" "))).toEqual(await kwire(expanded.split(" ")));
 });

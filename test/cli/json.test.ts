@@ -65,8 +65,8 @@ describe("decode --json", () => {
     async (id) => {
       const frame = fetchResponse(hexOf(id));
       const { stdout } = await kwire([...DECODE, "--json"], frame);
-      expect((await kwire(["encode", "--json", "-"], stdout)).stdout).toBe(`${frame}\n`);
-      expect((await kwire(["encode", "Fetch", "4", "--json", "-"], stdout)).stdout).toBe(`${frame}\n`);
+      expect((await kwire(["encode", "--from-json", "-"], stdout)).stdout).toBe(`${frame}\n`);
+      expect((await kwire(["encode", "Fetch", "4", "--from-json", "-"], stdout)).stdout).toBe(`${frame}\n`);
     },
   );
 

@@ -22,7 +22,7 @@ test("the JSON of every recorded frame encodes to the recorded bytes", async () 
     for (const direction of ["request", "response"] as const) {
       const message = `${exchange.api} ${exchange.version} --${direction}`;
       const json = (await run(`show ${message} --preset ${exchange.preset} --json`)).stdout;
-      const { stdout } = await kwire(`encode ${message.replace(" --request", "")} --json -`.split(" "), json);
+      const { stdout } = await kwire(`encode ${message.replace(" --request", "")} --from-json -`.split(" "), json);
       expect(stdout, `${message} ${exchange.preset}`).toBe(`${exchange[direction]}\n`);
     }
 });

@@ -192,7 +192,7 @@ export class Terminal {
     if (!isSilent) return true;
     stdin.destroy();
     this.note(`No JSON on standard input after ${SILENCE_MS / 1000} s: starting with the defaults.`);
-    this.note("  --json - waits longer; </dev/null doesn't wait");
+    this.note("  To wait longer, pass - as the file. To skip the wait, add </dev/null.");
     return false;
   }
 }

@@ -80,8 +80,8 @@ export class TapServer {
       tls: listenTls,
       warn: this.#warn,
       refuse: ({ remoteAddress }, cause) => {
-        this.security.refuse(remoteAddress ? plainAddress(remoteAddress) : "a client", cause);
-        this.#warn(`TLS handshake with a client failed: ${cause}`);
+        const fix = this.security.refuse(remoteAddress ? plainAddress(remoteAddress) : "a client", cause);
+        this.#warn(`TLS handshake with a client failed: ${cause}. ${fix}`);
       },
       accept: (client, name) => void this.#accept(client, name),
     });

@@ -68,7 +68,7 @@ test("every JSON file of a recording encodes to its .bin", async () => {
     for (const direction of ["request", "response"] as const) {
       const file = new URL(`../../../site/dist/${subject.name}/v${version}/${preset}-${direction}`, import.meta.url);
       const read = (ending: string): Buffer => readFileSync(new URL(`${file}.${ending}`));
-      const args = ["encode", subject.api![direction].name, String(version), "--json", "-"];
+      const args = ["encode", subject.api![direction].name, String(version), "--from-json", "-"];
       expect((await kwire(args, read("json").toString())).stdout, file.href).toBe(`${read("bin").toString("hex")}\n`);
     }
 });
@@ -111,7 +111,7 @@ test("an error leads to its refusal, and another version keeps the sample", asyn
   await page.waitForURL("**/JoinGroup/v8-refused/");
 });
 
-test("a released link to the made-up sample keeps its bytes", async () => {
+test("a stored link to the made-up sample keeps its bytes", async () => {
   const page = await open("Vote/v2/#realistic-request.Topics[0].TopicName");
   await page.waitForURL(/v2-realistic/);
   expect(await page.textContent("#request .n.lit")).toContain("TopicName string =");

@@ -97,7 +97,7 @@ test.for([
 });
 
 test("a share link sends nothing until you press Send and confirm", async () => {
-  const page = await visit("DeleteGroups/v2/", "--to", broker.to, "--write");
+  const page = await visit("DeleteGroups/v2/", "--to", broker.to, "--allow-changes");
   const before = connections;
   await page.getByRole("link", { name: "Edit these bytes" }).first().click();
   await page.waitForURL(/workbench/);

@@ -65,12 +65,12 @@ test("only the command line permits writes", async () => {
   expect(received).toEqual([]);
 });
 
-test("with --write, a write must be confirmed", async () => {
+test("with --allow-changes, a write must be confirmed", async () => {
   const { post, received } = await start(true);
   expect([(await post(DELETE_GROUPS))[0], received.length]).toEqual([409, 0]);
   expect([(await post(DELETE_GROUPS, { query: "?confirmed" }))[0], received]).toEqual([200, [DELETE_GROUPS]]);
 });
 
-test("kwire serve --write needs a broker", async () => {
-  expect(await kwire(["serve", "--write"])).toMatchObject({ code: 2, stderr: expect.stringContaining("needs --to") });
+test("kwire serve --allow-changes needs a broker", async () => {
+  expect(await kwire(["serve", "--allow-changes"])).toMatchObject({ code: 2, stderr: expect.stringContaining("needs --to") });
 });

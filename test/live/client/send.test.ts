@@ -46,7 +46,7 @@ describe("kwire send", () => {
     expect(await send("--bytes 0000000e0003000100000001ffff00000000")).toEqual(expected);
   });
 
-  test("sends nothing that can change the cluster without --write", async () => {
+  test("sends nothing that can change the cluster without --allow-changes", async () => {
     let connections = 0;
     using server = await startServer(() => connections++);
     for (const args of [
@@ -60,7 +60,7 @@ describe("kwire send", () => {
       });
     expect(connections).toBe(0);
     expect((await send("Produce --preset realistic")).code).toBe(2);
-    expect((await send("Produce --preset realistic --write")).stdout).toContain("ProduceResponse");
+    expect((await send("Produce --preset realistic --allow-changes")).stdout).toContain("ProduceResponse");
   });
 
   test("--values prints a struct on one line, without types and positions", async () => {
@@ -76,7 +76,7 @@ describe("kwire send", () => {
   });
 
   test("doesn't wait for a response to acks=0", async () => {
-    expect(await send("Produce --set acks=0 --write")).toMatchObject({
+    expect(await send("Produce --set acks=0 --allow-changes")).toMatchObject({
       code: 0,
       stdout: "",
       stderr: expect.stringMatching(/no response/),

@@ -13,6 +13,7 @@ export interface BrokerFlags extends TlsFlags, ConfigChoice {
   tokenFile?: string;
   clientId?: string;
   timeout?: number;
+  allowChanges?: boolean;
   write?: boolean;
 }
 

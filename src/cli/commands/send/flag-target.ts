@@ -35,7 +35,7 @@ export function optionsOfFlags(
     jaasFile: flags.jaasFile,
     tls: tlsSettingsOf(flags),
     sasl: Object.values(sasl).some((value) => value !== undefined) ? sasl : undefined,
-    write: flags.write,
+    write: flags.allowChanges,
     clientId: flags.clientId,
     timeoutMs: flags.timeout && Math.round(flags.timeout * 1000),
   };

@@ -242,7 +242,7 @@ function testTransactions(cluster: Cluster): void {
     await ask(cluster.address(), requests.CreateAcls(3), { creations: [CLUSTER_ACTION_FOR_BOB] });
     const asAlice = ["--to", cluster.address("sasl"), "--config", join(cluster.directory, "1/client-plain.properties")];
     const send = async () =>
-      (await kwire(["send", "AddPartitionsToTxn", "4", "--sample", "--write", ...asAlice])).stdout;
+      (await kwire(["send", "AddPartitionsToTxn", "4", "--sample", "--allow-changes", ...asAlice])).stdout;
     await expect.poll(send, { timeout: 10_000 }).toContain("(CLUSTER_AUTHORIZATION_FAILED)");
   });
 }

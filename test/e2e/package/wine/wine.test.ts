@@ -203,7 +203,7 @@ describe("with the mock broker", () => {
 
   test("send gets the same response as on Linux", async () => {
     writeFileSync(join(project, "requête 1.json"), JSON.stringify({ topics: [{ name: "orders" }] }));
-    const output = await sameOutput(["send", "Metadata", "12", "requête 1.json", "--to", address, "--write", "--json"]);
+    const output = await sameOutput(["send", "Metadata", "12", "requête 1.json", "--to", address, "--allow-changes", "--json"]);
     expect(output).toContain('"name": "orders"');
   });
 
@@ -215,7 +215,7 @@ describe("with the mock broker", () => {
     const result = resultOf(tap);
     const tapAddress = await printed(tap.stderr, /(?<=Listening on )\S+(?= )/);
 
-    const send = ["send", "InitProducerId", "4", "--sample", "--to", tapAddress, "--write", "--json"];
+    const send = ["send", "InitProducerId", "4", "--sample", "--to", tapAddress, "--allow-changes", "--json"];
     expect((await underWine(send)).stdout).toContain('"errorCode": 15,');
     expect((await underWine(send)).stdout).toContain('"errorCode": 0,');
 
