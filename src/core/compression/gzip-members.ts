@@ -37,7 +37,7 @@ export function startsMember(bytes: Uint8Array, start: number): boolean {
 }
 
 /** @throws WireError `malformed` unless the bytes before `end` are the trailer of this content */
-export function checkTrailer(bytes: Uint8Array, end: number, content: Uint8Array): void {
+function checkTrailer(bytes: Uint8Array, end: number, content: Uint8Array): void {
   if (end > bytes.length) throw corrupt("gzip: unexpected end of input", bytes.length);
   const trailer = new DataView(bytes.buffer, bytes.byteOffset + end - TRAILER_SIZE, TRAILER_SIZE);
   if (trailer.getUint32(0, true) !== crc32(content) || trailer.getUint32(4, true) !== content.length >>> 0)

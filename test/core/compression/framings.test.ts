@@ -7,10 +7,7 @@ import { inflateOnBoth } from "./platforms.ts";
 
 /** Kafka refuses these, but all their records can be read. */
 const READABLE = [
-  "gzip: a wrong header checksum",
-  "gzip: a wrong checksum in the second member",
   "lz4: an announced content checksum that is missing",
-  "gzip: a stored block whose lengths differ",
   "gzip: a wrong offset delta",
   "lz4: an empty stored block first",
   "lz4: an empty compressed block first",

@@ -26,5 +26,5 @@ test("a gzip header without an end is refused, however long it is", () => {
   const bytes = new Uint8Array(16 << 20).fill(0x41);
   bytes.set([0x1f, 0x8b, 8, hasName, 0, 0, 0, 0, 0, 0]);
   for (const { error } of Object.values(inflateOnBoth(codecOf("gzip")!, bytes, { maxBytes: 64 << 20 })))
-    expect(error?.message).toContain("gzip: expected a header of at most 65536 bytes");
+    expect(error?.message).toContain("gzip: expected a whole header");
 });
