@@ -188,6 +188,7 @@ const ABOVE: Record<string, readonly string[]> = { cli: ALL, public: ALL };
 
 /** The npm packages that a folder may import. */
 const PACKAGES: Record<string, readonly string[]> = {
+  text: ["@exodus/bytes/encoding-lite.js"],
   schema: ["@humanwhocodes/momoa"],
   codec: ["lossless-json"],
   compression: ["fflate", "pako"],

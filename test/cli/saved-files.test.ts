@@ -15,7 +15,6 @@ describe.each<[string, (text: string) => Buffer]>([
   ["UTF-8 with a mark", (text) => Buffer.from(`\ufeff${text}`)],
   ["UTF-16LE", (text) => Buffer.from(`\ufeff${text}`, "utf16le")],
   ["UTF-16BE", (text) => Buffer.from(`\ufeff${text}`, "utf16le").swap16()],
-  ["UTF-16LE without a mark", (text) => Buffer.from(text, "utf16le")],
 ])("%s", (_, save) => {
   test.each([
     ["encode", textOf("message-utf16.json")],
@@ -42,6 +41,32 @@ describe.each<[string, (text: string) => Buffer]>([
   });
 });
 
+describe("Windows-1252", () => {
+  const save = (text: string): Buffer => Buffer.from(text, "latin1");
+  const HEADER = '"requestHeader":{"requestApiKey":18,"requestApiVersion":0,"correlationId":1,"clientId":"café"}';
+  const JSON_REQUEST = `{"message":"ApiVersionsRequest","version":0,${HEADER},"request":{}}`;
+  const LITERAL = String.raw`b'\x00\x00\x00\x0e\x00\x12\x00\x00\x00\x00\x00\x01\x00\x04café'`;
+
+  test.each([
+    ["explain --brief", "René: org.apache.kafka.common.errors.RecordTooLargeException"],
+    ["explain --brief", '{"user": "René", "error": "org.apache.kafka.common.errors.RecordTooLargeException"}'],
+    ["decode", "00000000: 0000 000e 0012 0000 0000 00e9 0004 6465  ...........é..de\n00000010: 6d6f  mo\n"],
+  ])("%s reads %j as in UTF-8", async (command, text) => {
+    const { stdout } = await kwire(command.split(" "), text);
+    expect(await kwire(command.split(" "), save(text))).toMatchObject({ stdout, code: 0 });
+  });
+
+  test.each([
+    ["encode", JSON_REQUEST],
+    ["explain", JSON_REQUEST],
+    ["send --to 127.0.0.1:1", JSON_REQUEST],
+    ["send --to 127.0.0.1:1", LITERAL],
+  ])("%s refuses %s, because it is for the wire", async (command, text) => {
+    const stderr = expect.stringContaining("expected UTF-8, got invalid bytes\n  save the file as UTF-8");
+    expect(await kwire(command.split(" "), save(text))).toEqual({ stdout: "", stderr, code: 1 });
+  });
+});
+
 test("a schema can be UTF-16", async () => {
   expect((await kwire(["schema", "check", `${DATA}/schema-utf16.json`])).stderr).toBe("1 file checked, no errors\n");
 });
@@ -57,7 +82,7 @@ test.each([
   [`encode ${DATA}/misspelled-request.json`, 'unknown key "Request" (did you mean "request"?)'],
   [`encode ${DATA}/misspelled-header.json`, 'unknown key "header" (did you mean "requestHeader"?)'],
   ["encode Vote 2 --set voter_id=1", 'did you mean "voterId"?'],
-  [`encode Vote 2 ${DATA}/vote-windows-1252.json`, "byte 17 (0xe9) isn't UTF-8: the file seems to be in Windows-1252"],
+  [`encode Vote 2 ${DATA}/vote-windows-1252.json`, "expected UTF-8, got invalid bytes"],
   [`decode ${DATA}/request-redirected.bin`, "saved as UTF-16 text"],
   ...["decode", "log", "encode", "schema check", "compat --response"].map((command) => [
     `${command} examples/broker.pcap.gz`,
@@ -117,6 +142,6 @@ test("--lines refuses a misspelled key and other encodings, and warns of a progr
   const lines = ['"json":{},"unknowntags":[]', '"json":{"clusterId":"é"}', '"json":{},"id":7'];
   const input = Buffer.from(lines.map((line) => `{${VOTE},${line}}\n`).join(""), "latin1");
   const { stdout, stderr } = await kwire(["encode", "--lines"], input);
-  expect(stdout).toMatch(/did you mean.*\n.*isn't UTF-8.*\n\{"hex":"000100"\}\n$/);
+  expect(stdout).toMatch(/did you mean.*\n.*expected UTF-8.*\n\{"hex":"000100"\}\n$/);
   expect(stderr).toBe("warning: line 3: ignoring unknown keys: id\n2 lines failed, the first is line 1\n");
 });

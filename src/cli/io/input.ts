@@ -1,14 +1,9 @@
 import { existsSync } from "node:fs";
 import type { Catalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
+import { decodeStrictly } from "../../core/text/index.ts";
 import { joinBytes } from "../../core/wire/index.ts";
-import {
-  decodeText,
-  isShortened,
-  MAX_TEXT_LENGTH,
-  readInput as readFormat,
-  textOfBytes,
-} from "../../inspect/input/index.ts";
+import { isShortened, MAX_TEXT_LENGTH, readInput as readFormat } from "../../inspect/input/index.ts";
 import { spellNameOrFile, usage, versionOf } from "../commands/arguments.ts";
 import { expectKind, type FileKind } from "./file-kind.ts";
 import { readBounded, readCopies, tooLongError } from "./read-bounded.ts";
@@ -49,7 +44,7 @@ export function fileError(path: string, cause: Error & { code?: unknown }): Kwir
  */
 export function textOfFile(bytes: Uint8Array, file: string, kind: FileKind): string {
   expectKind(bytes, file, [kind]);
-  return inFile(file, () => decodeText(bytes));
+  return inFile(file, () => decodeStrictly(bytes));
 }
 
 /**
@@ -118,7 +113,8 @@ export async function readInput(
     const wasShort = size <= LONG_INPUT_BYTES;
     chunks.push(chunk);
     size += chunk.length;
-    if (wasShort && size > LONG_INPUT_BYTES) maxBytes = (await checkStart?.(joinStart(chunks))) ?? maxBytes;
+    if (wasShort && size > LONG_INPUT_BYTES)
+      maxBytes = (await checkStart?.(Buffer.concat(chunks, START_BYTES))) ?? maxBytes;
     if (size > maxBytes) throw tooLongError(isFile ? file : STANDARD_INPUT, maxBytes);
   }
   return joinBytes(chunks);
@@ -130,13 +126,6 @@ function* readFileChunks(path: string): Iterable<Uint8Array> {
   } catch (error) {
     throw fileError(path, error as Error);
   }
-}
-
-/** If the input is text, its start ends with a whole character. */
-function joinStart(chunks: Uint8Array[]): Uint8Array {
-  const start = Buffer.concat(chunks, START_BYTES);
-  const cuts = [0, 1, 2, 3].map((count) => start.subarray(0, START_BYTES - count));
-  return cuts.find((bytes) => textOfBytes(bytes) !== undefined) ?? start;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { KwireError } from "../../core/error/index.ts";
-import { decodeText } from "../../inspect/input/index.ts";
+import { decodeStrictly } from "../../core/text/index.ts";
 
 /** A schema's text and its source: `clients.jar!common/message/FetchRequest.json`. */
 export interface SchemaFile {
@@ -49,7 +49,7 @@ function isSkipped(path: string): boolean {
 export function schemaText(bytes: Uint8Array, file: string): string {
   const mark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? "\ufeff" : "";
   try {
-    return mark + decodeText(bytes);
+    return mark + decodeStrictly(bytes);
   } catch (error) {
     const { reason, code, hint } = error as KwireError;
     throw new KwireError(reason, { code, hint, location: file });

@@ -3,6 +3,7 @@ import { decode, formatJson, isObject, type JsonObject, type JsonValue, parseJso
 import { checkSpelling, KwireError, type WireError } from "../error/index.ts";
 import { resolveLayout } from "../layout/index.ts";
 import { type MessageSchema, VersionRange } from "../schema/index.ts";
+import { decodeLeniently } from "../text/index.ts";
 import { fromHex, Reader } from "../wire/index.ts";
 import { hasOwnSize } from "./frame.ts";
 
@@ -39,7 +40,7 @@ export function readApiVersions(schema: MessageSchema, input: Uint8Array): Adver
   if (input.length === 0) throw new KwireError("expected an ApiVersions response, got nothing", { code: "truncated" });
   // Text never has a zero byte, and a response always does.
   if (input.includes(0)) return apiVersionsFromBytes(schema, input);
-  const text = new TextDecoder().decode(input);
+  const text = decodeLeniently(input);
   const digits = text.replace(/\s+/g, "");
   if (/^[0-9a-f]+$/i.test(digits)) {
     const bytes = fromHex(digits);

@@ -1,5 +1,6 @@
 /** One connection to a real broker: TLS, login, versions, and which requests may be sent. @module */
 
+export { decodeLeniently } from "../../core/text/index.ts";
 export { parseAddress } from "../net/index.ts";
 export {
   type ApiVersionsBody,
@@ -48,7 +49,7 @@ export {
 } from "./outgoing.ts";
 export { checkReadOnly, effectOf, effectOfBody } from "./read-only.ts";
 export { routeOf } from "./route.ts";
-export { decodeLeniently, readSmallFile, readText } from "./small-files.ts";
+export { readSmallFile, readText } from "./small-files.ts";
 export {
   type BrokerOptions,
   type BrokerTarget,

@@ -2,9 +2,10 @@ import { X509Certificate } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { KwireError } from "../../core/error/index.ts";
+import { decodeLeniently } from "../../core/text/index.ts";
 import { listFolder } from "../folders/index.ts";
 import { cleanPem, type Identity, identityOfStore, isStore, type PemKind, trustOfStore } from "../net/index.ts";
-import { decodeLeniently, readSmallFile } from "./small-files.ts";
+import { readSmallFile } from "./small-files.ts";
 
 /** In a folder, OpenSSL only finds certificates that are named after the hash of their subject. */
 const HASHED_NAME = /^[\da-f]{8}\.\d+$/;

@@ -1,6 +1,7 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext, type SecureContextOptions } from "node:tls";
 import { KwireError } from "../../core/error/index.ts";
+import { decodeLeniently } from "../../core/text/index.ts";
 import { cleanPem } from "./pem.ts";
 import { describeSocketError } from "./socket-error.ts";
 import { identityOfStore } from "./stores/open-store.ts";
@@ -90,5 +91,5 @@ function identityOf(settings: TlsSettings): SecureContextOptions {
 /** JavaScript programs also pass what Node's `tls` takes: bytes, and arrays. */
 function textOf(pem: string | Uint8Array | (string | Uint8Array)[]): string {
   if (Array.isArray(pem)) return pem.map(textOf).join("\n");
-  return typeof pem === "string" ? pem : new TextDecoder().decode(pem);
+  return typeof pem === "string" ? pem : decodeLeniently(pem);
 }

@@ -1,3 +1,4 @@
+import { decodeStrictly } from "../../core/text/index.ts";
 import type { Catalog } from "../../core/catalog/index.ts";
 import type { PayloadOptions } from "../../core/protocol/index.ts";
 import { decodeUtf8, encodeUtf8 } from "../../core/wire/index.ts";
@@ -118,6 +119,8 @@ function explainInput(catalog: Catalog, input: string | Uint8Array, expected: Ex
   if (reading.kind !== "bytes") {
     if (text.trim() === "") return only([verdictOf("unknown", "unknown", "No bytes", ["The input is empty."])]);
     const logged = explainRequestLog(catalog, text);
+    // The workbench can send such a message, so its strings must be exact.
+    if (logged && typeof input !== "string") decodeStrictly(input);
     if (logged) return only(logged);
     const result = readLog();
     const foreign =

@@ -25,7 +25,7 @@ test.each([
   ["comments", "3.avsc", `/* Orders */\n// of "the shop\n${AVRO} // end`, IN_AVRO],
   ["a byte order mark", "3.json", `\ufeff${json({ schema: AVRO })}`, IN_AVRO],
   ["UTF-16", "3.proto", Buffer.from(`\ufeff${PROTO}`, "utf16le"), IN_PROTO],
-  ["UTF-16 without a mark", "3.avsc", Buffer.from(AVRO, "utf16le").swap16(), IN_AVRO],
+  ["big-endian UTF-16", "3.avsc", Buffer.from(`\ufeff${AVRO}`, "utf16le").swap16(), IN_AVRO],
   ["a JSON string", "3.avsc", json(AVRO), IN_AVRO],
   ["a JSON string", "3.proto", json(PROTO), IN_PROTO],
   ["a response for an ID", "3.avsc", json({ schema: AVRO }), IN_AVRO],

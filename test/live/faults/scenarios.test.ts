@@ -68,9 +68,15 @@ describe("a scenario file", () => {
   test.each([
     ["with CRLF", TEXT],
     ["with a BOM", `\ufeff${TEXT}`],
+    ["with a comment in Windows-1252", Buffer.from(`# René\r\n${TEXT}`, "latin1")],
     ["in UTF-16", Buffer.from(`\ufeff${TEXT}`, "utf16le")],
   ])("is read %s", (_, content) => {
     expect(read(content)).toEqual(["down", 'silence group="a # b" client-id=c#d']);
+  });
+
+  test("is refused if a rule is in Windows-1252", () => {
+    const content = Buffer.from("down\nsilence group=café", "latin1");
+    expect(() => read(content)).toThrow("line 2: expected UTF-8, got invalid bytes");
   });
 
   test("needs a rule, and can't be huge or a folder", () => {

@@ -1,4 +1,5 @@
 import { KeyLog, MAX_KEY_LOG_BYTES } from "kafka-wire/internal/tls";
+import { readFileText } from "../file-text.ts";
 import type { VerdictText } from "../verdict.ts";
 
 /** What the page says about a key log that comes before its capture. */
@@ -27,7 +28,7 @@ export async function takeKeyLogs(files: readonly File[]): Promise<File[]> {
   const others: File[] = [];
   for (const file of files) {
     if (!(await isKeyLog(file))) others.push(file);
-    else if (file.size < MAX_KEY_LOG_BYTES) keep(`${await file.text()}\n`);
+    else if (file.size < MAX_KEY_LOG_BYTES) keep(`${await readFileText(file)}\n`);
     else
       throw new Error(
         `Expected a key log of less than ${MAX_KEY_LOG_BYTES >> 20} MB. Keep only the lines from the time of the capture.`,
@@ -37,10 +38,9 @@ export async function takeKeyLogs(files: readonly File[]): Promise<File[]> {
 }
 
 async function isKeyLog(file: File): Promise<boolean> {
-  const head = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
+  const head = await readFileText(file.slice(0, HEAD_BYTES));
   // A pcapng file can have the same lines.
-  const isUtf16 = head[0] === 0xff && head[1] === 0xfe;
-  if (head.includes(0) && !isUtf16) return false;
+  if (head.includes("\0")) return false;
   const keys = new KeyLog();
   keys.add(head);
   return !keys.isEmpty;

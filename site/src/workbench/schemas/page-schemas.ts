@@ -9,6 +9,7 @@ import {
 import { amountOf } from "kafka-wire/internal/text";
 import { payloadFactsOf } from "kafka-wire/internal/trace";
 import { button, make } from "../dom.ts";
+import { readFileText } from "../file-text.ts";
 import { byId, chooseSchemas } from "../page.ts";
 import { payloadSchemasOf } from "./payload-schemas-of.ts";
 
@@ -100,7 +101,7 @@ export const pageSchemas: PageSchemas = new PageSchemas();
 export async function isSchemaFile(file: File): Promise<boolean> {
   if (ID_FILE.test(file.name) || /\.(?:avsc|proto|protoset|desc)$/i.test(file.name)) return true;
   if (!/\.json$/i.test(file.name)) return false;
-  return /"\$schema"\s*:|"type"\s*:\s*"(?:record|object)"/.test(await file.slice(0, HEAD_BYTES).text());
+  return /"\$schema"\s*:|"type"\s*:\s*"(?:record|object)"/.test(await readFileText(file.slice(0, HEAD_BYTES)));
 }
 
 function* lackingIdsIn(view: View): Generator<string | undefined> {

@@ -3,6 +3,7 @@ import { isObject, type JsonObject } from "../../../core/codec/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import type { MessageLayout } from "../../../core/layout/index.ts";
 import { encodeJson, encodeParts, type MessageParts } from "../../../core/protocol/index.ts";
+import { decodeStrictly } from "../../../core/text/index.ts";
 import { encodeUtf8, joinBytes } from "../../../core/wire/index.ts";
 import type { Preset } from "../../../inspect/edit/index.ts";
 import { textOfBytes } from "../../../inspect/input/index.ts";
@@ -117,15 +118,12 @@ async function readUnnamed(
     throw usage("send", "name an API, or pipe in a request");
   const place = flags.bytes === undefined ? (file ?? "-") : "--bytes";
   const input = flags.bytes === undefined ? await readInput(terminal, place, "a request") : encodeUtf8(flags.bytes);
-  const text = textOfBytes(input);
-  if (text?.trimStart().startsWith("{"))
-    return encodeAll(
-      terminal,
-      catalog,
-      inFile(place, () => parseDocuments(text)),
-      flags,
-      clientId,
-    );
+  const isText = textOfBytes(input) !== undefined;
+  const text = isText ? inFile(place, () => decodeStrictly(input)) : "";
+  if (text.trimStart().startsWith("{")) {
+    const documents = inFile(place, () => parseDocuments(text));
+    return encodeAll(terminal, catalog, documents, flags, clientId);
+  }
   if (flags.set) throw usage("send", "--set needs an API or JSON, not bytes");
   return { bytes: joinBytes(piecesOf(terminal, input, place)), given: [] };
 }

@@ -180,6 +180,8 @@ export class ConfigFile {
     if (property.problem) throw this.error(key, property.problem);
     const get = (other: string): string | undefined => this.#properties.get(other)?.value;
     const { text, failures } = this.at(key, () => resolveVariables(property.value, get));
+    // Such a password would only fail at the broker, without a hint.
+    if (text.includes("\ufffd")) throw this.error(key, "expected UTF-8, got invalid bytes. Save the file as UTF-8");
     const { written = [] } = property;
     const quotable = failures.map(({ variable, reason }) => {
       const mayBeSplit = written.length > 1 && !written.some((line) => line.includes(variable));

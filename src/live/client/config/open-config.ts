@@ -1,5 +1,6 @@
 import { KwireError } from "../../../core/error/index.ts";
-import { decodeLeniently, readSmallFile } from "../small-files.ts";
+import { decodeLeniently } from "../../../core/text/index.ts";
+import { readSmallFile } from "../small-files.ts";
 import { type ConfigChoice, readApplication } from "./application/application.ts";
 import { detectSyntax } from "./application/documents.ts";
 import { createExpander } from "./application/placeholders.ts";

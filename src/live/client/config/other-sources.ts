@@ -1,7 +1,8 @@
 import { statSync } from "node:fs";
 import { basename, dirname, relative, resolve, sep } from "node:path";
 import { KwireError } from "../../../core/error/index.ts";
-import { decodeLeniently, readSmallFile } from "../small-files.ts";
+import { decodeLeniently } from "../../../core/text/index.ts";
+import { readSmallFile } from "../small-files.ts";
 import { parseDocuments, squashName } from "./application/documents.ts";
 import { listVariables, PROFILE_VARIABLE } from "./application/overrides.ts";
 import { listKeyProfiles } from "./application/profiles.ts";

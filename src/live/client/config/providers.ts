@@ -2,7 +2,8 @@ import { existsSync } from "node:fs";
 import { basename, join, relative, sep } from "node:path";
 import { runInNewContext } from "node:vm";
 import { KwireError } from "../../../core/error/index.ts";
-import { decodeLeniently, MAX_SMALL_BYTES, readSmallFile } from "../small-files.ts";
+import { decodeLeniently } from "../../../core/text/index.ts";
+import { MAX_SMALL_BYTES, readSmallFile } from "../small-files.ts";
 import { linesOf, parseJavaProperties } from "./properties.ts";
 
 const PACKAGE = "org.apache.kafka.common.config.provider.";

@@ -1,5 +1,6 @@
 import { KwireError } from "../../../core/error/index.ts";
-import { decodeLatin1, decodeLeniently, isWideText, readSmallFile } from "../small-files.ts";
+import { decodeLeniently } from "../../../core/text/index.ts";
+import { decodeJavaProperties, readSmallFile } from "../small-files.ts";
 import type { ApplicationSettings } from "./application/application.ts";
 import { KCAT_KEYS } from "./client-keys.ts";
 import { linesOf, type Property, parseJavaProperties, parseKcatProperties } from "./properties.ts";
@@ -58,7 +59,7 @@ export function readingsOf(path: string, bytes: Uint8Array = readSmallFile(path,
   let forJava = parseJavaProperties(lines);
   const hasJavaKey = forJava.some(({ key }) => JAVA_KEY.test(key));
   // Kafka's tools read ISO-8859-1, so UTF-8 would give another user name and password than theirs.
-  if (hasJavaKey && !isWideText(bytes)) forJava = parseJavaProperties(linesOf(decodeLatin1(bytes), path));
+  if (hasJavaKey) forJava = parseJavaProperties(linesOf(decodeJavaProperties(bytes), path));
   const forKcat = parseKcatProperties(lines);
   const hasKcatKey = forKcat.some(({ key }) => KCAT_KEY.test(key));
   const hasKcatSyntax = hasKcatKey && !hasJavaKey && !hasContinuedLine(lines);

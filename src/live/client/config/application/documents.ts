@@ -1,4 +1,5 @@
-import { decodeLatin1, decodeLeniently, isWideText } from "../../small-files.ts";
+import { decodeLeniently } from "../../../../core/text/index.ts";
+import { decodeJavaProperties } from "../../small-files.ts";
 import { linesOf, type Property, parseJavaProperties } from "../properties.ts";
 import { parseYaml } from "./yaml.ts";
 
@@ -22,7 +23,7 @@ export function parseDocuments(bytes: Uint8Array, path: string): Property[][] {
   const parse = {
     yaml: () => parseYaml(text, path),
     env: () => [parseVariables(text)],
-    properties: () => splitProperties(linesOf(isWideText(bytes) ? text : decodeLatin1(bytes), path)),
+    properties: () => splitProperties(linesOf(decodeJavaProperties(bytes), path)),
   }[detectSyntax(text, path)];
   return parse().map((document) => document.map((property) => ({ ...property, path })));
 }
