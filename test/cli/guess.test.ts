@@ -101,7 +101,7 @@ const SUGGESTIONS = [
   [`decode request ${HEX}`, 1, `kwire decode ${HEX}`],
   [`decode ${SPACED}`, 2, `kwire decode '${SPACED}'`],
   ['encode Metadata 12 {"topics":null}', 1, `echo '{"topics":null}' | kwire encode Metadata 12`],
-  ['encode Metadata 12 --json {"topics":null}', 1, `echo '{"topics":null}' | kwire encode Metadata 12`],
+  ['encode Metadata 12 --from-json {"topics":null}', 1, `echo '{"topics":null}' | kwire encode Metadata 12`],
 ] as const;
 
 test.runIf(hasShell).each(sample(SUGGESTIONS, { fast: 5 }))(

@@ -53,26 +53,27 @@ test("sharing again changes no byte", () => {
   expect(Buffer.from(blankSecrets(catalog, openLink(shared)).doc.bytes)).toEqual(shared);
 });
 
-test("the same bytes are damaged in a paste", () => {
-  const [ofPaste, ofLink] = [false, true].map((isFromLink) => recognize(share(SEGMENT), {}, isFromLink).opinions[0]!);
-  expect(ofPaste).toMatchObject({
-    hasHiddenRecords: false,
-    faults: expect.arrayContaining([expect.stringMatching(/gzip/)]),
-  });
-  expect(ofLink).toMatchObject({ hasHiddenRecords: true, faults: [] });
+test("an opinion says that records are hidden, and doesn't blame them", () => {
+  expect(recognize(share(SEGMENT), {}).opinions[0]).toMatchObject({ hasHiddenRecords: true, faults: [] });
 });
 
 test("a wrong CRC after hidden records is the only fault, and can be repaired", () => {
   const shared = share(SEGMENT);
   const damaged = Buffer.from(shared).fill(0, LAST_CRC, LAST_CRC + 4);
-  const { faults } = recognize(damaged, { framing: "records" }, true).opinions[0]!;
+  const { faults } = recognize(damaged, { framing: "records" }).opinions[0]!;
   expect(faults).toEqual([expect.stringMatching(/^\[15\]\.crc: the CRC is wrong/)]);
-  expect(Buffer.from(findRepair(catalog, toDoc(damaged), true)!.bytes)).toEqual(shared);
-  expect(findRepair(catalog, toDoc(damaged))).toBeUndefined();
+  expect(Buffer.from(findRepair(catalog, toDoc(damaged))!.bytes)).toEqual(shared);
+});
+
+test("a pasted request whose records were overwritten with x has only its wrong CRC", () => {
+  const request = toRequest(Buffer.from(SEGMENT.subarray(1408)).fill(0, 0, 8).fill("x", 61), 0);
+  const { faults, hasHiddenRecords } = recognize(request, {}).opinions[0]!;
+  expect(faults).toEqual([expect.stringContaining("CRC")]);
+  expect(hasHiddenRecords).toBe(true);
 });
 
 test("a mistake in the message around hidden records keeps its name and its fix", () => {
-  const { faults, fix } = recognize(toRequest(share(SEGMENT.subarray(1157)), 4), PRODUCE, true).opinions[0]!;
+  const { faults, fix } = recognize(toRequest(share(SEGMENT.subarray(1157)), 4), PRODUCE).opinions[0]!;
   expect(faults).toEqual([expect.stringMatching(/size/)]);
   expect(fix).toBeDefined();
 });

@@ -3,16 +3,13 @@ import { type Doc, excuseHiddenRecords, openDoc, repaired } from "kafka-wire/int
 import { KwireError } from "kafka-wire/internal/error";
 import { isSameBytes } from "kafka-wire/internal/wire";
 
-/**
- * Returns a message with correct sizes, lengths, counts and CRCs, if they are all that is wrong with it.
- * @param isFromLink whether it came in a share link, which may have hidden its compressed records
- */
-export function findRepair(catalog: Catalog, doc: Doc, isFromLink = false): Doc | undefined {
+/** Returns a message with correct sizes, lengths, counts and CRCs, if they are all that is wrong with it. */
+export function findRepair(catalog: Catalog, doc: Doc): Doc | undefined {
   try {
     const better = repaired(catalog, doc);
     if (isSameBytes(better.bytes, doc.bytes)) return undefined;
     const view = openDoc(catalog, better);
-    const { error, findings } = isFromLink ? excuseHiddenRecords(view) : view;
+    const { error, findings } = excuseHiddenRecords(view);
     const isStillBroken = error !== undefined || findings.length > 0;
     return isStillBroken ? undefined : better;
   } catch (error) {

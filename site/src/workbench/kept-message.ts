@@ -3,17 +3,14 @@ import { readShare, type Shared, shareFragment } from "kafka-wire/internal/edit"
 import { resetAddress } from "./page.ts";
 
 const STORE = "workbench";
-/** Says whether that message came in a share link. */
-const LINK_STORE = "workbench-from-link";
 const MAX_KEPT_BYTES = 16 << 20;
 
 /** Keeps a message for a reload of the tab. */
-export function keepMessage(message: Shared, isFromLink: boolean): void {
+export function keepMessage(message: Shared): void {
   let fragment = "";
   try {
     fragment = shareFragment(message, MAX_KEPT_BYTES);
     sessionStorage.setItem(STORE, fragment);
-    sessionStorage.setItem(LINK_STORE, String(isFromLink));
   } catch {
     // The tab's storage is full or disabled. A reload then starts empty.
   }
@@ -26,10 +23,9 @@ export function keepMessage(message: Shared, isFromLink: boolean): void {
  * Returns the message that the tab had before a reload.
  * @throws KwireError if it can't be read
  */
-export function keptMessage(): (Shared & { isFromLink: boolean }) | undefined {
+export function keptMessage(): Shared | undefined {
   const stored = sessionStorage.getItem(STORE);
-  const message = stored === null ? undefined : readShare(stored, MAX_KEPT_BYTES);
-  return message && { ...message, isFromLink: sessionStorage.getItem(LINK_STORE) === "true" };
+  return stored === null ? undefined : readShare(stored, MAX_KEPT_BYTES);
 }
 
 /** Lets a reload start empty. */

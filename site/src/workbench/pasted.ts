@@ -14,8 +14,6 @@ export interface Pasted {
   name?: string | undefined;
   /** Whether the file is longer than what was read of it. */
   isCut?: boolean | undefined;
-  /** Whether it came in a share link, which may have hidden its compressed records. */
-  isFromLink?: boolean | undefined;
 }
 
 /** Reads a file, up to 16 MB of it. */

@@ -8,7 +8,6 @@ import { type Recognized, recognize } from "./recognition.ts";
 export interface Question {
   input: string | Uint8Array;
   expected: ExpectedMessage;
-  isFromLink: boolean;
 }
 
 /** What the page gets back: what the input is, or why it can't be read. */
@@ -27,11 +26,11 @@ addEventListener("message", async ({ data: question }: MessageEvent<Question>) =
 });
 
 /** Few inputs have compressed records, so a codec is only downloaded for an input that needs it. */
-async function recognizeWithCodecs({ input, expected, isFromLink }: Question): Promise<Recognized> {
-  const recognized = recognize(input, expected, isFromLink);
+async function recognizeWithCodecs({ input, expected }: Question): Promise<Recognized> {
+  const recognized = recognize(input, expected);
   const opinions = [...recognized.opinions, ...recognized.frames.map(({ opinion }) => opinion)];
   const missing = new Set(opinions.flatMap(({ missingCodecs }) => missingCodecs));
   if (missing.size === 0) return recognized;
   await Promise.allSettled([...missing].map((type) => loadCodecs(type)));
-  return recognize(input, expected, isFromLink);
+  return recognize(input, expected);
 }

@@ -20,12 +20,7 @@ export class Recognizer {
   }
 
   /** Calls back once, unless another search starts first. */
-  ask(
-    input: string | Uint8Array,
-    expected: ExpectedMessage,
-    answered: (answer: Answer) => void,
-    isFromLink = false,
-  ): void {
+  ask(input: string | Uint8Array, expected: ExpectedMessage, answered: (answer: Answer) => void): void {
     this.stop();
     this.prepare();
     const worker = this.#worker!;
@@ -40,6 +35,6 @@ export class Recognizer {
       done({ error: "The input could not be examined. Reload the page and try again." });
     };
     this.#isBusy = true;
-    worker.postMessage({ input, expected, isFromLink } satisfies Question);
+    worker.postMessage({ input, expected } satisfies Question);
   }
 }

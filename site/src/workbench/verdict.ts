@@ -16,7 +16,7 @@ export interface VerdictText {
   ruleNotes?: readonly RuleNote[] | undefined;
   /** The compression types whose records weren't checked. */
   missingCodecs?: readonly string[] | undefined;
-  /** Whether a share link has hidden compressed records. */
+  /** Whether compressed records are all x, as in a share link. */
   hasHiddenRecords?: boolean | undefined;
   /** For an error message: what follows its title, and what follows its sentences. */
   answer?: { badges: readonly HTMLElement[]; advice: HTMLElement; notes: readonly string[] } | undefined;
@@ -49,7 +49,9 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
   for (const type of missingCodecs)
     words.append(make("p", {}, `The records aren't checked, because the code for ${type} hasn't loaded.`));
   if (verdict.hasHiddenRecords)
-    words.append(make("p", {}, "The compressed records are hidden, not checked. The link has x in their place."));
+    words.append(
+      make("p", {}, "The compressed records are hidden, not checked. Their bytes are all x, as in a share link."),
+    );
   for (const note of ruleNotes) {
     const link = make("a", { href: `../${note.page}` }, `Rule ${note.rule}`);
     words.append(make("p", { className: "rule-note" }, ...withCode(note.text), " ", link));

@@ -9,6 +9,7 @@ export interface Foreign {
   why: string;
   /** Advice if they came to a Kafka port. */
   advice: string;
+  isTls?: boolean | undefined;
 }
 
 /** Start of another protocol, as hex or as text. */
@@ -17,6 +18,7 @@ interface Signature {
   what: string | ((bytes: Uint8Array) => string);
   why?: string | ((bytes: Uint8Array) => string);
   advice: string | ((bytes: Uint8Array) => string);
+  isTls?: boolean;
 }
 
 /** No signature needs more bytes. */
@@ -40,6 +42,7 @@ const SIGNATURES: readonly Signature[] = [
     what: tlsMessage,
     why: tlsDetails,
     advice: tlsAdvice,
+    isTls: true,
   },
   {
     begins: { text: /^(?:GET |HEAD|POST|PUT |DELE|OPTI|PATC|CONN|TRAC|PRI )/ },
@@ -89,11 +92,12 @@ export function recognizeForeign(bytes: Uint8Array): Foreign | undefined {
   const text: string = Reflect.apply(String.fromCharCode, undefined, start);
   const found = SIGNATURES.find(({ begins }) => ("hex" in begins ? begins.hex.test(hex) : begins.text.test(text)));
   if (!found) return undefined;
-  const { what, why = firstLine, advice } = found;
+  const { what, why = firstLine, advice, isTls } = found;
   return {
     what: typeof what === "string" ? what : what(bytes),
     why: typeof why === "string" ? why : why(bytes),
     advice: typeof advice === "string" ? advice : advice(bytes),
+    isTls,
   };
 }
 

@@ -18,8 +18,8 @@ interface HiddenRecords {
 }
 
 /**
- * Marks compressed bytes that are all x as unchecked, and drops their errors. It changes the trace. Only use it for a
- * share link: in a file or a capture, such bytes mean that the batch is damaged.
+ * Marks compressed bytes that are all x as unchecked, and drops their errors. It changes the trace. Only the editor
+ * uses it, because it opens share links. In a segment or a capture, such bytes mean that the batch is damaged.
  */
 export function excuseHiddenRecords<Result extends Decoded>(decoded: Result): Result & { hasHiddenRecords: boolean } {
   const { root } = decoded;

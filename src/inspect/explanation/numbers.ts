@@ -97,7 +97,11 @@ export function explainSize(number: number, isNetty = false): Verdict | undefine
       if (added !== 0) why.unshift(`${PRINTERS[added]}: ${number} is ${sent} on the wire.`);
       const useless =
         "No message was that large, so a higher socket.request.max.bytes or receive.message.max.bytes doesn't help.";
-      return verdictOf("number", "certain", `${number}: start of ${foreign.what}`, why, [foreign.advice, useless]);
+      const verdict = verdictOf("number", "certain", `${number}: start of ${foreign.what}`, why, [
+        foreign.advice,
+        useless,
+      ]);
+      return foreign.isTls ? { ...verdict, identity: "tls" } : verdict;
     }
   return undefined;
 }

@@ -38,7 +38,13 @@ export function envelopeAnswers(priced: PricedBytes, bytes: Uint8Array): Answer[
   const isSized = hasOwnSize(bytes);
   if (isSized)
     why.push("But the first four bytes are the exact size of the rest, so this may be a frame with a wrong body.");
-  return [{ bits, describe: (certainty) => verdictOf("foreign", isSized ? "possible" : certainty, title, why) }];
+  const identity = "id" in envelope ? "registry-value" : undefined;
+  return [
+    {
+      bits,
+      describe: (certainty) => ({ ...verdictOf("foreign", isSized ? "possible" : certainty, title, why), identity }),
+    },
+  ];
 }
 
 /** Prices bytes as the value of a header that names a schema: 01, a GUID, and for Protobuf its message indexes. */

@@ -40,7 +40,7 @@ export function foreignVerdict(bytes: Uint8Array): Verdict | undefined {
 export function unknownBytes(bytes: Uint8Array): Verdict {
   const { text, broken } = decodeUtf8(bytes.subarray(0, 1000));
   if (!broken && /^[\P{Cc}\s]+$/u.test(text))
-    return verdictOf("foreign", "certain", "Plain text", [`Not Kafka: ${quote(text)}`]);
+    return { ...verdictOf("foreign", "certain", "Plain text", [`Not Kafka: ${quote(text)}`]), identity: "plain-text" };
   const why = ["These bytes don't match any Kafka message or record batch."];
   const advice = 'To find the wrong byte, name the message you expected: kwire explain --as "Fetch 12 response"';
   return verdictOf("unknown", "unknown", counted(bytes.length, "unknown byte"), why, [advice]);

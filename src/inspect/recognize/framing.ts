@@ -77,6 +77,14 @@ export function nameAssumedFraming({ assumedFraming }: Pick<Verdict, "assumedFra
   return assumedFraming && FRAMING_NAMES[assumedFraming];
 }
 
+/** Says so if bytes aren't a whole frame. Undefined if that is only assumed. */
+export function describeFraming(verdict: Verdict): string | undefined {
+  if (verdict.assumedFraming) return undefined;
+  const framing = findFraming(verdict);
+  if (framing === "body") return "This is a body without size and header.";
+  return framing === "no-size-prefix" ? "It has no size in front." : undefined;
+}
+
 /** Whether the bytes name the API and the version of their verdict. */
 export function hasRequestHeader({ reading, decoded }: Verdict): boolean {
   if (reading?.kind !== "frame" || reading.direction !== "request") return false;

@@ -2,6 +2,7 @@
 
 export type * from "../explanation/index.ts";
 export { findFraming } from "./compare-framings.ts";
+export { decodingFaults } from "./decode-reading.ts";
 export { explainPieces } from "./explain-pieces.ts";
 export { countMistakes, numberFaults } from "./fault-lines.ts";
 export { isFromNewerKafka } from "./faults.ts";
@@ -9,9 +10,8 @@ export { findMistakes, type MistakeReport } from "./find-mistakes.ts";
 export { applyFix } from "./fix.ts";
 export { foreignVerdict } from "./foreign.ts";
 export { recognizeScramText } from "./format-answers.ts";
-export { nameAssumedFraming } from "./framing.ts";
+export { describeFraming, nameAssumedFraming } from "./framing.ts";
 export { describeUncheckedMember } from "./member-mistakes.ts";
-export { FRAMING_FACTS } from "./message-answer.ts";
 export { type MistakeAnswer, toMistakeAnswer } from "./mistake-answer.ts";
 export { addPayloads } from "./payloads.ts";
 export { findRecordedVersion } from "./recorded-versions.ts";
@@ -19,8 +19,8 @@ export { explainRequestLog } from "./request-log.ts";
 export {
   areMessagesIntact,
   areMessagesValid,
+  describeGuess,
   describeRemoval,
   describeRemovedVersion,
-  getGuessWarning,
   listMessageVerdicts,
 } from "./validity.ts";

@@ -16,11 +16,6 @@ import type { Candidate } from "./ranking.ts";
 /** If bytes have a fault, versions that cost this many bits more than the likeliest one aren't named. */
 const FAR = 8;
 const MAX_NAMES = 3;
-const GUESS =
-  "A response doesn't name its API or version, so kwire guessed them. Another version would have other mistakes.";
-
-/** What a verdict says about bytes that aren't a whole frame. */
-export const FRAMING_FACTS = { body: "This is a body without size and header.", noSize: "It has no size in front." };
 
 /** What all answers about some bytes share. */
 export interface AnswerContext {
@@ -85,12 +80,9 @@ function messageVerdict(group: readonly Candidate[], certainty: Certainty, conte
   // After a fault, the values aren't what the writer meant.
   const wrongAt = report?.mistakes[0]?.places[0]?.start || best.faults.edit?.at;
   const why = factsOf(catalog, decoded.root, wrongAt ?? Infinity);
-  if (best.framing === "body") why.push(FRAMING_FACTS.body);
-  if (reading.kind === "frame" && !reading.sizePrefix) why.push(FRAMING_FACTS.noSize);
   const isCut = hint.isShortened === true && !hasOwnSize(bytes);
   const { faults, mistakes, fix, ...truncation } = faultsOf(catalog, best, examination, decoded, isCut);
   const hasGuessedFix = fix && decoded.error && !best.source && type === "response";
-  if (hasGuessedFix) why.push(GUESS);
   const fits = fix !== undefined || fitsAsItIs(best, decoded);
   const isGuess = !fits && !namesItself(best);
   // Only a few messages are searched for more than one edit, so a better one may be missing.
@@ -104,7 +96,7 @@ function messageVerdict(group: readonly Candidate[], certainty: Certainty, conte
     ...truncation,
     ...(mistakes && { mistakes }),
     ...(ruleNotes.length > 0 && { ruleNotes }),
-    ...(hasGuessedFix && { guess: GUESS }),
+    ...(hasGuessedFix && { isFixGuessed: true }),
     fix,
     reading,
     names,

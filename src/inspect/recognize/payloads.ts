@@ -13,7 +13,7 @@ export function addPayloads(explanation: Explanation, payloads: PayloadSchemas):
   payloads.openRecords(all.flatMap(({ decoded }) => decoded?.root ?? []));
   const [best] = verdicts;
   if (!bytes || !best || frames.length > 0) return explanation;
-  const isValue = ({ title }: Verdict): boolean => title.startsWith(REGISTRY_VALUE);
+  const isValue = ({ identity }: Verdict): boolean => identity === "registry-value";
   const isIntact = best.decoded !== undefined && best.faults.length === 0;
   // A frame's size also starts with zeros, and looking up a schema can take a request.
   if (!isValue(best) && (hasOwnSize(bytes) || (isIntact && best.certainty === "certain"))) return explanation;

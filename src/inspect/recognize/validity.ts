@@ -50,7 +50,8 @@ export function describeRemovedVersion(catalog: Catalog, reading: MessageKind | 
   return release && `Valid bytes, but Kafka ${release} removed ${api} v${version}.`;
 }
 
-/** Returns the sentence of a verdict's `why` that says that its fix depends on a guess. */
-export function getGuessWarning(verdict: Verdict): string | undefined {
-  return verdict.guess;
+/** Says so if a verdict's fix depends on a guess. */
+export function describeGuess({ isFixGuessed }: Verdict): string | undefined {
+  if (!isFixGuessed) return undefined;
+  return "A response doesn't name its API or version, so kwire guessed them. Another version would have other mistakes.";
 }

@@ -40,7 +40,7 @@ export function isOnlyNoise({ bytes, format, text = "" }: BytesReading, best: Ve
   const isMessage = best.decoded !== undefined && best.certainty !== "possible" && best.faults.length === 0;
   const isEncoded = /^(?:hex|base64)/.test(format);
   const isId = !isMessage && best.kind !== "foreign" && !startsWithSize(bytes) && isEncoded;
-  const isText = isId || best.title === "Plain text";
+  const isText = isId || best.identity === "plain-text";
   // A string with escapes is the text itself, so its bytes would show what its quote hides.
   if (isText && !isEncoded && withoutSecrets(text).includes(HIDDEN)) return true;
   const isLog = log.verdicts.length > 0 || log.notes.length > 0 || hasStamps(text);

@@ -1,6 +1,6 @@
-import { decodeStrictly } from "../../core/text/index.ts";
 import type { Catalog } from "../../core/catalog/index.ts";
 import type { PayloadOptions } from "../../core/protocol/index.ts";
+import { decodeStrictly } from "../../core/text/index.ts";
 import { decodeUtf8, encodeUtf8 } from "../../core/wire/index.ts";
 import {
   type Expected,

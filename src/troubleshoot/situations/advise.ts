@@ -75,7 +75,7 @@ export function advise(situation: Situation, reader: AdviceReader, target: Advic
   const { write } = wordingFor(situation, reader);
   return {
     happened: write(situation.happened),
-    impact: `${HARMLESS_LABELS[situation.harmless]}. ${write(situation.impact)}`,
+    impact: write(situation.impact),
     causes: situation.wraps && reader.hasRoot ? [] : likelyCauses(situation, reader),
     steps: adviceSteps(situation, reader, target),
   };

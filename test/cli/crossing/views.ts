@@ -86,7 +86,7 @@ async function openLink({ subject, path }: Input): Promise<Run> {
   const shared = blankSecrets(catalog, openDoc(catalog, { subject: subject!, bytes: readFileSync(path), locks: [] }));
   const { doc } = readShare(shareFragment({ doc: shared.doc, select: undefined }))!;
   const { root, error, findings } = excuseHiddenRecords(openDoc(catalog, doc));
-  const { faults } = recognize(doc.bytes, toExpected(doc.subject), true).opinions[0]!;
+  const { faults } = recognize(doc.bytes, toExpected(doc.subject)).opinions[0]!;
   return {
     stdout: renderTree(root, { catalog }) + Buffer.from(doc.bytes).toString("latin1"),
     stderr: faults.map((fault) => `error: ${fault}\n`).join(""),

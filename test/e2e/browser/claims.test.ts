@@ -89,12 +89,12 @@ describe("a link with compressed records", () => {
     await expectHidden(page);
   });
 
-  test("is damaged if you paste its bytes, also after a reload", async () => {
+  test("is hidden if you paste its bytes too, but a wrong CRC stays wrong after a reload", async () => {
     const page = await pasted(PRODUCE.slice(0, -130) + "78".repeat(65));
     await expect.poll(() => readState(page)).toBe("wrong");
     await reloadEdited(page);
-    await expect.poll(() => readVerdict(page), { timeout: 20_000 }).toContain("lz4: expected");
-    expect(await readVerdict(page)).not.toContain(HIDDEN);
+    await expect.poll(() => readVerdict(page), { timeout: 20_000 }).toContain("CRC");
+    expect(await readVerdict(page)).toContain(HIDDEN);
   });
 });
 

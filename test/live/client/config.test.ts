@@ -55,6 +55,13 @@ describe("client.properties", () => {
     expect(serversOf(Buffer.from(`\uFEFF${text}`, "utf16le"))).toEqual(servers);
   });
 
+  test("kcat's file in Windows-1252 can have a comment with an accent, but no such password", () => {
+    const text = "# René\nbootstrap.servers=a:1\nsecurity.protocol=SASL_SSL\nsasl.mechanisms=PLAIN\nsasl.username=a\n";
+    const save = (password: string): Buffer => Buffer.from(`${text}sasl.password=${password}`, "latin1");
+    expect(read(save("cafe")).login).toMatchObject({ password: "cafe" });
+    expect(() => read(save("café"))).toThrow(/line 6.*expected UTF-8, got invalid bytes/);
+  });
+
   test("the file is ISO-8859-1, as in Kafka's tools, but a path in UTF-8 is found", () => {
     const text = `${JAAS}username="ü" password="\\u20ac";`;
     expect(read(Buffer.from(text, "latin1")).login).toMatchObject({ username: "ü", password: "€" });

@@ -72,5 +72,8 @@ test("with --allow-changes, a write must be confirmed", async () => {
 });
 
 test("kwire serve --allow-changes needs a broker", async () => {
-  expect(await kwire(["serve", "--allow-changes"])).toMatchObject({ code: 2, stderr: expect.stringContaining("needs --to") });
+  expect(await kwire(["serve", "--allow-changes"])).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining("needs --to"),
+  });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
-import { advise, findSituation } from "../../../src/troubleshoot/situations/index.ts";
+import { advise, findSituation, HARMLESS_LABELS } from "../../../src/troubleshoot/situations/index.ts";
 
 const catalog = defaultCatalog();
 const verdictOf = (text: string) => explain(catalog, text).verdicts[0]!;
@@ -141,7 +141,8 @@ test.each([
   ],
 ])("%s says %j, and not %j", (line, right, wrong) => {
   const { why, advice, situation } = verdictOf(line);
-  const text = [situation!.title, ...why, ...advice].join(" ");
+  const { title, harmless, impact } = situation!;
+  const text = [title, ...why, `${HARMLESS_LABELS[harmless]}.`, impact, ...advice].join(" ");
   expect(text).toContain(right);
   expect(text).not.toContain(wrong);
 });

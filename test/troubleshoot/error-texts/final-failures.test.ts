@@ -38,14 +38,14 @@ const FINAL_FAILURES = [
 async function explain(text: string) {
   const { stdout } = await kwire(["explain", "--json"], text);
   const [{ situation, why }] = JSON.parse(stdout).verdicts;
-  return { id: situation.id, harmless: situation.harmless, text: why.join(" ") };
+  return { id: situation.id, harmless: situation.harmless, text: [...why, situation.impact].join(" ") };
 }
 
 test.each(FINAL_FAILURES)("%j keeps its cause, and isn't harmless", async (text) => {
-  expect(await explain(text)).toEqual({
+  expect((await kwire(["explain"], text)).stdout).toMatch(/Not\s+harmless\./);
+  expect(await explain(text)).toMatchObject({
     id: expect.stringMatching(/^(?:leader-moved|connection-closed|rebalancing)$/),
     harmless: "no",
-    text: expect.stringContaining("Not harmless."),
   });
 });
 
@@ -105,6 +105,6 @@ test("a failed call says nothing about what the client did next", async () => {
   const { text } = await explain(
     "[Consumer] Crash: KafkaJSNumberOfRetriesExceeded: The coordinator is loading and hence can't process requests for this group",
   );
-  expect(text).toContain("Not harmless. kafkajs gave up on a call. The call has failed.");
+  expect(text).toContain("kafkajs gave up on a call. The call has failed.");
   expect(text).not.toContain("recover");
 });

@@ -136,7 +136,10 @@ describe("a whole log", () => {
   test.each(["utf8", "utf16le"] as const)("is read from a pipe beyond 32 MiB, in %s", async (encoding) => {
     const routine = "2026-03-01 09:00:00 INFO The till has printed another receipt\n";
     const count = Math.ceil(2 ** 25 / Buffer.byteLength(routine, encoding));
-    const { stdout } = await kwire(["explain", "--json"], Buffer.from(`\ufeff${routine.repeat(count)}${LOG}`, encoding));
+    const { stdout } = await kwire(
+      ["explain", "--json"],
+      Buffer.from(`\ufeff${routine.repeat(count)}${LOG}`, encoding),
+    );
     expect(JSON.parse(stdout).verdicts[0].seen).toMatchObject({ count: 2, firstLine: count + 3 });
   });
 

@@ -108,5 +108,7 @@ test("a port with TLS serves a client with TLS, and reports one without", async 
   dial(tap.address).end(produce(1)).resume();
   await expect
     .poll(() => lines, { timeout: 30_000 })
-    .toContain("TLS handshake with a client failed: expected TLS, got plaintext. Set security.protocol=SSL (SASL_SSL with a login) in the client, and let it trust the certificate of --listen-cert.");
+    .toContain(
+      "TLS handshake with a client failed: expected TLS, got plaintext. Set security.protocol=SSL (SASL_SSL with a login) in the client, and let it trust the certificate of --listen-cert.",
+    );
 });

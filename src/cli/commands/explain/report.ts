@@ -3,10 +3,11 @@ import {
   applyFix,
   areMessagesValid,
   countMistakes,
+  describeFraming,
+  describeGuess,
   describeRemoval,
   describeUncheckedMember,
   type Explanation,
-  FRAMING_FACTS,
   findFraming,
   findRecordedVersion,
   listMessageVerdicts,
@@ -169,9 +170,8 @@ function firstLines(verdict: Verdict): string[] {
 }
 
 function verdictLines(verdict: Verdict): string[] {
-  const { ruleNotes = [], fix, advice, assumedFraming } = verdict;
-  // The assumption takes the place of the fact.
-  const why = verdict.why.filter((sentence) => !assumedFraming || !Object.values(FRAMING_FACTS).includes(sentence));
+  const { ruleNotes = [], fix, advice } = verdict;
+  const why = [...verdict.why, describeFraming(verdict), describeGuess(verdict)].filter((text) => text !== undefined);
   return [
     [headOf(verdict), countMistakes(verdict)].filter(Boolean).join(": "),
     ...numberFaults(verdict).map((line) => formatFaultLine(line)),

@@ -203,7 +203,16 @@ describe("with the mock broker", () => {
 
   test("send gets the same response as on Linux", async () => {
     writeFileSync(join(project, "requête 1.json"), JSON.stringify({ topics: [{ name: "orders" }] }));
-    const output = await sameOutput(["send", "Metadata", "12", "requête 1.json", "--to", address, "--allow-changes", "--json"]);
+    const output = await sameOutput([
+      "send",
+      "Metadata",
+      "12",
+      "requête 1.json",
+      "--to",
+      address,
+      "--allow-changes",
+      "--json",
+    ]);
     expect(output).toContain('"name": "orders"');
   });
 

@@ -101,7 +101,7 @@ test("queries in another zone get the same rows from the tables of release 0.2.0
   expect(run("test/e2e/tools/analytics/query.py", today, ...queries)).toEqual(stored);
 });
 
-test("the statements of docs/upgrading.md give the rows of release e8d0598", () => {
+test("the statements of docs/output-formats.md give the rows of release e8d0598", () => {
   const today = join(directory, "since-e8d0598");
   writeTables(today, "broker.pcap.gz");
   const hour = "SELECT count(*) FROM 'broker*.parquet' WHERE time >= '2026-11-30 21:00' AND time < '2026-11-30 22:00'";
