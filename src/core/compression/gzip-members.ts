@@ -12,7 +12,7 @@ const CHUNK_SIZE = 0x4000;
 
 /**
  * Reads gzip as Kafka does: it parses each header and trailer itself, and leaves the data between them to zlib.
- * Bytes after a member are ignored, unless they are a whole header.
+ * Bytes after a member are ignored, unless they are a valid header.
  * @throws WireError `malformed` or `limit`
  * @source Java 17, `GZIPInputStream`
  */
@@ -44,7 +44,7 @@ function checkTrailer(bytes: Uint8Array, end: number, content: Uint8Array): void
     throw corrupt("gzip: wrong checksum or size", end - TRAILER_SIZE);
 }
 
-/** Returns the end of the header; undefined if there is no whole one. */
+/** Returns the end of the header; undefined if there is no valid one. */
 function readHeader(bytes: Uint8Array, start: number): number | undefined {
   if (!startsMember(bytes, start)) return undefined;
   const flags = bytes[start + 3]!;
@@ -54,9 +54,9 @@ function readHeader(bytes: Uint8Array, start: number): number | undefined {
   for (const text of [FLAGS.name, FLAGS.comment]) if (flags & text) at = bytes.indexOf(0, at) + 1 || Infinity;
   const end = flags & FLAGS.checksum ? at + 2 : at;
   if (end > bytes.length) return undefined;
-  if (end > at && uint16At(at) !== (crc32(bytes.subarray(start, at)) & 0xffff))
-    throw corrupt("gzip: wrong checksum of the header", at);
-  return end;
+  const isIntact = end === at || uint16At(at) === (crc32(bytes.subarray(start, at)) & 0xffff);
+  if (!isIntact && start === 0) throw corrupt("gzip: wrong checksum of the header", at);
+  return isIntact ? end : undefined;
 }
 
 /** Returns the position after the deflate data. */

@@ -28,3 +28,11 @@ test("a gzip header without an end is refused, however long it is", () => {
   for (const { error } of Object.values(inflateOnBoth(codecOf("gzip")!, bytes, { maxBytes: 64 << 20 })))
     expect(error?.message).toContain("gzip: expected a whole header");
 });
+
+test("a later gzip member with a wrong header checksum is ignored, as by Java's GZIPInputStream", () => {
+  const first = "1f8b0800000000000003cb48cdc9c957c84e4ccb4e54c818016c00c1080536f0000000";
+  const second = "1f8b0802000000000403010c00f3ff73746f72656420626c6f636b94a3243d0c000000";
+  const results = inflateOnBoth(codecOf("gzip")!, Buffer.from(first + second, "hex"), { maxBytes: 1000 });
+  for (const { bytes, error } of Object.values(results))
+    expect([Buffer.from(bytes).toString(), error]).toEqual(["hello kafka ".repeat(20), undefined]);
+});
