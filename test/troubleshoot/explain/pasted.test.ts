@@ -23,7 +23,13 @@ test.each(CASES)("$title", ({ text, first, more }) => {
   expect(verdicts[0]!.title).toBe(first);
   const words = [
     ...notes,
-    ...verdicts.flatMap(({ title, faults, why, advice }) => [title, ...faults, ...why, ...advice]),
+    ...verdicts.flatMap(({ title, faults, why, advice, situation }) => [
+      title,
+      ...faults,
+      ...why,
+      situation?.impact ?? "",
+      ...advice,
+    ]),
   ].join("\n");
   for (const line of more) expect(words).toContain(line);
 });
