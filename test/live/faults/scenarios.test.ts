@@ -17,24 +17,18 @@ function read(content: string | Uint8Array): string[] {
 test("each shipped scenario has rules", () => {
   expect(scenarioNames()).toEqual([
     "broker-restart",
-    "broker-restart@0.3",
     "chaos",
     "crash-after-commit",
     "crash-before-commit",
     "crash-before-delivery",
     "deployment",
-    "deployment-mid-record",
     "failed-commit",
     "flaky-network",
-    "flaky-network@0.3",
     "late-end-txn",
     "leader-change",
-    "leader-change@0.3",
     "long-outage",
     "lost-responses",
-    "lost-responses@0.3",
     "moved-coordinator",
-    "moved-coordinator@0.3",
     "rebalance",
     "refused-write",
     "removed-member",
@@ -74,9 +68,15 @@ describe("a scenario file", () => {
   test.each([
     ["with CRLF", TEXT],
     ["with a BOM", `\ufeff${TEXT}`],
+    ["with a comment in Windows-1252", Buffer.from(`# René\r\n${TEXT}`, "latin1")],
     ["in UTF-16", Buffer.from(`\ufeff${TEXT}`, "utf16le")],
   ])("is read %s", (_, content) => {
     expect(read(content)).toEqual(["down", 'silence group="a # b" client-id=c#d']);
+  });
+
+  test("is refused if a rule is in Windows-1252", () => {
+    const content = Buffer.from("down\nsilence group=café", "latin1");
+    expect(() => read(content)).toThrow("line 2: expected UTF-8, got invalid bytes");
   });
 
   test("needs a rule, and can't be huge or a folder", () => {
