@@ -67,8 +67,8 @@ test("the README and the command's help start with the groups of the manual", as
   expect((await kwire(["--help"])).stdout.match(/^\w.*(?=:$)/gm)!.slice(0, 4)).toEqual(titles);
 });
 
-test("only one page gives exit codes, apart from changes between releases", () => {
-  const current = files.filter((file) => file.startsWith("docs/") && file !== "docs/upgrading.md");
+test("only one page gives exit codes", () => {
+  const current = files.filter((file) => file.startsWith("docs/"));
   expect(current.filter((file) => /exits? (?:code is |code |with )\d/.test(read(file)))).toEqual(["docs/terms.md"]);
 });
 

@@ -43,7 +43,7 @@ test("an answer leads to its sentence", () => {
 
 test("only its name finds the changelog", () => {
   const urls = questions.flatMap(([question]) => find(question).map(({ url }) => url));
-  expect(urls.filter((url) => /^docs\/(?:changelog|upgrading|performance)/.test(url))).toEqual([]);
+  expect(urls.filter((url) => /^docs\/(?:changelog|performance)/.test(url))).toEqual([]);
   expect(find("changelog")[0]!.url).toBe("docs/changelog/");
 });
 

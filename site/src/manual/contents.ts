@@ -213,8 +213,7 @@ export const BACKGROUND: readonly ListedPage[] = [
     "What the checks and cases of a library blame, and why.",
     "src/conformance/client/README.md",
   ),
-  listPage("upgrading", "Upgrading", "What you must change for a new release."),
-  listPage("changelog", "Changelog", "What each release adds and corrects.", "CHANGELOG.md"),
+  listPage("changelog", "Changelog", "What stays stable, and what you must change for a new release.", "CHANGELOG.md"),
 ];
 
 /** Every page of the manual that has a Markdown file. */

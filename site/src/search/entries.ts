@@ -22,7 +22,7 @@ import { listApiPassages, listFormatPassages, listGuidePassages } from "./passag
 import { shorten, splitSentences } from "./sentences.ts";
 
 /** These pages mention nearly every word, and answer no question. Only their names find them. */
-const HISTORY_PAGES: ReadonlySet<string> = new Set(["changelog", "upgrading", "performance"]);
+const HISTORY_PAGES: ReadonlySet<string> = new Set(["changelog", "performance"]);
 
 const names = indexNames(catalog);
 

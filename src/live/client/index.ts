@@ -1,6 +1,5 @@
 /** One connection to a real broker: TLS, login, versions, and which requests may be sent. @module */
 
-export { decodeLeniently } from "../../core/text/index.ts";
 export { parseAddress } from "../net/index.ts";
 export {
   type ApiVersionsBody,

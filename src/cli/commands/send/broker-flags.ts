@@ -14,7 +14,6 @@ export interface BrokerFlags extends TlsFlags, ConfigChoice {
   clientId?: string;
   timeout?: number;
   allowChanges?: boolean;
-  write?: boolean;
 }
 
 const FLAGS = [

@@ -10,7 +10,6 @@ const LEAST_NODES = 3;
 
 /** The flags of `kwire test cluster`. */
 export interface FailoverFlags extends ConformanceFlags {
-  allowChanges?: boolean;
   replicas?: number;
   topicConfig?: string[];
   acks?: "all" | "1";
