@@ -66,10 +66,12 @@ function readCommands(name: string): Pick<TestedLibrary, "setup" | "adapter"> {
 
 function shortenResult(reported: Report["checks"][number], checkRuleId: string): "pass" | Outcome {
   if (reported.result === "pass") return "pass";
-  const { result, reason, ruleId, harm = "other", exchanges = [] } = reported;
+  const { result, reason, lackedFeature, hasMissedFault, ruleId, harm = "other", exchanges = [] } = reported;
   return {
     result,
     reason: reason.replaceAll(/127\.0\.0\.1:\d+/g, "HOST:PORT"),
+    lackedFeature,
+    hasMissedFault,
     ...(ruleId !== checkRuleId && { ruleId }),
     ...(needsConfirmation(reported) && { harm, exchanges }),
   };

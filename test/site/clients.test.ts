@@ -114,7 +114,7 @@ test("each harm begins with the libraries that have it, without ranking them", (
   const lacks = { a: [], b: ["transactions"], c: [], d: ["idempotence", "transactions"] };
   const rows = Object.entries(lacks).flatMap(([library, features]) => {
     const checks = features.map((feature) =>
-      makeCheck(feature, "rule", { result: "absent", reason: `The adapter lacks \`${feature}\`.` }),
+      makeCheck(feature, "rule", { result: "absent", reason: "", lackedFeature: feature }),
     );
     return listOverviewRows(summarizeChecks(checks)).map((findings) => ({ library, findings }));
   });
@@ -135,7 +135,7 @@ test.each([
   ["read-committed", [[], [], [], ["no `read_committed`"]]],
   ["zstd", [[], [], [], []]],
 ])("a summary only says that nothing was found where a lack of %s hides no harm", (feature, lines) => {
-  const check = makeCheck("a", "rule", { result: "absent", reason: `The adapter lacks \`${feature}\`.` });
+  const check = makeCheck("a", "rule", { result: "absent", reason: "", lackedFeature: feature });
   expect(describeOverview(summarizeChecks([check]))).toEqual(lines);
 });
 
@@ -210,7 +210,7 @@ test("each check that didn't test a library says why in plain words", () => {
   const text = absences.map(describeAbsence).join("\n");
   expect(text).toContain("only classic groups were tested");
   expect(text).not.toMatch(/adapter lacks|never hit/);
-  expect(() => describeAbsence({ reason: "The adapter lacks `x`.", story: "" })).toThrow("no phrase for the feature x");
+  expect(() => describeAbsence({ reason: "", lackedFeature: "x", story: "" })).toThrow("no phrase for the feature x");
 });
 
 test("a diagram names the nodes of its story that it leaves out", () => {

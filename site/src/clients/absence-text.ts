@@ -26,16 +26,10 @@ const FEATURE_PHRASES: Readonly<Record<string, string>> = {
   calls: "making a list of calls that the check chooses",
 };
 
-/** Returns the feature that a check needed and the adapter lacks, if that is why it didn't run. */
-export function findLackedFeature(reason: string): string | undefined {
-  return /^The adapter lacks `(.+)`\.$/.exec(reason)?.[1];
-}
-
-/** Rewords a reason that names a feature or a line of a fault schedule. Other reasons stay as they are. */
-export function describeAbsence({ reason, story }: Pick<TestedCheck & Outcome, "reason" | "story">): string {
-  if (reason.endsWith("and never hit."))
-    return `The client didn't send the requests that this case needs, so it didn't occur: "${story}"`;
-  const feature = findLackedFeature(reason);
+/** Rewords the lack of a feature, and a fault that never hit. Other reasons stay as they are. */
+export function describeAbsence(absence: Omit<Outcome, "result"> & Pick<TestedCheck, "story">): string {
+  const { reason, story, lackedFeature: feature, hasMissedFault } = absence;
+  if (hasMissedFault) return `The client didn't send the requests that this case needs, so it didn't occur: "${story}"`;
   if (!feature) return reason;
   if (!FEATURE_PHRASES[feature]) throw new Error(`absence-text.ts has no phrase for the feature ${feature}`);
   return `The library or its adapter doesn't support ${FEATURE_PHRASES[feature]}.`;

@@ -31,6 +31,10 @@ export interface TestedCheck {
 export interface Outcome {
   result: "note" | "fail" | "timeout" | "absent" | "skipped";
   reason: string;
+  /** The feature that the check needs, if the adapter lacks it. */
+  lackedFeature?: string | undefined;
+  /** Whether the client never met one of the check's faults. */
+  hasMissedFault?: true | undefined;
   /** Only if the reason is about another rule than the check's. */
   ruleId?: string;
   /** Only for a failure or a timeout. */

@@ -1,6 +1,5 @@
 // Says in a few lines what the checks found in a library, and which protections it lacks.
 import { groupsByKey } from "kafka-wire/internal/collections";
-import { findLackedFeature } from "./absence-text.ts";
 import type { ProblemSection } from "./problems.ts";
 import type { TestedCheck } from "./results.ts";
 import { listOutcomes } from "./table.ts";
@@ -52,7 +51,7 @@ export function summarize(
   library: string,
   sections: readonly ProblemSection[],
 ): SummaryRow[] {
-  const features = listOutcomes(checks, library, "absent").map(({ reason }) => findLackedFeature(reason));
+  const features = listOutcomes(checks, library, "absent").map(({ lackedFeature }) => lackedFeature);
   const allProblems = sections.flatMap(({ problems }) => problems);
   return sections
     .map(({ id, heading, problems }) => {
