@@ -274,7 +274,7 @@ describe("the layers of src/", () => {
     expect(cyclesAmong(files)).toEqual([]);
   });
 
-  test("two types don't share a name, unless both are released", () => {
+  test("two types don't share a name, unless the package exports both", () => {
     const names = files.flatMap((file) => readText(file).match(/(?<=^export (?:interface|type|class) )\w+/gm) ?? []);
     expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual(["Finding"]);
   });

@@ -75,7 +75,7 @@ test("only one page gives exit codes", () => {
 test("the manual shows every sub-command", async () => {
   const list = (await kwire(["help", "--all"])).stdout.split("Examples:")[0]!;
   const names = list.match(/(?<=^ {2})\w+/gm)!;
-  expect(names).toHaveLength(22);
+  expect(names).toHaveLength(21);
   expect(names.filter((name) => !manual.includes(`kwire ${name}`))).toEqual([]);
 });
 

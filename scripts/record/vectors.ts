@@ -1,5 +1,5 @@
 // Records what real clients and brokers write, for the codec vectors. Needs Java, Maven, Go, Python and kcat.
-// It only adds the vectors that are missing, because a released vector must keep its bytes.
+// It only adds the vectors that are missing, because users' baselines name the others.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Recordings } from "../../src/conformance/vectors/recorded-vectors.ts";

@@ -61,9 +61,16 @@ describe("Windows-1252", () => {
     ["explain", JSON_REQUEST],
     ["send --to 127.0.0.1:1", JSON_REQUEST],
     ["send --to 127.0.0.1:1", LITERAL],
+    ["explain", LITERAL],
+    ["decode", LITERAL],
   ])("%s refuses %s, because it is for the wire", async (command, text) => {
     const stderr = expect.stringContaining("expected UTF-8, got invalid bytes\n  save the file as UTF-8");
     expect(await kwire(command.split(" "), save(text))).toEqual({ stdout: "", stderr, code: 1 });
+  });
+
+  test("send reads a dump with such a letter in its column of characters", async () => {
+    const dump = "00000000: 0000 000e 0012 0000 0000 00e9 0004 6465  ...........é..de\n00000010: 6d6f  mo\n";
+    expect((await kwire(["send", "--to", "127.0.0.1:1"], save(dump))).stderr).toMatch(/^cannot connect/);
   });
 });
 

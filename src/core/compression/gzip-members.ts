@@ -12,7 +12,7 @@ const CHUNK_SIZE = 0x4000;
 
 /**
  * Reads gzip as Kafka does: it parses each header and trailer itself, and leaves the data between them to zlib.
- * Bytes after a member are ignored, unless they are a valid header.
+ * Bytes after a member are ignored, unless they begin with a valid header and are long enough for a member.
  * @throws WireError `malformed` or `limit`
  * @source Java 17, `GZIPInputStream`
  */
@@ -27,7 +27,7 @@ export function readMembers(bytes: Uint8Array, output: Output): void {
     const outputStart = output.length;
     const end = readDeflate(stream, dataStart, output) + TRAILER_SIZE;
     checkTrailer(bytes, end, output.bytes.subarray(outputStart, output.length));
-    dataStart = readHeader(bytes, end);
+    dataStart = bytes.length - end > FIXED_HEADER_SIZE + TRAILER_SIZE ? readHeader(bytes, end) : undefined;
   }
 }
 

@@ -14,6 +14,10 @@ test.each<[string, object[], object?]>([
   ["has no failure", [PASSED, SKIPPED]],
   ["has no failure in the checks that ran", [PASSED], { hasGaps: true }],
   ["has no new failure", [PASSED, { result: "fail", isKnown: true }]],
+  [
+    "has failures, but only outside its baseline",
+    [PASSED, { result: "fail", isKnown: true, failsOutsideBaseline: true }],
+  ],
   ["wasn't checked", [SKIPPED, { result: "absent" }]],
   ["wasn't checked completely", [PASSED, { ...SKIPPED, isProblem: true }]],
   [

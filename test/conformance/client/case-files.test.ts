@@ -84,6 +84,13 @@ test.each([
   expect(() => parseCase(lines, "f")).toThrow(message);
 });
 
+test("a story in Windows-1252 does no harm", async () => {
+  const path = join(folder, "french.case");
+  writeFileSync(path, "kwire-case 1\nworkload plain\nstory Le réseau tombe\n", "latin1");
+  const { code, stdout } = await kwire(["test", "client", "--case", path, "--list"]);
+  expect([code, stdout]).toEqual([0, expect.stringContaining("seau tombe")]);
+});
+
 test("a folder without cases is no pass", async () => {
   mkdirSync(join(folder, "empty"));
   const { code, stderr } = await kwire(["test", "client", "--case", join(folder, "empty"), "--", "node"]);

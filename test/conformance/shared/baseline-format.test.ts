@@ -29,7 +29,7 @@ test.each(["", " --suite 1"])("a file whose first line ends with %j is read", (f
 });
 
 test("a set's line doesn't claim the vectors that were appended later", () => {
-  const { passed, warnings } = parseBaseline(STORED, "FILE", [...ALL, { id: `${SET}/real/java` }]);
+  const { passed, warnings } = parseBaseline(STORED, "FILE", [...ALL, { id: `${SET}/real/java`, writer: "Java" }]);
   expect([[...passed.keys()].sort(), warnings]).toEqual([PASSED, []]);
 });
 
@@ -48,9 +48,11 @@ test("lines may be repeated, and in any order", () => {
   expect(listPassed([HEADER, ...lines, ...lines.toReversed()].join("\n"))).toEqual(PASSED);
 });
 
-test("a set that has lost vectors gets a warning, and one that is gone stays in the list", () => {
-  const text = `${HEADER}\n${SET}/* 5\nGone/v0/* 2`;
-  expect(parseBaseline(text, "FILE", ALL).warnings).toEqual([`FILE, line 2: ${SET} had 5 checks, and now has 4`]);
+test.each([3, 5])("a set that had %i vectors gets a warning, and one that is gone stays in the list", (count) => {
+  const text = `${HEADER}\n${SET}/* ${count}\nGone/v0/* 2`;
+  expect(parseBaseline(text, "FILE", ALL).warnings).toEqual([
+    `FILE, line 2: ${SET} had ${count} checks, and now has 4. If its schema has changed, write the baseline again`,
+  ]);
   expect(listPassed(text)).toContain("Gone/v0");
 });
 

@@ -1,4 +1,5 @@
 // test/e2e/kafka checks the same table against a real broker, and `kafka-verdicts.test.ts` with `explain`.
+import { gzipSync } from "node:zlib";
 import { beforeAll, expect, test } from "vitest";
 import { codecOf, loadCodecs } from "../../../src/core/compression/index.ts";
 import { iterateRecords } from "../../../src/core/records/index.ts";
@@ -30,6 +31,17 @@ test.each(COMPRESSION_CASES.filter(({ type }) => type === "gzip"))(
     expect([browser.error, browser.flaw, browser.bytes.length]).toEqual([node.error, node.flaw, node.bytes.length]);
   },
 );
+
+// @source Java 17, `GZIPInputStream.readTrailer`, which only looks for another member if more than 18 bytes follow
+test.each([
+  [18, undefined],
+  [19, "malformed"],
+])("a gzip member that is followed by %i bytes of another gives the error %s", (length, code) => {
+  const member = gzipSync("The first member of this data is whole.");
+  const bytes = Buffer.concat([member, member.subarray(0, length)]);
+  const { node, browser } = inflateOnBoth(codecOf("gzip")!, bytes, { maxBytes: 1e6 });
+  expect([node.error?.code, browser.error?.code]).toEqual([code, code]);
+});
 
 test.each(["gzip", "lz4", "snappy"] as const)("what is wrong with %s is named", async (wanted) => {
   const lines = COMPRESSION_CASES.filter(({ type }) => type === wanted).flatMap(({ name, batch }) => {

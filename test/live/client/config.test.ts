@@ -62,6 +62,10 @@ describe("client.properties", () => {
     expect(() => read(save("café"))).toThrow(/line 6.*expected UTF-8, got invalid bytes/);
   });
 
+  test("a file without a key that only Java has can be ISO-8859-1 too", () => {
+    expect(read(Buffer.from("bootstrap.servers=a:1\nclient.id=café\n", "latin1")).clientId).toBe("café");
+  });
+
   test("the file is ISO-8859-1, as in Kafka's tools, but a path in UTF-8 is found", () => {
     const text = `${JAAS}username="ü" password="\\u20ac";`;
     expect(read(Buffer.from(text, "latin1")).login).toMatchObject({ username: "ü", password: "€" });

@@ -118,10 +118,8 @@ async function readUnnamed(
     throw usage("send", "name an API, or pipe in a request");
   const place = flags.bytes === undefined ? (file ?? "-") : "--bytes";
   const input = flags.bytes === undefined ? await readInput(terminal, place, "a request") : encodeUtf8(flags.bytes);
-  const isText = textOfBytes(input) !== undefined;
-  const text = isText ? inFile(place, () => decodeStrictly(input)) : "";
-  if (text.trimStart().startsWith("{")) {
-    const documents = inFile(place, () => parseDocuments(text));
+  if (textOfBytes(input)?.trimStart().startsWith("{")) {
+    const documents = inFile(place, () => parseDocuments(decodeStrictly(input)));
     return encodeAll(terminal, catalog, documents, flags, clientId);
   }
   if (flags.set) throw usage("send", "--set needs an API or JSON, not bytes");

@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer";
 import { KwireError } from "../../../core/error/index.ts";
 import { decodeLeniently } from "../../../core/text/index.ts";
 import { decodeJavaProperties, readSmallFile } from "../small-files.ts";
@@ -59,7 +60,7 @@ export function readingsOf(path: string, bytes: Uint8Array = readSmallFile(path,
   let forJava = parseJavaProperties(lines);
   const hasJavaKey = forJava.some(({ key }) => JAVA_KEY.test(key));
   // Kafka's tools read ISO-8859-1, so UTF-8 would give another user name and password than theirs.
-  if (hasJavaKey) forJava = parseJavaProperties(linesOf(decodeJavaProperties(bytes), path));
+  if (hasJavaKey || !isUtf8(bytes)) forJava = parseJavaProperties(linesOf(decodeJavaProperties(bytes), path));
   const forKcat = parseKcatProperties(lines);
   const hasKcatKey = forKcat.some(({ key }) => KCAT_KEY.test(key));
   const hasKcatSyntax = hasKcatKey && !hasJavaKey && !hasContinuedLine(lines);
