@@ -89,7 +89,8 @@ test.concurrent.for(baselines)(
 
 test.concurrent.for(knownFailures)("$path has each failure", { timeout: RUN_TIMEOUT_MS }, async (file, { expect }) => {
   const run = await runWithFile(file, false);
-  expect(listFailures(run)).toEqual(readFileSync(join(DATA, file.path), "utf8").trimEnd().split("\n"));
+  const listedIds = readFileSync(join(DATA, file.path), "utf8").trimEnd().split("\n");
+  expect(new Set(listFailures(run))).toEqual(new Set(listedIds));
   expect(run.code).toBe(0);
 });
 

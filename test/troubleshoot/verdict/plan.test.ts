@@ -55,12 +55,12 @@ test.each([
   expect(fitsAny(name, [pattern])).toBe(fits);
 });
 
-test("a file in the current folder wins over a scenario that is newer than 0.3.0", () => {
+test("a file with a built-in scenario's name needs its folder", () => {
   const before = process.cwd();
-  for (const name of ["chaos", "leader-change"]) writeFileSync(join(folder, name), "Fetch delay=1");
+  writeFileSync(join(folder, "leader-change"), "Fetch delay=1");
   process.chdir(folder);
   onTestFinished(() => process.chdir(before));
-  expect(readPlan({ scenario: ["chaos", "leader-change"] }).rules).toEqual([
+  expect(readPlan({ scenario: ["./leader-change", "leader-change"] }).rules).toEqual([
     "Fetch delay=1",
     "Produce error=NOT_LEADER_OR_FOLLOWER per-client=3",
   ]);
