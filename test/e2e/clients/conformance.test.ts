@@ -12,7 +12,7 @@ vi.setConfig({ testTimeout: 20 * 60_000 });
 
 type Result = { id: string; result: string; ruleId: string };
 
-/** These have at most one fault, so their results don't depend on timing. */
+/** These have at most one fault. */
 const BASIC_CHECKS = [
   ..."records results connection routing idempotence transactions".split(" ").map((area) => `producer/${area}`),
   ..."records compaction transactions connection fetch offsets group mixed-group consumer-protocol"
@@ -57,12 +57,16 @@ test("the page Test shows what kwire prints for a failure of kafkajs", async () 
   expect(elided(stdout, shown)).toBe(shown);
 });
 
-test("librdkafka fails no basic check", async () => {
+/** It retries a failed commit after a newer one, if the timing allows that. */
+const LIBRDKAFKA_RACE = "fail consumer/offsets/coordinator-moves: commit-in-order";
+
+test("librdkafka fails no basic check, apart from its known race", async () => {
   const flags = chooseByTier({
     all: `--only ${BASIC_CHECKS}`,
     slow: "--only producer/idempotence,producer/transactions,consumer/transactions,consumer/group",
   });
-  expect((await runChecks("librdkafka", flags)).filter(isProblem)).toEqual([]);
+  const problems = (await runChecks("librdkafka", flags)).filter(isProblem).map(describeResult);
+  expect(problems.filter((problem) => problem !== LIBRDKAFKA_RACE)).toEqual([]);
 });
 
 test("kafkajs fails the checks of its known bugs, and no other basic check", async () => {

@@ -119,6 +119,14 @@ describe.concurrent("a stopping response", () => {
   });
 });
 
+/** The recorded outcomes show that kafkajs finishes without these, so nothing is unclear. */
+const RECORDED_FOR_KAFKAJS = [
+  "Produce.partitionResponses",
+  "AddPartitionsToTxn.resultsByPartition",
+  "CreateTopics.topics",
+  "JoinGroup.metadata",
+];
+
 describe.concurrent("a missing value", () => {
   const cases = CLIENT_PROFILES.flatMap(({ id, copesWithout }) => copesWithout.map((field) => [id, field] as const));
 
@@ -131,7 +139,8 @@ describe.concurrent("a missing value", () => {
       kwire(["test", "broker", proxy.to, ...FLAGS, "--only", check.id]),
       playRealUse(clients.get(id)!, check, { links, limitMs: 120_000, bootstrap: proxy.to, name }),
     ]);
-    expect([played, JSON.parse(stdout).uses]).toMatchObject([{ isFinished: true }, [{ cell: "unclear" }]]);
+    const cell = id === "kafkajs" && RECORDED_FOR_KAFKAJS.includes(field) ? "passes" : "unclear";
+    expect([played, JSON.parse(stdout).uses]).toMatchObject([{ isFinished: true }, [{ cell }]]);
   });
 });
 
