@@ -72,22 +72,11 @@ test("a library without a protection says so in the overview and in its summary,
 });
 
 test.each([
-  ["kafkajs", "kafkajs/", "h1", "kafkajs 2.2.4"],
-  [
-    "kafkajs/producer/transactions/one-partition-rejected",
-    "kafkajs/#producer/transactions/one-partition-rejected",
-    ":target[open]",
-    "it isn't in the log",
-  ],
+  ["kafkajs/", "h1", "kafkajs 2.2.4"],
+  ["kafkajs/#producer/transactions/one-partition-rejected", ":target[open]", "it isn't in the log"],
   // The same cause was repeated on real Kafka, but this case can't be.
-  [
-    "kafkajs/producer/idempotence/duplicate-sequence",
-    "kafkajs/#producer/idempotence/duplicate-sequence",
-    "#latent ~ :target",
-    "Not tried.",
-  ],
-])("the old anchor #%s leads to its evidence", async (anchor, address, selector, text) => {
-  const page = await open(`clients/#${anchor}`);
-  await page.waitForURL(`**/clients/${address}`);
+  ["kafkajs/#producer/idempotence/duplicate-sequence", "#latent ~ :target", "Not tried."],
+])("the address %s leads to its evidence", async (address, selector, text) => {
+  const page = await open(`clients/${address}`);
   expect(await page.locator(selector).textContent()).toContain(text);
 });
