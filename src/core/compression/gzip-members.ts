@@ -25,7 +25,7 @@ export function readMembers(bytes: Uint8Array, output: Output): void {
   stream.output = new Uint8Array(CHUNK_SIZE);
   while (dataStart !== undefined) {
     const outputStart = output.length;
-    const end = readDeflate(stream, dataStart, output) + TRAILER_SIZE;
+    const end: number = readDeflate(stream, dataStart, output) + TRAILER_SIZE;
     checkTrailer(bytes, end, output.bytes.subarray(outputStart, output.length));
     dataStart = bytes.length - end > FIXED_HEADER_SIZE + TRAILER_SIZE ? readHeader(bytes, end) : undefined;
   }
