@@ -4,19 +4,25 @@ import { type FieldLayout, type MessageLayout, type StructLayout, structOf } fro
 import type { MessageParts } from "../../core/protocol/index.ts";
 import { usage } from "./arguments.ts";
 
-/** Returns the change that `--set` options make. */
-export function editOf(assignments: readonly string[] | undefined): ((parts: MessageParts) => void) | undefined {
+/**
+ * Returns the change that `--set` options make.
+ * @param fillGap makes the elements of an array that the options skip; by default, they are zero
+ */
+export function editOf(
+  assignments: readonly string[] | undefined,
+  fillGap?: () => undefined,
+): ((parts: MessageParts) => void) | undefined {
   if (!assignments) return undefined;
   return ({ layout, body }) => {
     for (const assignment of assignments) {
       const { path, json } = parseAssignment(layout, assignment);
-      setPath(layout, body, path, json);
+      setPath(layout, body, path, json, fillGap);
     }
   };
 }
 
 /** Reads `path=value`. The value is JSON or else text. A string field only takes `null` and a string as JSON. */
-export function parseAssignment(layout: MessageLayout, assignment: string): { path: string; json: JsonValue } {
+function parseAssignment(layout: MessageLayout, assignment: string): { path: string; json: JsonValue } {
   const pathEnd = assignment.indexOf("=");
   if (pathEnd < 1) throw usage("encode", `--set: expected path=value, got "${assignment}"`);
   const path = assignment.slice(0, pathEnd);
@@ -35,7 +41,7 @@ function parseJsonOrText(text: string): JsonValue {
 }
 
 /** Returns the fields along a path, also those that the version doesn't have. An unknown path has none. */
-export function findSchemaFields(layout: MessageLayout, path: string): FieldLayout[] {
+function findSchemaFields(layout: MessageLayout, path: string): FieldLayout[] {
   const fields: FieldLayout[] = [];
   let struct: StructLayout | undefined = layout.struct;
   for (const step of path.split(".")) {
@@ -49,7 +55,7 @@ export function findSchemaFields(layout: MessageLayout, path: string): FieldLayo
 }
 
 /** Whether a path leads to a string field, or to an element of a list of strings. */
-export function isStringPath(layout: MessageLayout, path: string): boolean {
+function isStringPath(layout: MessageLayout, path: string): boolean {
   const type = findSchemaFields(layout, path).at(-1)?.type;
   const valueType = type?.kind === "array" && path.endsWith("]") ? type.element : type;
   return valueType?.kind === "string";

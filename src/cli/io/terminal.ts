@@ -1,12 +1,13 @@
 import type { Readable } from "node:stream";
+import { KwireError } from "../../core/error/index.ts";
 import { OutputBuffer } from "./output-buffer.ts";
 import type { OutputStream } from "./output-stream.ts";
 import { QueuedOutput } from "./queued-output.ts";
 import { style, toPrintable } from "./style.ts";
 import { wrap } from "./wrap.ts";
 
-/** A pipe that is silent for this long counts as idle. */
-const SILENCE_MS = 2000;
+/** When kwire says that it waits for a silent pipe, and when it gives up. */
+const PIPE_WAIT_MS = { note: 2000, limit: 30_000 };
 
 /** Shorter files are read too quickly to show progress. */
 const LONG_FILE = 1 << 26;
@@ -174,25 +175,25 @@ export class Terminal {
   }
 
   /**
-   * Whether something is piped in. Doesn't wait for a silent pipe, because programs that start others may leave one open and
-   * never write to it.
+   * Whether standard input is a pipe or a file. It waits for the first byte, or for the end.
+   * @throws KwireError `usage` if the pipe stays silent, as it does if the calling program has only left it open
    */
   async hasPipedInput(): Promise<boolean> {
     const { stdin } = this.#streams;
     if (this.isInteractive) return false;
+    const timers: NodeJS.Timeout[] = [];
     const isSilent = await new Promise<boolean>((resolve, reject) => {
-      const timer = setTimeout(resolve, SILENCE_MS, true);
+      const sayWhy = (): void => this.note("Waiting for JSON on standard input. If you have none, add </dev/null");
+      timers.push(setTimeout(sayWhy, PIPE_WAIT_MS.note), setTimeout(resolve, PIPE_WAIT_MS.limit, true));
       stdin.once("error", reject);
       // This event also occurs at the end of input.
-      stdin.once("readable", () => {
-        clearTimeout(timer);
-        resolve(false);
-      });
-    });
+      stdin.once("readable", () => resolve(false));
+    }).finally(() => timers.forEach(clearTimeout));
     if (!isSilent) return true;
     stdin.destroy();
-    this.note(`No JSON on standard input after ${SILENCE_MS / 1000} s: starting with the defaults.`);
-    this.note("  To wait longer, pass - as the file. To skip the wait, add </dev/null.");
-    return false;
+    throw new KwireError(`kwire did nothing, because standard input was silent for ${PIPE_WAIT_MS.limit / 1000} s`, {
+      code: "usage",
+      hint: "to wait without a limit, give - as the file. If you have no JSON, add </dev/null",
+    });
   }
 }

@@ -63,18 +63,22 @@ export function messageToJson(
   return withRaw(json, bytes, (own) => encodeParts(catalog, partsFromJson(catalog, own)));
 }
 
+/** What {@link encodeJson} does besides encoding. */
+interface EncodeJsonOptions {
+  /** Changes the message before it is encoded. Its `raw` bytes then don't count. */
+  edit?: ((parts: MessageParts) => void) | undefined;
+  /** Takes the place of {@link encodeParts}. It isn't called for `raw` bytes. */
+  write?: typeof encodeParts;
+  /** Gets the keys that are ignored, such as a `note` next to the body. */
+  onExtraKeys?: (keys: string[]) => void;
+}
+
 /**
  * Encodes JSON from {@link messageToJson}, or a batch from {@link recordsAsJson}.
- * @param edit changes the message before it is encoded
- * @param onExtraKeys gets the keys that are ignored, such as a `note` next to the body
  * @throws KwireError `syntax` if the JSON doesn't have the message's name and version; WireError if a value doesn't fit
  */
-export function encodeJson(
-  catalog: Catalog,
-  json: JsonObject,
-  edit?: (parts: MessageParts) => void,
-  onExtraKeys?: (keys: string[]) => void,
-): Uint8Array {
+export function encodeJson(catalog: Catalog, json: JsonObject, options: EncodeJsonOptions = {}): Uint8Array {
+  const { edit, write = encodeParts, onExtraKeys } = options;
   if (isBatchJson(json)) return recordsAsJson().read([json], "");
   const parts = partsFromJson(catalog, json);
   const extra = extraKeysOf(json, parts.layout);
@@ -83,7 +87,7 @@ export function encodeJson(
   const readAgain = (raw: Uint8Array): JsonObject => partsToJson(catalog, decodeParts(catalog, parts, raw));
   const raw = edit ? undefined : rawOf(own, "", readAgain);
   edit?.(parts);
-  return raw ?? encodeParts(catalog, parts);
+  return raw ?? write(catalog, parts);
 }
 
 /** Whether JSON is a record batch, or the raw bytes of one, instead of a message. */

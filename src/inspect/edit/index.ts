@@ -6,6 +6,8 @@
 
 export { type Anatomy, anatomyOf } from "./anatomy.ts";
 export { applyEdit } from "./apply.ts";
+export { chooseCarefulValue, REQUIRED } from "./careful-values.ts";
+export { completeRequest, type UnsetField } from "./complete-request.ts";
 export { type Doc, openDoc, type Subject, type View } from "./doc.ts";
 export { formatDocJson } from "./doc-json.ts";
 export { type Editing, editingOf, ghostsOf } from "./editing.ts";

@@ -1,20 +1,19 @@
 import type { Api, Catalog } from "../../../core/catalog/index.ts";
 import { isObject, type JsonObject } from "../../../core/codec/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
-import type { MessageLayout } from "../../../core/layout/index.ts";
-import { encodeJson, encodeParts, type MessageParts } from "../../../core/protocol/index.ts";
+import { encodeJson, type MessageParts } from "../../../core/protocol/index.ts";
 import { decodeStrictly } from "../../../core/text/index.ts";
 import { encodeUtf8, joinBytes } from "../../../core/wire/index.ts";
-import type { Preset } from "../../../inspect/edit/index.ts";
+import { completeRequest, type Preset, type UnsetField } from "../../../inspect/edit/index.ts";
 import { textOfBytes } from "../../../inspect/input/index.ts";
-import { SOFTWARE } from "../../../live/client/index.ts";
 import { inFile, piecesOf, readInput, textOfFile } from "../../io/input.ts";
 import { parseDocuments } from "../../io/json-documents.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { findNamedMessage, spellNameOrFile, usage, versionOf } from "../arguments.ts";
+import { encodeWithNames } from "../dropped-names.ts";
 import { extraKeyWarner, startOf, withName } from "../encode.ts";
 import { editOf } from "../set-flag.ts";
-import { findDroppedNames, type GivenFields, listGivenFields } from "./given-fields.ts";
+import { completeRecords } from "./complete-records.ts";
 
 /** The flags of `kwire send` that make the request. */
 export interface RequestFlags {
@@ -27,8 +26,8 @@ export interface RequestFlags {
 /** The frames to send. */
 export interface WrittenRequests {
   bytes: Uint8Array;
-  /** What the user has written in each request. Raw bytes have no entry, because they have no defaults. */
-  given: readonly GivenFields[];
+  /** What each request lacks. Raw bytes have no entry, because they have no defaults. */
+  unset: readonly UnsetField[][];
 }
 
 /** A way to write the frames once the version is known. */
@@ -71,8 +70,7 @@ export async function readRequestSource(
         clientId,
       );
     const { layout } = named;
-    const software = api.name === "ApiVersions" && !isReadyMade ? SOFTWARE : {};
-    const body = { ...startOf(catalog, layout, flags), ...software };
+    const body = isReadyMade ? startOf(catalog, layout, flags) : {};
     const parts: MessageParts = {
       layout,
       header: { correlationId: 1, clientId },
@@ -80,30 +78,14 @@ export async function readRequestSource(
       sizePrefix: true,
       stored: true,
     };
-    editOf(flags.set)?.(parts);
-    return { bytes: encodeParts(catalog, parts), given: [listGivenFields(layout, undefined, flags.set)] };
+    editOf(flags.set, leaveUnset)?.(parts);
+    const unset = completeRequest(layout, body);
+    return { bytes: encodeWithNames(catalog, parts), unset: [unset] };
   };
-  if (version !== undefined) return encode(version);
-  return {
-    api,
-    encode(version) {
-      const requests = encode(version);
-      warnOfDroppedName(terminal, catalog.layout(api.request.name, version), requests);
-      return requests;
-    },
-  };
+  return version === undefined ? { api, encode } : encode(version);
 }
 
-/** An older version would keep the name, but it would also send a preset's other names, so only the user may choose it. */
-function warnOfDroppedName(terminal: Terminal, layout: MessageLayout, { given }: WrittenRequests): void {
-  const [dropped] = given.flatMap((fields) => findDroppedNames(layout, fields));
-  if (!dropped) return;
-  const { counterpart, schema } = dropped.field;
-  const reason = counterpart ? `has ${counterpart.key} instead` : "doesn't have it";
-  terminal.warn(
-    `leaving out ${dropped.path}, because v${layout.version} ${reason}. The versions ${schema.versions} have it`,
-  );
-}
+function leaveUnset(): undefined {}
 
 /** Reads bytes in any format, or JSON that names its message. */
 async function readUnnamed(
@@ -123,7 +105,7 @@ async function readUnnamed(
     return encodeAll(terminal, catalog, documents, flags, clientId);
   }
   if (flags.set) throw usage("send", "--set needs an API or JSON, not bytes");
-  return { bytes: joinBytes(piecesOf(terminal, input, place)), given: [] };
+  return { bytes: joinBytes(piecesOf(terminal, input, place)), unset: [] };
 }
 
 function encodeAll(
@@ -134,16 +116,19 @@ function encodeAll(
   clientId: string,
 ): WrittenRequests {
   const onExtraKeys = extraKeyWarner(terminal);
-  const given: GivenFields[] = [];
+  const unset: UnsetField[][] = [];
   const frames = Array.from(documents, (json, i) => {
     const schema = typeof json.message === "string" ? catalog.message(json.message) : undefined;
     if (schema && schema.type !== "request")
       throw new KwireError(`expected a request, got ${schema.name}`, { code: "invalid-value" });
     const requestHeader = isObject(json.requestHeader) ? json.requestHeader : { correlationId: i + 1, clientId };
-    const frame = encodeJson(catalog, { ...json, requestHeader, sizePrefix: true }, editOf(set), onExtraKeys);
-    if (schema)
-      given[i] = listGivenFields(catalog.layout(schema.name, Number(json.version)), json.request ?? json.body, set);
-    return frame;
+    const write = (_: Catalog, parts: MessageParts): Uint8Array => {
+      unset[i] = completeRequest(parts.layout, parts.body);
+      return encodeWithNames(catalog, parts);
+    };
+    if (schema?.name === "ProduceRequest") completeRecords(json.request ?? json.body);
+    const document = { ...json, requestHeader, sizePrefix: true };
+    return encodeJson(catalog, document, { edit: editOf(set, leaveUnset), write, onExtraKeys });
   });
-  return { bytes: joinBytes(frames), given };
+  return { bytes: joinBytes(frames), unset };
 }

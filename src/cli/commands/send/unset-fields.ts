@@ -1,76 +1,43 @@
-import type { Catalog } from "../../../core/catalog/index.ts";
-import { valuesEqual } from "../../../core/codec/index.ts";
-import { type FieldLayout, findFields, type StructValue, type Value } from "../../../core/layout/index.ts";
-import type { ApiName } from "../../../core/messages/index.ts";
-import type { DecodedFrame } from "../../../core/protocol/index.ts";
-import { listed } from "../../../core/text/index.ts";
-import { joinPath } from "../../../core/trace/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
+import type { TypeLayout } from "../../../core/layout/index.ts";
+import { counted } from "../../../core/text/index.ts";
+import type { UnsetField } from "../../../inspect/edit/index.ts";
+import { effectOf, type Outgoing, requestName } from "../../../live/client/index.ts";
 import { shellWord } from "../../io/shell-word.ts";
 import { UNBROKEN } from "../../io/style.ts";
-import type { GivenFields } from "./given-fields.ts";
-import { MISLEADING_DEFAULTS, type MisleadingDefault } from "./misleading-defaults.ts";
 
 /** A request can have thousands of partitions. */
-const MAX_FLAGS = 8;
+const MAX_FLAGS = 100;
+const PLACEHOLDERS: Partial<Record<TypeLayout["kind"], string>> = {
+  bool: "BOOLEAN",
+  string: "TEXT",
+  uuid: "UUID",
+  bytes: "BASE64",
+  records: "BASE64",
+  struct: "JSON",
+};
 
 /**
- * Writes a note for each default value that has changed what a request asks for.
- * @param outcome the first error code in the response, or `closed` if there is no response
+ * Refuses a request that would have a value which nobody has chosen.
+ * @param isNegotiated whether kwire has chosen the version, so that a topic's name can take the place of its ID
+ * @throws KwireError `usage` with the flag for each missing field
  */
-export function describeUnsetFields(
-  catalog: Catalog,
-  { api, version, body }: DecodedFrame,
-  given: GivenFields,
-  outcome: number | "closed" = 0,
-): string[] {
-  const { struct: root } = catalog.layout(api.request.name, version);
-  const error = outcome === "closed" ? undefined : catalog.findError(outcome)?.name;
-  const matches = MISLEADING_DEFAULTS.flatMap((row) => {
-    if (row.errors && !row.errors.some((name) => name === error)) return [];
-    const schemaPaths = row.paths[api.name as ApiName] ?? row.paths["*"] ?? [];
-    const unset = schemaPaths.flatMap((schemaPath) => {
-      const arrays = findFields(root, schemaPath);
-      const field = arrays.pop();
-      if (!field) return [];
-      return listStructs(body, "", arrays).flatMap(({ struct, path }) => {
-        const isGiven = (key: string): boolean => given.has(joinPath(path, key));
-        const isUnset = !isGiven(field.key) && valuesEqual(struct[field.key] as Value, field.makeDefault());
-        const matters = isUnset && (row.matters?.(struct, { version, isGiven }) ?? true);
-        return matters ? { field, path: joinPath(path, field.key) } : [];
-      });
-    });
-    return unset.length > 0 ? { row, unset } : [];
-  });
-  if (outcome === "closed" && !matches.some(({ row }) => row.isUnreadable)) return [];
-  return matches.map(({ row, unset }) => formatNote(row, unset));
+export function rejectUnsetFields(request: Outgoing, unset: readonly UnsetField[], isNegotiated: boolean): void {
+  const isChange = effectOf(request) !== undefined;
+  const missing = unset.filter(({ isOnlyForChanges }) => isChange || !isOnlyForChanges);
+  if (missing.length === 0) return;
+  const name = requestName(request);
+  const lines = [
+    ...missing.slice(0, MAX_FLAGS).map((field) => formatFlag(field, isNegotiated)),
+    missing.length > MAX_FLAGS && `and ${missing.length - MAX_FLAGS} more`,
+    missing.some(({ type }) => type.kind === "records") && "To write records as JSON, see: kwire send --help",
+    `For the meaning of the fields, run: kwire show ${name} --request`,
+  ];
+  const reason = `not sent: ${name} lacks ${counted(missing.length, "value")} that kwire can't choose for you. Add:`;
+  throw new KwireError(reason, { code: "usage", hint: lines.filter(Boolean).join("\n  ") });
 }
 
-/** Lists the elements at the end of a chain of arrays. */
-function listStructs(
-  struct: StructValue,
-  path: string,
-  [array, ...innerArrays]: readonly FieldLayout[],
-): { struct: StructValue; path: string }[] {
-  if (!array) return [{ struct, path }];
-  const elements = (struct[array.key] ?? []) as StructValue[];
-  return elements.flatMap((element, i) => listStructs(element, `${joinPath(path, array.key)}[${i}]`, innerArrays));
-}
-
-function formatNote(
-  { meaning, advice }: MisleadingDefault,
-  unset: readonly { field: FieldLayout; path: string }[],
-): string {
-  const paths = unset.map(({ path }) => path);
-  const fact = `By default, ${listed(paths)} ${paths.length > 1 ? "are" : "is"} ${meaning}.`;
-  // Old versions can't have null yet.
-  const takesNull = unset.every(({ field: { type } }) => "nullable" in type && type.nullable);
-  if (!advice || (advice.value === "null" && !takesNull)) return fact;
-  const flags = paths.slice(0, MAX_FLAGS).map((path) => formatSetFlag(path, advice.value));
-  return `${fact} ${advice.purpose}, add:\n  ${UNBROKEN}${flags.join(" ")}`;
-}
-
-function formatSetFlag(path: string, value: string): string {
-  const assignment = `${path}=${value}`;
-  const needsQuotes = shellWord(path) !== path || shellWord(value) !== value;
-  return `--set ${needsQuotes ? shellWord(assignment) : assignment}`;
+function formatFlag({ path, namePath, type }: UnsetField, isNegotiated: boolean): string {
+  const assignment = namePath && isNegotiated ? `${namePath}=TEXT` : `${path}=${PLACEHOLDERS[type.kind] ?? "NUMBER"}`;
+  return `${UNBROKEN}--set ${path.includes("[") ? shellWord(assignment) : assignment}`;
 }

@@ -1,0 +1,67 @@
+import type { Catalog } from "../../core/catalog/index.ts";
+import { KwireError } from "../../core/error/index.ts";
+import {
+  type FieldLayout,
+  type MessageLayout,
+  type StructLayout,
+  type StructValue,
+  structOf,
+} from "../../core/layout/index.ts";
+import { encodeParts, type MessageParts } from "../../core/protocol/index.ts";
+import { joinPath } from "../../core/trace/index.ts";
+
+/** The fields that name something. A reason or an error message only comments. */
+const NAME = /(?:Names?|Id|Topic)$/;
+
+/** A name in a field that its version doesn't have. */
+interface DroppedName {
+  path: string;
+  field: FieldLayout;
+}
+
+/** Like `encodeParts`, but it refuses to leave out a name. */
+export function encodeWithNames(catalog: Catalog, parts: MessageParts): Uint8Array {
+  const bytes = encodeParts(catalog, parts);
+  rejectDroppedName(parts.layout, parts.body);
+  return bytes;
+}
+
+/**
+ * Refuses a name that the encoder leaves out without an error, because the schema calls it ignorable.
+ * @param body a value that the encoder has accepted
+ * @throws KwireError `usage`
+ */
+export function rejectDroppedName({ name, version, struct }: MessageLayout, body: StructValue): void {
+  const dropped = findDroppedName(struct, body, "");
+  if (!dropped) return;
+  const { counterpart, schema } = dropped.field;
+  const fact = counterpart ? `has ${counterpart.key} instead` : "doesn't have that field";
+  throw new KwireError(`${dropped.path} would be left out, because ${name} v${version} ${fact}`, {
+    code: "usage",
+    hint: `remove that name, or choose a version that has it: ${schema.versions}`,
+  });
+}
+
+function findDroppedName(layout: StructLayout, struct: StructValue, path: string): DroppedName | undefined {
+  const field = layout.absentFields.find((absent) => isName(absent) && hasText(struct[absent.key]));
+  if (field) return { path: joinPath(path, field.key), field };
+  for (const { key, type } of [...layout.fields, ...layout.taggedFields]) {
+    const inner = structOf(type);
+    if (!inner) continue;
+    const elements = [struct[key] ?? []].flat() as StructValue[];
+    for (const [index, element] of elements.entries()) {
+      const dropped = findDroppedName(inner, element, joinPath(path, type.kind === "array" ? `${key}[${index}]` : key));
+      if (dropped) return dropped;
+    }
+  }
+  return undefined;
+}
+
+function isName({ name, type }: FieldLayout): boolean {
+  const { kind } = type.kind === "array" ? type.element : type;
+  return kind === "string" && NAME.test(name);
+}
+
+function hasText(value: unknown): boolean {
+  return [value].flat().some((text) => typeof text === "string" && text !== "");
+}
