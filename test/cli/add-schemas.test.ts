@@ -95,7 +95,18 @@ test.each([
 ])("send needs --allow-changes for a fork's %s, and decodes its response", async (api, key) => {
   const response = Buffer.from("000000080000000100026200", "hex");
   using server = await startServer((socket) => socket.once("data", () => socket.write(response)));
-  const args = ["send", api, "0", "--values", "--add-schemas", writeFork(api, key), "--to", server.to];
+  const args = [
+    "send",
+    api,
+    "0",
+    "--set",
+    "link=a",
+    "--values",
+    "--add-schemas",
+    writeFork(api, key),
+    "--to",
+    server.to,
+  ];
   expect(await kwire(args)).toMatchObject({ code: 2, stdout: "" });
   expect((await kwire([...args, "--allow-changes"])).stdout).toContain(`${api} response v0\nLink "b"\n`);
 });

@@ -32,7 +32,7 @@ test.each([
 });
 
 test("only the smallest sample is replaced when you send it", () => {
-  expect(pageOf(findSubject("Metadata"), 12).working?.change).toBe("`topics=null`");
+  expect(pageOf(findSubject("Metadata"), 12).working?.changes).toEqual(["topics=null"]);
   expect(pageOf(findSubject("Metadata"), 12, "recorded").working).toBeUndefined();
 });
 

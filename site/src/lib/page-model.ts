@@ -12,10 +12,11 @@ import {
 } from "kafka-wire/internal/render";
 import { listApiRules, type ProtocolRule } from "kafka-wire/internal/rules";
 import { describeExchange, fillSpecimen, findExchange, requireExchange } from "kafka-wire/internal/samples";
+import type { WorkingRequest } from "../send/sample-notes.ts";
 import { catalog, type Subject } from "./catalog.ts";
 import { historyOf } from "./history.ts";
 import { listOfferedPresets } from "./samples.ts";
-import { type WorkingRequest, workingRequest } from "./working-request.ts";
+import { workingRequest } from "./working-request.ts";
 
 /** All that a reference page shows. */
 export interface PageModel {

@@ -1,55 +1,72 @@
 import type { Api, Catalog } from "kafka-wire/internal/catalog";
+import { formatJson, type JsonValue, valuesEqual } from "kafka-wire/internal/codec";
+import { chooseCarefulValue, completeRequest, REQUIRED } from "kafka-wire/internal/edit";
+import {
+  type FieldLayout,
+  type MessageLayout,
+  type StructLayout,
+  type StructValue,
+  structOf,
+  type Value,
+} from "kafka-wire/internal/layout";
 import { decodeRequest, encodeFrame, frameSpecimen } from "kafka-wire/internal/protocol";
-import { toHex } from "kafka-wire/internal/wire";
+import { joinPath } from "kafka-wire/internal/trace";
+import { toHex, ZERO_UUID } from "kafka-wire/internal/wire";
+import type { WorkingRequest } from "../send/sample-notes.ts";
+import { toWorkbenchFragment } from "./bytes-fragment.ts";
 
-type Values = Parameters<typeof encodeFrame>[1]["body"];
-
-/** The filter that matches every ACL. */
-const ANY_ACL: Values = {
-  resourceTypeFilter: 1,
-  resourceNameFilter: null,
-  patternTypeFilter: 1,
-  principalFilter: null,
-  hostFilter: null,
-  operation: 1,
-  permissionType: 1,
-};
-
-/** Values that any broker accepts, for requests that need no topic or group of yours. A version may lack some fields. */
-const WORKING: Readonly<Record<string, (version: number) => Values>> = {
-  ApiVersions: () => ({ clientSoftwareName: "kwire", clientSoftwareVersion: "0", clusterId: null, nodeId: -1 }),
-  // In v0, an empty list means all topics.
-  Metadata: (version) => ({ topics: version === 0 ? [] : null }),
-  ListGroups: () => ({ statesFilter: [], typesFilter: [] }),
-  ListTransactions: () => ({ stateFilters: [], producerIdFilters: [] }),
-  ListConfigResources: () => ({ resourceTypes: [] }),
-  ListPartitionReassignments: () => ({ timeoutMs: 10_000, topics: null }),
-  DescribeAcls: () => ANY_ACL,
-  DescribeClientQuotas: () => ({ components: [] }),
-  DescribeCluster: () => ({ endpointType: 1 }),
-  DescribeLogDirs: () => ({ topics: null }),
-  DescribeQuorum: () => ({ topics: [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }] }),
-  DescribeTopicPartitions: () => ({ topics: [], responsePartitionLimit: 2000, cursor: null }),
-  DescribeUserScramCredentials: () => ({ users: null }),
-};
-
-/** The smallest sample of a request, with values that succeed instead of its placeholders. */
-export interface WorkingRequest {
-  hex: string;
-  /** The new values, with code in backticks. */
-  change: string;
+/** A field of a sample, and the struct that has it. */
+interface SampleField {
+  field: FieldLayout;
+  struct: StructValue;
+  path: string;
+  value: Value;
+  /** Whether `kwire send` would fill it in. */
+  hasCarefulValue: boolean;
 }
 
-/** Returns a request that succeeds; undefined if the sample does, or if the request needs names from your cluster. */
+/**
+ * Returns what a page's Send button sends: the smallest sample, with the values that `kwire send` gives to unset fields.
+ * Returns undefined if that is the sample itself, and it has no placeholder.
+ */
 export function workingRequest(catalog: Catalog, api: Api, version: number): WorkingRequest | undefined {
-  // Your own schemas may have other fields.
-  if (!catalog.history) return undefined;
-  const values = WORKING[api.name]?.(version);
-  if (!values) return undefined;
-  const sample = decodeRequest(catalog, frameSpecimen(catalog, api, "request", version).bytes);
-  const changed = Object.entries(values).filter(([key]) => key in sample.body);
-  if (changed.length === 0) return undefined;
-  const bytes = encodeFrame(catalog, { ...sample, body: { ...sample.body, ...Object.fromEntries(changed) } });
-  const change = changed.map(([key, value]) => `\`${key}=${JSON.stringify(value)}\``).join(", ");
-  return { hex: toHex(bytes), change };
+  const layout = catalog.layout(api.request.name, version);
+  const request = decodeRequest(catalog, frameSpecimen(catalog, api, "request", version).bytes);
+  const fields = listSampleFields(layout, layout.struct, request.body, "");
+  const replaced = fields.filter(({ hasCarefulValue }) => hasCarefulValue);
+  for (const { struct, field } of replaced) delete struct[field.key];
+  completeRequest(layout, request.body);
+  const changes = replaced
+    .filter(({ struct, field, value }) => !valuesEqual(struct[field.key] as Value, value))
+    .map(({ struct, field, path }) => `${path}=${formatJson(struct[field.key] as JsonValue)}`);
+  const placeholders = fields.filter(isPlaceholder).map(({ path }) => path);
+  if (changes.length + placeholders.length === 0) return undefined;
+  const bytes = encodeFrame(catalog, request);
+  const subject = { kind: "frame", api: api.name, version, direction: "request", sizePrefix: true } as const;
+  return { hex: toHex(bytes), share: toWorkbenchFragment(subject, bytes), changes, placeholders };
+}
+
+/** Lists the fields at all depths, apart from those inside a field that has a careful value. */
+function listSampleFields(
+  message: MessageLayout,
+  layout: StructLayout,
+  struct: StructValue,
+  parentPath: string,
+): SampleField[] {
+  return layout.fields.flatMap((field) => {
+    const path = joinPath(parentPath, field.key);
+    const value = struct[field.key] as Value;
+    const careful = chooseCarefulValue(message, field, {});
+    const hasCarefulValue = careful !== undefined && careful !== REQUIRED;
+    const inner = structOf(field.type);
+    if (hasCarefulValue || !inner) return { field, struct, path, value, hasCarefulValue };
+    // A sample's array has one element.
+    if (Array.isArray(value)) return listSampleFields(message, inner, value[0] as StructValue, `${path}[0]`);
+    return listSampleFields(message, inner, value as StructValue, path);
+  });
+}
+
+function isPlaceholder({ value, hasCarefulValue }: SampleField): boolean {
+  const [first] = [value].flat();
+  return !hasCarefulValue && (first === "" || first === ZERO_UUID);
 }

@@ -15,11 +15,11 @@ export function addCopying(): void {
   }
 }
 
-async function send({ dataset: { hex, workingHex, workingChange } }: HTMLElement): Promise<void> {
-  const { openSendDialog } = await import("../send/send-dialog.ts");
+async function send({ dataset: { hex, working } }: HTMLElement): Promise<void> {
+  const { openSendDialog, sendWorkingRequest } = await import("../send/send-dialog.ts");
   const sample = fromHex(hex!)!;
-  if (workingHex === undefined) openSendDialog(sample);
-  else openSendDialog(fromHex(workingHex)!, true, { change: workingChange!, sample });
+  if (working === undefined) openSendDialog(sample);
+  else sendWorkingRequest(JSON.parse(working), sample);
 }
 
 async function copy(actions: HTMLElement, form: string): Promise<void> {

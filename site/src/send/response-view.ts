@@ -9,13 +9,25 @@ import { createMistakeList } from "../workbench/mistakes/mistake-list.ts";
 import { titleOf } from "../workbench/subjects.ts";
 import { loadWords } from "../workbench/words.ts";
 
-/** Returns a response's bytes and tree, and lines that give its first error and say whether the bytes fit. */
-export async function responseView(doc: Doc): Promise<{ summary: HTMLElement; editor: Editor }> {
+/**
+ * Returns a response's bytes and tree, and lines that give its first error and say whether the bytes fit.
+ * @param hasPlaceholders whether the request had some. An error's usual causes would then blame the cluster
+ */
+export async function responseView(
+  doc: Doc,
+  hasPlaceholders: boolean,
+): Promise<{ summary: HTMLElement; editor: Editor }> {
   await Promise.all([loadWords(), loadAvailableCodecs()]);
   const editor = new Editor(defaultCatalog(), doc, { changed() {} }, firstErrorIn);
   const decoding = make("p", {}, `${titleOf(doc.subject)}. ${describeDecoding(editor.view)}`);
   return {
-    summary: make("div", { role: "status" }, ...errorLines(editor.view), decoding, createMistakeList(editor)),
+    summary: make(
+      "div",
+      { role: "status" },
+      ...errorLines(editor.view, hasPlaceholders),
+      decoding,
+      createMistakeList(editor),
+    ),
     editor,
   };
 }
@@ -27,14 +39,15 @@ function describeDecoding({ doc, error, missing }: View): string {
   return `All ${grouped(doc.bytes.length)} bytes fit.`;
 }
 
-function errorLines({ root }: View): HTMLElement[] {
+function errorLines({ root }: View, hasPlaceholders: boolean): HTMLElement[] {
   const found = errorCodesOf(root);
   if (!found) return [];
   const catalog = defaultCatalog();
   const error = catalog.findError(found.code);
   const href = `${document.body.dataset.root ?? ""}errors/#${error?.name ?? ""}`;
   const link = make("a", { href, target: "_blank" }, errorCodesText(catalog, found));
-  return [make("p", { className: "failed" }, link, ". ", ...withCode(error?.about ?? ""))];
+  const about = hasPlaceholders ? "" : (error?.about ?? "");
+  return [make("p", { className: "failed" }, link, ". ", ...withCode(about))];
 }
 
 /** Returns the ID of the first error code, unless the bytes themselves are wrong. */

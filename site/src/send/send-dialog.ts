@@ -1,21 +1,36 @@
+import { fromHex } from "kafka-wire/internal/wire";
 import { button, make, withCode } from "../workbench/dom.ts";
 import { relay } from "./relay.ts";
+import {
+  describeUnchangedSample,
+  describeWorkingRequest,
+  type SampleNotes,
+  type WorkingRequest,
+} from "./sample-notes.ts";
 
-/** A page's sample that was changed, because its placeholders make a broker return an error. */
-interface Replaced {
-  /** A sentence about the change, with code in backticks. */
-  change: string;
-  sample: Uint8Array;
+/** Sends the request that was made from a page's sample, and offers to send the sample itself. */
+export function sendWorkingRequest(request: WorkingRequest, sample: Uint8Array): void {
+  const sendSample = (): void => {
+    dialog.close();
+    openSendDialog(sample, true, describeUnchangedSample(request.share));
+  };
+  const dialog = openSendDialog(fromHex(request.hex)!, true, describeWorkingRequest(request, sendSample));
 }
 
 /** Sends a request and shows the response in a dialog. Without a broker, it shows the command that does the same. */
-export function openSendDialog(bytes: Uint8Array, hasSize = true, replaced?: Replaced): void {
+export function openSendDialog(bytes: Uint8Array, hasSize = true, notes: SampleNotes = {}): HTMLDialogElement {
   const frame = hasSize ? bytes : withSize(bytes);
   const dialog = make("dialog", { className: "share", ariaLabel: "Send" });
   const close = button("Close", () => dialog.close(), { className: "button" });
-  const notes = replaced ? [replacedNote(replaced, dialog)] : [];
+  const { placeholders = "", changes = "" } = notes;
   const show = (title: string, parts: readonly Node[], action?: HTMLElement): void => {
-    dialog.replaceChildren(make("h2", {}, title), ...parts, ...notes, make("p", {}, action ?? "", " ", close));
+    dialog.replaceChildren(
+      make("h2", {}, title),
+      placeholders,
+      ...parts,
+      changes,
+      make("p", {}, action ?? "", " ", close),
+    );
     close.focus();
   };
   const said = (text: string): HTMLElement => make("p", { role: "status" }, text);
@@ -30,14 +45,15 @@ export function openSendDialog(bytes: Uint8Array, hasSize = true, replaced?: Rep
       const viewer = await import("./response-view.ts").catch(() => undefined);
       if (!viewer)
         return show("Sent", [said("The broker responded, but a part of this page didn't load. Reload the page.")]);
-      const { summary, editor } = await viewer.responseView(result.doc);
+      const { summary, editor } = await viewer.responseView(result.doc, placeholders !== "");
       dialog.classList.add("sent", "bench");
       // The button comes first, because the tree can be long.
       dialog.replaceChildren(
         close,
         make("h2", {}, `Response from ${result.broker}`),
+        placeholders,
         summary,
-        ...notes,
+        changes,
         editor.element,
       );
       close.focus();
@@ -56,20 +72,7 @@ export function openSendDialog(bytes: Uint8Array, hasSize = true, replaced?: Rep
   document.body.append(dialog);
   dialog.showModal();
   void send(false);
-}
-
-function replacedNote({ change, sample }: Replaced, dialog: HTMLDialogElement): HTMLElement {
-  const sendSample = (): void => {
-    dialog.close();
-    openSendDialog(sample);
-  };
-  const text = withCode(`The page's sample has placeholders, so this request has ${change}. `);
-  return make(
-    "p",
-    { className: "soft" },
-    ...text,
-    button("Use the sample as it is", sendSample, { className: "link" }),
-  );
+  return dialog;
 }
 
 function withSize(bytes: Uint8Array): Uint8Array {

@@ -41,7 +41,7 @@ function completeStruct(message: MessageLayout, layout: StructLayout, struct: St
       if (careful === REQUIRED) return listNeeds(message, type, fieldPath);
       if (careful !== undefined) struct[key] = careful;
       else if (type.kind === "struct") struct[key] = {};
-      else return listNeedsOfChanges(layout, field, path);
+      else return listNeedsWithoutDefault(layout, field, path);
     }
     return completeValue(message, type, struct[key] as Value, fieldPath);
   });
@@ -65,16 +65,13 @@ function completeValue(message: MessageLayout, type: TypeLayout, value: Value, p
 function listNeeds(message: MessageLayout, type: TypeLayout, path: string): UnsetField[] {
   if (type.kind === "array") return listNeeds(message, type.element, `${path}[0]`);
   const inner = type.kind === "struct" ? completeStruct(message, type.struct, {}, path) : [];
-  if (inner.length === 0) return [{ path, type, isOnlyForChanges: false }];
-  // Even a request that only reads must name what it asks about.
-  return inner.map((need) =>
-    need.namePath || need.type.kind === "string" ? { ...need, isOnlyForChanges: false } : need,
-  );
+  return inner.length > 0 ? inner : [{ path, type, isOnlyForChanges: false }];
 }
 
-/** In a request that changes something, 0 and an empty text would be values that nobody has named. */
-function listNeedsOfChanges(layout: StructLayout, field: FieldLayout, path: string): UnsetField[] {
-  const need = { path: joinPath(path, field.key), type: field.type, isOnlyForChanges: true };
+/** Every request must name what it is about. In one that changes something, even 0 is a value that nobody has chosen. */
+function listNeedsWithoutDefault(layout: StructLayout, field: FieldLayout, path: string): UnsetField[] {
+  const isName = field.type.kind === "string" || field.type.kind === "uuid";
+  const need = { path: joinPath(path, field.key), type: field.type, isOnlyForChanges: !isName };
   const name = layout.absentFields.find(({ counterpart }) => counterpart === field);
   if (name && field.type.kind === "uuid") return [{ ...need, namePath: joinPath(path, name.key) }];
   return KINDS_WITHOUT_EFFECT.includes(field.type.kind) ? [] : [need];

@@ -70,8 +70,35 @@ test("the broker's error is in the first line, and its field is selected", async
   await expect.poll(dialogOf(page), POLL).toContain("bytes fit");
   await press(page, "Use the sample as it is");
   const firstLine = page.locator(".sent [role=status] > p").first();
-  await expect.poll(() => firstLine.textContent(), POLL).toMatch(/^[A-Z_]+ \(\d+\) in topics\[0\]\.errorCode\. \w/);
+  await expect.poll(() => firstLine.textContent(), POLL).toMatch(/^[A-Z_]+ \(\d+\) in topics\[0\]\.errorCode\. $/);
   expect(await page.locator(".sent .n.lit").textContent()).toContain("ErrorCode");
+});
+
+test("a sample's placeholders come before the broker's error, with a link to the editor", async () => {
+  const page = await visit("ListOffsets/v5/", "--to", broker.to);
+  await press(page, "Send");
+  await expect
+    .poll(dialogOf(page), POLL)
+    .toMatch(
+      /placeholders instead of real names or IDs: topics\[0\]\.name\. .*in topics\[0\]\.partitions\[0\]\.errorCode/,
+    );
+  await page.getByRole("link", { name: "Edit the request" }).click();
+  await page.waitForURL(/workbench/);
+  await expect.poll(() => page.locator("main").textContent(), POLL).toContain("ListOffsets");
+});
+
+test("an error that no placeholder explains is described", async () => {
+  using refusing = await startScripted((request) =>
+    request.is("ListGroups")
+      ? responses.ListGroups(4).encodeFrame(request, { errorCode: 31 })
+      : responses
+          .ApiVersions(request.apiVersion as 0)
+          .encodeFrame(request, { apiKeys: [{ apiKey: 16, maxVersion: 4 }] }),
+  );
+  const page = await visit("ListGroups/v4/", "--to", refusing.to);
+  await press(page, "Send");
+  await expect.poll(dialogOf(page), POLL).toMatch(/CLUSTER_AUTHORIZATION_FAILED \(31\) in errorCode\. [A-Z]\w+ /);
+  expect(await dialogOf(page)()).not.toContain("placeholder");
 });
 
 test.for([
@@ -92,7 +119,6 @@ test.for([
   const page = await visit("Fetch/v4/", "--to", scripted.to, "--allow-changes");
   await page.route("**/lz4*", (route) => route[action]());
   await press(page, "Send");
-  await press(page, "Send anyway");
   await expect.poll(dialogOf(page), POLL).toMatch(summary);
 });
 

@@ -8,6 +8,8 @@ import { listRecordedChecks } from "../../../scripts/record/evidence/proven-rule
 import { workingRequest } from "../../../site/src/lib/working-request.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
+import { fromHex } from "../../../src/core/wire/index.ts";
+import { effectOf, splitRequests } from "../../../src/live/client/index.ts";
 import { connect } from "../../../src/public/live.ts";
 import { kwire } from "../../cli/run.ts";
 import { startEditingProxy } from "../../conformance/broker/editing-proxy.ts";
@@ -86,14 +88,16 @@ test("a wrong connection gets one line with the cause", async () => {
     expect([run.code, run.stderr.split("\n")]).toEqual([1, [expect.stringContaining(cause), ""]]);
 });
 
-test("the requests that the site sends instead of its samples succeed, without --allow-changes", async () => {
+test("the site's samples that only read, and have no placeholder, succeed without --allow-changes", async () => {
   const catalog = defaultCatalog();
   const all = catalog.liveApis.flatMap((api) =>
     [...api.versions].flatMap((version) => workingRequest(catalog, api, version) ?? []),
   );
-  expect(all).toHaveLength(41);
-  for (const { hex } of all)
-    expect(await kwire(["send", "--to", cluster.address(), "--bytes", hex]), hex).toMatchObject({
+  const complete = all.filter(({ placeholders }) => placeholders.length === 0);
+  const reading = complete.filter(({ hex }) => effectOf(splitRequests(fromHex(hex)!)[0]!) === undefined);
+  expect(reading).toHaveLength(41);
+  for (const { hex } of reading)
+    expect.soft(await kwire(["send", "--to", cluster.address(), "--bytes", hex]), hex).toMatchObject({
       code: 0,
       stderr: "",
     });

@@ -4,7 +4,8 @@ import { afterAll, beforeAll, expect, type TestContext, test } from "vitest";
 import { type ApiName, apiKeys } from "../../../src/core/messages/index.ts";
 import { effectOfBody } from "../../../src/live/client/index.ts";
 import { kwire, type Run } from "../../cli/run.ts";
-import { CHANGES, type Change, cluster, type Fixture, LEFT_OUT, settle, startCluster } from "./whole-requests.ts";
+import { cluster, settle, startCluster } from "./cluster-state.ts";
+import { CHANGES, type Change, type Fixture, LEFT_OUT } from "./whole-requests.ts";
 
 type Path = readonly string[];
 
@@ -91,7 +92,7 @@ async function checkOmissions(change: Change, { expect }: TestContext): Promise<
     if (!isExpected) otherStates[field] = state;
     if (path !== paths.at(-1)) fixture = await prepare(change);
   }
-  expect.soft(otherStates).toEqual({ ...change.neutral, ...change.faults });
+  expect.soft(otherStates).toEqual(change.neutral ?? {});
   expect([paths.length, refusedCount], "omissions and refusals").toEqual(change.counts);
 }
 
@@ -106,8 +107,8 @@ test("each API that can change something has a row, or a reason why not", () => 
   expect([...coveredApis, ...Object.values(LEFT_OUT).flat()].sort()).toEqual(changingApis.sort());
 });
 
-test("the rows' counts add up to 258 omissions, of which kwire refuses 137", () => {
+test("the rows' counts add up to 258 omissions, of which kwire refuses 141", () => {
   const omissionCount = CHANGES.reduce((sum, { counts }) => sum + counts[0], 0);
   const refusedCount = CHANGES.reduce((sum, { counts }) => sum + counts[1], 0);
-  expect([omissionCount, refusedCount]).toEqual([258, 137]);
+  expect([omissionCount, refusedCount]).toEqual([258, 141]);
 });

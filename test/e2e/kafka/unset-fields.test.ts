@@ -297,10 +297,13 @@ describe("settings and access", () => {
     expect(listSorted("user", results)).toEqual(["alice", "bob"]);
   });
 
-  test("DescribeDelegationToken lists all tokens", async () => {
-    const { tokens } = await read("DescribeDelegationToken");
-    expect(tokens).toMatchObject([{ tokenId, principalName: "alice" }]);
-  });
+  test.each(["", " --set owners[0].principalName=alice"])(
+    "DescribeDelegationToken%s finds the token",
+    async (flags) => {
+      const { tokens } = await read(`DescribeDelegationToken${flags}`);
+      expect(tokens).toMatchObject([{ tokenId, principalName: "alice" }]);
+    },
+  );
 });
 
 describe("the cluster", () => {
@@ -361,7 +364,10 @@ describe("a request without a partition", () => {
     expect(refusal).toMatchObject({ code: 2, response: undefined });
     const suggested = refusal.stderr.match(/--set \S+/g)?.join(" ") ?? "";
     expect(suggested).toMatch(/partition\S*=NUMBER/);
-    const flags = suggested.replace("=TEXT", "=orders").replace("=NUMBER", `=${PARTITION}`);
+    const flags = suggested
+      .replace("=TEXT", "=orders")
+      .replace("Epoch=NUMBER", "Epoch=0")
+      .replace("=NUMBER", `=${PARTITION}`);
     expect(await read(`${line} ${flags}`)).toMatchObject(expected);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { responses } from "../../../src/core/messages/index.ts";
+import { errorCodes, responses } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { startScripted } from "./brokers.ts";
+import { startScripted, startServer } from "./brokers.ts";
 
 /** Closes the connection for all but ApiVersions and ListGroups v0. */
 function startBroker() {
@@ -24,8 +24,60 @@ test.each([
   expect([code, stderr]).toEqual([1, `${broker.to}: no response: the broker closed the connection${cause}\n`]);
 });
 
-test("an error code is named after the tree, and isn't an error of the command", async () => {
+test("an error code is named after the tree, and exits with 3", async () => {
   using broker = await startBroker();
   const { code, stderr } = await kwire(["send", "ListGroups", "--to", broker.to]);
-  expect([code, stderr]).toEqual([0, "The broker returned CLUSTER_AUTHORIZATION_FAILED (31) in errorCode.\n"]);
+  expect([code, stderr]).toEqual([3, "The broker returned CLUSTER_AUTHORIZATION_FAILED (31) in errorCode.\n"]);
+});
+
+const sendChange = (line: string, to: string) => kwire(["send", ...line.split(" "), "--allow-changes", "--to", to]);
+
+test("the error comes from the version that has the fields", async () => {
+  const apiKeys = [{ apiKey: 0, minVersion: 0, maxVersion: 13 }];
+  using broker = await startScripted((request) =>
+    responses.ApiVersions(request.apiVersion as 4).encodeFrame(request, { apiKeys }),
+  );
+  const { stderr } = await sendChange(
+    "Produce --set topicData[0].name=a --set topicData[0].partitionData[0].records=[{}]",
+    broker.to,
+  );
+  expect(stderr).toContain("v12, topicData[0].partitionData[0].records: expected bytes");
+});
+
+test.each([
+  ["records=null", true],
+  ['records=""', false],
+])("silence after Produce with %s is blamed on null records: %s", async (set, isBlamed) => {
+  using broker = await startServer(() => {});
+  const partition = `--set topicData[0].name=a --set topicData[0].partitionData[0].index=0`;
+  const line = `Produce 12 --timeout 1 ${partition} --set topicData[0].partitionData[0].${set}`;
+  const { code, stderr } = await sendChange(line, broker.to);
+  expect([code, stderr.includes("records are null")]).toEqual([1, isBlamed]);
+});
+
+test.each([
+  ["--values", /^ListGroups response v0\nErrorCode 31/],
+  ["--json", /"errorCode": ?31/],
+  ["--kafka-json", /"errorCode": ?31/],
+  ["--binary", "\u001f"],
+])("with %s, an error code exits with 3, and the response is printed", async (flag, response) => {
+  using broker = await startBroker();
+  expect(await kwire(["send", "ListGroups", flag, "--to", broker.to])).toEqual({
+    code: 3,
+    stdout: expect.stringMatching(response),
+    stderr: "The broker returned CLUSTER_AUTHORIZATION_FAILED (31) in errorCode.\n",
+  });
+});
+
+test.each([
+  ["JoinGroup", 4, "MEMBER_ID_REQUIRED", 0],
+  ["JoinGroup", 4, "UNSUPPORTED_VERSION", 3],
+  ["ApiVersions", 0, "UNSUPPORTED_VERSION", 0],
+  ["ApiVersions", 0, "INVALID_REQUEST", 3],
+] as const)("%s v%i with %s exits with %i", async (api, version, error, exitCode) => {
+  using broker = await startScripted((request) =>
+    responses[api as "JoinGroup"](version as 4).encodeFrame(request, { errorCode: errorCodes[error] }),
+  );
+  const { code, stderr } = await sendChange(`${api} ${version} --preset realistic`, broker.to);
+  expect([code, stderr]).toEqual([exitCode, expect.stringContaining(error)]);
 });

@@ -15,33 +15,20 @@ afterAll(() => broker[Symbol.dispose]());
 const send = (args: string, input?: string) => kwire(["send", ...args.split(" "), "--to", broker.to], input);
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(" ", ""), "hex");
 
-const NO_TOPIC = "By default, topics is empty, which asks for no topic. For all topics, add:\n  --set topics=null\n";
-
 describe("kwire send", () => {
   test("negotiates the version, and prints what kwire decode prints", async () => {
     const { stdout: bytes } = await kwireBytes(["send", "Metadata", "--binary", "--to", broker.to]);
     for (const form of [[], ["--json"], ["--hex"]])
-      expect(await send(["Metadata", ...form].join(" "))).toEqual({
-        ...(await kwire(["decode", "Metadata", "12", "--response", ...form], bytes)),
-        stderr: NO_TOPIC,
-      });
-  });
-
-  test.each([
-    ["Metadata 1", NO_TOPIC],
-    ["Metadata --set topics=null", ""],
-  ])("%s says why it lists no topic, if it asks for none", async (line, note) => {
-    expect((await send(line)).stderr).toBe(note);
+      expect(await send(["Metadata", ...form].join(" "))).toEqual(
+        await kwire(["decode", "Metadata", "12", "--response", ...form], bytes),
+      );
   });
 
   test("takes values, JSON that names its message, and bytes", async () => {
     const expected = await send("Metadata 1 --set topics=[]");
     expect(expected.stdout).toContain('Host string = "127.0.0.1"');
     expect(await send("Metadata v1", '{"topics": []}')).toEqual(expected);
-    expect(await send("-", '{"message": "MetadataRequest", "version": 1, "body": {}}')).toEqual({
-      ...expected,
-      stderr: NO_TOPIC,
-    });
+    expect(await send("-", '{"message": "MetadataRequest", "version": 1, "body": {"topics": []}}')).toEqual(expected);
     expect(await send("--split 1", "0000000e 0003 0001 00000001 ffff 00000000")).toEqual(expected);
     expect(await send("--bytes 0000000e0003000100000001ffff00000000")).toEqual(expected);
   });
@@ -93,7 +80,8 @@ describe("kwire send", () => {
         ? responses.ApiVersions(4).encodeFrame(request, { apiKeys: [{ apiKey: 1, minVersion: 4, maxVersion: 17 }] })
         : responses.Fetch(request.apiVersion as 12).encodeFrame(request, {}),
     );
-    const { stdout } = await kwire(["send", "Fetch", "--set", "topics[0].topic=orders", "--to", server.to]);
+    const topics = 'topics=[{"topic": "orders", "partitions": [{"partition": 0}]}]';
+    const { stdout } = await kwire(["send", "Fetch", "--set", topics, "--to", server.to]);
     expect(stdout).toMatch(/^FetchResponse message v12/);
     expect((await kwire(["send", "ListGroups", "--to", server.to])).stderr).toContain("no known version of ListGroups");
   });
