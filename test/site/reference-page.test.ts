@@ -37,6 +37,15 @@ test("only the smallest sample is replaced when you send it", () => {
 });
 
 test.each([
+  ["Metadata", 12, []],
+  ["DeleteGroups", 2, ["groupsNames"]],
+  ["UnregisterBroker", 0, ["brokerId"]],
+  ["RenewDelegationToken", 2, ["hmac", "renewPeriodMs"]],
+])("the Send button of %s v%i names the placeholders %j", (api, version, paths) => {
+  expect(pageOf(findSubject(api), version).working?.placeholders).toEqual(paths);
+});
+
+test.each([
   ["VoteRequest", 0, []],
   ["VoteRequest", 2, ["PreVote"]],
   ["VoteResponse", 1, ["NodeEndpoints", "NodeId", "Host", "Port"]],

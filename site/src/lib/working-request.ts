@@ -15,6 +15,8 @@ import { toHex, ZERO_UUID } from "kafka-wire/internal/wire";
 import type { WorkingRequest } from "../send/sample-notes.ts";
 import { toWorkbenchFragment } from "./bytes-fragment.ts";
 
+const ZEROS: readonly unknown[] = ["", ZERO_UUID, 0, 0n];
+
 /** A field of a sample, and the struct that has it. */
 interface SampleField {
   field: FieldLayout;
@@ -68,5 +70,6 @@ function listSampleFields(
 
 function isPlaceholder({ value, hasCarefulValue }: SampleField): boolean {
   const [first] = [value].flat();
-  return !hasCarefulValue && (first === "" || first === ZERO_UUID);
+  const isEmpty = first instanceof Uint8Array ? first.length === 0 : ZEROS.includes(first);
+  return isEmpty && !hasCarefulValue;
 }

@@ -7,7 +7,7 @@ export interface WorkingRequest {
   share: string;
   /** The values that differ from the sample's: `acks=-1`. */
   changes: string[];
-  /** The paths of its empty names and zero IDs. */
+  /** The paths of its zeros and empty values that a user would have to choose. */
   placeholders: string[];
 }
 
@@ -23,7 +23,7 @@ const listInCode = (texts: readonly string[]): string => texts.map((text) => `\`
 /** Describes a request that was made from a sample. */
 export function describeWorkingRequest(request: WorkingRequest, sendSample: () => void): SampleNotes {
   const { share, changes, placeholders } = request;
-  const fact = `This sample has placeholders instead of real names or IDs: ${listInCode(placeholders)}. `;
+  const fact = `This sample has placeholders instead of real values: ${listInCode(placeholders)}. `;
   const text = withCode(`Unlike the page's sample, this request has ${listInCode(changes)}. `);
   const asItIs = button("Use the sample as it is", sendSample, { className: "link" });
   return {

@@ -1,12 +1,6 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
-import {
-  type FieldLayout,
-  type MessageLayout,
-  type StructLayout,
-  type StructValue,
-  structOf,
-} from "../../core/layout/index.ts";
+import { type FieldLayout, type StructLayout, type StructValue, structOf } from "../../core/layout/index.ts";
 import { encodeParts, type MessageParts } from "../../core/protocol/index.ts";
 import { joinPath } from "../../core/trace/index.ts";
 
@@ -19,21 +13,15 @@ interface DroppedName {
   field: FieldLayout;
 }
 
-/** Like `encodeParts`, but it refuses to leave out a name. */
-export function encodeWithNames(catalog: Catalog, parts: MessageParts): Uint8Array {
-  const bytes = encodeParts(catalog, parts);
-  rejectDroppedName(parts.layout, parts.body);
-  return bytes;
-}
-
 /**
- * Refuses a name that the encoder leaves out without an error, because the schema calls it ignorable.
- * @param body a value that the encoder has accepted
+ * Like `encodeParts`, but it refuses a name that the encoder leaves out because the schema calls it ignorable.
  * @throws KwireError `usage`
  */
-export function rejectDroppedName({ name, version, struct }: MessageLayout, body: StructValue): void {
-  const dropped = findDroppedName(struct, body, "");
-  if (!dropped) return;
+export function encodeWithNames(catalog: Catalog, parts: MessageParts): Uint8Array {
+  const bytes = encodeParts(catalog, parts);
+  const { name, version, struct } = parts.layout;
+  const dropped = findDroppedName(struct, parts.body, "");
+  if (!dropped) return bytes;
   const { counterpart, schema } = dropped.field;
   const fact = counterpart ? `has ${counterpart.key} instead` : "doesn't have that field";
   throw new KwireError(`${dropped.path} would be left out, because ${name} v${version} ${fact}`, {

@@ -14,7 +14,6 @@ import type { MessageLayout } from "../../core/layout/index.ts";
 import { decodeRecords } from "../../core/protocol/index.ts";
 import { batchesJson } from "../../core/records/index.ts";
 import { fromHex, toHex } from "../../core/wire/index.ts";
-import { rejectDroppedName } from "./dropped-names.ts";
 
 /** The keys of `decode --lines` and `encode --lines`. Each accepts what the other prints. */
 export const LINE_KEYS: readonly string[] = [
@@ -83,9 +82,7 @@ export function encodeLine(catalog: Catalog, question: JsonObject): JsonObject {
     })),
   };
   const body = fromJson(layout, question.json ?? null, leftOut);
-  const bytes = encode(layout, body);
-  rejectDroppedName(layout, body);
-  return { hex: toHex(bytes) };
+  return { hex: toHex(encode(layout, body)) };
 }
 
 function layoutOf(catalog: Catalog, question: JsonObject): MessageLayout {

@@ -79,9 +79,7 @@ test("a sample's placeholders come before the broker's error, with a link to the
   await press(page, "Send");
   await expect
     .poll(dialogOf(page), POLL)
-    .toMatch(
-      /placeholders instead of real names or IDs: topics\[0\]\.name\. .*in topics\[0\]\.partitions\[0\]\.errorCode/,
-    );
+    .toMatch(/placeholders instead of real values: .*topics\[0\]\.name, .*in topics\[0\]\.partitions\[0\]\.errorCode/);
   await page.getByRole("link", { name: "Edit the request" }).click();
   await page.waitForURL(/workbench/);
   await expect.poll(() => page.locator("main").textContent(), POLL).toContain("ListOffsets");

@@ -95,7 +95,7 @@ test("the site's samples that only read, and have no placeholder, succeed withou
   );
   const complete = all.filter(({ placeholders }) => placeholders.length === 0);
   const reading = complete.filter(({ hex }) => effectOf(splitRequests(fromHex(hex)!)[0]!) === undefined);
-  expect(reading).toHaveLength(41);
+  expect(reading).toHaveLength(46);
   for (const { hex } of reading)
     expect.soft(await kwire(["send", "--to", cluster.address(), "--bytes", hex]), hex).toMatchObject({
       code: 0,

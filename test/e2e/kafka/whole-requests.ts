@@ -94,12 +94,12 @@ function row(
 }
 
 export const CHANGES: readonly Change[] = [
-  row("Produce", 13, { counts: [8, 4] }, async (name) => {
+  row("Produce", 13, { counts: [8, 5] }, async (name) => {
     const topicId = await createTopic(name);
     const topicData = [{ topicId, partitionData: [{ index: 1, records: RECORDS }] }];
     return { request: { transactionalId: null, acks: 1, timeoutMs, topicData }, read: () => readLogOffsets(name, -1) };
   }),
-  row("DeleteRecords", 2, { counts: [6, 4] }, async (name) => {
+  row("DeleteRecords", 2, { counts: [6, 5] }, async (name) => {
     await createTopic(name);
     const topicData = [{ name, partitionData: PARTITIONS.map((index) => ({ index, records: RECORDS })) }];
     await succeed(requests.Produce(12), { acks: -1, timeoutMs, topicData });
@@ -108,17 +108,17 @@ export const CHANGES: readonly Change[] = [
     return { request: { topics, timeoutMs }, read: () => readLogOffsets(name, -2) };
   }),
 
-  row("OffsetCommit", 10, { counts: [11, 5], neutral: NEUTRAL_COMMITS }, async (name) => {
+  row("OffsetCommit", 10, { counts: [11, 6], neutral: NEUTRAL_COMMITS }, async (name) => {
     const topicId = await createOffsets(name);
     const member = { groupId: name, generationIdOrMemberEpoch: -1, memberId: "", groupInstanceId: null };
     return { request: { ...member, topics: [{ topicId, partitions: [COMMIT] }] }, read: () => readCommits(name) };
   }),
-  row("OffsetDelete", 0, { counts: [5, 4] }, async (name) => {
+  row("OffsetDelete", 0, { counts: [5, 5] }, async (name) => {
     await createOffsets(name);
     const topics = [{ name, partitions: [{ partitionIndex: 1 }] }];
     return { request: { groupId: name, topics }, read: () => readCommits(name) };
   }),
-  row("DeleteGroups", 2, { counts: [1, 0] }, async (name) => {
+  row("DeleteGroups", 2, { counts: [1, 1] }, async (name) => {
     await createOffsets(name);
     return { request: { groupsNames: [name] }, read: () => readCommits(name) };
   }),
@@ -131,7 +131,7 @@ export const CHANGES: readonly Change[] = [
     const request = { ...member, protocolType: "demo", protocolName: "range", assignments };
     return { request, read: () => readGroup(name) };
   }),
-  row("LeaveGroup", 5, { counts: [5, 1] }, async (name) => {
+  row("LeaveGroup", 5, { counts: [5, 2] }, async (name) => {
     const { memberId, groupInstanceId } = await joinGroup(name);
     const members = [{ memberId, groupInstanceId, reason: "down" }];
     return { request: { groupId: name, members }, read: () => readGroup(name) };
@@ -179,12 +179,12 @@ export const CHANGES: readonly Change[] = [
       return { request, read };
     },
   ),
-  row("AlterShareGroupOffsets", 0, { counts: [6, 5] }, async (name) => {
+  row("AlterShareGroupOffsets", 0, { counts: [6, 6] }, async (name) => {
     await createShareOffsets(name);
     const topics = [{ topicName: name, partitions: [{ partitionIndex: 1, startOffset: 9 }] }];
     return { request: { groupId: name, topics }, read: () => readShareOffsets(name) };
   }),
-  row("DeleteShareGroupOffsets", 0, { counts: [3, 2] }, async (name) => {
+  row("DeleteShareGroupOffsets", 0, { counts: [3, 3] }, async (name) => {
     await createShareOffsets(name);
     return { request: { groupId: name, topics: [{ topicName: name }] }, read: () => readShareOffsets(name) };
   }),
@@ -213,7 +213,7 @@ export const CHANGES: readonly Change[] = [
     const producer = await initProducer(name);
     return { request: { ...producer, groupId: "billing" }, read: () => readTransaction(name) };
   }),
-  row("TxnOffsetCommit", 4, { counts: [14, 8], neutral: NEUTRAL_COMMITS }, async (name) => {
+  row("TxnOffsetCommit", 4, { counts: [14, 9], neutral: NEUTRAL_COMMITS }, async (name) => {
     await createOffsets(name);
     const producer = await initProducer(name);
     await succeed(requests.AddOffsetsToTxn(3), { ...producer, groupId: name });
@@ -229,7 +229,7 @@ export const CHANGES: readonly Change[] = [
     await succeed(requests.AddOffsetsToTxn(3), { ...producer, groupId: name });
     return { request: { ...producer, committed: true }, read: () => readTransaction(name) };
   }),
-  row("WriteTxnMarkers", 1, { counts: [8, 6] }, async (name) => {
+  row("WriteTxnMarkers", 1, { counts: [8, 7] }, async (name) => {
     await createTopic(name);
     const { producerId, producerEpoch } = await initProducer(name);
     const producer = { producerId, producerEpoch };
@@ -250,7 +250,7 @@ export const CHANGES: readonly Change[] = [
     "CreateTopics",
     7,
     {
-      counts: [10, 3],
+      counts: [10, 4],
       neutral: {
         "topics[0].numPartitions": { replicaCounts: [2], configs: { "retention.ms": "5000000" } },
         "topics[0].replicationFactor": { replicaCounts: [1, 1], configs: { "retention.ms": "5000000" } },
@@ -270,7 +270,7 @@ export const CHANGES: readonly Change[] = [
   row(
     "CreateTopics",
     7,
-    { subject: "with assignments", counts: [12, 3], neutral: { "topics[0].assignments": [1] } },
+    { subject: "with assignments", counts: [12, 4], neutral: { "topics[0].assignments": [1] } },
     async (name) => {
       const assignments = PARTITIONS.map((partitionIndex) => ({ partitionIndex, brokerIds: [1, 2] }));
       const topics = [{ name, numPartitions: -1, replicationFactor: -1, assignments, configs: [] }];
@@ -278,16 +278,16 @@ export const CHANGES: readonly Change[] = [
       return { request: { topics, timeoutMs, validateOnly: false }, read };
     },
   ),
-  row("DeleteTopics", 6, { counts: [4, 0] }, async (name) => {
+  row("DeleteTopics", 6, { counts: [4, 1] }, async (name) => {
     const topicId = await createTopic(name);
     return { request: { topics: [{ name: null, topicId }], timeoutMs }, read: () => readReplicas(name) };
   }),
-  row("CreatePartitions", 3, { counts: [7, 2] }, async (name) => {
+  row("CreatePartitions", 3, { counts: [7, 3] }, async (name) => {
     await createTopic(name);
     const topics = [{ name, count: 3, assignments: [{ brokerIds: [1] }] }];
     return { request: { topics, timeoutMs, validateOnly: false }, read: async () => (await readReplicas(name)).length };
   }),
-  row("AlterPartitionReassignments", 1, { counts: [7, 4] }, async (name) => {
+  row("AlterPartitionReassignments", 1, { counts: [7, 5] }, async (name) => {
     await createTopic(name, [1, 2]);
     const topics = [{ name, partitions: [{ partitionIndex: 1, replicas: [2, 1] }] }];
     return { request: { timeoutMs, allowReplicationFactorChange: false, topics }, read: () => readReplicas(name) };
@@ -299,7 +299,7 @@ export const CHANGES: readonly Change[] = [
     const read = async () => (await readPartitions(name)).map(({ leaderId }) => leaderId);
     return { request: { electionType: 0, topicPartitions: [{ topic: name, partitions: [1] }], timeoutMs }, read };
   }),
-  row("AlterReplicaLogDirs", 2, { counts: [5, 3] }, async (name) => {
+  row("AlterReplicaLogDirs", 2, { counts: [5, 5] }, async (name) => {
     await createTopic(name);
     const oldDirectories = await readDirectories(name);
     const path = `${cluster.directory}/1/${oldDirectories[1] === "data" ? "spare" : "data"}`;
@@ -307,27 +307,27 @@ export const CHANGES: readonly Change[] = [
     return { request: { dirs: [{ path, topics: [{ name, partitions: [1] }] }] }, read };
   }),
 
-  row("AlterConfigs", 2, { subject: "of a topic", counts: [7, 5] }, async (name) => {
+  row("AlterConfigs", 2, { subject: "of a topic", counts: [7, 6] }, async (name) => {
     await createTopic(name);
     const resources = [
       { resourceType: TOPIC, resourceName: name, configs: [{ name: "cleanup.policy", value: "compact" }] },
     ];
     return { request: { resources, validateOnly: false }, read: () => readConfigs(TOPIC, name) };
   }),
-  row("AlterConfigs", 2, { subject: "of a broker", isExclusive: true, counts: [7, 5] }, async () => {
+  row("AlterConfigs", 2, { subject: "of a broker", isExclusive: true, counts: [7, 6] }, async () => {
     await resetBrokerConfigs();
     const resources = [
       { resourceType: BROKER, resourceName: "1", configs: [{ name: "log.cleaner.backoff.ms", value: "17000" }] },
     ];
     return { request: { resources, validateOnly: false }, read: readBrokerConfigs };
   }),
-  row("IncrementalAlterConfigs", 1, { subject: "of a topic", counts: [8, 5] }, async (name) => {
+  row("IncrementalAlterConfigs", 1, { subject: "of a topic", counts: [8, 7] }, async (name) => {
     await createTopic(name);
     const configs = [{ name: "cleanup.policy", configOperation: 2, value: "compact" }];
     const resources = [{ resourceType: TOPIC, resourceName: name, configs }];
     return { request: { resources, validateOnly: false }, read: () => readConfigs(TOPIC, name) };
   }),
-  row("IncrementalAlterConfigs", 1, { subject: "of a broker", isExclusive: true, counts: [8, 4] }, async () => {
+  row("IncrementalAlterConfigs", 1, { subject: "of a broker", isExclusive: true, counts: [8, 6] }, async () => {
     await resetBrokerConfigs();
     const configs = [{ name: "log.cleaner.backoff.ms", configOperation: 1, value: null }];
     const resources = [{ resourceType: BROKER, resourceName: "1", configs }];
@@ -337,7 +337,7 @@ export const CHANGES: readonly Change[] = [
     row(
       "AlterClientQuotas",
       1,
-      { subject: remove ? "to remove" : "to set", counts: [9, remove ? 3 : 4] },
+      { subject: remove ? "to remove" : "to set", counts: [9, remove ? 5 : 6] },
       async (name) => {
         await setQuota(name, 5000);
         const entity = [{ entityType: "user", entityName: name }];
@@ -353,12 +353,12 @@ export const CHANGES: readonly Change[] = [
     3,
     {
       isExclusive: true,
-      counts: [8, 6],
+      counts: [8, 7],
       neutral: { "creations[0].resourcePatternType": ["+ 2 acl-NAME- 3 User:NAME 127.0.0.1 3"] },
     },
     async (name) => ({ request: { creations: [aclOf(name)] }, read: await watchAcls(name) }),
   ),
-  row("DeleteAcls", 3, { isExclusive: true, counts: [8, 7] }, async (name) => {
+  row("DeleteAcls", 3, { isExclusive: true, counts: [8, 8] }, async (name) => {
     const acl = aclOf(name);
     const differences = [
       { resourcePatternType: 3 },
@@ -418,7 +418,7 @@ export const CHANGES: readonly Change[] = [
     return { request: { hmac, expiryTimePeriodMs: 2 * HOUR_MS }, read };
   }),
 
-  row("UpdateFeatures", 2, { isExclusive: true, counts: [6, 2] }, async () => {
+  row("UpdateFeatures", 2, { isExclusive: true, counts: [6, 3] }, async () => {
     const feature = "streams.version";
     await succeed(requests.UpdateFeatures(2), { featureUpdates: [{ feature, maxVersionLevel: 1, upgradeType: 1 }] });
     const featureUpdates = [{ feature, maxVersionLevel: 0, upgradeType: 2 }];

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { errorCodes, responses } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { startScripted, startServer } from "./brokers.ts";
@@ -80,4 +80,17 @@ test.each([
   );
   const { code, stderr } = await sendChange(`${api} ${version} --preset realistic`, broker.to);
   expect([code, stderr]).toEqual([exitCode, expect.stringContaining(error)]);
+});
+
+test.each([
+  ["DeleteGroups 2 --set groupsNames[0]=a", 10],
+  ["CreateTopics 7 --set topics[0].name=a", 40],
+  ["CreateTopics 7 --set topics[0].name=a --set timeoutMs=-1", 10],
+  ["CreateTopics 7 --set topics[0].name=a --set timeoutMs=2000000000", 70],
+  ["CreateTopics 7 --set topics[0].name=a --timeout 20", 20],
+])("send %s waits %i s for the response", async (line, seconds) => {
+  using broker = await startServer((socket) => socket.once("data", () => vi.runOnlyPendingTimers()));
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  const { stderr } = await sendChange(line, broker.to).finally(() => vi.useRealTimers());
+  expect(stderr).toContain(`no response within ${seconds} s`);
 });

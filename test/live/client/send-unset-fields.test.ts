@@ -32,6 +32,10 @@ describe("an unset field gets a careful client's value", () => {
   // biome-ignore format: a table
   test.each([
     ["Metadata 12", { topics: null, allowAutoTopicCreation: false }],
+    ["ListPartitionReassignments 0", { topics: null }],
+    ["DeleteTopics --set topicNames[0]=a", { version: 5 }],
+    ["DeleteTopics --set topics[0].name=a", { version: 6 }],
+    ["DeleteTopics --set topics[0].topicId=q1Sh-9_ISia_zwGINzRvyQ", { topics: [{ name: null }] }],
     ["Metadata 0", { topics: [] }],
     ["OffsetFetch 7 --set groupId=billing", { topics: null }],
     ['OffsetFetch 8 --set groups=[{"groupId":"a","topics":[]},{"groupId":"b"}]', { groups: [{ topics: [] }, { topics: null }] }],
@@ -82,6 +86,9 @@ describe("without a safe value, nothing is sent", () => {
     ["Fetch 13", ["topics[0].topicId=UUID", "topics[0].partitions[0].partition=NUMBER"]],
     ["OffsetFetch 1 --set groupId=g", ["topics[0].name=TEXT", "topics[0].partitionIndexes[0]=NUMBER"]],
     ["DescribeProducers 0 --set topics[0].name=a --set topics[0].partitionIndexes[1]=7", ["topics[0].partitionIndexes[0]=NUMBER"]],
+    ["CreateTopics 7", ["topics[0].name=TEXT"]],
+    ["DeleteGroups 2", ["groupsNames[0]=TEXT"]],
+    ["DeleteTopics", ["topics[0].name=TEXT"]],
     ["DescribeGroups 5", ["groups[0]=TEXT"]],
     ["DescribeConfigs 4 --set resources[0].resourceType=4", ["resources[0].resourceName=TEXT"]],
     ["AlterConfigs 2 --set resources[0].resourceType=2 --set resources[0].resourceName=a", ["resources[0].configs[0].name=TEXT", "resources[0].configs[0].value=TEXT"]],
@@ -128,8 +135,8 @@ describe("records", () => {
     expect(current).toBeGreaterThanOrEqual(start);
   });
 
-  test("keep the time of their batch", async () => {
-    const { sent } = await produce({ baseTimestamp: 1000, records: [{ value: "a" }] });
+  test.each(["baseTimestamp", "maxTimestamp"])("get their batch's %s", async (key) => {
+    const { sent } = await produce({ [key]: 1000, records: [{ value: "a" }] });
     expect(Number(listRecords(sent)[0]?.timestamp)).toBe(1000);
   });
 

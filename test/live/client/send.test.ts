@@ -63,7 +63,7 @@ describe("kwire send", () => {
   });
 
   test("doesn't wait for a response to acks=0", async () => {
-    expect(await send("Produce --set acks=0 --allow-changes")).toMatchObject({
+    expect(await send("Produce --preset realistic --set acks=0 --allow-changes")).toMatchObject({
       code: 0,
       stdout: "",
       stderr: expect.stringMatching(/no response/),

@@ -9,11 +9,11 @@ export function completeRecords(request: JsonValue | undefined): void {
   const now = Date.now();
   const partitions = listObjects(request, "topicData").flatMap((topic) => listObjects(topic, "partitionData"));
   for (const batch of partitions.flatMap((partition) => listObjects(partition, "records"))) {
-    // Magic 0 has no timestamps, and a batch's own time counts for its records.
-    const needsTimes = batch.magic !== 0 && (batch.baseTimestamp ?? batch.maxTimestamp) === undefined;
+    // Magic 0 has no timestamps, and the encoder gives a batch's base timestamp to its records.
+    const needsTimes = batch.magic !== 0 && batch.baseTimestamp === undefined;
     for (const record of listObjects(batch, "records")) {
       rejectMissingValue(record);
-      if (needsTimes) record.timestamp ??= now;
+      if (needsTimes) record.timestamp ??= batch.maxTimestamp ?? now;
     }
   }
 }

@@ -58,7 +58,8 @@ export async function readRequestSource(
   const hasJson = file || (!isReadyMade && (await terminal.hasPipedInput()));
   const input = hasJson ? await readInput(terminal, file || "-", "JSON") : undefined;
   const text = input ? textOfFile(input, file ?? "-", "json") : "";
-  const documents = text.trim() === "" && !file ? undefined : inFile(file ?? "-", () => parseDocuments(text));
+  const advice = file ? undefined : "kwire send reads JSON from standard input; use </dev/null to prevent that";
+  const documents = text.trim() === "" && !file ? undefined : inFile(file ?? "-", () => parseDocuments(text), advice);
   const encode = (version: number): WrittenRequests => {
     const named = findNamedMessage(catalog, "send", api.request.name, version);
     if (documents)
