@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { nameDraft } from "../../src/cli/io/output-file.ts";
 import { readPackagedRuntime } from "../../src/cli/io/packaged-runtime.ts";
 import { applyUpdate, planUpdate } from "../../src/cli/io/runtime-folder.ts";
 import { listFilesBelow } from "../../src/live/folders/index.ts";
@@ -35,6 +36,14 @@ test("an update replaces and removes the files of another release, and keeps you
   write(NEW);
   expect(readAll(out)).toEqual({ ...NEW, "notes.md": "mine", "kwire-files.json": expect.any(String) });
   expect(planUpdate(out, NEW)).toEqual({ writes: new Map(), removals: [], refusal: undefined });
+});
+
+test("the leftovers of an interrupted first run block no other", () => {
+  mkdirSync(join(out, "types"), { recursive: true });
+  writeFileSync(join(out, "index.js"), NEW["index.js"]);
+  writeFileSync(nameDraft(join(out, "types/new.d.ts")), "n");
+  write(NEW);
+  expect(readAll(out)).toEqual({ ...NEW, "kwire-files.json": expect.any(String) });
 });
 
 test("an update keeps an old file that you changed", () => {

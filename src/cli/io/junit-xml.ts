@@ -1,5 +1,12 @@
 import { escapeMarkup } from "../../core/error/index.ts";
+import { type OutputKind, recognizeByStart } from "./output-file.ts";
 import { toPrintable } from "./style.ts";
+
+/** Other tools lay out their first lines in other ways. */
+export const JUNIT: OutputKind = recognizeByStart(
+  "a JUnit report",
+  /^<\?xml [^>]*>\s+<testsuites>\s*<testsuite name="[^"]*" tests="\d+" failures="\d+" errors="\d+" skipped="\d+">/,
+);
 
 /** A test case in JUnit XML. Its texts can come from the wire. */
 export interface JunitCase {

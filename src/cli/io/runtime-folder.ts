@@ -1,9 +1,10 @@
 import { createHash } from "node:crypto";
-import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, normalize, posix } from "node:path";
+import { lstatSync, readFileSync, rmSync } from "node:fs";
+import { join, normalize, posix } from "node:path";
 import { KwireError } from "../../core/error/index.ts";
 import { counted } from "../../core/text/index.ts";
-import { listFilesBelow, listFolder } from "../../live/folders/index.ts";
+import { listFilesBelow } from "../../live/folders/index.ts";
+import { findOtherFile, writeFolder } from "./output-folder.ts";
 
 /** The file that has a hash of each file that kwire wrote. */
 const HASHES_FILE = "kwire-files.json";
@@ -36,15 +37,14 @@ export function planUpdate(givenFolder: string, runtime: Readonly<Record<string,
   const writes = new Map(Object.entries(texts).filter(([path, text]) => !hasHash(path, hashText(text))));
   const removals = Object.keys(oldHashes ?? {}).filter((path) => !(path in texts) && isOwn(path));
   // In a folder with other code, the runtime's package.json would change how Node loads that code.
-  if (!oldHashes) return { writes, removals, refusal: refuseOtherFolder(folder) };
+  if (!oldHashes) return { writes, removals, refusal: refuseOtherFolder(folder, findOtherFile(folder, writes)) };
   const obstacles = [...writes.keys()]
     .filter((path) => !isOwn(path))
     .flatMap((path) => findObstacle(folder, path) ?? []);
   return { writes, removals, refusal: refuseChanges(folder, obstacles) };
 }
 
-function refuseOtherFolder(folder: string): KwireError | undefined {
-  const [entry] = existsSync(folder) ? listFolder(folder) : [];
+function refuseOtherFolder(folder: string, entry: string | undefined): KwireError | undefined {
   if (entry === undefined) return undefined;
   const reason = `expected an empty folder, or one with a valid ${HASHES_FILE}, got one with ${JSON.stringify(entry)}. Nothing was written.`;
   return new KwireError(reason, { code: "file", location: folder, hint: "Choose a new folder, or empty this one." });
@@ -65,10 +65,7 @@ function refuseChanges(folder: string, [path, ...others]: readonly string[]): Kw
 export function applyUpdate(folder: string, { writes, removals, refusal }: RuntimeUpdate): void {
   if (refusal) throw refusal;
   for (const path of removals) rmSync(join(folder, path));
-  for (const [path, text] of writes) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
+  writeFolder(normalize(folder), writes);
 }
 
 /** Ignores the kind of line endings, because git changes them on Windows. */

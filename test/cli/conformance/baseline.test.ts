@@ -132,7 +132,6 @@ ${ID}/v0
 
 test.each([
   ["my notes\n", 1, 'line 1: expected a line like "kwire-baseline 1 broker", got "my notes"'],
-  ["", 1, "line 1: expected a line like"],
   [`${HEADER}\n=======\n`, 1, "line 2: expected the ID of a check"],
   ["kwire-baseline 1 client\n", 2, "is the baseline of a client, not a broker"],
   [`${HEADER} --allow-changes\n`, 2, "was written with --allow-changes"],

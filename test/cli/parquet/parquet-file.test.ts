@@ -17,7 +17,7 @@ function newFolder(): string {
 
 function write<Schema extends TableSchema>(schema: Schema, rows: Parameters<ParquetFile<Schema>["add"]>[0][]): Buffer {
   const folder = newFolder();
-  const file = createParquet(folder, "table", schema);
+  const file = createParquet(folder, "table", schema, ["-"]);
   for (const row of rows) file.add(row);
   file.end();
   return readFileSync(join(folder, "table.parquet"));
@@ -82,7 +82,15 @@ test("writing into a folder of e8d0598 replaces its tables, and no name begins w
   expect(readdirSync(folder).filter((name) => /^[_.]/.test(name))).toEqual([]);
   const rows = await readAll();
   expect(rows).toHaveLength(oldRows.length);
-  expect(rows).toEqual(expect.arrayContaining(oldRows));
+  expect(rows).toEqual(expect.arrayContaining(oldRows.map((row) => expect.objectContaining(row as object))));
+});
+
+test("a record says how its transaction ended", async () => {
+  const folder = newFolder();
+  await kwire(["log", "examples/kafka-logs/java-txn-0/00000000000000000002.log", "--parquet", folder]);
+  const rows = await readParquet(readFileSync(join(folder, readdirSync(folder)[0]!)));
+  const outcomes = rows.map(({ control, transaction }) => control ?? transaction);
+  expect(outcomes).toEqual(["COMMIT", "aborted", "aborted", "ABORT", "committed", "committed", "COMMIT"]);
 });
 
 async function tableOf(records: NewRecord[]): Promise<Record<string, unknown>[]> {

@@ -17,7 +17,8 @@ afterAll(() => rmSync(directory, { recursive: true }));
 const junit = join(directory, "junit.xml");
 const COMMAND = fileURLToPath(new URL("../../../kwire", import.meta.url));
 const OUTPUTS = ["--json", "--junit", junit];
-const STALE = '<testsuites><testsuite tests="456" failures="0"/></testsuites>';
+const STALE =
+  '<?xml version="1.0" encoding="UTF-8"?>\n<testsuites><testsuite name="kwire conformance a:1" tests="456" failures="0" errors="0" skipped="0">\n</testsuite></testsuites>\n';
 const ONLY_AN_ERROR =
   /^<\?xml .*\n<testsuites><testsuite name="[^"<]*" tests="1" failures="0" errors="1" skipped="0">\n<testcase classname="run" name="run"><error message="[^"<]+">[^<]*<\/error><\/testcase>\n<\/testsuite><\/testsuites>\n$/;
 

@@ -88,7 +88,7 @@ test("--html doesn't replace a capture", async () => {
   const path = join(folder, "a.pcap");
   writeFileSync(path, read("tls-mismatch-kcat"));
   const { code, stderr } = await kwire(["diagnose", "--html", path, path]);
-  expect([code, stderr]).toEqual([2, expect.stringContaining("ends in .html")]);
+  expect([code, stderr]).toEqual([1, expect.stringContaining("expected a report from kwire")]);
   expect(readFileSync(path).equals(read("tls-mismatch-kcat"))).toBe(true);
 });
 

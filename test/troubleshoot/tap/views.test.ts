@@ -148,7 +148,7 @@ test("an old recording isn't replaced, and a wrong path gets one line", async ()
   const run = async (...flags: string[]) => kwire(["tap", "--to", `${await freePort()}`, "--listen", "0", ...flags]);
   expect((await run("--write", file)).stderr).toContain("the file exists");
   expect(readFileSync(file, "utf8")).toBe("old");
-  expect((await run("--write", join(file, "new"))).stderr).toMatch(/^[^\n]*the file can't be created[^\n]*\n$/);
+  expect((await run("--write", join(file, "new"))).stderr).toMatch(/^[^\n]*can't be written[^\n]*\n$/);
 });
 
 posixTest("--records keeps the order of records while it waits for a schema", async () => {

@@ -37,8 +37,7 @@ export class ParquetOutput implements CaptureOutput {
   readonly needsBytes = true;
   readonly #write: WriteMessage;
   readonly #onDamage: OnDamage;
-  /** Creates the file when it is first needed. */
-  readonly #file: () => ParquetFile<typeof COLUMNS>;
+  readonly #file: ParquetFile<typeof COLUMNS>;
   #parts: Buffer[] = [];
   #size = 0;
   readonly #out = new OutputBuffer((bytes) => {
@@ -46,17 +45,16 @@ export class ParquetOutput implements CaptureOutput {
     if (this.#size <= MAX_JSON_BYTES) this.#parts.push(Buffer.from(bytes));
   });
 
-  /** @param capture the first file, which the table is named after */
-  constructor(catalog: Catalog, options: MessageOptions, onDamage: OnDamage, folder: string, capture: string) {
+  /** @param paths the table is named after the first one */
+  constructor(catalog: Catalog, options: MessageOptions, onDamage: OnDamage, folder: string, paths: readonly string[]) {
     this.#write = messageWriter(catalog, this.#out, options);
     this.#onDamage = onDamage;
-    let file: ParquetFile<typeof COLUMNS> | undefined;
-    this.#file = () => (file ??= createParquet(folder, capture === "-" ? "capture" : basename(capture), COLUMNS));
+    this.#file = createParquet(folder, paths[0] === "-" ? "capture" : basename(paths[0]!), COLUMNS, paths);
   }
 
   add(exchange: Exchange): void {
     const { time, sent, received } = exchange;
-    this.#file().add(
+    this.#file.add(
       Object.assign(columnsOf(exchange), {
         time: Number.isNaN(time) ? null : Math.floor(time),
         request: this.#textOf(exchange, sent),
@@ -66,7 +64,7 @@ export class ParquetOutput implements CaptureOutput {
   }
 
   end(): void {
-    this.#file().end();
+    this.#file.end();
   }
 
   #textOf(exchange: Exchange, message: DissectedMessage | undefined): Uint8Array | null {

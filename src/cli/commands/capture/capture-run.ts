@@ -43,7 +43,7 @@ export async function runCapture(
   const filter = options.tree === undefined ? options : {};
   const isWanted = matcherOf(filter, catalog, (exchange: Exchange) => placesOf(catalog, names, exchange));
   const keylog = readKeyLog(options.keylog);
-  const output = await openOutput(paths[0]!, options, {
+  const output = await openOutput(paths, options, {
     terminal,
     catalog,
     names,

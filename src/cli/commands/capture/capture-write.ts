@@ -3,7 +3,7 @@ import { counted, grouped } from "../../../core/text/index.ts";
 import { CaptureCopy } from "../../../live/record/index.ts";
 import { type CommandFilter, FILTERS } from "../../../traffic/analysis/index.ts";
 import type { CopyNote, Exchange, TopicNames, TrafficEvent } from "../../../traffic/dissect/index.ts";
-import { NewFile } from "../../io/new-file.ts";
+import { createRecording, type LargeOutput } from "../../io/large-output.ts";
 import { BAD_INPUT } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { usage } from "../arguments.ts";
@@ -24,7 +24,7 @@ export class WriteOutput implements CaptureOutput {
   readonly #terminal: Terminal;
   readonly #path: string;
   readonly #keepsRecords: boolean;
-  readonly #file: NewFile;
+  readonly #file: LargeOutput;
   readonly #copy: CaptureCopy;
 
   /** @throws KwireError `file` if the file exists, or can't be created */
@@ -35,7 +35,7 @@ export class WriteOutput implements CaptureOutput {
     this.#terminal = terminal;
     this.#path = path;
     this.#keepsRecords = options.records === true;
-    this.#file = new NewFile(path);
+    this.#file = createRecording(path);
     this.#copy = new CaptureCopy({
       names,
       keepsRecords: this.#keepsRecords,

@@ -53,10 +53,10 @@ export function isListing(options: CaptureCommandOptions): boolean {
 
 /**
  * Opens the output that the options choose, and loads only what that needs.
- * @param capture the path of the first file
+ * @param paths the files of the capture
  */
 export async function openOutput(
-  capture: string,
+  paths: readonly string[],
   options: CaptureCommandOptions,
   context: OutputContext,
 ): Promise<CaptureOutput> {
@@ -78,7 +78,7 @@ export async function openOutput(
   }
   if (parquet !== undefined) {
     const { ParquetOutput } = await import("./capture-parquet.ts");
-    return new ParquetOutput(catalog, messages, onDamage, parquet, capture);
+    return new ParquetOutput(catalog, messages, onDamage, parquet, paths);
   }
   if (upgradeTo !== undefined) {
     const { UpgradeOutput } = await import("./capture-upgrade.ts");

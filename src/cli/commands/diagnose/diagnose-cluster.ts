@@ -7,8 +7,8 @@ import type { TrafficEvent } from "../../../traffic/dissect/index.ts";
 import type { DiagnosisReport } from "../../../troubleshoot/diagnosis/index.ts";
 import { askDirectory, probeCluster } from "../../../troubleshoot/probe/index.ts";
 import { ForcedStop, interruptible } from "../../io/interruptible.ts";
+import { createRecording } from "../../io/large-output.ts";
 import { limitHeap } from "../../io/limit-heap.ts";
-import { NewFile } from "../../io/new-file.ts";
 import { shellWord } from "../../io/shell-word.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { usage } from "../arguments.ts";
@@ -40,7 +40,7 @@ export async function askCluster(terminal: Terminal, flags: Flags, brokerFlags: 
   limitHeap();
   const { write, html, clientId: _, ...connection } = flags;
   const options = optionsOfFlags(flags.to, connection);
-  const file = write === undefined ? undefined : new NewFile(write);
+  const file = write === undefined ? undefined : createRecording(write);
   if (file) await loadCodecs();
   const sink = file && { write: (bytes: Uint8Array) => file.write(bytes), isFull: () => false };
   const recording = sink && probeRecording(sink, flags.records === true);

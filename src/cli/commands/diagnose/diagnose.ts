@@ -5,6 +5,7 @@ import { capital } from "../../../core/text/index.ts";
 import { type CommandFilter, parseDuration } from "../../../traffic/analysis/index.ts";
 import { TopicNames } from "../../../traffic/dissect/index.ts";
 import { clusterAdviceOf, diagnoseFiles } from "../../../troubleshoot/diagnosis/index.ts";
+import { checkOutput } from "../../io/output-file.ts";
 import { readLive } from "../../io/read-live.ts";
 import { shellWord } from "../../io/shell-word.ts";
 import { oneLine } from "../../io/style.ts";
@@ -19,7 +20,7 @@ import { reportHtml } from "./diagnose-html.ts";
 import { printReport, reportText } from "./diagnose-text.ts";
 import { EvidenceRows } from "./evidence-rows.ts";
 import { groupAdviceOf } from "./group-advice.ts";
-import { mayReplace, writePage } from "./page-file.ts";
+import { PAGE, writePage } from "./page-file.ts";
 import { PipeFindings } from "./pipe-findings.ts";
 import { asksForProfiles, profileHint, profilesText } from "./profile-text.ts";
 
@@ -66,9 +67,8 @@ export function addDiagnose(program: Command, terminal: Terminal): void {
   addBrokerFlags(command)
     .addHelpText("after", EXAMPLES)
     .action(async (paths: string[], options: DiagnoseOptions) => {
-      // "--html *.pcap" would take the first capture as the page.
-      if (options.html !== undefined && !mayReplace(options.html))
-        throw usage("diagnose", `--html: expected a new file or one that ends in .html, got "${options.html}"`);
+      if (options.html === "-") throw usage("diagnose", '--html: expected the name of a file, got "-"');
+      if (options.html !== undefined) checkOutput(options.html, PAGE);
       const [first] = paths;
       const isAddress = paths.length === 1 && options.to === undefined && ADDRESS.test(first!) && !existsSync(first!);
       if (isAddress || (first === undefined && namesCluster(options))) {

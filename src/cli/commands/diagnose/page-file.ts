@@ -1,23 +1,11 @@
-import { statSync, writeFileSync } from "node:fs";
-import { fileError } from "../../io/input.ts";
+import { type OutputKind, recognizeByStart, writeOutput } from "../../io/output-file.ts";
 import type { Terminal } from "../../io/terminal.ts";
 
-/** Whether `--html` may write to a path. */
-export function mayReplace(path: string): boolean {
-  if (path === "-") return false;
-  try {
-    return /\.html?$/i.test(path) || statSync(path).size === 0;
-  } catch {
-    return true;
-  }
-}
+/** The page of `--html`. */
+export const PAGE: OutputKind = recognizeByStart("a report", /^<!doctype html>.*Written\s+by\s+kwire\s+diagnose\./is);
 
 /** Writes the page of `--html`, and says so. */
 export function writePage(terminal: Terminal, path: string, html: string): void {
-  try {
-    writeFileSync(path, html);
-  } catch (error) {
-    throw fileError(path, error as Error);
-  }
+  writeOutput(path, PAGE, html);
   terminal.note(`${path} written.`);
 }

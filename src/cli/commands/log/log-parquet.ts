@@ -16,6 +16,7 @@ const COLUMNS = {
   key: "text",
   value: "text",
   headers: "text",
+  transaction: "string",
 } as const;
 
 /** The end of the year 9999. Python can't read later times. */
@@ -31,8 +32,8 @@ export function recordTable(
   catalog: Catalog,
   { file, decoder, matcher }: ShownSegment,
 ): BatchOutput {
-  const table = createParquet(folder, name, COLUMNS);
-  const add: BatchOutput["add"] = ({ producerId }, bytes) =>
+  const table = createParquet(folder, name, COLUMNS, [file.name]);
+  const add: BatchOutput["add"] = ({ producerId, transaction }, bytes) =>
     readRecords(catalog, bytes, (record) => {
       if (!matcher.record(record)) return;
       const { offset, timestamp, sequence, control, headers } = record;
@@ -47,6 +48,7 @@ export function recordTable(
         key: decoded ? textOf(decoded.key) : cellOf(record.key),
         value: decoded ? textOf(decoded.value) : cellOf(record.value),
         headers: JSON.stringify(headers.map(({ key, value }) => ({ key, value: bytesJson(value) }))),
+        transaction,
       });
     })?.reason;
   return { add, end: table.end };

@@ -86,9 +86,9 @@ export class LogPrinter {
 
   /** Prints a file, or the segments of a folder. The folder's other files are only checked. */
   async print(path: string): Promise<void> {
-    const { tree, parquet } = this.#options;
+    const { tree } = this.#options;
     this.#isFolder = isFolder(path);
-    this.#reading.findsOutcomes = this.#showsBatches && tree === undefined && parquet === undefined;
+    this.#reading.findsOutcomes = this.#showsBatches && tree === undefined;
     this.#damaged.clear();
     this.#routine.clear();
     this.#emptySegments = 0;

@@ -1,14 +1,16 @@
-import { statSync } from "node:fs";
 import type { Judgement, LogAccess, TapWatch, Trial } from "../../../troubleshoot/verdict/index.ts";
+import { JUNIT } from "../../io/junit-xml.ts";
+import { isStream, recognizeByStart, resetOutput, writeOutput } from "../../io/output-file.ts";
 import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
-import { writeReportFile } from "./report-file.ts";
 import { addStopRemarks, type StopRemark } from "./stop-remarks.ts";
 import type { TapFlags } from "./tap-flags.ts";
 import type { Stop } from "./tap-stop.ts";
 import { runCheck } from "./user-check.ts";
 import { verdictJunit } from "./verdict-junit.ts";
 import { verdictText, withProgram } from "./verdict-text.ts";
+
+const REPORT = recognizeByStart("a report", /^\{\s*"verdict":\s*"\w+",\s*"reasons":\s*\[/);
 
 const EXIT_CODES: Readonly<Record<Judgement["verdict"], number>> = {
   passed: 0,
@@ -28,6 +30,18 @@ interface EndedRun {
   remarks: readonly StopRemark[];
 }
 
+/**
+ * Empties the files of `--report` and `--junit`. So a wrong path fails early, and a run that fails leaves no old verdict.
+ * @throws KwireError `file`
+ */
+export function resetReports({ report, junit }: TapFlags): void {
+  try {
+    if (report !== undefined) resetOutput(report, REPORT);
+  } finally {
+    if (junit !== undefined) resetOutput(junit, JUNIT);
+  }
+}
+
 /** Reads the log, prints the verdict, writes its files, and sets the exit code. */
 export async function giveVerdict(
   terminal: Terminal,
@@ -35,10 +49,9 @@ export async function giveVerdict(
   { tap, watch, logAccess, stop, remarks }: EndedRun,
 ): Promise<void> {
   const writeReport = (path: string, judgement?: Judgement): void =>
-    writeReportFile(path, `${JSON.stringify(watch.report(tap, judgement), null, 2)}\n`);
+    writeOutput(path, REPORT, `${JSON.stringify(watch.report(tap, judgement), null, 2)}\n`);
   // After a signal, `docker stop` may kill the tap before the log is read.
-  if (stop.signal && flags.report !== undefined && statSync(flags.report, { throwIfNoEntry: false })?.isFile())
-    writeReport(flags.report);
+  if (stop.signal && flags.report !== undefined && !isStream(flags.report)) writeReport(flags.report);
   const check = flags.check === undefined ? undefined : await runCheck(flags.check);
   watch.run.hasCheckResult = check?.[0] === "checked" || check?.[0] === "failure";
   const progress = setTimeout(() => terminal.note("Reading the log for the verdict …"), PROGRESS_MS);
@@ -53,7 +66,11 @@ export async function giveVerdict(
     terminal.note("If your service exits on purpose, so that a supervisor starts it again, add --restart.");
   if (flags.report !== undefined) writeReport(flags.report, judgement);
   if (flags.junit !== undefined)
-    writeReportFile(flags.junit, verdictJunit(watch.report(tap, judgement), flags.scenario?.join(", ") ?? "kwire tap"));
+    writeOutput(
+      flags.junit,
+      JUNIT,
+      verdictJunit(watch.report(tap, judgement), flags.scenario?.join(", ") ?? "kwire tap"),
+    );
   terminal.exitCode = stop.programCode || EXIT_CODES[judgement.verdict] || terminal.exitCode;
 }
 

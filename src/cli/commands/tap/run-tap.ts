@@ -4,13 +4,13 @@ import { TopicNames } from "../../../traffic/dissect/index.ts";
 import { logAccessOf, type ObservedTap, observeEvents, startObservedTap } from "../../../troubleshoot/tap/index.ts";
 import { IdleWatch, outlivesKill, parseTimeLimit, type TapWatch } from "../../../troubleshoot/verdict/index.ts";
 import { limitHeap } from "../../io/limit-heap.ts";
+import { openRecording } from "../../io/output-file.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { openPayloads } from "../payloads/payload-options.ts";
 import { Announcer } from "./announcer.ts";
-import { createRecordingFile, fileView } from "./file-view.ts";
-import { giveVerdict } from "./final-verdict.ts";
+import { fileView } from "./file-view.ts";
+import { giveVerdict, resetReports } from "./final-verdict.ts";
 import { TappedProgram } from "./program.ts";
-import { prepareReportFile } from "./report-file.ts";
 import { sparseWarnings } from "./sparse-warnings.ts";
 import { planOf, type TapFlags, tapOptionsOf } from "./tap-flags.ts";
 import { TapServers } from "./tap-servers.ts";
@@ -31,10 +31,9 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
     terminal.warn(`can't write to standard output (${code}). The traffic goes on.`),
   );
   const hasProgram = command.length > 0;
-  const reportFiles = [flags.report, flags.junit].filter((path) => path !== undefined);
-  for (const path of reportFiles) prepareReportFile(path);
+  resetReports(flags);
   const { rules, criteria } = planOf(flags);
-  const hasVerdict = hasProgram || reportFiles.length > 0 || criteria.expectations.length > 0;
+  const hasVerdict = hasProgram || (flags.report ?? flags.junit) !== undefined || criteria.expectations.length > 0;
   const names = new TopicNames();
   const context = { terminal, stdout, names, payloads: await openPayloads(terminal, "tap", flags, names) };
   const views = await viewsOf(context, flags, hasVerdict);
@@ -78,7 +77,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
     const noted = met.then(() => views.watch?.noteOutputEnds(logAccessOf(options, flags.config, flags)));
     if (program || flags.readyJson) await noted;
     // The file comes last, so that a wrong flag leaves none behind.
-    const file = flags.write === undefined ? undefined : createRecordingFile(flags.write);
+    const file = flags.write === undefined ? undefined : openRecording(flags.write);
     limitHeap();
     let stopped = program ? undefined : untilSignal(criteria.timeLimitMs);
     announcer.writeReadyLine();
@@ -99,7 +98,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
       stopped = untilExit(program, exitCode, criteria.timeLimitMs, quietMs > 0 ? idleOptions : undefined);
     }
     // If the program is missing, the file stays empty, and the next run can use it.
-    if (file) all.push(fileView(terminal, file, flags.showSecrets ?? false));
+    if (file) all.push(fileView(terminal, flags.write!, file, flags.showSecrets ?? false));
     announcer.printAddresses(options.to, hasProgram);
     void met.then((line) => (line ? terminal.warn(line) : announcer.printSettings(hasProgram)));
     stop = await stopped!;
