@@ -117,3 +117,12 @@ test("with the zone UTC, a query gets the same rows from the tables of e8d0598 a
   expect(stored).toEqual(["[(71,)]", "[(32,)]"]);
   expect(query(today, "SET TimeZone = 'UTC'", hour, offsets).slice(1)).toEqual(stored);
 });
+
+test("a query finds the aborted records in a folder that also has a table without that column", () => {
+  const mixed = join(directory, "mixed");
+  cpSync(locateStored("tables/ec49830/records"), mixed, { recursive: true });
+  execFileSync(COMMAND[0]!, [COMMAND[1]!, "log", TRANSACTIONS, "--parquet", mixed], { stdio: "ignore" });
+  const all = "SELECT count(key) > 0, count(*) FROM '*.parquet'";
+  const aborted = `SELECT "offset" FROM read_parquet('*.parquet', union_by_name = true) WHERE transaction = 'aborted'`;
+  expect(run("test/e2e/tools/analytics/query.py", mixed, all, aborted)).toEqual(["[(True, 39)]", "[(3,), (4,)]"]);
+});
