@@ -18,16 +18,16 @@ const site = new GrowingSite();
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => setImmediate(stop));
 
 const port = Number(values.port ?? DEFAULT_PORT);
-const { url } = await startLocalServer(site.listener, { port, nextFree: values.port === undefined }).catch(
+const server = await startLocalServer(site.listener, { port, nextFree: values.port === undefined }).catch(
   (error: Error) => {
     console.error(`npm start: ${error.message}`);
     process.exit(1);
   },
 );
 void site.started.then(() => {
-  console.log(url);
+  console.log(server.url);
   console.error("Open this link in your browser. Press Ctrl-C to stop.");
-  if (!values["no-open"] && process.stdout.isTTY) void openBrowser(url);
+  if (!values["no-open"] && process.stdout.isTTY) void openBrowser(server);
 });
 
 if (!(await bundleCatalog())) process.exit(1);
@@ -41,7 +41,7 @@ const isBuilt = await buildSite(schemas, programs, (astro) =>
 );
 if (!isBuilt) process.exit(1);
 site.complete(readSiteFolder(`${ROOT}site/dist`));
-console.error(`All pages are built, and served at ${url}`);
+console.error(`All pages are built, and served at ${server.url}`);
 
 /** Ctrl-C is how this is meant to end, unless the build is still running. */
 function stop(): never {

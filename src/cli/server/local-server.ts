@@ -3,6 +3,7 @@ import { createServer, type RequestListener, type Server, type ServerResponse } 
 import type { AddressInfo } from "node:net";
 import { KwireError } from "../../core/error/index.ts";
 import { hasOwnHost } from "./guards.ts";
+import { OneTimeLinks } from "./one-time-links.ts";
 
 const HOST = "127.0.0.1";
 const PORTS_TRIED = 20;
@@ -21,6 +22,8 @@ export interface PortOptions {
 export interface LocalServer {
   /** Its address, with a slash at the end. */
   url: string;
+  /** Returns an address that leads to a page once, for a browser's command line. The page starts at the site's root. */
+  oneTimeLinkTo: (page: string) => string;
   /** Stops the server and closes its connections. */
   close: () => Promise<void>;
 }
@@ -30,12 +33,14 @@ export interface LocalServer {
  * @throws KwireError `invalid-value` if the port is in use or not allowed
  */
 export async function startLocalServer(listener: RequestListener, options: PortOptions): Promise<LocalServer> {
+  const links = new OneTimeLinks();
   const server = createServer((request, response) => {
     // A meta element can't set this part of the policy.
     response.setHeader("Content-Security-Policy", "frame-ancestors 'none'");
     response.setHeader("X-Content-Type-Options", "nosniff");
-    if (hasOwnHost(request)) listener(request, response);
-    else refuse(response, 421, "This server only responds to localhost and 127.0.0.1.");
+    if (!hasOwnHost(request)) refuse(response, 421, "This server only responds to localhost and 127.0.0.1.");
+    else if (links.handles(request)) links.respond(request, response);
+    else listener(request, response);
   });
   await listen(server, options);
   const close = (): Promise<void> =>
@@ -43,7 +48,8 @@ export async function startLocalServer(listener: RequestListener, options: PortO
       server.close(() => resolve());
       server.closeAllConnections();
     });
-  return { url: `http://${HOST}:${(server.address() as AddressInfo).port}/`, close };
+  const url = `http://${HOST}:${(server.address() as AddressInfo).port}/`;
+  return { url, oneTimeLinkTo: (page) => url + links.add(page), close };
 }
 
 /** Responds with an error status and its reason as plain text. */

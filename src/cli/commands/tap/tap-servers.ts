@@ -55,9 +55,9 @@ export class TapServers {
     if (this.#control)
       terminal.note(`Control: ${this.#control.url}faults${process.env.KWIRE_TOKEN ? "" : ` token ${token}`}`);
     if (!this.#ui) return;
-    const link = `${this.#ui.url}workbench/#tap=${encodeURIComponent(token)}`;
-    terminal.note(`Workbench:\n${link}`);
-    if (this.#flags.open && terminal.columns !== undefined) void openBrowser(link);
+    const page = `workbench/#tap=${encodeURIComponent(token)}`;
+    terminal.note(`Workbench:\n${this.#ui.url}${page}`);
+    if (this.#flags.open && terminal.columns !== undefined) void openBrowser(this.#ui, page);
   }
 
   async close(): Promise<void> {
