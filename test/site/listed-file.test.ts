@@ -6,6 +6,7 @@ import { fromHex } from "../../src/core/wire/index.ts";
 import { randomOf, SEED } from "../random.ts";
 import { chooseByTier } from "../sample.ts";
 import { readData } from "../traffic/dissect/data.ts";
+import { batchOf, PASSWORD_RECORD } from "../traffic/log/metadata-values.ts";
 
 const CAPTURE = readData("java-txn.pcap");
 const SEGMENT = readFileSync(new URL("../cli/logdir/java-txn-0/00000000000000000002.log", import.meta.url));
@@ -104,6 +105,11 @@ test("a row of a metadata log names each type and topic, and no other value", as
     ["TopicRecord java-none", "PartitionRecord java-none"],
     ["TopicRecord __consumer_offsets", "ConfigRecord __consumer_offsets", "PartitionRecord __consumer_offsets"],
   ]);
+});
+
+test("a row only names metadata with a password, even after other records", async () => {
+  const { entries } = (await fileOf(batchOf(["before", PASSWORD_RECORD, ["key", "after"]])).list())!;
+  expect(entries[0]!.summary).toBe("ConfigRecord  |  before  |  key: after");
 });
 
 test("the filter finds each topic of a snapshot, although one batch has them all", async () => {

@@ -13,7 +13,16 @@ import {
 /** Its records have SCRAM keys and the passwords in configurations. */
 export const METADATA_TOPIC = "__cluster_metadata";
 
-/** Decodes the records of one segment of Kafka's own topics. People copy segments to other folders, so the first records decide which topic it is. */
+/** What is shown in place of a record's key and value. */
+interface DecodedRecord {
+  key: unknown;
+  value: unknown;
+}
+
+/**
+ * Decodes the records of one segment of Kafka's own topics. People copy segments to other folders, so the first records
+ * decide which topic it is. They can be damaged, so metadata with a secret is recognized in any topic.
+ */
 export class RecordDecoder {
   /** Undefined while the records haven't shown it. Empty for other topics than Kafka's. */
   topic: string | undefined;
@@ -35,27 +44,39 @@ export class RecordDecoder {
   }
 
   /** Returns the key and value by their schemas; undefined if they have none. */
-  decode({ offset, key, value, control }: AnyRecord): { key: unknown; value: unknown } | undefined {
+  decode({ offset, key, value, control }: AnyRecord): DecodedRecord | undefined {
     if (control?.value === null) this.unknownOffset ??= offset;
     if (control) return undefined;
     this.topic ??= this.#recognize(key, value);
     const topic = this.topic ?? this.#named;
-    if (topic === "") return undefined;
+    if (topic === "") return this.#decodeSecretMetadata(key, value);
     const json = logRecordJson(this.#catalog, topic, key, value);
     if (!json) this.unknownOffset ??= offset;
     else if (json.value?.error) this.malformed ??= { offset, reason: String(json.value.error) };
-    return this.#showSecrets || topic !== METADATA_TOPIC ? json : this.#hide(json);
+    return topic === METADATA_TOPIC ? this.#hide(json) : (json ?? this.#decodeSecretMetadata(key, value));
   }
 
-  #hide(json: LogRecordJson | undefined): { key: unknown; value: unknown } {
+  /** Metadata without a secret stays as it is, because a user's value of four bytes can fit by chance. */
+  #decodeSecretMetadata(key: Uint8Array | null, value: Uint8Array | null): DecodedRecord | undefined {
+    const json = key === null ? logRecordJson(this.#catalog, METADATA_TOPIC, key, value) : undefined;
+    const hasSecret = json !== undefined && !this.#secretsOf(json).next().done;
+    return hasSecret ? this.#hide(json) : undefined;
+  }
+
+  #hide(json: LogRecordJson | undefined): DecodedRecord | undefined {
+    if (this.#showSecrets) return json;
     this.hasHidden ||= !json;
     if (!json) return { key: null, value: HIDDEN };
-    const { name, version, data } = json.value as { name: string; version: number; data: StructValue };
-    for (const { holder, field } of secretsIn(this.#catalog, this.#catalog.layout(name, version).struct, data)) {
+    for (const { holder, field } of this.#secretsOf(json)) {
       holder[field.key] = HIDDEN;
       this.hasHidden = true;
     }
     return json;
+  }
+
+  #secretsOf(metadata: LogRecordJson): ReturnType<typeof secretsIn> {
+    const { name, version, data } = metadata.value as { name: string; version: number; data: StructValue };
+    return secretsIn(this.#catalog, this.#catalog.layout(name, version).struct, data);
   }
 
   #recognize(key: Uint8Array | null, value: Uint8Array | null): string | undefined {

@@ -18,9 +18,10 @@ export function createMetadataPreview(): (record: AnyRecord) => string | undefin
   const decoder = new RecordDecoder(defaultCatalog(), undefined);
   const topicNames = new Map<string | undefined, string | undefined>();
   return (record) => {
-    if ((decoder.topic ?? METADATA_TOPIC) !== METADATA_TOPIC) return undefined;
-    const value = decoder.decode(record)?.value;
-    if (decoder.topic !== METADATA_TOPIC || record.control) return undefined;
+    // Of Kafka's own records, only metadata has no key.
+    if (record.key && (decoder.topic ?? METADATA_TOPIC) !== METADATA_TOPIC) return undefined;
+    const { key, value } = decoder.decode(record) ?? {};
+    if (key !== null) return undefined;
     if (typeof value !== "object") return "unknown record";
     const { name: type, data } = value as MetadataValue;
     if (type === "TopicRecord") topicNames.set(data.topicId, data.name);
