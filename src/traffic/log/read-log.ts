@@ -5,7 +5,7 @@ import { type AnyRecord, readRecords } from "../../core/protocol/index.ts";
 import { inFile, openSource, type Source } from "../analysis/index.ts";
 import { damageAt, type LogFile, parseLogName } from "./log-file.ts";
 import { readPartition } from "./read-partition.ts";
-import { isDamaged, PROBLEM_NAMES, type SegmentBatch } from "./segment-batch.ts";
+import { type BatchProblem, isDamaged, PROBLEM_NAMES, type SegmentBatch } from "./segment-batch.ts";
 
 /** A batch of a log. It stays valid after the loop has moved on. */
 export interface LogBatch extends SegmentBatch {
@@ -13,7 +13,7 @@ export interface LogBatch extends SegmentBatch {
   bytes: Uint8Array;
   /**
    * Decompresses and returns its records. Nothing in them is hidden.
-   * @throws KwireError if they can't be read
+   * @throws KwireError if the batch has a wrong CRC, or if they can't be read
    */
   records(): AnyRecord[];
 }
@@ -35,10 +35,15 @@ export async function* readLog(sources: Source | readonly Source[]): AsyncGenera
       if (event.kind === "damage") error ??= inFile(event.error, event.file.name);
       if (event.kind !== "batch") continue;
       const { batch, file } = event;
-      if (isDamaged(event))
-        error ??= damageAt(`${file.name}, batch at position ${batch.position}`, PROBLEM_NAMES[batch.problems.at(-1)!]);
+      const errorFor = (problem: BatchProblem): KwireError =>
+        damageAt(`${file.name}, batch at position ${batch.position}`, PROBLEM_NAMES[problem]);
+      if (isDamaged(event)) error ??= errorFor(batch.problems.at(-1)!);
       const bytes = event.bytes.slice();
-      yield { ...batch, bytes, records: () => recordsIn(bytes) };
+      const records = (): AnyRecord[] => {
+        if (batch.problems.includes("wrong-crc")) throw errorFor("wrong-crc");
+        return recordsIn(bytes);
+      };
+      yield { ...batch, bytes, records };
     }
   if (error) throw error;
 }

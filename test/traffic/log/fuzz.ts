@@ -40,7 +40,8 @@ export async function fuzzOnce(seed: number): Promise<string | undefined> {
     if (/[^\P{Cc}\t\n]/u.test((options.includes("ndjson") ? "" : stdout) + stderr))
       throw new Error("control characters");
     if (options.includes("ndjson")) for (const line of stdout.split("\n")) if (line) JSON.parse(line);
-    if (name.endsWith(".log")) for await (const batch of readLog(bytes)) batch.records();
+    if (name.endsWith(".log"))
+      for await (const batch of readLog(bytes)) if (!batch.problems.includes("wrong-crc")) batch.records();
   } catch (error) {
     if (!(error instanceof KwireError)) return `seed ${seed}, ${name} ${options}: ${(error as Error).stack}`;
   } finally {

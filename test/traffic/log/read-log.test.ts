@@ -65,6 +65,15 @@ test.each([
   expect(batches).toHaveLength(count);
 });
 
+test("a batch with a wrong CRC has no records, and the batches around it do", async () => {
+  const batches: LogBatch[] = [];
+  await all(readLog(Buffer.from(BYTES).fill(9, 200, 201)), batches).catch(() => {});
+  const [damaged] = batches.splice(1, 1);
+  const error = { name: "KwireError", code: "malformed", message: "bytes, batch at position 78: wrong CRC" };
+  expect(damaged!.records).toThrow(expect.objectContaining(error));
+  expect(batches.flatMap((batch) => batch.records()).map(({ offset }) => offset)).toEqual([2n, 5n, 6n, 7n, 8n]);
+});
+
 test.each([
   ["missing.log", "no such file"],
   [LOGS, "expected the folder of a partition"],
