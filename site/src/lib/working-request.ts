@@ -40,7 +40,7 @@ export function workingRequest(catalog: Catalog, api: Api, version: number): Wor
   completeRequest(layout, request.body);
   const changes = replaced
     .filter(({ struct, field, value }) => !valuesEqual(struct[field.key] as Value, value))
-    .map(({ struct, field, path }) => `${path}=${formatJson(struct[field.key] as JsonValue)}`);
+    .map(({ struct, field }) => `${field.key}=${formatJson(struct[field.key] as JsonValue)}`);
   const placeholders = fields.filter(isPlaceholder).map(({ path }) => path);
   if (changes.length + placeholders.length === 0) return undefined;
   const bytes = encodeFrame(catalog, request);
