@@ -57,6 +57,14 @@ function writtenHex({ type, schema, apiKey, version, body, stored }: Vector): st
 }
 
 describe("codecs that were generated", () => {
+  test("count strings for maxElements, but not numbers", () => {
+    // The state filter "a" and two producer IDs, then the same with two state filters.
+    const decodeFilters = (states: string) =>
+      codecOf("ListTransactionsRequest", 0).decode(fromHex(`${states}03${"00".repeat(16)}00`)!, { maxElements: 1 });
+    expect(decodeFilters("020261")).toEqual({ stateFilters: ["a"], producerIdFilters: [0n, 0n] });
+    expect(() => decodeFilters("0302610261")).toThrow(expect.objectContaining({ code: "limit" }));
+  });
+
   test("are there for every version that the release has", () => {
     const versions = chooseMessages(catalog, [], "all").flatMap(({ name, versions }) =>
       versions.map((version) => codecOf(name, version).subject === `${name} v${version}`),

@@ -56,6 +56,15 @@ describe.each(GENERATING_COMMITS)("the code of %s", async (commit) => {
     expect(codecs.consumerProtocolAssignmentV3.decode(fromHex(hex)!)).toEqual(body);
   });
 
+  test("refuses more than 2,000,000 array elements, unless you raise the limit", () => {
+    // The count of 2,000,001 assigned topics, and zeros for each of them and for the user data.
+    const bytes = new Uint8Array(6 + 6 * 2_000_001 + 4);
+    bytes.set(fromHex("0003001e8481")!);
+    const codec = codecs.consumerProtocolAssignmentV3;
+    expect(() => codec.decode(bytes)).toThrow(expect.objectContaining({ code: "limit", byteOffset: 2 }));
+    expect(() => codec.decode(bytes, { maxElements: 2_000_001 })).not.toThrow();
+  });
+
   test("throws errors with a code, and with the path of a wrong value", () => {
     const codec = codecs.metadataResponseV12;
     const truncated = fromHex(removeSpaces("00000000 02 00000001 06 636166c3a9 0000"))!;

@@ -12,3 +12,8 @@ export const FIXED_SIZES: Readonly<Partial<Record<TypeLayout["kind"], number>>> 
   uuid: 16,
   float64: 8,
 };
+
+/** Whether a type is an integer or a float. */
+export function isNumberType({ kind }: TypeLayout): boolean {
+  return kind in FIXED_SIZES && kind !== "bool" && kind !== "uuid";
+}

@@ -6,7 +6,7 @@
 
 export { defaultStruct, zeroValue } from "./default-value.ts";
 export { findFields } from "./find-fields.ts";
-export { FIXED_SIZES } from "./fixed-sizes.ts";
+export { FIXED_SIZES, isNumberType } from "./fixed-sizes.ts";
 export type {
   ArrayLayout,
   FieldLayout,

@@ -1,7 +1,7 @@
 import { schemaCatalog } from "../catalog/index.ts";
 import { KwireError } from "../error/index.ts";
 import { presentFields, type StructLayout, type StructValue, structOf, type Value } from "../layout/index.ts";
-import type { EncodedBytes, FrameHeader } from "../wire/index.ts";
+import type { ElementLimit, EncodedBytes, FrameHeader } from "../wire/index.ts";
 import { frameCodec } from "./codecs.ts";
 
 /** One field in a decoded body, at any depth. */
@@ -21,6 +21,8 @@ export interface AnyFrameCodec {
    * @throws WireError if the bytes are not one frame of this API and version
    */
   decodeFrame(bytes: Uint8Array): { header: FrameHeader; body: StructValue };
+  /** Reads a whole frame with your own limit for array elements. */
+  decodeFrame(bytes: Uint8Array, options: ElementLimit | undefined): { header: FrameHeader; body: StructValue };
   /**
    * Writes size, header and body.
    * @throws WireError if a value doesn't fit
@@ -53,7 +55,7 @@ export function codecForFrame(frame: {
   const api = schemaCatalog().api(apiKey);
   const codec = frameCodec(api, kind, apiVersion);
   return {
-    decodeFrame: (bytes) => codec.decodeFrame(bytes),
+    decodeFrame: codec.decodeFrame,
     encodeFrame: (header, body) => codec.encodeFrame(header, body as never),
     listFields: (body) => listFieldsOf(schemaCatalog().layout(api[kind].name, apiVersion).struct, body as StructValue),
   };

@@ -2,7 +2,7 @@ import type { Direction } from "../catalog/index.ts";
 import type { KnownApis, RequestPiece, ResponsePiece, TokenPiece } from "../conversation/index.ts";
 import { leftoverError, WireError } from "../error/index.ts";
 import type { StructValue } from "../layout/index.ts";
-import type { FrameCodec } from "../wire/index.ts";
+import type { ElementLimit, FrameCodec } from "../wire/index.ts";
 import { checkAttached, plainJson } from "../wire/index.ts";
 
 /** The APIs and codecs that a reader knows. */
@@ -13,7 +13,11 @@ export interface FrameSource extends KnownApis {
 }
 
 /** Adds to a piece what a program needs: the name of the API, the body, and a way to decode it. */
-export function frameOf(source: FrameSource, piece: RequestPiece | ResponsePiece | TokenPiece): object {
+export function frameOf(
+  source: FrameSource,
+  piece: RequestPiece | ResponsePiece | TokenPiece,
+  limit: ElementLimit,
+): object {
   const { kind, byteOffset, bytes } = piece;
   if (kind === "token") return { kind, byteOffset, bytes, token: bytes.subarray(4) };
   const { apiKey, correlationId } = piece.request;
@@ -28,7 +32,7 @@ export function frameOf(source: FrameSource, piece: RequestPiece | ResponsePiece
     if (!api) throw new WireError(`unknown API key ${apiKey}`, { code: "unknown-message" });
     checkAttached(bytes);
     const codec = source.codecOf(kind, apiKey, apiVersion);
-    const { value, end } = codec.decodeAt(bytes, piece.bodyStart, bytes.length);
+    const { value, end } = codec.decodeAt(bytes, piece.bodyStart, bytes.length, limit);
     if (end === bytes.length) return value;
     throw leftoverError(bytes.length - end, end, codec.subject);
   };

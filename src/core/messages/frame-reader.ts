@@ -1,10 +1,10 @@
 import type { Direction } from "../catalog/index.ts";
 import { Conversation, SpareBlocks } from "../conversation/index.ts";
-import { checkBytes } from "../wire/index.ts";
+import { checkBytes, type ElementLimit } from "../wire/index.ts";
 import { type FrameSource, frameOf } from "./frame-of.ts";
 
 /** Options of every frame reader. */
-export interface ReaderOptions {
+export interface ReaderOptions extends ElementLimit {
   /** Largest size of a frame: 100 MiB by default, as in brokers. */
   maxFrameBytes?: number;
   /**
@@ -73,7 +73,7 @@ export function readerOf(role: "server" | "client", source: FrameSource, options
     push(chunk) {
       checkBytes(chunk);
       conversation.add(direction, chunk);
-      return readFrames(source, conversation, direction);
+      return readFrames(source, conversation, direction, options);
     },
     end: () => void conversation.end(direction),
     expectTokens: () => conversation.expectTokens(direction, true),
@@ -89,11 +89,12 @@ function* readFrames(
   source: FrameSource,
   conversation: Conversation,
   direction: Direction,
+  limit: ElementLimit,
 ): Generator<object, void, undefined> {
   try {
     // A conversation that stops has no unknown pieces.
     for (let piece = conversation.next(direction); piece; piece = conversation.next(direction))
-      if (piece.kind !== "unknown") yield frameOf(source, piece);
+      if (piece.kind !== "unknown") yield frameOf(source, piece, limit);
   } finally {
     conversation.detach(direction);
   }

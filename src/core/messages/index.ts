@@ -3,7 +3,15 @@
  * @module
  */
 
-export type { EncodedBytes, FrameCodec, FrameHeader, Input, MessageCodec, UnknownTag } from "../wire/index.ts";
+export type {
+  ElementLimit,
+  EncodedBytes,
+  FrameCodec,
+  FrameHeader,
+  Input,
+  MessageCodec,
+  UnknownTag,
+} from "../wire/index.ts";
 export * as apiKeys from "./api-keys.ts";
 export { type AnyFrameCodec, type BodyField, codecForFrame } from "./codec-for-frame.ts";
 export {

@@ -1,5 +1,6 @@
 import { leftoverError, WireError } from "../error/index.ts";
 import { checkBytes } from "./check-range.ts";
+import type { ElementLimit } from "./element-limit.ts";
 import type { EncodedBytes } from "./encoded-bytes.ts";
 import type { FastReader } from "./fast-reader.ts";
 import { FastWriter } from "./fast-writer.ts";
@@ -42,6 +43,8 @@ export interface FrameCodec<Body> extends MessageCodec<Body>, ApiFacts {
    * @throws WireError if the bytes are not one frame of this API and version
    */
   decodeFrame(bytes: Uint8Array): { header: FrameHeader; body: Body };
+  /** Reads a whole frame with your own limit for array elements. */
+  decodeFrame(bytes: Uint8Array, options: ElementLimit | undefined): { header: FrameHeader; body: Body };
 }
 
 /** Adds frames to the codec of a request's or response's body. */
@@ -66,7 +69,7 @@ export function makeFrameCodec<Body>(codec: MessageCodec<Body>, facts: ApiFacts)
     ...facts,
     encodeFrame: (header, body) => write(header, body).finishFrame(),
     encodeFramePieces: (header, body) => write(header, body).finishFramePieces(),
-    decodeFrame(bytes) {
+    decodeFrame(bytes: Uint8Array, options?: ElementLimit) {
       checkBytes(bytes);
       const { length } = bytes;
       const size = length < 4 ? -1 : new DataView(bytes.buffer, bytes.byteOffset).getInt32(0);
@@ -77,8 +80,8 @@ export function makeFrameCodec<Body>(codec: MessageCodec<Body>, facts: ApiFacts)
             : `expected ${size} bytes after the size, got ${length - 4}`;
         throw new WireError(reason, { code: "malformed", byteOffset: 0, message: codec.subject });
       }
-      const header = head.decodeAt(bytes, 4, length);
-      const body = codec.decodeAt(bytes, header.end, length);
+      const header = head.decodeAt(bytes, 4, length, options);
+      const body = codec.decodeAt(bytes, header.end, length, options);
       if (body.end < length) throw leftoverError(length - body.end, body.end, codec.subject);
       return { header: header.value, body: body.value };
     },

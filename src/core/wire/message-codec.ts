@@ -1,5 +1,6 @@
 import { leftoverError, WireError } from "../error/index.ts";
 import { checkBytes, checkRange } from "./check-range.ts";
+import { type ElementLimit, elementLimitError, MAX_ELEMENTS } from "./element-limit.ts";
 import type { EncodedBytes } from "./encoded-bytes.ts";
 import { FastReader } from "./fast-reader.ts";
 import { FastWriter } from "./fast-writer.ts";
@@ -33,11 +34,13 @@ export interface MessageCodec<T> {
    * @throws WireError with the place, `leftover` if bytes are left; TypeError if `bytes` isn't a Uint8Array
    */
   decode(bytes: Uint8Array): T;
+  /** Decodes a body with your own limit for array elements. */
+  decode(bytes: Uint8Array, options: ElementLimit | undefined): T;
   /**
    * Decodes a body that starts at `start` and can end before `end`.
    * @throws WireError with the place; RangeError if `[start, end)` isn't inside the bytes
    */
-  decodeAt(bytes: Uint8Array, start: number, end: number): { value: T; end: number };
+  decodeAt(bytes: Uint8Array, start: number, end: number, options?: ElementLimit): { value: T; end: number };
   /**
    * Encodes a body. No other result shares its buffer, so you can transfer it.
    * @throws WireError if a value doesn't fit
@@ -61,7 +64,7 @@ export interface CodecParts<T> {
   read: (reader: FastReader) => T;
   write: (writer: FastWriter, value: Input<T>) => void;
   /** Decodes bytes that `read` rejected, or throws an error with the place. */
-  readRefused?: (bytes: Uint8Array, start: number, end: number) => { value: T; end: number };
+  readRefused?: (bytes: Uint8Array, start: number, end: number, maxElements: number) => { value: T; end: number };
   /** Encodes a value that `write` rejected, or throws an error with the place. */
   writeRefused?: (value: Input<T>) => Uint8Array;
 }
@@ -80,16 +83,20 @@ function reading<T>(
 ): Pick<MessageCodec<T>, "decode" | "decodeAt"> {
   const refused = (
     error: unknown,
-    { position, limit }: FastReader,
+    { position, limit, elementsLeft }: FastReader,
     bytes: Uint8Array,
     start: number,
     end: number,
+    maxElements: number,
   ): { value: T; end: number } => {
     if (!isRefusal(error)) throw error;
-    if (readRefused) return readRefused(bytes, start, end);
+    // This error has no path, because reading again to find it would spend the memory twice.
+    if (elementsLeft < 0 && error instanceof WireError)
+      throw elementLimitError(maxElements, error.byteOffset! - bytes.byteOffset).at({ message: subject });
+    if (readRefused) return readRefused(bytes, start, end, maxElements);
     try {
       // Code that the first release generated can name the field, but only if its buffer ends where the bytes do.
-      read(new FastReader(new Uint8Array(bytes.subarray(0, end)), start));
+      read(new FastReader(new Uint8Array(bytes.subarray(0, end)), start, end, maxElements));
     } catch (again) {
       if ((again as WireError).path) throw (again as WireError).at({ message: subject });
     }
@@ -110,26 +117,28 @@ function reading<T>(
   };
 
   return {
-    decodeAt(bytes, start, end) {
+    decodeAt(bytes, start, end, options) {
       checkRange(bytes, start, end);
-      const reader = new FastReader(bytes, start, end);
+      const maxElements = options?.maxElements ?? MAX_ELEMENTS;
+      const reader = new FastReader(bytes, start, end, maxElements);
       try {
         const value = read(reader);
         return { value, end: reader.end() - bytes.byteOffset };
       } catch (error) {
-        return refused(error, reader, bytes, start, end);
+        return refused(error, reader, bytes, start, end, maxElements);
       }
     },
     // Same as decodeAt for all bytes, but creates one object less, which matters for small messages.
-    decode(bytes) {
+    decode(bytes: Uint8Array, options?: ElementLimit) {
       checkBytes(bytes);
-      const reader = new FastReader(bytes, 0, bytes.length);
+      const maxElements = options?.maxElements ?? MAX_ELEMENTS;
+      const reader = new FastReader(bytes, 0, bytes.length, maxElements);
       let value: T;
       try {
         value = read(reader);
         if (reader.end() === reader.limit) return value;
       } catch (error) {
-        const result = refused(error, reader, bytes, 0, bytes.length);
+        const result = refused(error, reader, bytes, 0, bytes.length, maxElements);
         if (result.end === bytes.length) return result.value;
         throw leftoverError(bytes.length - result.end, result.end, subject);
       }

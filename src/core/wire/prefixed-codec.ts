@@ -1,5 +1,6 @@
 import { leftoverError, WireError } from "../error/index.ts";
 import { checkBytes, checkRange } from "./check-range.ts";
+import type { ElementLimit } from "./element-limit.ts";
 import { FastWriter } from "./fast-writer.ts";
 import type { Input, MessageCodec } from "./message-codec.ts";
 import { Reader } from "./reader.ts";
@@ -57,7 +58,7 @@ export function makePrefixedCodec<T>(
     return said;
   };
 
-  const decodeAt = (bytes: Uint8Array, start: number, end: number): { value: T; end: number } => {
+  const decodeAt: MessageCodec<T>["decodeAt"] = (bytes, start, end, options) => {
     checkRange(bytes, start, end);
     const reader = new Reader(bytes, start, end);
     try {
@@ -65,8 +66,8 @@ export function makePrefixedCodec<T>(
       const at = newest !== undefined && said > newest ? newest : said;
       const body = bodyOf(at);
       if (!body) throw new WireError(`unknown version ${said}`, { code: "unknown-version", byteOffset: start });
-      const read = body.decodeAt(bytes, isInside ? start : reader.position, end);
-      const value = at === version ? read.value : own.decode(own.encode(versioned(read.value as Input<T>)));
+      const read = body.decodeAt(bytes, isInside ? start : reader.position, end, options);
+      const value = at === version ? read.value : own.decode(own.encode(versioned(read.value as Input<T>)), options);
       // Later versions add their fields at the end.
       return { value, end: at === said ? read.end : end };
     } catch (error) {
@@ -80,9 +81,9 @@ export function makePrefixedCodec<T>(
     encode: (value) => written(value).finish(),
     encodePieces: (value) => written(value).finishPieces(),
     decodeAt,
-    decode(bytes) {
+    decode(bytes: Uint8Array, options?: ElementLimit) {
       checkBytes(bytes);
-      const { value, end } = decodeAt(bytes, 0, bytes.length);
+      const { value, end } = decodeAt(bytes, 0, bytes.length, options);
       if (end < bytes.length) throw leftoverError(bytes.length - end, end, subject);
       return value;
     },

@@ -2,8 +2,9 @@ import type { Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { recognizeForeign } from "../../core/conversation/index.ts";
 import { KwireError, WireError } from "../../core/error/index.ts";
-import type { FrameCodec, Input, RequestCodec } from "../../core/messages/index.ts";
+import type { ElementLimit, FrameCodec, Input, RequestCodec } from "../../core/messages/index.ts";
 import { counted } from "../../core/text/index.ts";
+import { NO_ELEMENT_LIMIT } from "../../core/wire/index.ts";
 import { describeSocketError, socketFailureOf, startsLikeTls, timeoutError } from "../net/index.ts";
 
 const MAX_RESPONSE_MIB = 100;
@@ -155,26 +156,29 @@ export class Channel {
     codec: Pick<FrameCodec<Response>, "decodeFrame">,
     correlationId: number,
     bytes: Uint8Array,
+    limit?: ElementLimit,
   ): Response {
     try {
-      const { header, body } = codec.decodeFrame(bytes);
+      const { header, body } = codec.decodeFrame(bytes, limit);
       if (header.correlationId === correlationId) return body;
       throw new Error(`expected correlation ID ${correlationId}, got ${header.correlationId}`);
     } catch (cause) {
+      if (cause instanceof WireError && cause.code === "limit")
+        throw new KwireError(cause.message, { code: "limit", location: this.address, hint: cause.hint, cause });
       throw this.#fail("broken", (cause as Error).message);
     }
   }
 
-  /** Like `decode`, but ignores bytes after the last field, as clients do. */
+  /** Like `decode`, but ignores bytes after the last field, as clients do. Only `readSmall` limits the response. */
   decodeLeniently<Response>(codec: FrameCodec<Response>, correlationId: number, bytes: Uint8Array): Response {
     const decodeFrame: typeof codec.decodeFrame = (frame) => {
       try {
-        return codec.decodeFrame(frame);
+        return codec.decodeFrame(frame, NO_ELEMENT_LIMIT);
       } catch (error) {
         if (!(error instanceof WireError) || error.code !== "leftover") throw error;
         const trimmed = Buffer.from(frame.subarray(0, error.byteOffset));
         trimmed.writeInt32BE(trimmed.length - 4);
-        return codec.decodeFrame(trimmed);
+        return codec.decodeFrame(trimmed, NO_ELEMENT_LIMIT);
       }
     };
     return this.decode({ decodeFrame }, correlationId, bytes);

@@ -1,5 +1,5 @@
 import { checkKeys, KwireError } from "../../core/error/index.ts";
-import type { Input, RequestCodec } from "../../core/messages/index.ts";
+import type { ElementLimit, Input, RequestCodec } from "../../core/messages/index.ts";
 import { type ApiVersionsBody, openWithVersions } from "./ask-versions.ts";
 import { checkCorrelation, type Outgoing, outgoingOf } from "./outgoing.ts";
 import { checkReadOnly } from "./read-only.ts";
@@ -11,9 +11,14 @@ export interface BrokerConnection extends AsyncDisposable {
   readonly apiVersions: ApiVersionsBody;
   /**
    * Sends a request and returns the body of its response. Error codes in it aren't thrown.
-   * @throws KwireError `usage` if the request needs the option `write`, or has no response
+   * @throws KwireError `usage` if the request needs the option `write`, or has no response; `limit` if the response
+   * exceeds `maxElements`
    */
-  send<Request, Response>(codec: RequestCodec<Request, Response>, body: NoInfer<Input<Request>>): Promise<Response>;
+  send<Request, Response>(
+    codec: RequestCodec<Request, Response>,
+    body: NoInfer<Input<Request>>,
+    options?: ElementLimit,
+  ): Promise<Response>;
   /** Sends one frame with its size, and returns that of the response. A Produce request with acks=0 has none. */
   sendFrame(frame: Uint8Array): Promise<Uint8Array | undefined>;
   /** Closes the connection. Requests that still wait fail. */
@@ -62,10 +67,10 @@ export async function connect(options: BrokerOptions): Promise<BrokerConnection>
   };
   return {
     apiVersions,
-    async send(codec, body) {
+    async send(codec, body, limit) {
       const request = outgoingOf(codec.encodeFrame(channel.nextHeader(), body));
       if (!request.hasResponse) throw new KwireError("acks=0 has no response: use sendFrame", { code: "usage" });
-      return channel.decode(codec.response, request.correlationId!, (await transmit(request))!);
+      return channel.decode(codec.response, request.correlationId!, (await transmit(request))!, limit);
     },
     // The copy can't change between the check and its turn.
     sendFrame: async (frame) => transmit(outgoingOf(Uint8Array.from(frame))),

@@ -179,6 +179,13 @@ describe("connect()", () => {
     expect([Metadata, metadata.brokers[0]!.host, versions.errorCode]).toEqual([12, "127.0.0.1", 0]);
   });
 
+  test("refuses a response with more than maxElements, and stays usable", async () => {
+    await using connection = await connect({ to: broker.to });
+    const ask = (maxElements: number) => connection.send(requests.Metadata(12), { topics: [] }, { maxElements });
+    await expect(ask(0)).rejects.toMatchObject({ code: "limit", location: broker.to });
+    expect((await ask(1)).brokers).toHaveLength(1);
+  });
+
   test("refuses writes by default, and stays usable", async () => {
     await using connection = await connect({ to: broker.to });
     await expect(connection.send(requests.Produce(9), { acks: 1 })).rejects.toThrow("write: true");

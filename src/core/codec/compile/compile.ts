@@ -8,7 +8,7 @@ import {
   makeCodec,
   plainBytes,
 } from "../../wire/index.ts";
-import { decode } from "../decode.ts";
+import { type DecodeOptions, decode } from "../decode.ts";
 import { encode } from "../encode.ts";
 import { emitReader, type Int64As } from "./emit-reader.ts";
 import { emitWriter } from "./emit-writer.ts";
@@ -51,7 +51,7 @@ export function compile(layout: MessageLayout, options: CompileOptions = {}): Co
   const codec = makeCodec<StructValue>(`${layout.name} v${layout.version}`, {
     read: functions?.read ?? refuse,
     write: functions?.write ?? refuse,
-    readRefused: (bytes, start, end) => decodeSlowly(layout, bytes, start, end, int64),
+    readRefused: (bytes, start, end, maxElements) => decodeSlowly(layout, bytes, { start, end, maxElements }, int64),
     writeRefused: (value) => encode(layout, value as StructValue),
   });
   if (functions) return { ...codec, layout, compiled: true };
@@ -65,7 +65,7 @@ export function compileDecoder(layout: MessageLayout): Codec["decodeAt"] {
   return makeCodec<StructValue>(layout.name, {
     read: build(layout, "bigint", false)?.read ?? refuse,
     write: refuse,
-    readRefused: (bytes, start, end) => decodeSlowly(layout, bytes, start, end, "bigint"),
+    readRefused: (bytes, start, end, maxElements) => decodeSlowly(layout, bytes, { start, end, maxElements }, "bigint"),
   }).decodeAt;
 }
 
@@ -96,16 +96,15 @@ function build(layout: MessageLayout, int64: Int64As, writes = true): Functions 
 function decodeSlowly(
   layout: MessageLayout,
   given: Uint8Array,
-  start: number,
-  end: number,
+  options: Pick<DecodeOptions, "start" | "end" | "maxElements">,
   int64: Int64As,
 ): { value: StructValue; end: number } {
   // Compiled code doesn't return Buffers either.
   const bytes = plainBytes(given);
-  const decoded = decode(layout, bytes, { start, end, trace: false });
+  const decoded = decode(layout, bytes, { ...options, trace: false });
   if (decoded.error) throw decoded.error;
   if (int64 === "bigint") return { value: decoded.value, end: decoded.end };
   // Only the trace has the positions of numbers.
-  if (!isExact(decoded.value)) checkExact(layout, decode(layout, bytes, { start, end }));
+  if (!isExact(decoded.value)) checkExact(layout, decode(layout, bytes, options));
   return { value: withNumbers(decoded.value) as StructValue, end: decoded.end };
 }

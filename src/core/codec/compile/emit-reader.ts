@@ -1,4 +1,10 @@
-import type { ArrayLayout, FieldLayout, StructLayout, TypeLayout } from "../../layout/index.ts";
+import {
+  type ArrayLayout,
+  type FieldLayout,
+  isNumberType,
+  type StructLayout,
+  type TypeLayout,
+} from "../../layout/index.ts";
 import { withNumbers } from "./numbers.ts";
 import {
   identifier,
@@ -170,7 +176,8 @@ class ReaderEmitter {
     const { length, nullable, element } = type;
     if (element.kind === "int32") return `r.${int32ListMethod(type)}()`;
     const { types } = this.#options;
-    const count = `r.${length === "uvarint" ? "compactCount" : "count"}(${smallestSize(element)}, ${nullable})`;
+    const hasNumbers = isNumberType(element) ? ", true" : "";
+    const count = `r.${length === "uvarint" ? "compactCount" : "count"}(${smallestSize(element)}, ${nullable}${hasNumbers})`;
     const listType = types ? types.type({ ...type, nullable: false }) : "";
     const loop = [
       // Don't allocate a million elements before their bytes are read.
