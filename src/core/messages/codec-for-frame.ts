@@ -39,7 +39,7 @@ export interface AnyFrameCodec {
  *     const { header, body } = codec.decodeFrame(frame.bytes);
  *     socket.write(codec.encodeFrame(header, body));
  *
- * It drops the tagged fields of a header, and decodes an int64 as a `bigint`.
+ * It decodes an int64 as a `bigint`.
  * @throws KwireError `unknown-message`, `unknown-version`
  */
 export function codecForFrame(frame: {

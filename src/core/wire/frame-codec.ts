@@ -1,10 +1,12 @@
 import { leftoverError, WireError } from "../error/index.ts";
+import { absentFieldError } from "./absent-field.ts";
 import { checkBytes } from "./check-range.ts";
-import type { ElementLimit } from "./element-limit.ts";
+import { type ElementLimit, MAX_ELEMENTS } from "./element-limit.ts";
 import type { EncodedBytes } from "./encoded-bytes.ts";
 import type { FastReader } from "./fast-reader.ts";
 import { FastWriter } from "./fast-writer.ts";
 import { type Input, type MessageCodec, makeCodec, nextLikelySize } from "./message-codec.ts";
+import type { UnknownTag } from "./unknown-tag.ts";
 
 /** The header fields that you choose. The codec fills in the others. */
 export interface FrameHeader {
@@ -12,6 +14,8 @@ export interface FrameHeader {
   correlationId: number;
   /** Client ID, only for requests. `""` by default. */
   clientId?: string | null;
+  /** The header's tagged fields, in ascending order. Kafka defines none, so most headers don't have this. */
+  unknownTaggedFields?: UnknownTag[];
 }
 
 /** The request or response of a codec. */
@@ -28,7 +32,7 @@ export interface ApiFacts {
 export interface FrameCodec<Body> extends MessageCodec<Body>, ApiFacts {
   /**
    * Writes size, header and body. No other result shares its buffer, so you can transfer it.
-   * @param header for a response, you can pass the frame of its request: only the correlation ID is used
+   * @param header for a response, you can pass the frame or header of its request: only the correlation ID is used
    * @throws WireError if a value doesn't fit
    */
   encodeFrame(header: FrameHeader, body: Input<Body>): EncodedBytes;
@@ -81,7 +85,8 @@ export function makeFrameCodec<Body>(codec: MessageCodec<Body>, facts: ApiFacts)
         throw new WireError(reason, { code: "malformed", byteOffset: 0, message: codec.subject });
       }
       const header = head.decodeAt(bytes, 4, length, options);
-      const body = codec.decodeAt(bytes, header.end, length, options);
+      const maxElements = (options?.maxElements ?? MAX_ELEMENTS) - (header.value.unknownTaggedFields?.length ?? 0);
+      const body = codec.decodeAt(bytes, header.end, length, { maxElements });
       if (body.end < length) throw leftoverError(length - body.end, body.end, codec.subject);
       return { header: header.value, body: body.value };
     },
@@ -104,20 +109,32 @@ function headerCodec({ direction, apiKey, apiVersion, headerVersion }: ApiFacts)
       const header: FrameHeader = { correlationId: r.int32() };
       if (isRequest && headerVersion > 0) header.clientId = r.nullableString();
       if (hasTags)
-        for (let left = r.tagCount(r.uvarint()); left > 0; left--) r.unknownTag(undefined, r.uvarint(), r.uvarint());
+        for (let left = r.tagCount(r.uvarint()); left > 0; left--)
+          header.unknownTaggedFields = r.unknownTag(header.unknownTaggedFields, r.uvarint(), r.uvarint());
       return header;
     },
-    write(w, { correlationId = 0, clientId = "" }) {
+    write(w, { correlationId = 0, clientId, unknownTaggedFields }) {
       w.need(8);
       if (isRequest) {
         w.int16(apiKey);
         w.int16(apiVersion);
       }
       w.int32(correlationId);
-      if (isRequest && headerVersion > 0) w.nullableString(clientId);
-      if (hasTags) w.noTags();
+      if (isRequest && headerVersion > 0) w.nullableString(clientId === undefined ? "" : clientId);
+      // A response that is given the header of its request doesn't repeat that request's tags.
+      const tags = isRequest || clientId === undefined ? unknownTaggedFields : undefined;
+      if (hasTags) writeTags(w, tags);
+      else if (tags?.length) throw absentFieldError("unknownTaggedFields");
     },
   });
+}
+
+function writeTags(writer: FastWriter, tags: readonly Readonly<UnknownTag>[] | undefined): void {
+  if (tags === undefined) return writer.noTags();
+  writer.checkUnknownTags(tags, []);
+  writer.need(5);
+  writer.uvarint(tags.length);
+  writer.unknownTags(tags, 0, Number.POSITIVE_INFINITY);
 }
 
 function expect(reader: FastReader, value: number, name: string): void {
