@@ -108,8 +108,9 @@ describe("codecs that were generated", () => {
       const codec = codecOf(schema, version) as FrameCodec<StructValue>;
       const read = codec.decodeFrame(fromHex(frame)!);
       const { correlationId, clientId } = header as unknown as FrameHeader;
-      expect(read.header, id).toEqual(clientId === undefined ? { correlationId } : { correlationId, clientId });
-      if (!headerUnknownTags) expect(toHex(codec.encodeFrame(read.header, read.body)), id).toBe(frame);
+      const unknownTaggedFields = headerUnknownTags?.map(({ tag, hex }) => ({ tag, data: fromHex(hex) }));
+      expect(read.header, id).toEqual({ correlationId, clientId, unknownTaggedFields });
+      expect(toHex(codec.encodeFrame(read.header, read.body)), id).toBe(frame);
       count++;
     }
     expect(count).toBe(4944);
