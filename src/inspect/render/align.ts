@@ -17,43 +17,51 @@ export function align<T>(older: readonly T[], newer: readonly T[], keyOf: (item:
     while (i < untilOlder) rows.push({ older: older[i++], newer: undefined });
     while (j < untilNewer) rows.push({ older: undefined, newer: newer[j++] });
   };
-  for (const [inOlder, inNewer] of longestChain(pairsOf(older.map(keyOf), newer.map(keyOf)))) {
-    alone(inOlder, inNewer);
+  // Most lists begin alike, and that part needs no search.
+  while (i < older.length && j < newer.length && keyOf(older[i]!) === keyOf(newer[j]!))
+    rows.push({ older: older[i++], newer: newer[j++] });
+  const start = i;
+  const matches = findMatches(older.slice(start), newer.slice(start), keyOf);
+  for (const inNewer of longestChain(matches)) {
+    alone(start + matches[inNewer]!, start + inNewer);
     rows.push({ older: older[i++], newer: newer[j++] });
   }
   alone(older.length, newer.length);
   return rows;
 }
 
-type Pair = readonly [inOlder: number, inNewer: number];
+const NONE = -1;
 
-/**
- * Returns the positions of each key that both lists have, in the order of the newer list. No position is in two pairs.
- */
-function pairsOf(older: readonly string[], newer: readonly string[]): Pair[] {
-  const places = new Map<string, number[]>();
+/** Returns for each newer item the position of its older one, or {@link NONE}. No position occurs twice. */
+function findMatches<T>(older: readonly T[], newer: readonly T[], keyOf: (item: T) => string): Int32Array {
+  const firstByKey = new Map<string, number>();
+  /** For each older item, the next one with its key. */
+  const nextPositions = new Int32Array(older.length);
   for (let i = older.length - 1; i >= 0; i--) {
-    const known = places.get(older[i]!);
-    if (known) known.push(i);
-    else places.set(older[i]!, [i]);
+    const key = keyOf(older[i]!);
+    nextPositions[i] = firstByKey.get(key) ?? NONE;
+    firstByKey.set(key, i);
   }
-  return newer.flatMap((key, inNewer): Pair[] => {
-    const inOlder = places.get(key)?.pop();
-    return inOlder === undefined ? [] : [[inOlder, inNewer]];
+  return Int32Array.from(newer, (item) => {
+    const key = keyOf(item);
+    const position = firstByKey.get(key) ?? NONE;
+    if (position !== NONE) firstByKey.set(key, nextPositions[position]!);
+    return position;
   });
 }
 
 /**
- * Returns the longest sequence of pairs that is in order in both lists. If there are several, it's the earliest in the
- * newer list.
+ * Returns the longest sequence of matches that is in order in both lists, as positions in the newer list. If there are
+ * several, it's the earliest there.
  */
-function longestChain(pairs: readonly Pair[]): Pair[] {
-  /** For each pair, the length of the longest sequence that starts with it. */
-  const lengths = new Uint32Array(pairs.length);
+function* longestChain(matches: Int32Array): Iterable<number> {
+  /** For each match, the length of the longest sequence that starts with it. */
+  const lengths = new Uint32Array(matches.length);
   /** For each sequence length (minus one), the latest position in the older list where such a sequence can start. */
   const starts: number[] = [];
-  for (let n = pairs.length - 1; n >= 0; n--) {
-    const [inOlder] = pairs[n]!;
+  for (let n = matches.length - 1; n >= 0; n--) {
+    const inOlder = matches[n]!;
+    if (inOlder === NONE) continue;
     let low = 0;
     let high = starts.length;
     while (low < high) {
@@ -65,11 +73,11 @@ function longestChain(pairs: readonly Pair[]): Pair[] {
     lengths[n] = low + 1;
   }
   let missing = starts.length;
-  let last = -1;
-  return pairs.filter(([inOlder], n) => {
-    if (lengths[n] !== missing || inOlder < last) return false;
+  let last = NONE;
+  for (let n = 0; missing > 0; n++) {
+    if (lengths[n] !== missing || matches[n]! < last) continue;
     missing--;
-    last = inOlder;
-    return true;
-  });
+    last = matches[n]!;
+    yield n;
+  }
 }

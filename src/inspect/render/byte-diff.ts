@@ -1,4 +1,5 @@
 import { keyOf, kindOf, type Node, type NodeKind, prefixOf } from "../../core/trace/index.ts";
+import { isSameBytes } from "../../core/wire/index.ts";
 import { align } from "./align.ts";
 import type { LayoutDiff } from "./layout-diff.ts";
 import { joinValuePath } from "./value-paths.ts";
@@ -41,38 +42,76 @@ export interface TracedBytes {
 export function diffBytes(older: TracedBytes, newer: TracedBytes, changes: LayoutDiff["fields"] = []): ByteRow[] {
   const renamed = new Map(changes.flatMap((change) => (change.kind === "renamed" ? [[change.path, change.from]] : [])));
   const before = leavesOf(older, (path) => path);
-  const after = leavesOf(newer, (path) => formerPath(path, renamed));
-  return align(before, after, ({ key }) => key).map((row) => ({ kind: rowKind(row.older, row.newer), ...row }));
+  const after = leavesOf(newer, (path) => (renamed.size > 0 ? formerPath(path, renamed) : path));
+  return align(before, after, ({ key }) => key).map(({ older, newer }) => ({
+    kind: rowKind(older, newer),
+    older,
+    newer,
+  }));
 }
 
-interface KeyedLeaf extends DiffLeaf {
+/** What the leaves of one parent share. */
+interface Place {
+  parent: Node | undefined;
+  path: string;
+  part: NodeKind;
+  /** The bytes of the whole message. */
+  bytes: Uint8Array;
+  /** Returns the path that a field has in the older message. */
+  pathOf: (path: string) => string;
+}
+
+/** A message can have millions of leaves, and most are never shown. So a leaf computes its properties on demand. */
+class Leaf implements DiffLeaf {
+  readonly node: Node;
+  readonly #place: Place;
+
+  constructor(node: Node, place: Place) {
+    this.node = node;
+    this.#place = place;
+  }
+
+  get parent(): Node | undefined {
+    return this.#place.parent;
+  }
+
+  get path(): string {
+    return joinValuePath(this.#place.path, this.node);
+  }
+
+  get bytes(): Uint8Array {
+    return this.#place.bytes.subarray(this.node.start, this.node.end);
+  }
+
+  get name(): string {
+    return leafName(this.node, this.path, partOf(this.node, this.#place));
+  }
+
   /** Identifies the leaf in its message. */
-  key: string;
+  get key(): string {
+    // Several leaves of a path can have no key of their own, such as the length of an array or the end of a struct.
+    const own = keyOf(this.node) === undefined ? nameOf(this.node) : "";
+    return `${partOf(this.node, this.#place)} ${this.#place.pathOf(this.path)} ${own}`;
+  }
 }
 
 /** Part of the frame, because the header and the body can have the same paths. */
 const PARTS: readonly NodeKind[] = ["frame", "prefix", "header", "body"];
 
-function leavesOf({ bytes, root }: TracedBytes, pathOf: (path: string) => string): KeyedLeaf[] {
-  const found: KeyedLeaf[] = [];
-  const step = (node: Node, parent: Node | undefined, parentPath: string, parentPart: NodeKind): void => {
-    const path = joinValuePath(parentPath, node);
-    const kind = kindOf(node);
-    const part = PARTS.includes(kind) ? kind : parentPart;
-    // Several leaves of a path can have no key of their own, such as the length of an array or the end of a struct.
-    const own = keyOf(node) === undefined ? nameOf(node) : "";
-    if (node.children.length === 0 && node.end > node.start)
-      found.push({
-        node,
-        parent,
-        path,
-        bytes: bytes.subarray(node.start, node.end),
-        name: leafName(node, path, part),
-        key: `${part} ${pathOf(path)} ${own}`,
-      });
-    for (const child of node.children) step(child, node, path, part);
+function partOf(node: Node, place: Place): NodeKind {
+  const kind = kindOf(node);
+  return PARTS.includes(kind) ? kind : place.part;
+}
+
+function leavesOf({ bytes, root }: TracedBytes, pathOf: (path: string) => string): Leaf[] {
+  const found: Leaf[] = [];
+  const step = (node: Node, place: Place): void => {
+    if (node.children.length > 0) {
+      const inner = { parent: node, path: joinValuePath(place.path, node), part: partOf(node, place), bytes, pathOf };
+      for (const child of node.children) step(child, inner);
+    } else if (node.end > node.start) found.push(new Leaf(node, place));
   };
-  step(root, undefined, "", "body");
+  step(root, { parent: undefined, path: "", part: "body", bytes, pathOf });
   return found;
 }
 
@@ -102,9 +141,7 @@ function rowKind(older: DiffLeaf | undefined, newer: DiffLeaf | undefined): Byte
   if (!newer) return "removed";
   const sameType =
     typeOf(older.node) === typeOf(newer.node) && prefixOf(older.node)?.encoding === prefixOf(newer.node)?.encoding;
-  const sameBytes =
-    older.bytes.length === newer.bytes.length && older.bytes.every((byte, i) => byte === newer.bytes[i]);
-  return sameType && sameBytes ? "same" : "changed";
+  return sameType && isSameBytes(older.bytes, newer.bytes) ? "same" : "changed";
 }
 
 /** Two or more consecutive rows with the same bytes. */
@@ -128,6 +165,6 @@ export function foldRows(rows: readonly ByteRow[]): (ByteRow | FoldedRows)[] {
 
 /** Describes folded rows: `26 bytes the same, correlation_id to Topics length`. */
 export function foldText({ rows }: FoldedRows): string {
-  const size = rows.reduce((sum, { newer }) => sum + newer!.bytes.length, 0);
+  const size = rows.reduce((sum, { newer }) => sum + newer!.node.end - newer!.node.start, 0);
   return `${size} bytes the same, ${rows[0]!.newer!.name} to ${rows.at(-1)!.newer!.name}`;
 }

@@ -48,7 +48,7 @@ export function* byteDiffLines(
   catalog: Catalog,
   paint: PaintDiff,
 ): Generator<string> {
-  const digits = offsetDigits(longest(rows.flatMap((row) => [row.older?.node.end ?? 0, row.newer?.node.end ?? 0])));
+  const digits = offsetDigits(longest(rows.map((row) => Math.max(row.older?.node.end ?? 0, row.newer?.node.end ?? 0))));
   const width = Math.max(digits, labels[0].length, labels[1].length);
   const folded = foldRows(rows);
   const shown = folded.flatMap((row) => (row.kind === "fold" ? [] : [row.older, row.newer])).filter((leaf) => !!leaf);
