@@ -8,6 +8,8 @@ import { limitHeap } from "./limit-heap.ts";
 import type { Terminal } from "./terminal.ts";
 
 const CHUNK_BYTES = 1 << 19;
+/** A file can grow while it's read. */
+const MIN_CHUNK_BYTES = 1 << 12;
 /** A shorter run can't fill much memory, and changing V8's settings takes time. */
 export const LONG_RUN_S = 0.25;
 
@@ -21,11 +23,13 @@ export function readChunks(terminal: Terminal, path: string, what: string, start
 }
 
 function* readFromFile(terminal: Terminal, path: string, start: number): Iterable<Uint8Array> {
-  const buffer = allocate(CHUNK_BYTES);
   let file: number | undefined;
   try {
     file = openSync(path, "r");
-    const { size } = fstatSync(file);
+    const stats = fstatSync(file);
+    const { size } = stats;
+    // A large buffer for each of many small files would cause full garbage collections.
+    const buffer = allocate(stats.isFile() ? Math.min(Math.max(size, MIN_CHUNK_BYTES), CHUNK_BYTES) : CHUNK_BYTES);
     let total = start;
     // A named pipe has no positions.
     const next = (): number => readSync(file!, buffer, 0, buffer.length, start === 0 ? null : total);
