@@ -1,4 +1,6 @@
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { writePcap } from "../e2e/tools/wireshark/pcap.ts";
@@ -51,11 +53,19 @@ test.each([
     ),
     "exchange 1: malformed response",
   ],
-  ["a packet of 4 GB", captureOf(apiVersions()).fill(0xff, 32, 36), "the last 71 bytes of the file weren't read"],
+  ["a packet of 4 GB", captureOf(apiVersions()).fill(0xff, 32, 36), "the rest of the file wasn't read"],
 ])("%s ends with exit code 1", async (_, capture, text) => {
   const { stderr, code } = await kwire(["capture", "-"], capture);
   expect(stderr).toContain(text);
   expect(code).toBe(1);
+});
+
+test("a damaged file says how many bytes weren't read", async () => {
+  const path = join(mkdtempSync(join(tmpdir(), "kwire-")), "damaged.pcap");
+  writeFileSync(path, Buffer.concat([captureOf(apiVersions()).fill(0xff, 32, 36), Buffer.alloc(2_000_000)]));
+  const { stderr } = await kwire(["capture", path]);
+  rmSync(dirname(path), { recursive: true });
+  expect(stderr).toContain("the last 2000071 bytes of the file weren't read");
 });
 
 test("a capture can begin inside a record that looks like HTTP", async () => {

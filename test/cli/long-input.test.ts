@@ -77,3 +77,15 @@ test("--lines drops a line that is too long for a string, and answers the next",
   const { stdout } = await kwire(["encode", "--lines"], repeat("", "a", 2 ** 29, next));
   expect(stdout).toBe('{"error":"line 1: expected at most 536870888 bytes"}\n{"hex":"000100"}\n');
 });
+
+test("decode --records still reads a long batch", { timeout: 60_000 }, async () => {
+  const header = `0000001000000000 ${sizeOf(LONG + 49)} 00000000 02 ${"00".repeat(44)}`;
+  const { stdout } = await kwire(["decode", "--records"], repeat(hex(header), hex("00"), LONG));
+  expect(stdout).toContain("68719476736");
+});
+
+test("--lines reports a long line that isn't an object, and answers the next", async () => {
+  const next = '\n{"schema":"VoteRequest","version":0,"json":{"clusterId":null,"topics":[]}}';
+  const { stdout } = await kwire(["encode", "--lines"], repeat("", "a", 2 ** 22, next));
+  expect(stdout).toMatch(/^\{"error":"line 1, column 1: invalid JSON.*\n\{"hex":"000100"\}\n$/);
+});

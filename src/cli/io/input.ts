@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, fstatSync, statSync } from "node:fs";
 import type { Catalog } from "../../core/catalog/index.ts";
 import { KwireError } from "../../core/error/index.ts";
 import { decodeStrictly } from "../../core/text/index.ts";
@@ -19,10 +19,10 @@ export const MIN_BYTES_TEXT = 8;
 export const MAX_INPUT_BYTES: number = 2 ** 31 - 1;
 
 /**
- * Reads a whole file.
+ * Reads a whole file with a small limit.
  * @throws KwireError `file` if it can't be read, `limit` if it is too long
  */
-export function readFile(path: string, maxBytes: number = MAX_INPUT_BYTES): Uint8Array {
+export function readFile(path: string, maxBytes: number): Uint8Array {
   try {
     return readBounded(path, maxBytes);
   } catch (error) {
@@ -92,30 +92,53 @@ export function readHexDigits(text: string): string | undefined {
 }
 
 /** Above this length, an input's start is checked before the rest is read. No text that spells bytes is longer in UTF-8. */
-const LONG_INPUT_BYTES = 3 * (MAX_TEXT_LENGTH + 1);
-const START_BYTES = 1 << 20;
+export const LONG_INPUT_BYTES: number = 3 * (MAX_TEXT_LENGTH + 1);
+/** Length of the start that is checked. */
+export const START_BYTES: number = 1 << 20;
 
 /** Gets the start of a long input, and throws if that can't succeed. It can return a limit for the input's length. */
-export type StartCheck = (start: Uint8Array) => Promise<number> | undefined;
+export type StartCheck = (start: Uint8Array) => Promise<number | undefined> | undefined;
 
 /** Reads a whole file, or with `-` standard input. */
-export async function readInput(
-  terminal: Terminal,
+export function readInput(terminal: Terminal, file: string, what: string, checkStart: StartCheck): Promise<Uint8Array> {
+  const chunks = file === "-" ? terminal.chunks(what) : readFileChunks(file);
+  return joinInput(chunks, file, findInputSize(terminal, file), checkStart);
+}
+
+/** Returns the size of a file, or with `-` of the file on standard input. Returns undefined for a pipe or a device. */
+export function findInputSize(terminal: Terminal, file: string): number | undefined {
+  const source = file === "-" ? terminal.inputDescriptor : file;
+  if (source === undefined) return undefined;
+  try {
+    const stats = typeof source === "number" ? fstatSync(source) : statSync(source);
+    return stats.isFile() || stats.isDirectory() ? stats.size : undefined;
+  } catch {
+    // Reading the file reports it.
+    return 0;
+  }
+}
+
+/**
+ * Joins the chunks of an input, unless its start or its length rules it out.
+ * @param fileSize the length, if it's known in advance
+ * @throws KwireError `limit`, or the error of `checkStart`
+ */
+export async function joinInput(
+  source: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
   file: string,
-  what: string,
-  checkStart?: StartCheck,
+  fileSize: number | undefined,
+  checkStart: StartCheck,
 ): Promise<Uint8Array> {
-  const isFile = file !== "-";
   const chunks: Uint8Array[] = [];
-  let maxBytes = isFile ? MAX_INPUT_BYTES : Number.POSITIVE_INFINITY;
-  let size = 0;
-  for await (const chunk of isFile ? readFileChunks(file) : terminal.chunks(what)) {
-    const wasShort = size <= LONG_INPUT_BYTES;
+  let maxBytes: number | undefined;
+  let readCount = 0;
+  for await (const chunk of source) {
     chunks.push(chunk);
-    size += chunk.length;
-    if (wasShort && size > LONG_INPUT_BYTES)
-      maxBytes = (await checkStart?.(Buffer.concat(chunks, START_BYTES))) ?? maxBytes;
-    if (size > maxBytes) throw tooLongError(isFile ? file : STANDARD_INPUT, maxBytes);
+    readCount += chunk.length;
+    const length = Math.max(readCount, fileSize ?? 0);
+    if (length <= LONG_INPUT_BYTES || readCount < START_BYTES) continue;
+    maxBytes ??= (await checkStart(Buffer.concat(chunks, START_BYTES))) ?? MAX_INPUT_BYTES;
+    if (length > maxBytes) throw tooLongError(file === "-" ? STANDARD_INPUT : file, maxBytes);
   }
   return joinBytes(chunks);
 }

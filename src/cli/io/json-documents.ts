@@ -1,5 +1,10 @@
 import { isObject, type JsonObject, parseJsonAt } from "../../core/codec/index.ts";
+import { loadCodecs } from "../../core/compression/index.ts";
 import { KwireError } from "../../core/error/index.ts";
+import { decodeLeniently, findEncoding } from "../../core/text/index.ts";
+import { expectKind } from "./file-kind.ts";
+import { inFile, type StartCheck } from "./input.ts";
+import { maxTextBytes } from "./read-bounded.ts";
 
 /** Characters that are needed to find the end of a document. */
 const TOKEN = /["\\{}[\]]/g;
@@ -11,8 +16,8 @@ function splitDocuments(text: string): { documents: string[]; rest: string } {
   let depth = 0;
   let inString = false;
   TOKEN.lastIndex = 0;
-  for (let match = TOKEN.exec(text); match; match = TOKEN.exec(text)) {
-    const [token] = match;
+  while (TOKEN.test(text)) {
+    const token = text[TOKEN.lastIndex - 1];
     if (token === "\\") TOKEN.lastIndex += 1;
     else if (token === '"') inString = !inString;
     else if (!inString) depth += token === "{" || token === "[" ? 1 : -1;
@@ -24,21 +29,21 @@ function splitDocuments(text: string): { documents: string[]; rest: string } {
   return { documents, rest: text.slice(start) };
 }
 
-/** Parses the JSON objects in a text. */
-export function parseDocuments(text: string): JsonObject[] {
+/** Parses the JSON objects in a text, each when it's needed. They take many times the memory of their text. */
+export function parseDocuments(text: string): Generator<JsonObject> {
   const { documents, rest } = splitDocuments(text);
   const isComplete = documents.length > 0 && rest.trim() === "";
   // The parser says what is wrong with the rest.
-  return parseEach(isComplete ? documents : [...documents, rest]);
+  if (!isComplete) documents.push(rest);
+  return parseEach(documents);
 }
 
-function parseEach(documents: readonly string[]): JsonObject[] {
+function* parseEach(documents: readonly string[]): Generator<JsonObject> {
   let line = 1;
-  return documents.map((document) => {
-    const json = parseObject(document, line);
-    line += document.split("\n").length - 1;
-    return json;
-  });
+  for (const document of documents) {
+    yield parseObject(document, line);
+    for (let at = document.indexOf("\n"); at >= 0; at = document.indexOf("\n", at + 1)) line++;
+  }
 }
 
 /**
@@ -53,12 +58,28 @@ export function parseObject(text: string, firstLine = 1): JsonObject {
 }
 
 /**
- * Parses the complete objects at the start of a longer text.
- * @throws KwireError `syntax` if anything but another object follows
+ * Returns the check for the start of a long file of JSON objects.
+ * @param tryFirst gets the first object, and throws if the command can't use it
  */
-export function parseFirstDocuments(start: string): JsonObject[] {
+export function jsonStartCheck(file: string, tryFirst: (json: JsonObject) => unknown): StartCheck {
+  return async (start) => {
+    expectKind(start, file, ["json"]);
+    // The start can end inside a character.
+    const [first] = inFile(file, () => parseFirstDocuments(decodeLeniently(start)));
+    await loadCodecs();
+    if (first) tryFirst(first);
+    return maxTextBytes(findEncoding(start));
+  };
+}
+
+function parseFirstDocuments(start: string): JsonObject[] {
   const { documents, rest } = splitDocuments(start);
-  const objects = parseEach(documents);
-  if (/^\s*[^\s{]/.test(rest)) throw new KwireError("expected a JSON object", { code: "syntax" });
+  const objects = [...parseEach(documents)];
+  if (!mayBeObject(rest)) throw new KwireError("expected a JSON object", { code: "syntax" });
   return objects;
+}
+
+/** Whether more text can make a JSON object of this start. */
+export function mayBeObject(start: string): boolean {
+  return !/^\s*[^\s{]/.test(start);
 }

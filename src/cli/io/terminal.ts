@@ -14,7 +14,7 @@ const LONG_FILE = 1 << 26;
 
 /** The streams that a run of the command reads and writes. */
 export interface Streams {
-  readonly stdin: Readable & { isTTY?: boolean };
+  readonly stdin: Readable & { isTTY?: boolean; fd?: number };
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;
   /** Whether outputs that are terminals get colours. */
@@ -150,6 +150,11 @@ export class Terminal {
     const { stdin } = this.#streams;
     if (this.isInteractive) this.note(`Waiting for ${what} on standard input (end with Ctrl-D) …`);
     return stdin;
+  }
+
+  /** The file descriptor of standard input, if it has one. */
+  get inputDescriptor(): number | undefined {
+    return this.#streams.stdin.fd;
   }
 
   /** Whether a person can see a question, and answer it. */

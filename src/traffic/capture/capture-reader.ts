@@ -43,16 +43,19 @@ export class CaptureReader {
   /** Whether the inflater's content is dropped. */
   #isSkipping = false;
   #isInflated = false;
-  #fileBytes = 0;
 
   /** @param open is called for each TCP connection, and returns what reads it */
   constructor(open: (info: ConnectionInfo) => ConnectionReader) {
     this.#connections = new TcpConnections(open);
   }
 
+  /** Whether the rest of the file can't be read. {@link endFile} says why. */
+  get hasFailed(): boolean {
+    return this.#error !== undefined;
+  }
+
   /** Reads the next bytes of the file. Their memory can be used again afterwards. */
   push(chunk: Uint8Array): void {
-    this.#fileBytes += chunk.length;
     this.#attempt(() => {
       if (this.#inflater) this.#inflater.push(chunk);
       else if (this.#cutter) this.#cutter.push(chunk);
@@ -73,10 +76,11 @@ export class CaptureReader {
 
   /**
    * Ends a file. Connections go on in the next one, because tcpdump can start a new file at any packet.
+   * @param fileSize 0 if it's unknown
    * @returns why the file is damaged, or why its rest couldn't be read
    */
-  endFile(): KwireError | undefined {
-    const hasUnreadRest = this.#error !== undefined;
+  endFile(fileSize = 0): KwireError | undefined {
+    const hasUnreadRest = this.hasFailed;
     this.#attempt(() => {
       if (!this.#inflater && !this.#cutter) throw unknownFormat(this.#head);
       if (!this.#isSkipping) this.#inflater?.end();
@@ -87,9 +91,10 @@ export class CaptureReader {
         throw new KwireError(`the file ends inside a packet: ${missing} bytes are missing`, { code: "truncated" });
     });
     const mismatch = this.#inflater?.mismatch;
-    const error = mismatch ? damagedFileError(mismatch) : this.#error && this.#located(this.#error, hasUnreadRest);
+    const error = mismatch
+      ? damagedFileError(mismatch)
+      : this.#error && this.#located(this.#error, hasUnreadRest, fileSize);
     this.#head = new Uint8Array(0);
-    this.#fileBytes = 0;
     this.#error = undefined;
     this.#cutter = undefined;
     this.#inflater = undefined;
@@ -125,13 +130,14 @@ export class CaptureReader {
   }
 
   /** Adds where reading stopped, and how much is left. */
-  #located(error: KwireError, hasUnreadRest: boolean): KwireError {
+  #located(error: KwireError, hasUnreadRest: boolean, fileSize: number): KwireError {
     const { reason, code, hint } = error;
     const at = this.#cutter?.byteOffset;
     if (at === undefined) return new KwireError(reason, { code, hint, cause: error });
-    const rest = this.#isInflated
-      ? "the rest of the file wasn't read"
-      : `the last ${this.#fileBytes - at} bytes of the file weren't read`;
+    const rest =
+      this.#isInflated || fileSize <= at
+        ? "the rest of the file wasn't read"
+        : `the last ${fileSize - at} bytes of the file weren't read`;
     const location = `byte 0x${at.toString(16)}`;
     return new KwireError(reason, {
       code,

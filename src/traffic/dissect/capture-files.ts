@@ -113,13 +113,14 @@ export class CaptureFiles {
         for await (const chunk of file.chunks(0)) {
           capture.push(chunk);
           yield chunk.length;
+          if (capture.hasFailed) break;
         }
       } catch (thrown) {
         // Other errors come from the listener.
         if (!(thrown instanceof KwireError && thrown.location === file.name)) throw thrown;
         error = thrown;
       }
-      const inside = capture.endFile();
+      const inside = capture.endFile(file.size());
       error ??= inside;
       if (error && !this.#wanted && !this.#failed.has(file)) {
         this.#failed.add(file);
@@ -167,7 +168,7 @@ async function startOf(file: CaptureFile): Promise<number> {
     for await (const chunk of file.chunks(0))
       for (let at = 0; at < chunk.length; at += PEEK_BYTES) {
         capture.push(chunk.subarray(at, at + PEEK_BYTES));
-        if (capture.counts.packets > 0) return capture.counts.start;
+        if (capture.counts.packets > 0 || capture.hasFailed) return capture.counts.start;
       }
   } catch (error) {
     // Reading the file reports it.

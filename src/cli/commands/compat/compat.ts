@@ -15,12 +15,15 @@ import {
   releaseMatrix,
   supportedVersions,
 } from "../../../core/catalog/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
 import { type AdvertisedApis, readApiVersions } from "../../../core/protocol/index.ts";
+import { findEncoding } from "../../../core/text/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
 import { textOfBytes } from "../../../inspect/input/index.ts";
 import { counted, describeGuesses } from "../../../inspect/render/index.ts";
 import { expectKind } from "../../io/file-kind.ts";
-import { inFile, readInput } from "../../io/input.ts";
+import { inFile, readInput, STANDARD_INPUT, type StartCheck } from "../../io/input.ts";
+import { maxTextBytes } from "../../io/read-bounded.ts";
 import { style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { notePatchGap, usage } from "../arguments.ts";
@@ -206,9 +209,19 @@ async function meetBroker(
 
 async function readResponse(terminal: Terminal, file: string): Promise<AdvertisedApis> {
   const schema = defaultCatalog().message("ApiVersionsResponse");
-  const bytes = await readInput(terminal, file, "an ApiVersions response (bytes, hex or JSON)");
   // A response without its size can look like a segment.
-  expectKind(bytes, file, ["frame", "segment", "hex", "json"]);
+  const checkKind = (bytes: Uint8Array): void => expectKind(bytes, file, ["frame", "segment", "hex", "json"]);
+  const checkStart: StartCheck = async (start) => {
+    checkKind(start);
+    if (textOfBytes(start)?.includes("{")) return maxTextBytes(findEncoding(start));
+    throw new KwireError("expected an ApiVersions response, got a much longer input", {
+      code: "limit",
+      location: file === "-" ? STANDARD_INPUT : file,
+      hint: "pass only the response, or a request log that has it as JSON",
+    });
+  };
+  const bytes = await readInput(terminal, file, "an ApiVersions response (bytes, hex or JSON)", checkStart);
+  checkKind(bytes);
   const text = textOfBytes(bytes);
   return inFile(file, () => readApiVersions(schema, text === undefined ? bytes : encodeUtf8(text)));
 }

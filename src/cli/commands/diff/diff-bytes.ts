@@ -9,12 +9,13 @@ import { toHex } from "../../../core/wire/index.ts";
 import { openDoc, type Subject } from "../../../inspect/edit/index.ts";
 import { byteDiffLines, type DiffLeaf, diffBytes } from "../../../inspect/render/index.ts";
 import { explain } from "../../../troubleshoot/explain/index.ts";
-import { piecesOf, readFile } from "../../io/input.ts";
+import { inFile, piecesOf, readInput } from "../../io/input.ts";
 import { limitHeapFor } from "../../io/limit-heap.ts";
 import { printJson, writeLines } from "../../io/print-pieces.ts";
 import { paintMark, style } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { type CatalogFlags, openCatalog, splitExpected, usage } from "../arguments.ts";
+import { expectKafkaBytes } from "../decode/long-input.ts";
 
 /** Compares two messages, leaf by leaf. Sets the exit code to 1 if they differ. */
 export async function diffOfBytes(
@@ -27,7 +28,11 @@ export async function diffOfBytes(
   if (second === undefined || more.length > 0) throw usage("diff", "--bytes needs two files, or two texts with bytes");
   const catalog = await openCatalog(terminal, options);
   await loadCodecs();
-  const pieces = [readPiece(terminal, first, "first"), readPiece(terminal, second, "second")] as const;
+  const checkStart = (start: Uint8Array): void => expectComparable(catalog, start, options.as);
+  const pieces = [
+    await readPiece(terminal, first, "first", checkStart),
+    await readPiece(terminal, second, "second", checkStart),
+  ] as const;
   for (const bytes of pieces) limitHeapFor(bytes);
   const traced = pieces.map((bytes) => ({ bytes, ...traceOf(catalog, bytes, options.as) }));
   const [older, newer] = traced as [(typeof traced)[0], (typeof traced)[0]];
@@ -58,24 +63,43 @@ export async function diffOfBytes(
   if (at !== undefined) await writeLines(terminal, byteDiffLines(rows, ["first", "second"], catalog, paintMark));
 }
 
-function readPiece(terminal: Terminal, text: string, which: string): Uint8Array {
-  const [location, input] = existsSync(text) ? [text, readFile(text)] : [which, new TextEncoder().encode(text)];
+async function readPiece(
+  terminal: Terminal,
+  text: string,
+  which: string,
+  checkStart: (start: Uint8Array) => void,
+): Promise<Uint8Array> {
+  const [location, input] = existsSync(text)
+    ? [text, await readInput(terminal, text, "bytes", (start) => void inFile(text, () => checkStart(start)))]
+    : [which, new TextEncoder().encode(text)];
   const [bytes, ...more] = piecesOf(terminal, input, location);
   if (more.length > 0)
     terminal.note(`${location}: found ${more.length + 1} separate byte sequences; comparing the first`);
   return bytes!;
 }
 
-function traceOf(catalog: Catalog, bytes: Uint8Array, as: string | undefined): { root: Node; title: string } {
-  if (as !== undefined)
-    return { root: openDoc(catalog, { subject: subjectOf(catalog, as, bytes), bytes, locks: [] }).root, title: as };
+function expectComparable(catalog: Catalog, start: Uint8Array, as: string | undefined): void {
+  // A wrong flag isn't an error in the bytes.
+  if (as !== undefined) subjectOf(catalog, as, start);
+  expectKafkaBytes(start, (bytes) => traceOf(catalog, bytes, as).error);
+}
+
+function traceOf(
+  catalog: Catalog,
+  bytes: Uint8Array,
+  as: string | undefined,
+): { root: Node; title: string; error: KwireError | undefined } {
+  if (as !== undefined) {
+    const { root, error } = openDoc(catalog, { subject: subjectOf(catalog, as, bytes), bytes, locks: [] });
+    return { root, title: as, error };
+  }
   const best = explain(catalog, bytes).verdicts.find(({ decoded }) => decoded !== undefined);
   if (!best?.decoded)
     throw new KwireError("can't identify these bytes", {
       code: "usage",
       hint: 'name the message: --as "Fetch 12 response"',
     });
-  return { root: best.decoded.root, title: best.title };
+  return { root: best.decoded.root, title: best.title, error: best.decoded.error };
 }
 
 /** Parses `Fetch 12 response`, `VoteRequest 2` or `records`. The bytes can start with an int32 size. */

@@ -2,8 +2,8 @@ import { createReadStream } from "node:fs";
 import { damagedFileError, inflateStream } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { grouped } from "../../../core/text/index.ts";
-import { joinBytes } from "../../../core/wire/index.ts";
-import { fileError, MAX_INPUT_BYTES, STANDARD_INPUT } from "../../io/input.ts";
+import { isZeros, limitZeros } from "../../io/endless-zeros.ts";
+import { fileError, findInputSize, joinInput, STANDARD_INPUT, START_BYTES, type StartCheck } from "../../io/input.ts";
 import type { Terminal } from "../../io/terminal.ts";
 
 /** So few compressed bytes are inflated at once that their content stays small. */
@@ -13,6 +13,8 @@ const COMPRESSED_PIECE = 4096;
 export class PastedInput {
   /** The number of bytes so far. */
   length = 0;
+  /** The length of a file. Undefined for a pipe. */
+  readonly size: number | undefined;
   isCompressed = false;
   isKept = true;
   /** Says where a compressed file broke off. */
@@ -20,31 +22,36 @@ export class PastedInput {
   /** Says that a compressed file was read to its end, and has a wrong checksum or length. */
   checksumError: KwireError | undefined;
   readonly #chunks: AsyncIterator<Uint8Array>;
+  readonly #file: string;
   readonly #location: string;
+  readonly #checkStart: StartCheck;
   #kept: Uint8Array[] = [];
   /** A log that was truncated in place can start with gigabytes of zeros. They are only counted. */
   #zeroCount = 0;
 
-  constructor(terminal: Terminal, file: string | undefined) {
-    const source = file === undefined ? terminal.chunks("bytes or text") : chunksOf(file);
+  /** @param file `-` is standard input */
+  constructor(terminal: Terminal, file: string, checkStart: StartCheck) {
+    const source = file === "-" ? terminal.chunks("bytes or text") : chunksOf(file);
+    this.size = findInputSize(terminal, file);
     this.#chunks = source[Symbol.asyncIterator]();
-    this.#location = file ?? STANDARD_INPUT;
+    this.#file = file;
+    this.#location = file === "-" ? STANDARD_INPUT : file;
+    this.#checkStart = checkStart;
   }
 
   /** Returns the bytes piece by piece: inflated if they are gzip or zstd, and without whole pieces of zeros at the start. */
   async *content(): AsyncGenerator<Uint8Array> {
     let hasStarted = false;
-    for await (const chunk of this.#inflated()) {
+    const chunks = this.#inflated();
+    for await (const chunk of this.size === undefined ? limitZeros(chunks, this.#location) : chunks) {
       hasStarted ||= !isZeros(chunk);
       if (hasStarted) yield chunk;
     }
   }
 
   /** Reads the rest, and returns all bytes as they are. */
-  async whole(): Promise<Uint8Array> {
-    while (this.length <= MAX_INPUT_BYTES)
-      if (!(await this.#read())) return joinBytes([new Uint8Array(this.#zeroCount), ...this.#kept]);
-    throw this.tooLong(`at most ${MAX_INPUT_BYTES} bytes`);
+  whole(): Promise<Uint8Array> {
+    return joinInput(this.#fromStart(), this.#file, this.size, this.#checkStart);
   }
 
   /** Stops keeping the bytes. */
@@ -72,6 +79,14 @@ export class PastedInput {
     return chunk;
   }
 
+  async *#fromStart(): AsyncGenerator<Uint8Array> {
+    const zeros = new Uint8Array(Math.min(this.#zeroCount, START_BYTES));
+    for (let left = this.#zeroCount; left > 0; left -= zeros.length) yield zeros.subarray(0, left);
+    yield* this.#kept;
+    this.forget();
+    for (let chunk = await this.#read(); chunk; chunk = await this.#read()) yield chunk;
+  }
+
   async *#inflated(): AsyncGenerator<Uint8Array> {
     let chunk = await this.#read();
     const output: Uint8Array[] = [];
@@ -95,10 +110,6 @@ export class PastedInput {
     }
     yield* output;
   }
-}
-
-function isZeros(bytes: Uint8Array): boolean {
-  return bytes.every((byte) => byte === 0);
 }
 
 async function* chunksOf(file: string): AsyncGenerator<Uint8Array> {

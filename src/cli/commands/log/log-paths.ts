@@ -3,6 +3,7 @@ import { dirname, join, resolve } from "node:path";
 import { KwireError } from "../../../core/error/index.ts";
 import { listFolderEntries } from "../../../live/folders/index.ts";
 import { checkFolderName, isPartitionName, type LogFile, parseLogName, TRANSIENT } from "../../../traffic/log/index.ts";
+import { limitZeros } from "../../io/endless-zeros.ts";
 import { expectKind } from "../../io/file-kind.ts";
 import { fileError } from "../../io/input.ts";
 import { readChunks } from "../../io/read-chunks.ts";
@@ -59,7 +60,9 @@ export function segmentsNextTo(terminal: Terminal, { name, baseOffset }: LogFile
 /** Describes a path, or `-`, for reading. A file that can't be opened fails when it is read. */
 export function logFile(terminal: Terminal, path: string): LogFile {
   const named = parseLogName(resolve(path));
-  const isPipe = path === "-" || statsOf(path)?.isFIFO() === true;
+  const type = statsOf(path);
+  const isPipe = path === "-" || type?.isFIFO() === true;
+  const mayBeEndless = isPipe || type?.isCharacterDevice();
   return {
     ...named,
     name: path,
@@ -77,7 +80,8 @@ export function logFile(terminal: Terminal, path: string): LogFile {
     },
     async *chunks(start) {
       let isUnknown = start === 0 && named.kind === undefined;
-      for await (const chunk of readChunks(terminal, path, "a log segment", start)) {
+      const chunks = readChunks(terminal, path, "a log segment", start);
+      for await (const chunk of mayBeEndless ? limitZeros(chunks) : chunks) {
         if (isUnknown) expectKind(chunk, path, ["segment"]);
         isUnknown = false;
         yield chunk;

@@ -6,10 +6,11 @@ import { decodeStrictly } from "../../../core/text/index.ts";
 import { encodeUtf8, joinBytes } from "../../../core/wire/index.ts";
 import { completeRequest, type Preset, type UnsetField } from "../../../inspect/edit/index.ts";
 import { textOfBytes } from "../../../inspect/input/index.ts";
-import { inFile, piecesOf, readInput, textOfFile } from "../../io/input.ts";
-import { parseDocuments } from "../../io/json-documents.ts";
+import { inFile, piecesOf, readInput, type StartCheck, textOfFile } from "../../io/input.ts";
+import { jsonStartCheck, parseDocuments } from "../../io/json-documents.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { findNamedMessage, spellNameOrFile, usage, versionOf } from "../arguments.ts";
+import { expectRequest } from "../decode/long-input.ts";
 import { encodeWithNames } from "../dropped-names.ts";
 import { extraKeyWarner, startOf, withName } from "../encode.ts";
 import { editOf } from "../set-flag.ts";
@@ -56,19 +57,25 @@ export async function readRequestSource(
   const isReadyMade = flags.sample ?? flags.preset;
   if (file !== undefined && isReadyMade) throw usage("send", "a file can't be used with --sample or --preset");
   const hasJson = file || (!isReadyMade && (await terminal.hasPipedInput()));
-  const input = hasJson ? await readInput(terminal, file || "-", "JSON") : undefined;
+  const checkStart = jsonStartCheck(file || "-", (first) => {
+    if (version === undefined) return;
+    const named = findNamedMessage(catalog, "send", api.request.name, version);
+    encodeAll(catalog, [withName(catalog, first, named, {})], flags, clientId);
+  });
+  const input = hasJson ? await readInput(terminal, file || "-", "JSON", checkStart) : undefined;
   const text = input ? textOfFile(input, file ?? "-", "json") : "";
   const advice = file ? undefined : "kwire send reads JSON from standard input; use </dev/null to prevent that";
-  const documents = text.trim() === "" && !file ? undefined : inFile(file ?? "-", () => parseDocuments(text), advice);
+  const documents =
+    text.trim() === "" && !file ? undefined : inFile(file ?? "-", () => [...parseDocuments(text)], advice);
   const encode = (version: number): WrittenRequests => {
     const named = findNamedMessage(catalog, "send", api.request.name, version);
     if (documents)
       return encodeAll(
-        terminal,
         catalog,
         documents.map((json) => withName(catalog, json, named, {})),
         flags,
         clientId,
+        extraKeyWarner(terminal),
       );
     const { layout } = named;
     const body = isReadyMade ? startOf(catalog, layout, flags) : {};
@@ -100,23 +107,30 @@ async function readUnnamed(
   if (file === undefined && flags.bytes === undefined && terminal.isInteractive)
     throw usage("send", "name an API, or pipe in a request");
   const place = flags.bytes === undefined ? (file ?? "-") : "--bytes";
-  const input = flags.bytes === undefined ? await readInput(terminal, place, "a request") : encodeUtf8(flags.bytes);
-  if (textOfBytes(input)?.trimStart().startsWith("{")) {
-    const documents = inFile(place, () => parseDocuments(decodeStrictly(input)));
-    return encodeAll(terminal, catalog, documents, flags, clientId);
+  const checkJson = jsonStartCheck(place, (first) => encodeAll(catalog, [first], flags, clientId));
+  const checkStart: StartCheck = (start) =>
+    isJson(start) ? checkJson(start) : void inFile(place, () => expectRequest(start, catalog));
+  const input =
+    flags.bytes === undefined ? await readInput(terminal, place, "a request", checkStart) : encodeUtf8(flags.bytes);
+  if (isJson(input)) {
+    const documents = inFile(place, () => [...parseDocuments(decodeStrictly(input))]);
+    return encodeAll(catalog, documents, flags, clientId, extraKeyWarner(terminal));
   }
   if (flags.set) throw usage("send", "--set needs an API or JSON, not bytes");
   return { bytes: joinBytes(piecesOf(terminal, input, place)), unset: [] };
 }
 
+function isJson(input: Uint8Array): boolean {
+  return textOfBytes(input)?.trimStart().startsWith("{") === true;
+}
+
 function encodeAll(
-  terminal: Terminal,
   catalog: Catalog,
   documents: Iterable<JsonObject>,
   { set }: RequestFlags,
   clientId: string,
+  onExtraKeys: (keys: string[]) => void = () => {},
 ): WrittenRequests {
-  const onExtraKeys = extraKeyWarner(terminal);
   const unset: UnsetField[][] = [];
   const frames = Array.from(documents, (json, i) => {
     const schema = typeof json.message === "string" ? catalog.message(json.message) : undefined;
