@@ -18,3 +18,13 @@ test.each([
   const run = await kwire(["encode"], VOTES + middle + VOTES);
   expect(run).toMatchObject({ stdout, stderr: expect.stringMatching(stderr) });
 });
+
+test("a repeated key is an error", async () => {
+  const { stderr } = await kwire(["encode", "Vote", "2"], '{"voterId":1,"voterId":2}');
+  expect(stderr).toContain("Duplicate key");
+});
+
+test("an integer keeps all its digits", async () => {
+  const { stdout } = await kwire(["encode", "AllocateProducerIds", "0"], '{"brokerEpoch":9007199254740993}');
+  expect(stdout).toBe("00000000002000000000000100\n");
+});
