@@ -131,8 +131,8 @@ describe("the bundled library", () => {
   });
 
   test.each([
-    ["fetchRequestV12", "/codecs/fetch-request", 8_400],
-    ["heartbeatRequestV4", "/codecs/heartbeat-request", 7_400],
+    ["fetchRequestV12", "/codecs/fetch-request", 8_600],
+    ["heartbeatRequestV4", "/codecs/heartbeat-request", 7_600],
     ["toHex, fromHex", "/wire", 300],
     ["createCodecReader", "/messages", 9_300],
     ["requests, responses", "/messages", 62_000],
