@@ -199,7 +199,7 @@ const PACKAGES: Record<string, readonly string[]> = {
   net: ["jks-js", "node-forge"],
   process: ["cross-spawn"],
   client: ["dot-properties", "yaml"],
-  cli: ["@bomb.sh/tab", "commander", "fflate", "hyparquet-writer", "mrmime", "open"],
+  cli: ["@bomb.sh/tab", "commander", "fflate", "hyparquet", "hyparquet-writer", "mrmime", "open"],
 };
 
 /** The folders that run in Node alone. The rest runs in browsers too. */

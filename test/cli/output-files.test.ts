@@ -37,7 +37,7 @@ const JUNIT = /^<\?xml.*<\/testsuites>\n$/s;
 const WRITERS: readonly Writer[] = [
   { line: `${CHECK} --junit PATH`, content: JUNIT, role: "verdict" },
   { line: `${CHECK} --update-baseline --baseline PATH`, content: /^kwire-baseline/, needs: "a readable file" },
-  { line: FAULTY_CLIENT, name: `${SAVED}.pcapng`, content: PCAPNG, needs: "its own folder" },
+  { line: FAULTY_CLIENT, name: `${SAVED}.job.json`, content: /^\{"contract"/, needs: "its own folder" },
   { line: "tap --to BROKER --junit PATH -- NODE", content: JUNIT, role: "verdict" },
   { line: "tap --to BROKER --report PATH -- NODE", content: /^\{\n {2}"verdict".*\}\n$/s, role: "verdict" },
   { line: "tap --to BROKER --write PATH -- NODE", content: PCAPNG, role: "recording" },
@@ -137,6 +137,55 @@ test.each(["| cat >>FILE", ">>FILE"])("--junit /dev/stdout adds one document to 
   expect(read(log).match(/^earlier|<\?xml|has no failure/gm)).toEqual(["earlier", "<?xml", "has no failure"]);
 });
 
+test("a file that the shell has opened gets the report", async () => {
+  const path = join(newFolder(), "junit");
+  await runInShell("", listArguments(`${CHECK} --junit PATH`, "/dev/fd/3"), `3>'${path}'`);
+  expect([read(path), fs.readdirSync(dirname(path))]).toEqual([expect.stringContaining('errors="0"'), ["junit"]]);
+});
+
+test("a recording isn't added to the file that has standard output", async () => {
+  const path = join(newFolder(), "log");
+  fs.writeFileSync(path, "earlier\n");
+  const stderr = await runInShell(
+    "",
+    listArguments("tap --to BROKER --write PATH -- NODE", "/dev/stdout"),
+    `>>'${path}'`,
+  );
+  expect([stderr, read(path)]).toEqual([expect.stringContaining("the file exists"), "earlier\n"]);
+});
+
+test("a path can lead through a link, and up from its target", async () => {
+  const folder = newFolder();
+  fs.mkdirSync(`${folder}/x/y`, { recursive: true });
+  fs.mkdirSync(`${folder}/x/out`);
+  fs.symlinkSync("x/y", `${folder}/link`);
+  await kwire(["diagnose", CAPTURE, "--html", `${folder}/link/../out/page`]);
+  expect(fs.readdirSync(`${folder}/x/out`)).toEqual(["page"]);
+});
+
+test("a test that fails before its first check leaves no earlier verdict", async () => {
+  const path = join(newFolder(), "junit");
+  await kwire(listArguments(`${CHECK} --junit PATH`, path));
+  expect([
+    (await kwire(["test", "codec", "--junit", path, "--schemas", `${path}s`, "--", "true"])).code,
+    read(path),
+  ]).toEqual([1, ""]);
+});
+
+test("the tap refuses one file for both reports before it runs", async () => {
+  const run = await kwire(
+    listArguments("tap --to BROKER --report PATH --junit PATH -- NODE", join(newFolder(), "both")),
+  );
+  expect([run.code, run.stderr]).toEqual([2, expect.stringContaining("need two files")]);
+});
+
+test("--save replaces all its files of a check that has a case", async () => {
+  const line = FAULTY_CLIENT.replace("idempotence/after-rejection", "leader/plain/leader-moves --timeout 2");
+  const path = join(newFolder(), "any");
+  for (const _ of [1, 2]) expect((await kwire(listArguments(line, path))).code).toBe(3);
+  expect(fs.readdirSync(dirname(path))).toContain("producer.leader.plain.leader-moves.case");
+});
+
 test("a recording isn't mixed with kwire's own text", async () => {
   const stderr = await runInShell("", ["capture", CAPTURE, "--write", "/dev/stdout"], "| cat");
   expect(stderr).toContain("/dev/stdout: kwire prints its own text there");
@@ -182,9 +231,10 @@ describe("a table is only replaced by that of the same input", () => {
     const table = read(`${tables}/dump.parquet`);
     expect(await kwire(["capture", second, "--parquet", tables])).toMatchObject({
       code: 1,
-      stderr: expect.stringContaining("this table has the rows of another input: ../a/dump"),
+      stderr: expect.stringContaining("this table may have the rows of another input"),
     });
     expect(read(`${tables}/dump.parquet`)).toBe(table);
+    expect(table).not.toContain("a/dump");
     const moved = `${dirname(tables)}-moved`;
     fs.renameSync(dirname(tables), moved);
     expect((await kwire(["capture", `${moved}/b/../a/dump`, "--parquet", `${moved}/tables`])).code).toBe(0);
@@ -209,6 +259,14 @@ describe("a table is only replaced by that of the same input", () => {
     fs.cpSync(SEGMENT, replica);
     const write = async (path: string) => (await kwire(["log", path, "--parquet", tables])).code;
     expect([await write(SEGMENT), await write(replica), await write(SEGMENT)]).toEqual([0, 1, 0]);
+  });
+
+  test("and a refusal isn't damage in the log", async () => {
+    const [copy, tables] = [join(newFolder(), "java-txn-0"), newFolder()];
+    fs.cpSync(dirname(SEGMENT), copy, { recursive: true });
+    await kwire(["log", dirname(SEGMENT), "--parquet", tables]);
+    const { code, stderr } = await kwire(["log", copy, "--parquet", tables]);
+    expect([code, stderr]).toEqual([1, expect.stringContaining("0 with errors")]);
   });
 
   test("and by the same command", async () => {

@@ -10,16 +10,17 @@ import {
 } from "../../io/output-file.ts";
 
 const JOB = ".job.json";
-const ADAPTER_ENDINGS = [".log", ".events.jsonl"];
+/** The adapter can print anything, and the capture looks like any other. So only the job next to them shows who saved them. */
+const UNMARKED_ENDINGS = [".log", ".events.jsonl", ".pcapng"];
 
 /** By the ending of a file's name. */
 const KINDS: Readonly<Record<string, OutputKind>> = {
   [JOB]: recognizeByStart("a job", /^\{\s*"contract":/),
   ".exchanges.txt": recognizeByStart("exchanges", /^\d{4}-\d\d-\d\dT[\d:.]+Z /),
-  ".pcapng": recognizeByStart("a capture", /^.{4}M<\+/s),
+  ".case": recognizeByStart("a case", /^kwire-case /),
   ".md": recognizeByStart("a bug report", /^# .*\s+`+text\s/),
   "failed.jsonl": recognizeByStart("vectors", /^\{"format":\d+,"id":/),
-  ...Object.fromEntries(ADAPTER_ENDINGS.map((ending) => [ending, recognizeByJob(ending)])),
+  ...Object.fromEntries(UNMARKED_ENDINGS.map((ending) => [ending, recognizeByJob(ending)])),
 };
 const NEW_FILE: OutputKind = { findObjection: () => "the file exists" };
 
@@ -38,14 +39,13 @@ export function saveFile(folder: string, keepsFiles: boolean, name: string, cont
     }
     // The job comes first. Once it exists, these would count as kwire's.
     if (!keepsFiles && path.endsWith(JOB))
-      for (const ending of ADAPTER_ENDINGS) checkOutput(path.slice(0, -JOB.length) + ending, KINDS[ending]!);
+      for (const ending of UNMARKED_ENDINGS) checkOutput(path.slice(0, -JOB.length) + ending, KINDS[ending]!);
     const [, kind = NEW_FILE] = Object.entries(KINDS).find(([ending]) => path.endsWith(ending)) ?? [];
     writeOutput(path, kind, content);
     return path;
   });
 }
 
-/** An adapter can print anything, so only the job next to its output shows that kwire saved it. */
 function recognizeByJob(ending: string): OutputKind {
   const hasJob = (path: string): boolean => existsSync(path.slice(0, -ending.length) + JOB);
   return { findObjection: (path) => (hasJob(path) ? undefined : "the file exists, and kwire didn't save it") };

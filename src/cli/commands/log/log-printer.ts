@@ -223,8 +223,10 @@ export class LogPrinter {
 
   #report(path: string, error: unknown): void {
     if (!(error instanceof KwireError) || error.code === "usage") throw error;
-    this.#fail(path);
     const hasPath = error.location?.startsWith(path === "-" ? STANDARD_INPUT : path);
+    const isAboutTable = error.code === "file" && error.location?.endsWith(".parquet");
+    if (isAboutTable) this.#terminal.exitCode = BAD_INPUT;
+    else this.#fail(path);
     const located = error.location
       ? error
       : new KwireError(error.reason, { code: error.code, hint: error.hint, location: path });

@@ -3,6 +3,7 @@ import { JUNIT } from "../../io/junit-xml.ts";
 import { isStream, recognizeByStart, resetOutput, writeOutput } from "../../io/output-file.ts";
 import { BAD_INPUT, CHECK_FAILED } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
+import { usage } from "../arguments.ts";
 import { addStopRemarks, type StopRemark } from "./stop-remarks.ts";
 import type { TapFlags } from "./tap-flags.ts";
 import type { Stop } from "./tap-stop.ts";
@@ -40,6 +41,8 @@ export function resetReports({ report, junit }: TapFlags): void {
   } finally {
     if (junit !== undefined) resetOutput(junit, JUNIT);
   }
+  if (report !== undefined && report === junit && !isStream(report))
+    throw usage("tap", "--report and --junit need two files");
 }
 
 /** Reads the log, prints the verdict, writes its files, and sets the exit code. */
