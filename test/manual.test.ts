@@ -109,6 +109,12 @@ test("kwire test broker really names a failure, and prints its details", async (
   expect(elided(stdout, shown!)).toBe(shown);
 });
 
+test("send really names the values that it lacks", async () => {
+  const [, command, shown] = /^\$ kwire (.*)\n([\s\S]*)$/.exec(blocks("text", read("docs/send.md"))[0]!)!;
+  const args = command!.replaceAll("'", "").replace("localhost:9092", "127.0.0.1:1").split(" ");
+  expect(await kwire(args)).toEqual({ code: 2, stdout: "", stderr: shown });
+});
+
 test("a run without consent really begins with what it left out", async () => {
   using broker = await startExample();
   const [shown] = blocks("text", read("docs/broker-checks.md"));

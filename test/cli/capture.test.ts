@@ -211,5 +211,5 @@ test.each(["log", "decode"])("kwire %s names the command for a capture", async (
 
 test("a table that can't be written isn't reported as damage in the capture", async () => {
   const { stderr } = await kwire(["capture", capture("java-txn"), "--parquet", "package.json/tables"]);
-  expect(stderr).toMatch(/^package\.json\/tables\/java-txn\.pcap\.gz\.parquet: .*\n$/);
+  expect(stderr).toMatch(/^package\.json\/tables: can't be written .*\n$/);
 });

@@ -430,7 +430,7 @@ describe("generate ts", () => {
     const file = join(directory, "no-directory");
     writeFileSync(file, "");
     const { stderr, code } = await kwire(["generate", "ts", "--out", file, "--messages", "Vote:2"]);
-    expect(stderr).toContain(`${file}: can't be written`);
+    expect(stderr).toContain(`${file}: a file already has this name`);
     expect(code).toBe(1);
   });
 });

@@ -26,11 +26,12 @@ posixTest("raw bytes go through pipes unchanged, and a reader may stop early", (
   expect(output).toContain("request_api_key int16 = 52 (Vote)");
 });
 
-test("encode does not hang if standard input is open and nobody writes to it", async () => {
-  const child = spawn(KWIRE, ["encode", "Vote", "0"], { stdio: ["pipe", "pipe", "ignore"] });
+test("encode says that it waits for an open pipe, and then reads it", async () => {
+  const child = spawn(KWIRE, ["encode", "Vote", "0"]);
+  expect(String((await once(child.stderr, "data"))[0])).toContain("Waiting for JSON on standard input");
+  child.stdin.end('{"clusterId": "a"}');
   const [[output], [code]] = await Promise.all([once(child.stdout, "data"), once(child, "exit")]);
-  expect(String(output)).toBe("000100\n");
-  expect(code).toBe(0);
+  expect([String(output), code]).toEqual(["02610100\n", 0]);
 });
 
 test("diff --bytes reads files with the names of releases", async () => {

@@ -92,7 +92,7 @@ export const COMMANDS: Readonly<Record<CommandName, readonly [tool: string, args
   describeQuorum: ["kafka-metadata-quorum.sh", "describe --status"],
   checkAddresses: ["kwire", "compat --to {broker}"],
   checkClient: ["kwire", "diagnose [--to {broker}] [--config {config}] [--topic {topic}] [--group {group}]"],
-  showMetadata: ["kwire", "send Metadata --to {broker} --config client.properties --set 'topics=[]' --values"],
+  showMetadata: ["kwire", "send Metadata --to {broker} --config client.properties --set topics=[] --values"],
   recordWithTap: ["kwire", "tap --to {broker} [--config {config}] --write failure.pcapng"],
   diagnose: ["kwire", "diagnose failure.pcapng"],
   diagnoseCluster: ["kwire", "diagnose --config client.properties"],
