@@ -253,6 +253,16 @@ describe("a table is only replaced by that of the same input", () => {
     expect([await write(CAPTURE), await write(CAPTURE), await write(OTHER)]).toEqual([0, 0, 1]);
   });
 
+  test("of a named pipe", async () => {
+    const [pipe, tables] = [join(newFolder(), "pipe"), newFolder()];
+    execFileSync("mkfifo", [pipe]);
+    const write = async (path: string) => {
+      spawn("cp", [path, pipe]);
+      return (await kwire(["capture", pipe, "--parquet", tables])).code;
+    };
+    expect([await write(CAPTURE), await write(CAPTURE), await write(OTHER)]).toEqual([0, 0, 1]);
+  });
+
   test("of a segment", async () => {
     const replica = join(newFolder(), "java-txn-0", basename(SEGMENT));
     const tables = newFolder();

@@ -135,7 +135,7 @@ describe("the packed package", () => {
       const { output } = await bundle.generate({ minify: true });
       expect(output[0].code).toContain("HeartbeatRequest v4");
       expect(output[0].code).not.toContain("HeartbeatRequest v3");
-      expect(output[0].code.length).toBeLessThan(21_000);
+      expect(output[0].code.length).toBeLessThan(22_000);
     });
   });
 

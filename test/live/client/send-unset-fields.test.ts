@@ -36,6 +36,8 @@ describe("an unset field gets a careful client's value", () => {
     ["DeleteTopics --set topicNames[0]=a", { version: 5 }],
     ["DeleteTopics --set topics[0].name=a", { version: 6 }],
     ["DeleteTopics --set topics[0].topicId=q1Sh-9_ISia_zwGINzRvyQ", { topics: [{ name: null }] }],
+    ["DescribeConfigs 4 --set resources[0].resourceName=a", { resources: [{ resourceType: 2, configurationKeys: null }] }],
+    ['AlterClientQuotas 1 --set entries=[{"entity":[{"entityType":"user","entityName":"a"}],"ops":[{"key":"b","remove":true}]}]', { entries: [{ ops: [{ remove: true }] }] }],
     ["Metadata 0", { topics: [] }],
     ["OffsetFetch 7 --set groupId=billing", { topics: null }],
     ['OffsetFetch 8 --set groups=[{"groupId":"a","topics":[]},{"groupId":"b"}]', { groups: [{ topics: [] }, { topics: null }] }],

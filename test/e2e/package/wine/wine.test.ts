@@ -202,7 +202,8 @@ describe("with the mock broker", () => {
   afterAll(() => void broker.kill());
 
   test("send gets the same response as on Linux", async () => {
-    writeFileSync(join(project, "requête 1.json"), JSON.stringify({ topics: [{ name: "orders" }] }));
+    const request = { topics: [{ name: "orders" }], allowAutoTopicCreation: true };
+    writeFileSync(join(project, "requête 1.json"), JSON.stringify(request));
     const output = await sameOutput([
       "send",
       "Metadata",
