@@ -23,7 +23,7 @@ describe("whole output", () => {
   ])("%s", async (name, [file, ...options]) => {
     const { stdout, code } = await kwire(["capture", capture(file!), ...options]);
     expect(stdout).toBe(golden(name));
-    expect(code).toBe(0);
+    expect(code).toBe(name === "capture-upgrade.txt" ? 3 : 0);
   });
 });
 

@@ -31,7 +31,7 @@ test.each([
   ["kwire decode 00000000000100066f726465727300000002000000000000000100000000", 1],
   [`${CAPTURE} --api NoSuchApi`, 1],
   [`${CAPTURE} --tree 9999`, 1],
-  [`${CAPTURE} --upgrade-to 4.0 --check`, 0],
+  [`${CAPTURE} --upgrade-to 4.0`, 0],
   [`kwire capture ${DATA}/truncated.pcap.gz --tree 3`, 0],
   ["kwire capture test/traffic/dissect/data/raw-unknown.pcap.gz --ndjson", 1],
   ["kwire capture no-such.pcap", 1],

@@ -16,6 +16,8 @@ const EXCEPTIONS: Readonly<Record<string, readonly RegExp[]>> = {
     /^copy of sweep-full: .* exit code 1$/,
     /^copy of sweep-full: .* error mark: .*(Fetch.*|exchange \d+: )malformed request/,
     /^copy of sweep-full: diagnose FILE: step capture FILE --tree 28: error mark/,
+    // Its client also sends versions that Kafka 4.4 doesn't have.
+    /sweep-full: capture FILE --upgrade-to 4\.4: exit code 3$/,
   ],
 };
 

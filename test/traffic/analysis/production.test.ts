@@ -169,12 +169,12 @@ test.each([
   ["test/traffic/dissect/data/java-none.pcap.gz", "4.0", ["will-negotiate", "will-negotiate"], 0],
   ["test/traffic/dissect/data/java-tls.pcap.gz", "4.0", [], 1],
 ])("%s with Kafka %s: %j", async (name, release, verdicts, exitCode) => {
-  const { stdout, code } = await capture(name, "--upgrade-to", release, "--check", "--json");
+  const { stdout, code } = await capture(name, "--upgrade-to", release, "--json");
   expect([stdout.match(/(?<=^ {6}"verdict": ")(?!works)[\w-]+/gm) ?? [], code]).toEqual([verdicts, exitCode]);
 });
 
 test("requests after a Kerberos login without a handshake are read", async () => {
   const { stdout, code } = await capture("gssapi-no-handshake", "--upgrade-to", "4.4");
   expect(stdout).toMatch(/old-go.*\n {2}Kerberos login without SaslHandshake.*\n {2}Fetch v3/);
-  expect(code).toBe(0);
+  expect(code).toBe(3);
 });

@@ -26,10 +26,10 @@ const SECTIONS = [
 export class UpgradeOutput implements CaptureOutput {
   readonly #terminal: Terminal;
   readonly #check: UpgradeCheck;
-  readonly #options: { json?: boolean; check?: boolean };
+  readonly #options: { json?: boolean };
 
   /** @throws KwireError `unknown-release` */
-  constructor(terminal: Terminal, release: string, options: { json?: boolean; check?: boolean }) {
+  constructor(terminal: Terminal, release: string, options: { json?: boolean }) {
     this.#terminal = terminal;
     this.#check = new UpgradeCheck(apiHistory(defaultCatalog().history!), release);
     this.#options = options;
@@ -45,10 +45,10 @@ export class UpgradeOutput implements CaptureOutput {
 
   end(notRead: readonly Blindspot[]): Promise<void> {
     const { report } = this.#check;
-    const { check, json } = this.#options;
+    const { json } = this.#options;
     // A check that saw no client must not pass.
-    if (check && (report.clients.length === 0 || report.isShortened)) this.#terminal.exitCode = BAD_INPUT;
-    if (check && report.clients.some(({ verdict }) => verdict === "breaks")) this.#terminal.exitCode = CHECK_FAILED;
+    if (report.clients.length === 0 || report.isShortened) this.#terminal.exitCode = BAD_INPUT;
+    if (report.clients.some(({ verdict }) => verdict === "breaks")) this.#terminal.exitCode = CHECK_FAILED;
     return json ? this.#terminal.writeJson({ ...report, notRead }) : this.#terminal.print(reportText(report, notRead));
   }
 }

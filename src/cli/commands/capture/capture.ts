@@ -22,7 +22,7 @@ A Fetch waits for new records on purpose: it is a long poll. A broker works on o
 
 You can repeat each filter that takes a name, a number or a text. One of its values must then match.
 
-The exit code is 1 if a part of the traffic is missing or malformed. Standard error says where. A capture that begins or ends in the middle of a connection is normal, and so is a peer that hangs up.
+With --upgrade-to, the exit code is 3 if a client would break. The exit code is 1 if a part of the traffic is missing or malformed. Standard error says where. A capture that begins or ends in the middle of a connection is normal, and so is a peer that hangs up.
 
 Examples:
   kwire capture broker.pcap
@@ -95,7 +95,6 @@ export function addCapture(program: Command, terminal: Terminal): void {
         "list clients that brokers of this Kafka release wouldn't understand",
       ).conflicts(others("upgradeTo")),
     )
-    .option("--check", "with --upgrade-to: exit with 3 if a client breaks")
     .option("--json", "with --summary, --upgrade-to, --key, --contains or --offset: print JSON")
     .addOption(KEY_LOG_OPTION)
     .addOption(SCHEMAS_OPTION)
@@ -125,7 +124,7 @@ function others(output: string): string[] {
 }
 
 function checkOptions(options: CaptureCommandOptions): void {
-  const { hideDetails, ndjson, parquet, json, summary, upgradeTo, check } = options;
+  const { hideDetails, ndjson, parquet, json, summary, upgradeTo } = options;
   const hasMessages = ndjson || parquet !== undefined;
   const showsRecords =
     options.records ||
@@ -140,5 +139,4 @@ function checkOptions(options: CaptureCommandOptions): void {
       "capture",
       "--json needs --summary, --upgrade-to, --key, --contains or --offset. For exchanges, use --ndjson",
     );
-  if (check && upgradeTo === undefined) throw usage("capture", "--check needs --upgrade-to");
 }

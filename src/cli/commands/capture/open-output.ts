@@ -23,7 +23,6 @@ export interface CaptureCommandOptions extends CommandFilter, CatalogFlags, Payl
   write?: string;
   upgradeTo?: string;
   keylog?: string;
-  check?: boolean;
 }
 
 /** What outputs need besides the options. */

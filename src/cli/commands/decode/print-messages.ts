@@ -4,7 +4,7 @@ import { loadCodecs } from "../../../core/compression/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { frameJson, isSampleFrame, messageToJson, traceRequestHeader } from "../../../core/protocol/index.ts";
 import { grouped } from "../../../core/text/index.ts";
-import { MAX_NODES, type Node } from "../../../core/trace/index.ts";
+import { type Found, MAX_NODES, type Node } from "../../../core/trace/index.ts";
 import { toBase64 } from "../../../core/wire/index.ts";
 import {
   type MalformedBytes,
@@ -92,7 +92,7 @@ async function printMessage(
   const { frame, message } = reading;
   const { root, findings, error } = frame ?? message;
   // The reader may close the output before the error is reported.
-  if (error) terminal.exitCode = BAD_INPUT;
+  if (error || hasWrongCrc(findings)) terminal.exitCode = BAD_INPUT;
   if (error?.code === "limit") return refuseTooLarge(printing, error);
   if (options.json || options.kafkaJson) {
     // JSON needs only the values, and the trace takes most of the memory.
@@ -166,4 +166,9 @@ function jsonOf(catalog: Catalog, bytes: Uint8Array, { frame, message }: ReadMes
 
 function kafkaJsonOf(catalog: Catalog, { frame, message }: ReadMessage): JsonValue {
   return frame ? frameJson(catalog, frame) : toJson(message.layout, message.value).json;
+}
+
+/** Such a batch decodes, but its records may be damaged, and Kafka refuses it. */
+export function hasWrongCrc(findings: readonly Found[]): boolean {
+  return findings.some(({ finding }) => finding.code === "wrong-crc");
 }
