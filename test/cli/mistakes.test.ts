@@ -76,13 +76,14 @@ describe("decode", () => {
     expect([stderr.match(/^frame/gm)!.length, stderr.match(/likely mistake/g)!.length, code]).toEqual([200, 1, 1]);
   });
 
-  test("a segment that is too large for the search keeps its exit code", { timeout: 60_000 }, async () => {
+  test("a segment that is too large for the search is still printed", { timeout: 60_000 }, async () => {
     const segment = Buffer.from(WRONG_BATCH.replaceAll(" ", "").repeat(25_000), "hex");
-    expect((await kwire(["decode", "--records", "--json"], segment)).code).toBe(0);
+    const { code, stdout } = await kwire(["decode", "--records", "--json"], segment);
+    expect([code, stdout.match(/^\}$/gm)?.length]).toEqual([1, 25_000]);
   });
 
-  test("a wrong CRC is only a warning", async () => {
-    expect((await kwire(["decode"], WRONG_PRODUCE)).code).toBe(0);
+  test("a wrong CRC fails the command", async () => {
+    expect((await kwire(["decode"], WRONG_PRODUCE)).code).toBe(1);
   });
 });
 
