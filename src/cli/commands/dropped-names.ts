@@ -4,7 +4,7 @@ import { type FieldLayout, type StructLayout, type StructValue, structOf } from 
 import { encodeParts, type MessageParts } from "../../core/protocol/index.ts";
 import { joinPath } from "../../core/trace/index.ts";
 
-/** The fields that name something. A reason or an error message only comments. */
+/** Matches the fields that name something, unlike a reason or an error message. */
 const NAME = /(?:Names?|Id|Topic)$/;
 
 /** A name in a field that its version doesn't have. */

@@ -2,7 +2,7 @@ import { KwireError } from "../../core/error/index.ts";
 import { MAX_INPUT_BYTES } from "./input.ts";
 
 /**
- * Passes on the chunks of a pipe. Logs and segments can have long runs of zeros, so only their number can end `/dev/zero`.
+ * Passes on the chunks of a pipe. Logs and segments can have long runs of zeros, so only a limit can stop `/dev/zero`.
  * @throws KwireError `limit` for more zeros in a row than the largest segment has bytes
  */
 export async function* limitZeros(

@@ -7,7 +7,7 @@ import { CHECKED, isDraft, writeOutput } from "./output-file.ts";
 /** Contents by their paths from the folder. */
 type Files = ReadonlyMap<string, Uint8Array | string>;
 
-/** Returns the first path in a folder that isn't one of these files, or has other content. So a run that failed blocks no other. */
+/** Returns the first path in a folder that isn't one of these files, or has other content. Drafts don't count. */
 export function findOtherFile(folder: string, files: Files, prefix: string = ""): string | undefined {
   for (const entry of existsSync(folder) ? listFolderEntries(folder) : []) {
     const path = join(folder, entry.name);

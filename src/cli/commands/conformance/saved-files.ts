@@ -10,7 +10,7 @@ import {
 } from "../../io/output-file.ts";
 
 const JOB = ".job.json";
-/** The adapter can print anything, and the capture looks like any other. So only the job next to them shows who saved them. */
+/** kwire can't recognize these files by their content, so it looks for the job next to them. */
 const UNMARKED_ENDINGS = [".log", ".events.jsonl", ".pcapng"];
 
 /** By the ending of a file's name. */

@@ -23,6 +23,7 @@ const PLACEHOLDERS: Partial<Record<TypeLayout["kind"], string>> = {
  * @throws KwireError `usage` with the flag for each missing field
  */
 export function rejectUnsetFields(request: Outgoing, unset: readonly UnsetField[], isNegotiated: boolean): void {
+  if (unset.length === 0) return;
   const isChange = effectOf(request) !== undefined;
   const missing = unset.filter(({ isOnlyForChanges }) => isChange || !isOnlyForChanges);
   if (missing.length === 0) return;
