@@ -5,7 +5,7 @@ import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { decodeFrame, decodeMessage, decodeRecords } from "../../../src/core/protocol/index.ts";
 import { LEFTOVER } from "../../../src/core/trace/index.ts";
 import { fromHex } from "../../../src/core/wire/index.ts";
-import type { Explanation, Verdict } from "../../../src/inspect/recognize/index.ts";
+import { type Explanation, nameAssumedFraming, type Verdict } from "../../../src/inspect/recognize/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { type ByteCase, isMeant } from "./cases.ts";
 
@@ -15,8 +15,9 @@ await loadCodecs();
 
 /** Everything that an explanation says. */
 function words({ verdicts, notes }: Explanation): string {
-  const of = ({ title, faults, fix, why, advice }: Verdict): string[] => [
-    ...[title, ...faults, fix ? `Fix: ${fix.text}` : "", ...why, ...advice],
+  const of = ({ title, faults, fix, why, advice, assumedFraming }: Verdict): string[] => [
+    ...[title, ...faults, fix ? `Fix: ${fix.text}` : "", nameAssumedFraming({ assumedFraming }) ?? ""],
+    ...[...why, ...advice],
   ];
   return [...notes, ...verdicts.flatMap(of)].join("\n");
 }
@@ -188,7 +189,7 @@ const SAYS: readonly (readonly [ids: RegExp, what: RegExp, hinted?: boolean])[] 
   // The extra 00 is among zeros, so its place is a tie.
   [
     /^kafkajs-(?:alter|list)PartitionReassignments-v0_response.*(?<!stripped)$/,
-    /as likely: The message has an extra 00 before ThrottleTimeMs[\s\S]*Remove 00 at 0x[46]\nThis is a body/,
+    /as likely: The message has an extra 00 before ThrottleTimeMs[\s\S]*Remove 00 at 0x[46]\na body without size and header/,
     true,
   ],
   [/missing_throttle_time$/, /lacks ThrottleTimeMs.*\nFix: Insert 00 00 00 00 at 0xd2/, true],
