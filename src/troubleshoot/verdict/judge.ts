@@ -13,7 +13,7 @@ import { logRemarks, restsOnLog } from "./log-remarks.ts";
 import { unusedName } from "./plan/name-patterns.ts";
 import { countsOf, recordRemarks } from "./record-remarks.ts";
 import type { Evidence, Remark, TestRun } from "./remarks.ts";
-import { ruleRemarks, type Trial } from "./rule-remarks.ts";
+import { hasEndedProgram, ruleRemarks, type Trial } from "./rule-remarks.ts";
 import type { TapReport } from "./tap-report.ts";
 import { unreadRemarks } from "./unread-requests.ts";
 import { findingRemarks, wireFindingsOf } from "./wire-findings.ts";
@@ -60,6 +60,7 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
     ...groupRemarks(
       evidence,
       mayBeMet.flatMap(({ expectation }) => (expectation.kind === "each" ? expectation.inputs : [])),
+      hasEndedProgram(trial),
     ),
     ...unseenLossRemarks(evidence),
     ...logRemarks(evidence),

@@ -31,6 +31,11 @@ export function* ruleRemarks(trial: Trial, run: Evidence): Generator<Remark> {
     yield ["doubt", "No fault happened, because the clients sent too few of the requests that the rules select."];
 }
 
+/** Whether a rule has killed or stopped the program. */
+export function hasEndedProgram({ rules }: Trial): boolean {
+  return rules.some(({ hits, parsed: { kind } }) => hits > 0 && (kind.stopsProgram || kind.link?.ends === "kill"));
+}
+
 /** Whether an unread request may be why a rule never hit. `working` and `protocol=` learn from other APIs too. */
 function lacksRequests({ unread, parsed }: ArmedRule, run: TestRun): boolean {
   const usesOtherApis = parsed.needsWork || parsed.protocols !== undefined;

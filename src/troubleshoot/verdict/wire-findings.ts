@@ -2,7 +2,7 @@
 import { errorCodes } from "../../core/messages/index.ts";
 import type { WrittenFinding } from "../diagnosis/index.ts";
 import type { Evidence, Remark } from "./remarks.ts";
-import type { Trial } from "./rule-remarks.ts";
+import { hasEndedProgram, type Trial } from "./rule-remarks.ts";
 
 /** These send you to the cluster's settings or to another instance, although the tap has caused them. */
 const BLAMES_OTHERS = ["slow-responses", "slow-replica", "not-enough-replicas", "producer-fenced"];
@@ -14,22 +14,20 @@ const NO_FIX =
 export function wireFindingsOf(
   findings: readonly WrittenFinding[],
   evidence: Evidence,
-  { rules }: Trial,
+  trial: Trial,
 ): WrittenFinding[] {
   const { ledger, exchangesBefore, log, history } = evidence;
   const compared = history.batches.start > 0 ? [] : Array.from(log?.compared ?? [], ({ topic }) => topic);
-  const hit = rules.filter(({ hits }) => hits > 0);
+  const hit = trial.rules.filter(({ hits }) => hits > 0);
   const kills = hit.filter(({ parsed }) => parsed.kind.link?.ends === "kill").map(({ rule }) => rule);
   const refusals = hit.filter(
     ({ parsed }) => parsed.kind.value === "error" && parsed.amount === errorCodes.INVALID_RECORD,
   );
   const hasUpsetGroups =
-    kills.length > 0 ||
+    hasEndedProgram(trial) ||
     hit.some(
       ({ parsed }) =>
-        parsed.kind.stopsProgram ||
-        parsed.kind.link?.ends === "outage" ||
-        parsed.apis?.some(({ name }) => name.endsWith("Heartbeat")),
+        parsed.kind.link?.ends === "outage" || parsed.apis?.some(({ name }) => name.endsWith("Heartbeat")),
     );
   const rulesIn = (finding: WrittenFinding): string[] =>
     finding.evidence.flatMap((number) => ledger.injected.get(number) ?? []);

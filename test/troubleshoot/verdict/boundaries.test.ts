@@ -111,5 +111,5 @@ test.each([
   ["start 0-3 commit3 start start start", "failed"],
   ["start 0-3 commit3 start start start 3-4 commit4", "passed"],
 ])("a group is only stuck if it goes back to its last commit three times: %s", async (steps, verdict) => {
-  expect((await play(steps).finalReport()).verdict).toBe(verdict);
+  expect((await play(steps, { expect: ["count invoices >= 3"] }).finalReport()).verdict).toBe(verdict);
 });

@@ -24,12 +24,16 @@ describe("a group that reads again", () => {
     ["outputs that differ", REPEATING, true, "unknown"],
     ["all work done twice, with outputs that differ", "start 0-10 start 0-10 commit10", true, "unknown"],
     ["records that it had only fetched ahead", "start 0-5 commit5 start 5-10 commit10", true, "passed"],
-    ["a filter that had saved its work", "start 0-1 commit5 start 5-6 commit10", true, "passed"],
     ["a service that skips what it has done", "start 0-5 start 5-10 commit10", true, "passed"],
     ["records that it finishes after the rebalance", "start 0-3 commit3 start 3-5 3-10 commit10", false, "unknown"],
     ["a seek on purpose", "start 0-10 seek0 0-10 commit10", false, "passed"],
   ])("with %s", async (_, steps, hasIds, verdict) => {
     expect((await play(steps, {}, hasIds).finalReport()).verdict).toBe(verdict);
+  });
+
+  test("hasn't repeated work if it's a filter that had saved its work", async () => {
+    const filter = play("start 0-1 commit5 start 5-6 commit10", { expect: ["count invoices >= 2"] }, true);
+    expect((await filter.finalReport()).verdict).toBe("passed");
   });
 });
 
@@ -61,7 +65,7 @@ describe("a group with input left", () => {
   });
 
   test.each<[string, TestPlan, string, string]>([
-    ["without a fault", {}, "start 0-3 commit3", "passed"],
+    ["without a fault", { expect: ["count invoices >= 3"] }, "start 0-3 commit3", "passed"],
     ["after more work", { faults: [FAILED_COMMIT] }, "start 0-1 commit1 1-2 commit2 2-3 commit3", "unknown"],
     ["as a reader that repeats its commit", { faults: [FAILED_COMMIT] }, "start commit3 commit6 commit6", "passed"],
     ["long before the fault", { faults: [REBALANCE] }, "start commit3 idle heartbeat", "passed"],
@@ -94,20 +98,74 @@ describe("a group with input left", () => {
   });
 });
 
-test("without an expectation, a pass says that missing outputs aren't covered", async () => {
-  expect((await play("start 0-8 commit10").finalReport()).notChecked[0]).toBe(
-    'Whether each input of group `billing` has its output. The group fetched 10 records, and topic `invoices` got 8. Add an expectation such as "each orders -> invoices".',
-  );
+describe("a doubt that nothing covers", () => {
+  const KILL = "OffsetCommit kill after times=1";
+  const RESTARTED = "start 0-5 commit5 start 5-10 commit10";
+
+  test("is fewer outputs than inputs", async () => {
+    expect(await play("start 0-9 commit10").finalReport()).toMatchObject({
+      verdict: "unknown",
+      reasons: [
+        "Group `billing` may have skipped work. The group fetched 10 records, and topic `invoices` got 9. Add an expectation such as --expect 'each orders -> invoices'. If it filters records, say how many must remain: --expect 'count invoices = N'.",
+      ],
+    });
+  });
+
+  test("is a crash, even if the counts match", async () => {
+    expect(await play(RESTARTED, { faults: [KILL] }).finalReport()).toMatchObject({
+      verdict: "unknown",
+      reasons: [expect.stringMatching(/^A rule ended the program, .* --expect 'each orders -> invoices'\.$/)],
+    });
+  });
+
+  test("is a crash of a group that writes nothing, until a check has a result", async () => {
+    const { finalReport, watch } = play("start commit5 start commit10", { faults: [KILL] });
+    expect(await finalReport()).toMatchObject({
+      verdict: "unknown",
+      reasons: [expect.stringContaining("add --check")],
+    });
+    watch.run.hasCheckResult = true;
+    expect((await finalReport()).verdict).toBe("passed");
+  });
+
+  test.each<[TestPlan, string, string]>([
+    [{}, RESTARTED, "passed"],
+    [{}, "start commit10", "passed"],
+    [{ faults: [`${KILL} skip=9 optional`, FAILED_COMMIT] }, SAFE, "passed"],
+    [{ faults: [KILL], expect: [EACH] }, RESTARTED, "passed"],
+    [{ faults: [KILL], expect: ["lag billing = 0"] }, "start commit5 start commit10", "passed"],
+    [{ expect: ["count inv* >= 1"] }, "start 0-9 commit10", "passed"],
+    [{ expect: ["keys invoices = 9"] }, "start 0-9 commit10", "passed"],
+    [{ expect: ["lag bill* = 0"] }, "start 0-9 commit10", "passed"],
+    [{ expect: ["count orders = 10"] }, "start 0-9 commit10", "unknown"],
+    [{ onlyTopics: ["invoices"] }, "start 0-9 commit10", "unknown"],
+    [{}, "start 0-6 dlq6-10 commit10", "passed"],
+  ])("with %j and %s is %s", async (plan, steps, verdict) => {
+    expect((await play(steps, plan).finalReport()).verdict).toBe(verdict);
+  });
+
+  test("isn't about a group whose topics are left out", async () => {
+    const { finalReport } = play("start commit5 start commit10", { faults: [KILL], onlyTopics: ["dlq"] });
+    expect((await finalReport()).reasons.join()).not.toContain("billing");
+  });
+
+  test.each([
+    ["start 0-6 dlq6-9 commit10", "each orders -> invoices,dlq"],
+    ["start 0-10 dlq0-10 commit10", "each orders -> invoices"],
+  ])("after %s, gets the advice %s", async (steps, expectation) => {
+    const { reasons, notChecked } = await play(steps).finalReport();
+    expect([...reasons, ...notChecked][0]).toContain(`--expect '${expectation}'.`);
+  });
 });
 
 test("a tester who counts keys isn't advised an expectation that a filter fails", async () => {
   const { notChecked } = await play("start 0-8 commit10", { expect: ["keys invoices = 8"] }).finalReport();
-  expect(notChecked[0]).toContain('add an expectation such as "count invoices = N", or --allow duplicates.');
+  expect(notChecked[0]).toContain("add an expectation such as --expect 'count invoices = N', or --allow duplicates.");
 });
 
 test("a count of another kind doesn't change the advice", async () => {
   const { notChecked } = await play("start 0-8 commit10", { expect: ["count invoices >= 8"] }).finalReport();
-  expect(notChecked[0]).toContain('Add an expectation such as "each orders -> invoices".');
+  expect(notChecked[0]).toContain("Add an expectation such as --expect 'each orders -> invoices'.");
 });
 
 test("a sink's pass says that its results weren't checked", async () => {
@@ -150,7 +208,7 @@ test.each([
   ["crash-before-delivery", "start commit5 start commit10", "passed"],
   ["unknown-producer", SAFE, "unknown"],
 ])("if a rule of %s doesn't hit in %s, the verdict is %s", async (scenario, steps, verdict) => {
-  expect((await play(steps, { scenario }).finalReport()).verdict).toBe(verdict);
+  expect((await play(steps, { scenario, expect: ["lag billing <= 10"] }).finalReport()).verdict).toBe(verdict);
 });
 
 test("a test that exceeds its time limit fails", () => {
