@@ -296,6 +296,36 @@ describe("producers", () => {
     expect(finding.fix.includes("transaction.max.timeout.ms")).toBe(summary === LOST);
   });
 
+  const write = (app: Peer, at: number, epoch: number, errorCode = 0) =>
+    app.produce(at, { transactionalId: "tx", epoch, sequence: at, errorCode });
+
+  test.each<[string, (app: Peer, other: Peer) => unknown, string]>([
+    [
+      "restarts, and then times out",
+      (app) => [init(app, 3), write(app, 4, 1), write(app, 70, 1, 47)],
+      "A transaction of client `app` timed out",
+    ],
+    [
+      "takes over from another client again, and then times out",
+      (app, other) => [init(other, 3), init(app, 4), write(app, 5, 2), write(app, 70, 2, 47)],
+      "A transaction of client `app` timed out",
+    ],
+    ["is fenced after its timeout", (app, other) => [init(other, 70), write(app, 71, 0, 47)], TWO],
+    [
+      "is fenced by a rival whose transaction is overdue",
+      (app, other) => [init(other, 3), write(other, 4, 1), write(app, 70, 0, 47)],
+      TWO,
+    ],
+    [
+      "is fenced by a rival with its client ID, which times out later",
+      (app) => [init(app, 3), write(app, 4, 0, 47), write(app, 5, 1), write(app, 70, 1, 47)],
+      TWO,
+    ],
+  ])("a producer that %s", async (_, play, summary) => {
+    const finding = await findingOf((app, script) => play(write(init(app, 1), 2, 0), script.connect("other")));
+    expect(finding.summary).toBe(summary);
+  });
+
   test.each([
     [
       null,

@@ -26,8 +26,8 @@ export interface TransactionalProducer {
   latest: Transaction | undefined;
   /** The last transaction of each recent producer ID and epoch. A fenced producer can go on, and two clusters can have one ID. */
   recent: Transaction[];
-  /** How long the first transaction that failed after its timeout had been open. */
-  overdueSeconds: number | undefined;
+  /** The first transaction that failed after its timeout: who wrote it, when it failed, and how long it had been open. */
+  overdue: { client: SeenClient | undefined; time: number; seconds: number } | undefined;
   committed: Occurrences;
   aborted: Occurrences;
   abortedRecords: number;
@@ -126,8 +126,9 @@ export class ProducerTransactions {
     const producer = this.all.get(transactionalIdIn(exchange) ?? "");
     const first = producer?.latest?.state === "open" ? producer.latest.stored : undefined;
     if (!first || producer?.timeoutMs === undefined) return;
-    const seconds = startOf(exchange) - first.time;
-    if (1000 * seconds > producer.timeoutMs) producer.overdueSeconds ??= seconds;
+    const time = startOf(exchange);
+    const seconds = time - first.time;
+    if (1000 * seconds > producer.timeoutMs) producer.overdue ??= { client: producer.client, time, seconds };
   }
 
   /** Takes a batch that was stored in a transaction. */
@@ -149,7 +150,7 @@ export class ProducerTransactions {
       timeoutMs: undefined,
       latest: undefined,
       recent: [],
-      overdueSeconds: undefined,
+      overdue: undefined,
       committed: new Occurrences(),
       aborted: new Occurrences(),
       abortedRecords: 0,

@@ -149,15 +149,15 @@ describe("a transactional ID", () => {
     [
       "is overdue at its first error after the timeout",
       (peer) => fail(fail(fail(write(start(peer, 0), 1), 6), 7), 8),
-      { overdueSeconds: 6 },
+      { overdue: { seconds: 6 } },
     ],
-    ["isn't overdue without a known timeout", (peer) => fail(write(peer, 1), 99), { overdueSeconds: undefined }],
+    ["isn't overdue without a known timeout", (peer) => fail(write(peer, 1), 99), { overdue: undefined }],
     [
       "isn't overdue after the end",
       (peer) => end(end(write(start(peer, 0), 1), 2, true), 9, true, TIMED_OUT),
-      { overdueSeconds: undefined },
+      { overdue: undefined },
     ],
-    ["isn't overdue without an error", (peer) => write(write(start(peer, 0), 1), 9), { overdueSeconds: undefined }],
+    ["isn't overdue without an error", (peer) => write(write(start(peer, 0), 1), 9), { overdue: undefined }],
   ])("%s", check);
 });
 
