@@ -88,6 +88,18 @@ test("a record that is given up is known at once, and a later retry takes that b
   expect(report().reasons).toEqual([]);
 });
 
+test("records that were given up for different reasons get their own causes", () => {
+  const errors = ["TOPIC_AUTHORIZATION_FAILED times=1", "MESSAGE_TOO_LARGE times=2"];
+  const { connect, report } = scene(errors.map((error) => `Produce error=${error}`));
+  connect().send(["a"]).send(["b"]).send(["c"]);
+  const texts = report()
+    .findings.flatMap(({ summary, details }) => [summary, ...details])
+    .join(" ");
+  expect(report().reasons).toEqual(["3 records were given up."]);
+  expect(texts).toMatch(/gave up 1 record for topic `orders`\.? The last try got the error TOPIC_AUTHORIZATION_FAILED/);
+  expect(texts).toMatch(/gave up 2 records for topic `orders`\.? The last try got the error MESSAGE_TOO_LARGE/);
+});
+
 test("a client that sends a whole request again writes its stored part twice", () => {
   const { connect, report } = scene(["Produce partition=0 error=NOT_LEADER_OR_FOLLOWER times=1"]);
   connect()

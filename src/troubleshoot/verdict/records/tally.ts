@@ -4,7 +4,7 @@ import { casesOf, copiesOf, isHarmlessAbort, type RecordCase } from "./record-ca
 import type { ReplayFinder } from "./repeats.ts";
 import { hasRetry, offsetOf, type WatchedRecord } from "./watched-try.ts";
 
-/** The records of one client and topic that have the same case. */
+/** The records of one client and topic that have the same case. If they were given up, they also have the same reason. */
 export interface CaseGroup {
   kind: RecordCase;
   topic: string;
@@ -83,7 +83,7 @@ export class Tally {
       this.#addCopy(copy.batch.partition.name, offsetOf(copy), isRedone);
     }
     for (const kind of casesOf(record, copies, isRolledBack, replays)) {
-      const own = `${kind} ${partition.topic} ${client.key}`;
+      const own = `${kind} ${partition.topic} ${client.key} ${kind === "givenUp" ? reasonOf(record) : ""}`;
       const key = this.#groups.has(own) || this.#groups.size < MAX_GROUPS ? own : kind;
       const group = this.#groups.get(key) ?? { kind, topic: partition.topic, count: 0, example: record };
       group.count++;
@@ -97,4 +97,11 @@ export class Tally {
     this.copies.set(partition, (this.copies.get(partition) ?? new Set<number>()).add(offset));
     if (isRedone) this.redoneCopies.set(partition, (this.redoneCopies.get(partition) ?? 0) + 1);
   }
+}
+
+/** Says why a record isn't stored: its transaction wasn't committed, or its last try got an error or no response. */
+function reasonOf({ tries }: WatchedRecord): number | "uncommitted" | "unanswered" {
+  const { transaction, heard, errorCode } = tries.at(-1)!.batch;
+  if (transaction) return "uncommitted";
+  return heard === "error" ? errorCode : "unanswered";
 }
