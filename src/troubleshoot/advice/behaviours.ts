@@ -4,8 +4,6 @@ import type { Library } from "./libraries.ts";
 export interface Behaviour {
   /** A retry has the same records in the same partition. Other libraries build new batches for it. */
   resendsBatches: boolean;
-  /** Without idempotence, a retry stays in its partition, but can have the records of several failed batches. */
-  mergesRetries?: boolean;
   /** A retry keeps the timestamps of its records. Other libraries take the time of each try, unless the application sets one. */
   keepsTimestamps: boolean;
   /** Sends that run at the same time can use a sequence number twice, and a retry can repeat a partition that didn't fail. */
@@ -27,8 +25,8 @@ const REBUILDS: Behaviour = { resendsBatches: false, keepsTimestamps: false };
 
 const BEHAVIOURS: Record<Library, Behaviour> = {
   Java: RESENDS,
-  /** @source librdkafka, `rd_kafka_handle_idempotent_Produce_success` and `rd_kafka_toppar_retry_msgq` */
-  librdkafka: { ...RESENDS, mergesRetries: true, confirmsEarlierBatches: true },
+  /** @source librdkafka, `rd_kafka_handle_idempotent_Produce_success` */
+  librdkafka: { ...RESENDS, confirmsEarlierBatches: true },
   /** @source kafka-python 3.0.13, `RecordAccumulator.reenqueue` */
   "kafka-python": RESENDS,
   /** @source aiokafka 0.15.0, `MessageAccumulator.reenqueue` */

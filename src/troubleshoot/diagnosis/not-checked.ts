@@ -41,10 +41,10 @@ export function matchedIdsIn({ twins }: Ledger): Set<string> {
 
 /** Names the rejected records that would otherwise hide behind "No problems found". */
 export function* undecidedIn(ledger: Ledger, source: TrafficSource): Generator<string> {
-  const batches = undecidedWrites(ledger).map(({ tries }) => tries[0]);
-  if (batches.length === 0) return;
-  const clients = theClients(batches.map(({ client }) => client));
-  const count = sumOf(batches, ({ head }) => head.count);
+  const deliveries = undecidedWrites(ledger);
+  if (deliveries.length === 0) return;
+  const clients = theClients(deliveries.map(({ tries }) => tries[0].client));
+  const count = sumOf(deliveries, (delivery) => delivery.count);
   yield `Whether ${clients} gave up ${amountOf(count, "rejected record")}: a retry may come after the ${source}, or go to another broker.`;
 }
 

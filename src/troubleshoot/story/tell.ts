@@ -59,7 +59,7 @@ function summaryOf(
   if (steps.some(({ kind, offset }) => kind === "lost" && kept.includes(offset!)))
     return `Written ${at(kept)}, but that offset later went to another record.`;
   const stored = sends.filter(({ batch }) => batch.fate === "stored");
-  if (stored.length > 0 && stored.every(({ batch }) => ledger.producers.deliveries.reusedSequences.has(batch)))
+  if (stored.length > 0 && stored.every((send) => ledger.producers.deliveries.reusedSequences.has(send)))
     return `Confirmed ${at(kept)}, but it may be lost. Other records had the same sequence number.`;
   const count = kept.length > 1 ? ` ${times(kept.length)},` : "";
   const isOpen = steps.some(({ kind, tone }) => kind === "transaction" && tone === "unknown");

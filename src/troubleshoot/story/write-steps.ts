@@ -53,7 +53,7 @@ function sentText(batch: WriteTry, number: number, before: WriteTry | undefined,
   return `${capital(theClient(client))} sent it${to}, with acks=${acks < 0 ? "all" : acks}${mode}.`;
 }
 
-function resultOf({ batch, offset }: Send, earlier: readonly Send[], ledger: Ledger): Telling {
+function resultOf({ batch, index, offset }: Send, earlier: readonly Send[], ledger: Ledger): Telling {
   const { fate, heard, outcome } = batch;
   const error = errorOf(batch, ledger);
   if (fate === "not-stored") {
@@ -73,7 +73,7 @@ function resultOf({ batch, offset }: Send, earlier: readonly Send[], ledger: Led
   if (others.includes(offset!)) text = `The broker knew the retry, and confirmed offset ${amount(offset!)} again.`;
   if (error) text = `The broker responded with ${error}, so it already had the record.`;
   if (isUnheard) text += " The client had already closed the connection, and didn't get this response.";
-  if (ledger.producers.deliveries.reusedSequences.has(batch))
+  if (ledger.producers.deliveries.reusedSequences.has({ batch, index }))
     return {
       kind: "confirmed",
       tone: "problem",

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { contentOf } from "../../../src/troubleshoot/verdict/records/contents.ts";
+import { contentOf } from "../../../src/troubleshoot/ledger/index.ts";
 import { RecordHistory } from "../../../src/troubleshoot/verdict/records/record-history.ts";
 import { numbered, resultOf, scene } from "./scene.ts";
 

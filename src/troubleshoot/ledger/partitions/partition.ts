@@ -58,6 +58,10 @@ export class Partition {
   readonly stored: StoredRanges = new StoredRanges();
   /** Whether a batch was confirmed so late that the log had been truncated since. */
   hasUnsureRecords = false;
+  /** Whether it gets the same record again and again on purpose. Only the timestamp tells those apart. */
+  isRepetitive = false;
+  /** The identity of the last batch without a producer ID that was simply stored. */
+  lastIdentity: number | undefined;
   /** Whether more than one broker has served it. */
   hasMoved = false;
   /** By node ID. */

@@ -1,120 +1,175 @@
-import { PairMap } from "../../../core/collections/index.ts";
-import { type BatchHead, hashFirstRecord } from "../batch-head.ts";
+import { groupsOf, PairMap } from "../../../core/collections/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import type { Partition } from "../partitions/partition.ts";
-import { isIdempotent, type WriteTry } from "./write-try.ts";
+import { contentOf, openBatch, recordsOf } from "./records/contents.ts";
+import type { RecordTry } from "./records/record-try.ts";
+import type { WriteTry } from "./write-try.ts";
 
-/** A try, and the hash of its first record. */
-interface HashedTry {
+/** A try, and a copy of its batch. */
+export interface CopiedTry {
   write: WriteTry;
-  content: number;
+  bytes: Uint8Array;
 }
 
 /** Two tries with the same sequence numbers, and other records. */
 export interface SequenceReuse {
   first: WriteTry;
   second: WriteTry;
+  /** The records of the second try that the first doesn't have in their place. */
+  records: RecordTry[];
 }
 
-interface Suspect {
-  first: HashedTry;
-  second: HashedTry;
-  /** Other tries that begin with the same record as the second. */
+/** Where else a content of such a record was seen. */
+interface Sightings {
   twins: WriteTry[];
-  /** Whether a consumer has got a batch that begins with that record. */
   isFetched: boolean;
 }
 
 const MAX_WRITERS = 5000;
 /** A broker remembers five batches of a producer in a partition. As many again can be on their way. */
 const MAX_RECENT = 10;
+const MAX_COPIED_BYTES = 32 << 20;
 const MAX_SUSPECTS = 1000;
+const MAX_SUSPECT_RECORDS = 100_000;
+const FORGOTTEN = new Uint8Array(0);
 
-/** Finds batches that a broker takes for a retry, although they have other records. It opens no compressed batch. */
+/**
+ * Returns the earlier try that has the sequence numbers of a new one. A broker compares the first and the last number.
+ * @param recent the producer's last tries in the partition. It gets the new one, unless the broker may have the earlier one.
+ */
+export function matchSequences<Try extends { write: WriteTry }>(recent: Try[], next: Try): Try | undefined {
+  const { baseSequence, count, producerId, producerEpoch } = next.write.head;
+  const first = recent.find(
+    ({ write: { head } }) =>
+      head.baseSequence === baseSequence &&
+      head.count === count &&
+      head.producerId === producerId &&
+      head.producerEpoch === producerEpoch,
+  );
+  if (first && first.write.fate !== "not-stored") return first;
+  if (first) recent.splice(recent.indexOf(first), 1);
+  if (recent.push(next) > MAX_RECENT) recent.shift();
+  return undefined;
+}
+
+/** Whether the broker may have taken the second of two such tries for a retry. A new offset shows that it hasn't. */
+export function isTakenForRetry(first: WriteTry, second: WriteTry): boolean {
+  return first.fate !== "not-stored" && (first.offset ?? second.offset) === second.offset;
+}
+
+/** Finds the records that a broker takes for a retry of others. It only opens batches if they share their sequence numbers. */
 export class ReusedSequences {
   /** Whether batches were left out. */
   isFull = false;
-  readonly #recent = new PairMap<SeenClient, Partition, HashedTry[]>(MAX_WRITERS);
-  readonly #suspects = new Map<Partition, Suspect[]>();
-  #suspectCount = 0;
+  readonly #recent = new PairMap<SeenClient, Partition, CopiedTry[]>(MAX_WRITERS);
+  readonly #suspects: SequenceReuse[] = [];
+  /** By topic and content. */
+  readonly #sightings = new Map<string, Map<number, Sightings>>();
+  #suspectRecords = 0;
+  /** How many bytes it can take before it counts its copies again. */
+  #room = MAX_COPIED_BYTES;
 
-  /** The reuses whose second try was confirmed, although the broker may have had the first. */
+  /** The reuses whose second try was confirmed, each with the records that aren't stored anywhere else. */
   get confirmed(): SequenceReuse[] {
-    const suspects = [...this.#suspects.values()].flat().filter(mayBeLost);
-    return suspects.map(({ first, second }) => ({ first: first.write, second: second.write }));
+    const swallowed = this.#suspects.filter(isSwallowed);
+    const seconds = new Set(swallowed.map(({ second }) => second));
+    const reuses = groupsOf(swallowed, ({ second }) => second.partition.topic).flatMap((ofTopic) => {
+      const sightings = new Map(this.#sightings.get(ofTopic[0].second.partition.topic));
+      return ofTopic.map((reuse) => {
+        const records = reuse.records.filter(({ content }) => isMissing(sightings.get(content), reuse.first, seconds));
+        // The same record can be confirmed again.
+        for (const { content } of records) sightings.delete(content);
+        return { ...reuse, records };
+      });
+    });
+    return reuses.filter(({ records }) => records.length > 0);
   }
 
-  /** Whether a try is the second one of such a reuse. */
-  has(write: WriteTry): boolean {
-    const suspects = this.#suspects.get(write.partition) ?? [];
-    return suspects.some((suspect) => suspect.second.write === write && mayBeLost(suspect));
+  /** Whether a record is one of those. */
+  has({ batch, index }: Pick<RecordTry, "batch" | "index">): boolean {
+    if (!this.#suspects.some(({ second }) => second === batch)) return false;
+    return this.confirmed.some(({ second, records }) => second === batch && records.some((own) => own.index === index));
   }
 
-  /** Takes a try, while its bytes are valid. */
-  add(write: WriteTry, batch: Uint8Array): void {
-    const content = isIdempotent(write) ? hashFirstRecord(batch, write.head) : undefined;
-    if (content === undefined) return;
+  /** Takes a try with a producer ID. */
+  add({ write, bytes }: CopiedTry): void {
     const recent = this.#recent.at(write.client, write.partition, () => []);
     this.isFull ||= this.#recent.isFull;
-    const first = recent.find((other) => hasSameSequences(other.write.head, write.head));
-    if (first && first.content !== content) this.#addSuspect(first, { write, content });
-    else if (this.isOpen(write.partition)) this.#addTwin({ write, content });
-    // The broker compares with the first try that it has stored.
-    if (first && first.write.fate !== "not-stored") return;
-    if (first) recent.splice(recent.indexOf(first), 1);
-    if (recent.push({ write, content }) > MAX_RECENT) recent.shift();
+    const next = { write, bytes };
+    const first = matchSequences(recent, next);
+    if (first) this.#compare(first, next);
+    if (this.isOpen(write.partition)) this.#addTwin(next);
+    this.#room -= bytes.length;
+    if (this.#room < 0) this.#forgetCopies();
   }
 
-  /** Whether a partition has batches that {@link addFetched} looks for. */
-  isOpen(partition: Partition): boolean {
-    return this.#suspectCount > 0 && this.#suspects.has(partition);
+  /** Whether a partition has records that {@link addFetched} looks for. */
+  isOpen({ topic }: Partition): boolean {
+    return this.#suspectRecords > 0 && this.#sightings.has(topic);
   }
 
   /** Takes a batch of a Fetch response. */
-  addFetched(partition: Partition, batch: Uint8Array, head: BatchHead): void {
-    const content = this.isOpen(partition) ? hashFirstRecord(batch, head) : undefined;
-    if (content === undefined) return;
-    for (const suspect of this.#suspects.get(partition)!) suspect.isFetched ||= suspect.second.content === content;
+  addFetched(partition: Partition, batch: Uint8Array): void {
+    if (this.isOpen(partition)) this.#visitSightings(partition, batch, (sightings) => (sightings.isFetched = true));
   }
 
-  #addTwin({ write, content }: HashedTry): void {
-    for (const { second, twins } of this.#suspects.get(write.partition)!)
-      if (second.content === content && twins.length < MAX_RECENT) twins.push(write);
-  }
-
-  #addSuspect(first: HashedTry, second: HashedTry): void {
-    this.isFull ||= this.#suspectCount === MAX_SUSPECTS;
-    if (this.#suspectCount === MAX_SUSPECTS) return;
-    this.#suspectCount++;
+  #compare(first: CopiedTry, second: CopiedTry): void {
+    const earlier = first.bytes === FORGOTTEN ? undefined : recordsOf(first.write, first.bytes);
+    const later = earlier && recordsOf(second.write, second.bytes);
+    this.isFull ||= first.bytes === FORGOTTEN;
+    const records = later?.filter(({ content, index }) => content !== earlier![index]!.content) ?? [];
+    if (records.length === 0) return;
+    if (this.#suspects.length === MAX_SUSPECTS || this.#suspectRecords > MAX_SUSPECT_RECORDS) {
+      this.isFull = true;
+      return;
+    }
     const { client, partition } = second.write;
-    const twins = this.#recent
-      .of(client)
-      .flat()
-      .filter(({ write, content }) => content === second.content && write.partition.topic === partition.topic)
-      .map(({ write }) => write);
-    const suspects = this.#suspects.get(partition) ?? [];
-    this.#suspects.set(partition, [...suspects, { first, second, twins, isFetched: false }]);
+    const sightings = this.#sightings.get(partition.topic) ?? new Map<number, Sightings>();
+    for (const { content } of records)
+      if (!sightings.has(content)) sightings.set(content, { twins: [], isFetched: false });
+    this.#sightings.set(partition.topic, sightings);
+    this.#suspects.push({ first: first.write, second: second.write, records });
+    this.#suspectRecords += records.length;
+    for (const other of this.#recent.of(client).flat())
+      if (other.write.partition.topic === partition.topic) this.#addTwin(other);
+  }
+
+  #addTwin({ write, bytes }: CopiedTry): void {
+    this.#visitSightings(write.partition, bytes, ({ twins }) => {
+      if (twins.length < MAX_RECENT && !twins.includes(write)) twins.push(write);
+    });
+  }
+
+  #visitSightings({ topic }: Partition, batch: Uint8Array, visit: (sightings: Sightings) => unknown): void {
+    const byContent = this.#sightings.get(topic)!;
+    openBatch(batch, (view, record) => {
+      const sightings = byContent.get(contentOf(view, record));
+      if (sightings) visit(sightings);
+    });
+  }
+
+  /** Keeps the copies within half of their limit. The tries that went well go first, and of those the oldest. */
+  #forgetCopies(): void {
+    const isSmooth = ({ write }: CopiedTry): number => Number(write.heard === "success" && !write.hasFailedSibling);
+    const copies = [...this.#recent.values()].flat();
+    copies.sort((a, b) => isSmooth(a) - isSmooth(b) || b.write.number - a.write.number);
+    this.#room = MAX_COPIED_BYTES;
+    for (const copy of copies)
+      if (this.#room - copy.bytes.length < MAX_COPIED_BYTES / 2) copy.bytes = FORGOTTEN;
+      else this.#room -= copy.bytes.length;
   }
 }
 
-/** A broker only takes a batch for a retry if its first and its last sequence number match. */
-function hasSameSequences(one: BatchHead, other: BatchHead): boolean {
-  return (
-    one.baseSequence === other.baseSequence &&
-    one.count === other.count &&
-    one.producerId === other.producerId &&
-    one.producerEpoch === other.producerEpoch
-  );
+function isSwallowed({ first, second }: SequenceReuse): boolean {
+  if (second.heard !== "success" || second.transaction?.state === "aborted") return false;
+  // Two clusters can give out the same producer ID.
+  return isTakenForRetry(first, second) && !(first.heard === "success" && first.broker !== second.broker);
 }
 
-function mayBeLost({ first: { write: first }, second: { write: second }, twins, isFetched }: Suspect): boolean {
-  if (isFetched || second.heard !== "success" || second.transaction?.state === "aborted") return false;
-  // A new offset shows that the broker has stored the batch.
-  if (first.fate === "not-stored" || (first.offset ?? second.offset) !== second.offset) return false;
-  // Two clusters can give out the same producer ID.
-  if (first.heard === "success" && first.broker !== second.broker) return false;
+function isMissing(sightings: Sightings | undefined, first: WriteTry, swallowed: ReadonlySet<WriteTry>): boolean {
+  if (!sightings || sightings.isFetched || sightings.twins.length === MAX_RECENT) return false;
   // A retry can move records to another partition. The broker has then stored them with the same request as the first try.
-  const isStoredElsewhere = ({ fate, connection, sentAt }: WriteTry): boolean =>
+  const isStored = ({ fate, connection, sentAt }: WriteTry): boolean =>
     fate === "stored" || (fate === "maybe" && connection === first.connection && sentAt === first.sentAt);
-  return !twins.some(isStoredElsewhere);
+  return !sightings.twins.some((twin) => !swallowed.has(twin) && isStored(twin));
 }

@@ -1,7 +1,14 @@
 import { BATCH, readAttributes } from "../../../core/records/index.ts";
-import { type BatchHead, batchHeadAt, isAbortMarker } from "../../ledger/index.ts";
+import {
+  type BatchHead,
+  batchHeadAt,
+  contentOf,
+  isAbortMarker,
+  keyOf,
+  MAX_BATCH_RECORDS,
+  openBatch,
+} from "../../ledger/index.ts";
 import { Column, firstAtLeast } from "../records/column.ts";
-import { contentOf, keyOf, MAX_BATCH_RECORDS, openBatch } from "../records/contents.ts";
 
 const STATES = ["stored", "aborted", "open"] as const;
 

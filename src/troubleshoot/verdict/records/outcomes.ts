@@ -1,11 +1,9 @@
 import { PairMap } from "../../../core/collections/index.ts";
-import type { Partition } from "../../ledger/index.ts";
-import type { BatchRow, SentBatches } from "./sent-batches.ts";
-import type { TryOutcome } from "./watched-try.ts";
+import { isTakenForRetry, matchSequences, type Partition } from "../../ledger/index.ts";
+import type { SentBatches } from "./sent-batches.ts";
+import type { TryOutcome, WatchedBatch } from "./watched-try.ts";
 
 const CODES: readonly (TryOutcome | undefined)[] = [undefined, "stored", "aborted", "missing", "replaced", "swallowed"];
-/** A broker recognizes this many of a producer's last batches. @source ProducerStateEntry */
-const REMEMBERED_BATCHES = 5;
 
 /** The outcome of each record, by its number. */
 export class TryOutcomes {
@@ -42,23 +40,19 @@ export class TryOutcomes {
 
 /** Finds the records that got the offset of another one, because they had its sequence number. */
 function* swallowedIn(batches: SentBatches, end: number): Generator<number> {
-  const recent = new PairMap<Partition, number, BatchRow[]>(Number.POSITIVE_INFINITY);
+  const recent = new PairMap<Partition, number, WatchedBatch[]>(Number.POSITIVE_INFINITY);
   for (const row of batches.rows(end)) {
     const { partition, head } = row.model.write;
     if (head.producerId < 0 || row.offset === undefined) continue;
-    const earlier = recent.at(partition, head.producerId, () => []);
-    const owner = earlier.find((other) => isTakenFor(row, other));
-    if (!owner && earlier.push(row) > REMEMBERED_BATCHES) earlier.shift();
-    for (let i = 0; owner && i < row.count; i++) {
-      const [own, other] = [batches.contents.at(row.first + i), batches.contents.at(owner.first + i)];
+    const batch = batches.batchOf(row);
+    const owner = matchSequences(
+      recent.at(partition, head.producerId, () => []),
+      batch,
+    );
+    if (!owner || !isTakenForRetry(owner.write, batch.write)) continue;
+    for (let i = 0; i < row.count; i++) {
+      const [own, other] = [batches.contents.at(row.first + i), batches.contents.at(batches.firstOf(owner.row) + i)];
       if (own !== other && own >= 0 && other >= 0) yield row.first + i;
     }
   }
-}
-
-function isTakenFor(row: BatchRow, other: BatchRow): boolean {
-  const isSameEpoch = row.model.write.head.producerEpoch === other.model.write.head.producerEpoch;
-  return (
-    isSameEpoch && row.offset === other.offset && row.baseSequence === other.baseSequence && row.count === other.count
-  );
 }

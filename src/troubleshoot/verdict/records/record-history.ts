@@ -1,6 +1,15 @@
 import { PairMap } from "../../../core/collections/index.ts";
-import type { Partition, SeenClient, WriteTry } from "../../ledger/index.ts";
-import { contentOf, keyOf, MAX_BATCH_RECORDS, type Opening, openBatch, standInOf } from "./contents.ts";
+import {
+  contentOf,
+  keyOf,
+  MAX_BATCH_RECORDS,
+  type Opening,
+  openBatch,
+  type Partition,
+  type SeenClient,
+  standInOf,
+  type WriteTry,
+} from "../../ledger/index.ts";
 import { TryOutcomes } from "./outcomes.ts";
 import { RecordTable } from "./record-table.ts";
 import type { ReplayFinder } from "./repeats.ts";

@@ -1,5 +1,5 @@
 // A record only counts as lost if the traffic proves it. A batch's header doesn't tell which records it has.
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
@@ -24,18 +24,24 @@ test.each([
   ["restart", /^problem reordered-writes, note broker-outage(?!.*gave up \d)/],
   ["still-down", /^problem broker-unreachable Broker(?!.*gave up)/],
   // The application's log has 100.
-  ["timeouts", /gave up at least 15 records/],
+  ["timeouts", /gave up 100 records/],
   [
     "same-sequence",
     /^problem lost-writes.* 2 confirmed records .* may be lost .*Await each send\(\)(?!.*asynchronously)/,
   ],
+  // The producer's log and the tap both have 443.
+  ["given-up", /gave up 443 records/],
+  ["reused-gzip", /^problem lost-writes.* 2 confirmed records .* may be lost/],
+  ["same-first-record", /^problem lost-writes.* 1 confirmed record .* may be lost/],
+  ["restart-then-timeout", /^problem producer-fenced A transaction of client \S+ timed out/],
   ["overlapping-sends", /Set idempotent: true .* Await each send\(\) before the next one/],
   ["transaction", /^problem producer-fenced A transaction of client \S+ timed out/],
   ["deployment", /^note skipped-records Group/],
   ["new-cluster", /^problem producer-fenced A transaction(?!.*__consumer_offsets)/],
   ["unsent", /can't show records that a producer gave up in that time without ever sending them/],
 ])("the real capture %s gets %s", async (name, text) => {
-  expect(await describeFindings(`${DATA}/${name}.pcap.gz`)).toMatch(text);
+  const file = readdirSync(DATA).find((own) => own.startsWith(`${name}.`));
+  expect(await describeFindings(`${DATA}/${file}`)).toMatch(text);
 });
 
 test("the story of a record with a reused sequence number agrees with the diagnosis", async () => {
@@ -61,27 +67,29 @@ describe("two batches fail, and a later one", () => {
 
   test.each<[string, string, Write[], string | undefined, Write?]>([
     ["has newer records", "rdkafka", [], "gave up 6"],
-    ["spans both", "rdkafka", [merged], undefined],
-    ["spans both, with compression", "rdkafka", [{ ...merged, ...compressed }], undefined, compressed],
-    ["spans both, in a library that never merges", "kgo", [merged], "gave up 3"],
-    ["spans both, after an error that no library retries", "rdkafka", [merged], "gave up 3", { errorCode: 87 }],
-    ["spans both, and fails too", "rdkafka", [{ ...merged, ...REFUSED }], "gave up at least 4"],
-    ["spans both, and gets no response", "rdkafka", [{ ...merged, latency: null }], "may have given up 3"],
+    ["has both", "rdkafka", [merged], undefined],
+    ["has both, with compression", "rdkafka", [{ ...merged, ...compressed }], undefined, compressed],
+    ["has both, and only it is compressed", "rdkafka", [{ ...merged, ...compressed }], undefined],
+    ["has both, and fails too", "rdkafka", [{ ...merged, ...REFUSED }], "gave up 6"],
+    ["has both, and gets no response", "rdkafka", [{ ...merged, latency: null }], undefined],
     ["only repeats the first", "rdkafka", [{ ...merged, spanMs: 2, keys: [..."abc"] }], "gave up 3"],
+    ["begins inside the second", "rdkafka", [{ content: 4, timestamp: 110, keys: [..."efgh"] }], "gave up 4"],
     [
-      "begins inside the second",
-      "rdkafka",
-      [{ content: 4, timestamp: 111, spanMs: 9, keys: [..."efgh"] }],
-      "gave up at least 4",
+      "has half of each",
+      "kgo",
+      [
+        { ...merged, keys: [..."cd"] },
+        { ...merged, keys: [..."abef"] },
+      ],
+      undefined,
     ],
     [
-      "is another producer's, and spans both",
+      "has other records of the same times",
       "rdkafka",
       [{ content: 4, keys: [..."uvwxyz"], timestamp: 90, spanMs: 30 }],
       "gave up 6",
     ],
-    ["spans both, but has no room for the second", "rdkafka", [{ ...merged, keys: [..."abc"] }], "gave up 3"],
-    ["spans both, but only has room for a part", "rdkafka", [{ ...merged, keys: [..."abcd"] }], "may have given up 3"],
+    ["has a part of the second", "rdkafka", [{ ...merged, keys: [..."abcd"] }], "gave up 2"],
     [
       "begins with a record that only joined a retry",
       "rdkafka",
@@ -92,7 +100,15 @@ describe("two batches fail, and a later one", () => {
       ],
       undefined,
     ],
-    ["has new times and more records", "sarama", [{ ...merged, timestamp: 200 }], "may have given up 3"],
+    ["has new times and more records", "sarama", [{ ...merged, timestamp: 200 }], undefined],
+    ["has new times, in another partition", "sarama", [{ ...merged, timestamp: 200, partition: 1 }], undefined],
+    [
+      "has a record that is repeated on purpose",
+      "sarama",
+      [{ ...merged, timestamp: 200, keys: [..."aa"] }],
+      "gave up at least 5",
+    ],
+    ["can't be opened", "rdkafka", [{ ...merged, spoil: (bytes) => bytes.fill(0xff, 61) }], "may have given up 6"],
   ])("%s: %s", async (_, clientId, later, expected, both) => {
     expect(await summarize(clientId, later, both)).toBe(expected);
   });
@@ -162,7 +178,10 @@ describe("a sequence number comes again", () => {
     ["after the first was rejected", { latency: 0, ...REFUSED }, {}, false],
     ["and is rejected", {}, REFUSED, false],
     ["and gets a new offset", { latency: 0 }, { offset: 1 }, false],
-    ["with compression", { isCompressed: true }, { isCompressed: true }, false],
+    ["with compression", { isCompressed: true }, { isCompressed: true }, true],
+    ["with the same record, now compressed", {}, { keys: ["a"], isCompressed: true }, false],
+    ["with the same first record", { keys: [..."ha"] }, { keys: [..."hb"] }, true],
+    ["with the same records in another order", { keys: [..."ab"] }, { keys: [..."ba"] }, false],
   ])("%s", async (_, first, second, expected) => {
     expect(await isLost(first, second)).toBe(expected);
   });
@@ -177,6 +196,16 @@ describe("a sequence number comes again", () => {
 
   test("and the record is stored under the next one", async () => {
     expect(await isLost({}, {}, (app) => app.produce(3, { keys: ["b"], sequence: 1, offset: 1 }))).toBe(false);
+  });
+
+  test.each<Write>([{ latency: null }, {}])("after 40 MB for another partition: %j", async (first) => {
+    const script = new Script();
+    const app = script.connect("app").produce(1, { keys: ["a"], ...first });
+    const other = script.connect("other");
+    for (const i of range(800)) other.produce(2, { partition: 1, size: 50_000, producerId: 8, sequence: i });
+    app.close(3);
+    script.connect("app", { at: 4 }).produce(4, { keys: ["b"], offset: 0 });
+    expect(await script.verdict()).toContain("problem lost-writes");
   });
 
   test("in another cluster", async () => {
@@ -204,7 +233,7 @@ describe("a sequence number comes again", () => {
 
   test("in a copy whose values are overwritten", async () => {
     const copy = await copyOf(gunzipSync(readFileSync(`${DATA}/same-sequence.pcap.gz`)));
-    expect(await describeFindings(copy)).toMatch(/^note tiny-batches Client/);
+    expect(await describeFindings(copy)).toMatch(/^problem lost-writes.* 2 confirmed records/);
   });
 });
 

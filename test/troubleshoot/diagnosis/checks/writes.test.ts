@@ -169,8 +169,9 @@ describe("dropped-writes: a failed batch isn't sent again", () => {
       [{ retries: true }, "nothing"],
       [{ gapOf: "app" }, "nothing"],
       [{ gapOf: "other" }, problem],
-      // The retry may have gone to another partition.
-      [{ leaders: [1, 1] }, "note dropped-writes"],
+      [{ leaders: [1, 1] }, problem],
+      // The retry may have gone to a broker that isn't in the capture.
+      [{ leaders: [1, 2] }, "note dropped-writes"],
       [{ errorCode: errorCodes.REQUEST_TIMED_OUT }, problem],
       [{ errorCode: errorCodes.REQUEST_TIMED_OUT, skips: 3 }, "nothing"],
       [{ errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER, skips: 3 }, "nothing"],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sumOf } from "../../../../src/core/collections/index.ts";
 import { ACK, FIN } from "../../../traffic/capture/tcp-script.ts";
 import { batch, type Peer, range, type Script, START, type Write } from "../../diagnosis/script.ts";
 import { ledgerOf } from "../plain-facts.ts";
@@ -11,7 +12,7 @@ async function check(...[, play, ...expected]: Row): Promise<void> {
   const { deliveries } = (await ledgerOf((script) => play(script.connect("p"), script))).producers;
   const troubled = deliveries.troubled.map(({ tries, offsets, overtaker }) => [
     tries.map(({ sentAt }) => sentAt - START),
-    [...(offsets?.keys() ?? [])],
+    [...offsets.keys()],
     overtaker?.offset,
   ]);
   expect(troubled).toEqual(expected.map(([tries, offsets = [], overtaker]) => [tries, offsets, overtaker]));
@@ -25,7 +26,7 @@ const waits = (write: Write): Write => ({ ...write, latency: null });
 describe("without idempotence, a batch", () => {
   test.each<Row>([
     ["is forgotten once it is stored", (peer) => peer.produce(1, { ...A, latency: 0.75 })],
-    ["is forgotten if it waits at the end", (peer) => peer.produce(1, waits(A))],
+    ["is kept while it waits", (peer) => peer.produce(1, waits(A)), [[1]]],
     ["isn't followed with acks=0", (peer) => peer.produce(1, waits({ ...A, acks: 0 }))],
     ["is kept with its retry after an error", (peer) => peer.produce(1, fails(A)).produce(2, A), [[1, 2], [0]]],
     [
@@ -59,7 +60,7 @@ describe("without idempotence, a batch", () => {
       (peer, script) => [peer.produce(1, { ...A, latency: 0.5 }), script.connect("p").produce(1.25, A)],
       [
         [1, 1.25],
-        [1, 0],
+        [0, 1],
       ],
     ],
     [
@@ -74,7 +75,15 @@ describe("without idempotence, a batch", () => {
         [0, 1],
       ],
     ],
-    ["isn't retried later", (peer) => peer.produce(1, { ...A, latency: 1 }).produce(7.25, A), [[1], [0]]],
+    [
+      "isn't retried after a late response by one equal record",
+      (peer) =>
+        peer
+          .produce(1, { ...A, keys: [..."ab"], latency: 1 })
+          .produce(2.5, { ...A, keys: [..."cb"], timestamp: 9 })
+          .produce(9, B),
+    ],
+    ["isn't retried later", (peer) => peer.produce(1, { ...A, latency: 1 }).produce(7.25, A)],
     [
       "is retried after a close",
       (peer, script) => [peer.produce(1, waits(A)).close(2), script.connect("p", { at: 3 }).produce(3, A)],
@@ -96,13 +105,14 @@ describe("without idempotence, a batch", () => {
       [[3, 4], [2]],
     ],
     [
-      "is dropped if it turns out to be repeated on purpose",
+      "has no retry if it turns out to be repeated on purpose",
       (peer) =>
         peer
           .produce(1, timesOut(A))
           .produce(2, { ...A, timestamp: 9 })
           .produce(3, B)
           .produce(4, B),
+      [[1], [], 0],
     ],
     [
       "gets its offset from a fetch",
@@ -111,6 +121,14 @@ describe("without idempotence, a batch", () => {
         script.connect("c").fetch(2, { offset: 4, end: 5, records: batch({ ...A, offset: 4 }) }),
       ],
       [[1], [4]],
+    ],
+    [
+      "doesn't get that of an equal batch that was confirmed",
+      (peer, script) => [
+        peer.produce(1, A).produce(2, A).produce(3, timesOut(A)),
+        script.connect("c").fetch(4, { offset: 0, end: 2, records: batch({ ...A, offset: 0 }) }),
+      ],
+      [[3]],
     ],
     [
       "doesn't get that of other records, or of another time",
@@ -131,20 +149,21 @@ describe("with idempotence, a batch", () => {
     ["is kept while its retry fails", (peer) => peer.produce(1, fails({})).produce(2, fails({})), [[1, 2]]],
     ["can get a new sequence number", (peer) => peer.produce(1, timesOut({ sequence: 5 })).produce(2, { epoch: 1 })],
     [
-      "isn't retried by the next sequence number",
-      (peer) => peer.produce(1, fails({})).produce(2, fails({ sequence: 1, timestamp: 9 })),
+      "isn't retried by other records with the next sequence number",
+      (peer) => peer.produce(1, fails({})).produce(2, fails({ sequence: 1, timestamp: 9, keys: ["b"] })),
       [[1]],
       [[2]],
     ],
     [
-      "isn't retried by another epoch",
-      (peer) => peer.produce(1, fails({})).produce(2, fails({ epoch: 1, timestamp: 9 })),
+      "isn't retried by other records in another epoch",
+      (peer) => peer.produce(1, fails({})).produce(2, fails({ epoch: 1, timestamp: 9, keys: ["b"] })),
       [[1]],
       [[2]],
     ],
     [
-      "isn't retried by another producer ID",
-      (peer) => peer.produce(1, fails({ producerId: 0 })).produce(2, fails({ producerId: 1, timestamp: 9 })),
+      "isn't retried by other records of another producer ID",
+      (peer) =>
+        peer.produce(1, fails({ producerId: 0 })).produce(2, fails({ producerId: 1, timestamp: 9, keys: ["b"] })),
       [[1]],
       [[2]],
     ],
@@ -177,35 +196,44 @@ describe("a batch that has failed", () => {
   ])("%s", check);
 });
 
+const keysOf = (name: string, count: number): string[] => range(count).map((i) => `${name}-${i}`);
+
 test.each([
-  [200, 0, false],
-  [201, 0, true],
-  [200, 1, false],
-])("%i failed batches after %i late ones fill a partition's list: %s", async (failed, late, isFull) => {
-  const { producers } = await ledgerOf((script) => {
-    const peer = script.connect("p");
-    if (late) peer.produce(0, { content: -1, latency: 1 });
-    for (const content of range(failed)) peer.produce(2, fails({ content }));
-  });
-  const { troubled } = producers.deliveries;
-  expect([troubled.map(({ tries }) => tries[0].number - late), producers.deliveries.isFull]).toEqual([
-    range(200).map((i) => i + 1),
-    isFull,
-  ]);
+  [100, false],
+  [101, true],
+])("%i failed batches of 1,000 records fill the list: %s", async (failed, isFull) => {
+  const { deliveries } = (
+    await ledgerOf((script) => {
+      const peer = script.connect("p");
+      for (const i of range(failed)) peer.produce(2, fails({ ...A, keys: keysOf(`${i}`, 1000) }));
+    })
+  ).producers;
+  expect([sumOf(deliveries.troubled, ({ count }) => count), deliveries.isFull]).toEqual([100_000, isFull]);
 });
 
+test("a retry is found after thousands of other records", () =>
+  check(
+    "",
+    (peer) => {
+      peer.produce(1, fails(A));
+      for (const i of range(5)) peer.produce(2, { ...B, keys: keysOf(`${i}`, 1000) });
+      peer.produce(90, { ...A, timestamp: 90_000 });
+    },
+    [[1, 90], [5000], 0],
+  ));
+
 describe("a batch without idempotence", () => {
-  const packed = (content: number, count: number): Write => ({ content, count, isCompressed: true });
+  const packed = (keys: string): Write => ({ ...A, keys: [...keys], isCompressed: true });
 
   test.each<Row>([
     [
       "can be compressed again with more records",
-      (peer) => peer.produce(1, fails(packed(1, 2))).produce(2, packed(2, 3)),
+      (peer) => peer.produce(1, fails(packed("ab"))).produce(2, packed("abc")),
       [[1, 2], [0]],
     ],
     [
       "isn't other bytes with as many records",
-      (peer) => peer.produce(1, fails(packed(1, 2))).produce(2, packed(2, 2)),
+      (peer) => peer.produce(1, fails(packed("ab"))).produce(2, packed("cd")),
       [[1], [], 0],
     ],
     [

@@ -12,15 +12,15 @@ export const duplicates: Check<Delivery> = {
   id: "duplicates",
   role: "harm",
   find: ({ producers }) =>
-    producers.deliveries.troubled.filter(mayBeStoredTwice).sort((a, b) => b.offsets!.size - a.offsets!.size),
+    producers.deliveries.troubled.filter(mayBeStoredTwice).sort((a, b) => b.offsets.size - a.offsets.size),
   keyOf: ({ tries: [{ client, partition }] }) => `${partition.topic} ${client.name}`,
   describe(deliveries, { gaps }) {
     const [{ tries, offsets }] = deliveries;
     const { partition, client, sentAt } = tries[0];
-    const recordsIn = (some: Delivery[]): number => sumOf(some, (own) => own.tries[0].head.count);
+    const recordsIn = (some: Delivery[]): number => sumOf(some, (own) => own.count);
     const resent = recordsIn(deliveries);
-    const proven = recordsIn(deliveries.filter((own) => own.offsets!.size > 1));
-    const copies = [...offsets!]
+    const proven = recordsIn(deliveries.filter((own) => own.offsets.size > 1));
+    const copies = [...offsets]
       .sort(([a], [b]) => a - b)
       .map(([offset, exchange], i): Point => [(tries[i] ?? tries.at(-1)!).sentAt, offset, exchange]);
     // A broker that shuts down usually hasn't read the request. A capture with gaps may only lack the response.
@@ -42,7 +42,7 @@ export const duplicates: Check<Delivery> = {
       ],
       fix: idempotenceFix(client),
       record: copies[0] && recordAt(partition, copies[0][1]),
-      evidence: [...tries.map(({ exchange }) => exchange), ...offsets!.values()],
+      evidence: [...tries.map(({ exchange }) => exchange), ...offsets.values()],
       fields: ["producerId", "baseOffset"],
       picture: partitionPicture(partition, [
         endLine(partition),
@@ -54,8 +54,8 @@ export const duplicates: Check<Delivery> = {
 
 function mayBeStoredTwice(delivery: Delivery): boolean {
   const { tries, offsets } = delivery;
-  if (isIdempotent(tries[0]) || !offsets) return false;
-  return doubtsOf(delivery).length > 0 || (tries.length > 1 && offsets.size > 1);
+  if (isIdempotent(tries[0]) || tries.some(({ partition }) => partition !== tries[0].partition)) return false;
+  return (offsets.size > 0 && doubtsOf(delivery).length > 0) || (tries.length > 1 && offsets.size > 1);
 }
 
 /** The tries before the last stored one that may have been stored too. */

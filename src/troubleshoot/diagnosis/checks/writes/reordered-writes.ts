@@ -1,8 +1,9 @@
 import { sumOf } from "../../../../core/collections/index.ts";
+import { hasTrait } from "../../../../core/error-traits/index.ts";
 import { amount } from "../../../../core/text/index.ts";
 import { type Delivery, isIdempotent } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
-import { harmSummary, idempotenceFix } from "../../harms.ts";
+import { harmSummary, idempotenceFix, isRejected } from "../../harms.ts";
 import { recordAt } from "../../lookups.ts";
 import { endLine, partitionPicture } from "../../picture.ts";
 import { who } from "../../words.ts";
@@ -16,8 +17,8 @@ export const reorderedWrites: Check<Delivery> = {
   describe(deliveries) {
     const [{ tries, offsets, overtaker }] = deliveries;
     const { client, partition, sentAt, exchange } = tries[0];
-    const count = sumOf(deliveries, (own) => own.tries[0].head.count);
-    const [[offset, stored]] = [...offsets!] as [[number, number]];
+    const count = sumOf(deliveries, (own) => own.count);
+    const [[offset, stored]] = [...offsets] as [[number, number]];
     return {
       subjects: [partition.topic, client.name],
       during: [sentAt, deliveries.at(-1)!.tries.at(-1)!.sentAt],
@@ -37,7 +38,12 @@ export const reorderedWrites: Check<Delivery> = {
 
 function isReordered({ tries, offsets, overtaker }: Delivery): boolean {
   const [first] = tries;
-  if (isIdempotent(first) || first.fate !== "not-stored" || !offsets || !overtaker) return false;
+  if (isIdempotent(first) || first.fate !== "not-stored" || offsets.size === 0 || !overtaker) return false;
+  // After a rejection, only the application sends a record again, and it chooses the order. A library splits a large batch.
+  if (tries.some((write) => isRejected(write) && !hasTrait(write.errorCode, "tooLarge"))) return false;
+  // A try that may be stored can have a lower offset.
+  if (tries.some(({ fate, fetchedAt }) => fate === "maybe" && !fetchedAt)) return false;
+  if (tries.some(({ partition }) => partition !== overtaker.write.partition)) return false;
   // Producers that share a client ID have no order among each other.
   const isSameProducer = tries.some(({ connection }) => connection === overtaker.write.connection);
   const isNewer = overtaker.write.head.baseTimestamp >= first.head.maxTimestamp;

@@ -14,9 +14,9 @@ export const reusedSequences: Check<SequenceReuse> = {
   find: ({ producers }) => producers.deliveries.reusedSequences.confirmed,
   keyOf: ({ second: { client, partition } }) => `${partition.topic} ${client.name}`,
   describe(reuses) {
-    const [{ first, second }] = reuses;
+    const [{ first, second, records }] = reuses;
     const { client, partition, head } = second;
-    const count = sumOf(reuses, (reuse) => reuse.second.head.count);
+    const count = sumOf(reuses, (reuse) => reuse.records.length);
     return {
       subjects: [partition.topic, client.name],
       during: [first.sentAt, reuses.at(-1)!.second.sentAt],
@@ -27,7 +27,7 @@ export const reusedSequences: Check<SequenceReuse> = {
         reuses.length > 1 && `That happened ${times(reuses.length)}.`,
       ],
       fix: adviseOnReusedSequence(client),
-      ...(second.offset !== undefined && { record: recordAt(partition, second.offset) }),
+      ...(second.offset !== undefined && { record: recordAt(partition, second.offset + records[0]!.index) }),
       evidence: [second.exchange, first.exchange],
       fields: ["baseSequence"],
       picture: partitionPicture(partition, [endLine(partition)]),

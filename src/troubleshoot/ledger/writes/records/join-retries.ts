@@ -71,7 +71,7 @@ function findRelayed<Try extends RecordTry>(records: SentRecord<Try>[], next: Tr
 function takeRetried<Try extends RecordTry>(queue: FailedTry<Try>[], next: Try): SentRecord<Try> | undefined {
   while (queue[0] && !mayBeRetried(queue[0], next)) queue.shift();
   const last = queue[0]?.failed.batch;
-  return last && isOverBy(last, next.batch) ? queue.shift()!.record : undefined;
+  return last && last !== next.batch && isOverBy(last, next.batch) ? queue.shift()!.record : undefined;
 }
 
 function mayBeRetried({ failed, record }: FailedTry<RecordTry>, next: RecordTry): boolean {

@@ -1,8 +1,10 @@
-// The verdict keeps a hash of each record, and no keys or values.
-import { KwireError } from "../../../core/error/index.ts";
-import { BATCH_HEADER_SIZE, type RecordParts, visitRecordParts } from "../../../core/records/index.ts";
+// kwire compares records by a hash, and keeps no keys or values.
+import { KwireError } from "../../../../core/error/index.ts";
+import { BATCH_HEADER_SIZE, type RecordParts, visitRecordParts } from "../../../../core/records/index.ts";
+import { MAX_INFLATED_BYTES } from "../../batch-head.ts";
+import type { WriteTry } from "../write-try.ts";
+import type { RecordTry } from "./record-try.ts";
 
-const MAX_INFLATED_BYTES = 1 << 23;
 /** A header can claim any count. */
 export const MAX_BATCH_RECORDS = 300_000;
 const { imul } = Math;
@@ -19,6 +21,18 @@ export function openBatch(batch: Uint8Array, visit: (view: DataView, record: Rec
     if (error instanceof KwireError) return error.code === "limit" ? "too-large" : "damaged";
     throw error;
   }
+}
+
+/** Hashes each record of a try. Undefined if its batch is damaged or too large. */
+export function recordsOf(batch: WriteTry, bytes: Uint8Array): RecordTry[] | undefined {
+  const { count, baseTimestamp } = batch.head;
+  if (count > MAX_BATCH_RECORDS) return undefined;
+  const records: RecordTry[] = [];
+  const opening = openBatch(bytes, (view, record) => {
+    const timestamp = baseTimestamp + Number(record.timestampDelta);
+    records.push({ batch, index: records.length, content: contentOf(view, record), timestamp });
+  });
+  return opening === "opened" ? records : undefined;
 }
 
 /** Hashes the key and the value. Headers are left out, because tracing changes them in each try. */
