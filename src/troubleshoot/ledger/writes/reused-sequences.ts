@@ -1,15 +1,10 @@
 import { groupsOf, PairMap } from "../../../core/collections/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import type { Partition } from "../partitions/partition.ts";
+import type { BatchCopies, CopiedTry } from "./batch-copies.ts";
 import { contentOf, openBatch, recordsOf } from "./records/contents.ts";
 import type { RecordTry } from "./records/record-try.ts";
 import type { WriteTry } from "./write-try.ts";
-
-/** A try, and a copy of its batch. */
-export interface CopiedTry {
-  write: WriteTry;
-  bytes: Uint8Array;
-}
 
 /** Two tries with the same sequence numbers, and other records. */
 export interface SequenceReuse {
@@ -65,9 +60,14 @@ export class ReusedSequences {
   readonly #suspects: SequenceReuse[] = [];
   /** By topic and content. */
   readonly #sightings = new Map<string, Map<number, Sightings>>();
+  readonly #copies: BatchCopies;
   #suspectRecords = 0;
   /** How many bytes it can take before it counts its copies again. */
   #room = MAX_COPIED_BYTES;
+
+  constructor(copies: BatchCopies) {
+    this.#copies = copies;
+  }
 
   /** The reuses whose second try was confirmed, each with the records that aren't stored anywhere else. */
   get confirmed(): SequenceReuse[] {
@@ -92,13 +92,15 @@ export class ReusedSequences {
   }
 
   /** Takes a try with a producer ID. */
-  add({ write, bytes }: CopiedTry): void {
+  add(next: CopiedTry): void {
+    const { write, bytes } = next;
     const recent = this.#recent.at(write.client, write.partition, () => []);
     this.isFull ||= this.#recent.isFull;
-    const next = { write, bytes };
+    const oldest = recent[0];
     const first = matchSequences(recent, next);
     if (first) this.#compare(first, next);
     if (this.isOpen(write.partition)) this.#addTwin(next);
+    if (oldest && oldest !== recent[0]) this.#copies.release(oldest);
     this.#room -= bytes.length;
     if (this.#room < 0) this.#forgetCopies();
   }
@@ -151,7 +153,8 @@ export class ReusedSequences {
   /** Keeps the copies within half of their limit. The tries that went well go first, and of those the oldest. */
   #forgetCopies(): void {
     const isSmooth = ({ write }: CopiedTry): number => Number(write.heard === "success" && !write.hasFailedSibling);
-    const copies = [...this.#recent.values()].flat();
+    // A copy that still waits in the queue counts there.
+    const copies = [...this.#recent.values()].flat().filter(({ holders }) => holders === 1);
     copies.sort((a, b) => isSmooth(a) - isSmooth(b) || b.write.number - a.write.number);
     this.#room = MAX_COPIED_BYTES;
     for (const copy of copies)
