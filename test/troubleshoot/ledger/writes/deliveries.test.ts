@@ -216,7 +216,7 @@ test("a retry is found after thousands of other records", () =>
     "",
     (peer) => {
       peer.produce(1, fails(A));
-      for (const i of range(5)) peer.produce(2, { ...B, keys: keysOf(`${i}`, 1000) });
+      for (const i of range(2500)) peer.produce(2, { ...B, keys: keysOf(`${i}`, 2) });
       peer.produce(90, { ...A, timestamp: 90_000 });
     },
     [[1, 90], [5000], 0],

@@ -35,6 +35,8 @@ type FollowedRecord = SentRecord<FollowedTry>;
 /** What a client has sent to a topic since a failure. */
 interface Lane {
   tries: FollowedTry[];
+  /** The contents of the records that may come again. */
+  awaited: Set<number>;
   habits: TopicHabits;
 }
 
@@ -53,6 +55,8 @@ export class FailedRecords {
   #unfinished: RecordGroup[] | undefined;
   #room = SWEEP_RECORDS;
   #now = 0;
+  /** Whether the last sweep had to leave records out. */
+  #isCrowded = false;
 
   /** @param onFull is called if records are left out */
   constructor(onFull: () => void) {
@@ -71,9 +75,14 @@ export class FailedRecords {
     this.#now = sentAt;
     if (!mayComeAgain(write) && !this.#lanes.get(client, partition.topic)) return;
     const lane = this.#lanes.at(client, partition.topic, newLane);
-    const tries = recordsOf(write, bytes) ?? [
+    const all = recordsOf(write, bytes) ?? [
       { batch: write, index: 0, content: standInOf(bytes), timestamp: head.baseTimestamp },
     ];
+    if (mayComeAgain(write) && this.#isCrowded) this.#onFull();
+    else if (mayComeAgain(write)) for (const { content } of all) lane.awaited.add(content);
+    // One new record is enough to show that the batch has overtaken others.
+    const firstNew = mayComeAgain(write) ? undefined : all.find(({ content }) => !lane.awaited.has(content));
+    const tries = all.filter((one) => one === firstNew || lane.awaited.has(one.content));
     for (const one of tries) lane.tries.push(one);
     this.#unfinished = undefined;
     this.#room -= tries.length;
@@ -99,9 +108,9 @@ export class FailedRecords {
           if (record.tries.length > 1 && !isIdempotent(batch)) retried.push(record);
         } else if (keptTries >= MAX_RECORD_TRIES) this.#onFull();
         else {
-          this.#lanes
-            .at(batch.client, batch.partition.topic, () => ({ tries: [], habits }))
-            .tries.push(...record.tries);
+          const lane = this.#lanes.at(batch.client, batch.partition.topic, () => ({ ...newLane(), habits }));
+          lane.tries.push(...record.tries);
+          lane.awaited.add(record.tries[0].content);
           keptTries += record.tries.length;
           kept.push(record);
         }
@@ -110,6 +119,7 @@ export class FailedRecords {
         if (this.#finished.length < MAX_FINISHED) this.#finished.push(group);
         else this.#onFull();
     }
+    this.#isCrowded = keptTries >= MAX_RECORD_TRIES;
     this.#room = Math.max(keptTries, SWEEP_RECORDS);
     return kept;
   }
@@ -130,7 +140,7 @@ export function mayComeAgain(write: WriteTry): boolean {
 }
 
 function newLane(): Lane {
-  return { tries: [], habits: { repeated: new Set(), distinctCount: 0 } };
+  return { tries: [], awaited: new Set(), habits: { repeated: new Set(), distinctCount: 0 } };
 }
 
 /** A confirmed record only counts as sent again with its whole batch, because a program can also repeat a record. */
