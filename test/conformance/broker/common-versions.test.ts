@@ -23,10 +23,11 @@ test.each([
   ["Fetch=4-4", "Fetch v5"],
   ["Fetch=5-17", "Fetch v4"],
   ["JoinGroup=3-9", "JoinGroup v2"],
+  ["JoinGroup=0-0", "JoinGroup v2"],
   ["OffsetCommit=0-1", "OffsetCommit v2"],
   [
     "Metadata=1-12 FindCoordinator=1-6 SyncGroup=1-5 Heartbeat=1-4 LeaveGroup=1-5 OffsetFetch=2-9 OffsetCommit=3-9 ListOffsets=2-9",
-    "Metadata v0, FindCoordinator v0, SyncGroup v0, Heartbeat v0, LeaveGroup v0, OffsetFetch v1, OffsetCommit v2, ListOffsets v1",
+    "FindCoordinator v0, SyncGroup v0, Heartbeat v0, LeaveGroup v0, OffsetFetch v1, OffsetCommit v2, ListOffsets v1",
   ],
 ])("%s gets one entry, which names %s and can be declined", async (ranges, missing) => {
   const { causes, checks } = await run(advertise(ranges));
@@ -39,6 +40,7 @@ test.each([
 test.each([
   "JoinGroup=2-9",
   "JoinGroup=0-1",
+  "Metadata=1-12",
   "Fetch=4-5 OffsetCommit=2-2 OffsetFetch=1-1 ListOffsets=1-1",
   "Produce=3-3",
 ])("%s is enough", async (ranges) => {
