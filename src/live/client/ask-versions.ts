@@ -61,8 +61,7 @@ export async function openWithVersions(
     }
   };
   return ask(await open(), VERSIONS).catch((error) => {
-    const isTlsAlert = String(error.cause?.code).startsWith("ERR_SSL");
-    if (!(error instanceof ChannelError) || error.kind !== "closed" || isTlsAlert) throw error;
+    if (!(error instanceof ChannelError) || error.kind !== "closed" || error.isTlsAlert) throw error;
     return open()
       .then((channel) => ask(channel, VERSIONS.slice(1)))
       .catch((later) => Promise.reject(later instanceof ChannelError ? error : later));

@@ -23,6 +23,11 @@ export class ChannelError extends KwireError {
     this.kind = kind;
     this.received = received;
   }
+
+  /** Whether TLS has ended the connection, as for a missing client certificate. */
+  get isTlsAlert(): boolean {
+    return String((this.cause as NodeJS.ErrnoException | undefined)?.code).startsWith("ERR_SSL");
+  }
 }
 
 class EndOfStream extends Error {}

@@ -10,7 +10,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { kwire } from "../../cli/run.ts";
 import { makeCertificate } from "../troubleshoot/tap/certificate.ts";
 
-test("kwire send shows a client certificate from each kind of settings", async () => {
+test("kwire send shows a client certificate from each kind of settings, and no check is blamed for a missing one", async () => {
   const cwd = mkdtempSync(join(tmpdir(), "kwire-certificate-"));
   const { cert, key, path } = makeCertificate(cwd);
   const server = createServer({ cert, key, ca: cert, requestCert: true }, (socket) =>
@@ -50,4 +50,6 @@ test("kwire send shows a client certificate from each kind of settings", async (
     expect(await send(...lines)).toMatchObject({ code: 0, stderr: "" });
   expect((await send(...store, "ssl.keystore.password=wrong")).stderr).toContain("wrong password");
   expect((await send(store[0]!)).stderr).toMatch(/expected a client certificate|closed the connection/);
+  const tested = await kwire(["test", "broker", to, "--tls", "--tls-ca", path]);
+  expect(tested).toMatchObject({ code: 1, stdout: "", stderr: expect.stringContaining("a client certificate") });
 });
