@@ -16,7 +16,7 @@ const KWIRE = join(import.meta.dirname, "../src/cli/main.ts");
 /** Prints a line for a run, and one for each false alarm. */
 async function run(title: string, to: string, ...flags: string[]): Promise<void> {
   const start = performance.now();
-  const args = [KWIRE, "test", "broker", to, "--allow-changes", "--strict", "--json", ...flags];
+  const args = [KWIRE, "test", "broker", to, "--allow-changes", "--json", ...flags];
   const report = await new Promise<string>((resolve) =>
     execFile(process.execPath, args, { maxBuffer: 1 << 26 }, (error, stdout, stderr) => {
       if (error) process.exitCode = 1;

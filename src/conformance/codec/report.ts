@@ -61,10 +61,7 @@ export class CodecReport extends AdapterReport<CodecResult & { isIntended: boole
     const { wanted, skipped } = this.select();
     const isWanted = (vector: Vector): boolean => wanted.has(vector);
     const onResult = (result: CodecResult): void =>
-      this.add(
-        { isIntended: result.deviation?.symptom === "plain-failed", malformed: findMalformed(result), ...result },
-        wanted.size,
-      );
+      this.add({ isIntended: followsFailure(result), malformed: findMalformed(result), ...result }, wanted.size);
     await runCodecChecks(this.#sets, { command, timeoutMs, jobs, signal, isWanted, onResult });
     const deviation = { ...LEFT_OUT, symptom: "left-out" };
     for (const set of this.#sets)
@@ -83,6 +80,11 @@ export class CodecReport extends AdapterReport<CodecResult & { isIntended: boole
     });
     return { causes: causes.map(causeToJson), checks };
   }
+}
+
+/** Such a vector is skipped because it would only repeat a failure that the report has. */
+function followsFailure({ deviation }: CodecResult): boolean {
+  return deviation?.symptom === "plain-failed" || deviation?.symptom === "crashes";
 }
 
 function findMalformed({ id, set, deviation }: CodecResult): CodecResult["malformed"] {

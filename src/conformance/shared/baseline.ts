@@ -11,10 +11,11 @@ export interface LostCheck {
 /** How a run differs from a baseline. */
 export interface BaselineChanges {
   lost: LostCheck[];
+  /** These pass or have a note, but aren't in the baseline. */
   gained: string[];
   /** These failed, but aren't in the baseline or a file of known failures. They don't fail the run. */
   failedOutside: string[];
-  /** These passed, and are now notes. They stay in the baseline. */
+  /** The checks of the baseline that have a note. They stay in it. */
   notes: string[];
   /** How many checks of the baseline weren't chosen, or are known failures. They stay in it too. */
   notCompared: number;
@@ -29,7 +30,10 @@ export function compareWithBaseline(report: TestReport, passed: ReadonlyMap<stri
   const results = new Map(report.checks.map((check) => [check.id, check]));
   const existingIds = new Set(report.allChecks.map(({ id }) => id));
   const gained = report.checks
-    .filter(({ id, result }) => result === "pass" && !passed.has(id) && !report.isKnown(id))
+    .filter(({ result }) => result === "pass" || result === "note")
+    // With `--fail-on-notes`, a note is a failure.
+    .filter(({ isProblem, failsOutsideBaseline }) => !isProblem && !failsOutsideBaseline)
+    .filter(({ id }) => !passed.has(id) && !report.isKnown(id))
     .map(({ id }) => id);
   const failedOutside = report.checks
     .filter(({ id, failsOutsideBaseline }) => failsOutsideBaseline && !passed.has(id))
@@ -53,6 +57,7 @@ export function compareWithBaseline(report: TestReport, passed: ReadonlyMap<stri
   return changes;
 }
 
-function findReason({ reason, deviation }: BasicResult): string | undefined {
+/** Returns why a check didn't pass. */
+export function findReason({ reason, deviation }: BasicResult): string | undefined {
   return reason ?? deviation?.reason;
 }

@@ -87,13 +87,18 @@ test.each([`--only ${ID}/v0`, `--only ${ID} --skip ${ID}/v1`, `--only ${ID} --kn
   },
 );
 
-test("--strict names a skipped check outside the baseline, and only fails for it when it writes the file", async () => {
-  const path = file(withVersions("0"));
-  const run = (flags: string): Promise<Run> => checkBroker(path, [{}, NO_PERMISSION], `--only ${ID}${flags}`);
-  const named = expect.stringContaining(`FAILED outside the baseline: ${ID}/v1`);
-  expect(await run("")).toMatchObject({ code: 0, stdout: expect.not.stringContaining("outside") });
-  expect(await run(" --strict")).toMatchObject({ code: 0, stdout: named });
-  expect((await run(" --strict --update-baseline")).code).toBe(3);
+test("a check without a result only counts if the baseline has it, and a failure wins", async () => {
+  const junit = `${folder}/skipped.xml`;
+  const run = (versions: string, flags = "", first: MadeUpReply = {}): Promise<Run> =>
+    checkBroker(file(withVersions(versions)), [first, NO_PERMISSION], `--only ${ID}${flags}`);
+  expect(await run("0")).toMatchObject({ code: 0, stdout: expect.not.stringContaining("outside") });
+  expect((await run("0", " --update-baseline")).code).toBe(0);
+  expect(await run("{0-1}", ` --junit ${junit}`)).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining("wasn't checked completely."),
+  });
+  expect(read(junit)).toContain('failures="0" errors="1"');
+  expect((await run("{0-1}", "", TRUNCATED)).code).toBe(3);
 });
 
 test("the report counts the failures outside the baseline and names five, but no known or lost ones", async () => {
@@ -186,4 +191,19 @@ test("a check that is skipped for a known failure isn't lost", async () => {
   const run = (known: string): Promise<Run> =>
     kwire(["test", "broker", ADDRESS, ...flags, "--known-failures", file(known)]);
   expect([(await run(`${series}/init`)).code, (await run("")).code]).toEqual([0, 3]);
+});
+
+test.each([
+  ["CreateTopics", "behaviour/idempotence/first-batch"],
+  ["Produce", "durability/running/concurrent-writes"],
+] as const)("a known failure of %s excuses %s, but that of another API doesn't", async (api, id) => {
+  const run = async (knownApi: "ListGroups" | typeof api): Promise<Run> => {
+    const broker = new MadeUpBroker("Metadata CreateTopics InitProducerId Produce ListOffsets Fetch ListGroups");
+    broker.replies[api] = () => TRUNCATED;
+    broker.replies[knownApi] = () => TRUNCATED;
+    const flags = ["--only", `bytes/${knownApi},${id}`, "--known-failures", file("bytes"), "--timeout", "0.2"];
+    return kwire(["test", "broker", ADDRESS, "--allow-changes", ...flags]);
+  };
+  expect(await run(api)).toMatchObject({ code: 0 });
+  expect(await run("ListGroups")).toMatchObject({ code: 1, stderr: expect.stringContaining(`${id} has no result`) });
 });

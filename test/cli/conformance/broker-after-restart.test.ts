@@ -105,8 +105,8 @@ test("a cell that is unclear after a restart gives no all-clear", async () => {
 describe("a cell isn't played again", () => {
   const TRANSACTION = "--only uses/java/transaction,durability/uses/java/transaction";
 
-  test("if it has failed before, and a known failure stays enough with --strict", async () => {
-    const flags = `${TRANSACTION} --strict --known-failures ${file("uses/java/transaction")} -- broker`;
+  test("if it has failed before, and a known failure stays enough", async () => {
+    const flags = `${TRANSACTION} --known-failures ${file("uses/java/transaction")} -- broker`;
     expect(await runForJson(flags, () => hide("EndTxn"))).toMatchObject({
       code: 0,
       signals: [],
@@ -117,7 +117,7 @@ describe("a cell isn't played again", () => {
   test.each(["uses/java", "durability/uses/java", "durability/term,durability/kill"])(
     "with --skip %s",
     async (skip) => {
-      const flags = `--only bytes/ApiVersions/v0,durability/uses/java/read-in-group --skip ${skip} --strict -- broker`;
+      const flags = `--only bytes/ApiVersions/v0,durability/uses/java/read-in-group --skip ${skip} -- broker`;
       expect(await runForJson(flags, refuseJoins)).toMatchObject({
         code: 0,
         signals: [],
@@ -126,19 +126,19 @@ describe("a cell isn't played again", () => {
     },
   );
 
-  test("if it was unclear before, which fails --strict unless the report has that cell", async () => {
+  test("if it was unclear before, which leaves the run without a result unless the report has that cell", async () => {
     const failHeartbeats = () => respond("Heartbeat", () => ({ errorCode: -1 }));
-    const flags = "--only bytes/ApiVersions/v0,durability/uses/java/read-in-group --strict -- broker";
+    const flags = "--only bytes/ApiVersions/v0,durability/uses/java/read-in-group -- broker";
     const { code, checks } = await runForJson(flags, failHeartbeats);
     expect([code, checks[1].result, checks[1].reason]).toEqual([
-      3,
+      1,
       "skipped",
       expect.stringContaining("either: Heartbeat"),
     ]);
   });
 
   test("if the broker lacks an API, and --only then doesn't fail the run", async () => {
-    const flags = "--only durability/uses/java/write,durability/uses/java/transaction --strict -- broker";
+    const flags = "--only durability/uses/java/write,durability/uses/java/transaction -- broker";
     expect(await runForJson(flags, () => hide("EndTxn"))).toMatchObject({
       code: 0,
       results: ["pass durability/uses/java/write", "absent durability/uses/java/transaction"],

@@ -42,7 +42,7 @@ test.each([
   ["--fail-on-notes ", "", 3, "has 1 thing to fix.\n1 check passed, 1 note", ""],
   ["--fail-on-notes ", `Note  ${NOTE}`, 0, "has no failure.\n1 check passed, 1 note", ""],
   ["--fail-on-notes ", NOTE, 0, "has no failure.\n1 check passed, 1 note", ""],
-  [`--strict --skip ${NOTE} `, "", 0, "has no failure.\n1 check passed, 1 skipped", ""],
+  [`--skip ${NOTE} `, "", 0, "has no failure.\n1 check passed, 1 skipped", ""],
   [
     "",
     `${PLAIN}\r${SKIP}`,
@@ -137,6 +137,24 @@ describe("with --explore", () => {
     const run = await checkModel(`${EXPLORE} --seed 1 --json -- model crashes`);
     await expect(formatRun(run)).toMatchFileSnapshot("golden/explore-crash.txt");
   });
+});
+
+test.each([
+  ["", 0, `${NOTE}\n`],
+  [" --fail-on-notes", 3, ""],
+  [` --fail-on-notes --known-failures ${file(`note ${NOTE}`)}`, 0, `${NOTE}\n`],
+])("a new baseline has a note, unless that fails the run (%#)", async (flags, code, lines) => {
+  const path = file("");
+  const run = await checkModel(`--only ${NOTE} --baseline ${path} --update-baseline${flags} -- model`);
+  expect([run.code, readFileSync(path, "utf8")]).toEqual([code, `kwire-baseline 1 client\n${lines}`]);
+});
+
+test("a case whose fault never happened has no result, until you leave it out", async () => {
+  const plain = file("kwire-case 1\nworkload plain", "plain.case");
+  const missed = file("kwire-case 1\nworkload plain\nEndTxn times=1 disconnect", "a,b.case");
+  const run = (flags: string) => checkModel(`--case ${plain} --case ${missed}${flags} -- model`);
+  expect(await run("")).toMatchObject({ code: 1, stderr: expect.stringContaining("add --skip 'case/a*b'") });
+  expect((await run(" --skip case/a*b")).code).toBe(0);
 });
 
 test("a pass that becomes a note isn't lost, and stays in the baseline", async () => {

@@ -81,7 +81,7 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
         response.apiKeys = response.apiKeys.filter(({ apiKey }: Body) => !hidden.includes(apiKey));
       });
     };
-    const { code, stdout } = await testCluster({ plant }, "--only kill --strict");
+    const { code, stdout } = await testCluster({ plant }, "--only kill");
     expect([...usedApis].sort()).toEqual([
       "ApiVersions",
       "CreateTopics",
@@ -126,12 +126,14 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
       cluster.script.after("CreateTopics", "each", () => {
         for (const log of cluster.logs) log.leader = 1;
       });
-    const { code, stdout } = await testCluster({ plant }, "--only kill --strict");
+    const { code, stdout, stderr } = await testCluster({ plant }, "--only kill");
     expect(squeeze(stdout)).toContain(
       "Not checked: commits in kill, because kwire found no sign that node 1 coordinated a group.",
     );
     expect(stdout).toMatch(/^kill +kept +unclear +unclear /m);
-    expect(code).toBe(3);
+    expect(stdout).toContain("wasn't checked completely.");
+    expect([code, stderr]).toEqual([1, expect.stringContaining("add --skip 'kill/transactions,kill/commits'")]);
+    expect((await testCluster({ plant }, "--only kill --skip kill/transactions,kill/commits")).code).toBe(0);
   });
 
   test.for([

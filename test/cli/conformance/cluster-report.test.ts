@@ -106,7 +106,10 @@ function formatReport(
   const options = {
     settings: { target: { bootstrap: [1, 2, 3] }, replicas: 3, acks: -1, topicConfigs, limitMs: 60_000 },
   };
-  return toPrintable(formatClusterReport({ runs, checks, options, ...ending } as never, flags, 80), false);
+  return toPrintable(
+    formatClusterReport({ runs, checks, options, listMissed: () => [], ...ending } as never, flags, 80),
+    false,
+  );
 }
 
 test("a pass says what it doesn't prove", () => {

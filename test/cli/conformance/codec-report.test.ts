@@ -70,8 +70,8 @@ test.each<[string, string, Codec, number]>([
     () => undefined,
     0,
   ],
-])("--strict accepts %s", async (_, flags, codec, code) => {
-  const run = await checkCodec(`${ONLY} --strict --json ${flags}`, codec);
+])("a run succeeds without %s", async (_, flags, codec, code) => {
+  const run = await checkCodec(`${ONLY} --json ${flags}`, codec);
   const results = JSON.parse(run.stdout).checks.filter(({ id }: Input) => /v1\/response\/(?!plain)/.test(id));
   expect([run.code, new Set(results.map(({ result }: { result: string }) => result))]).toEqual([
     code,

@@ -5,7 +5,8 @@ const PASSED = { result: "pass" };
 const SKIPPED = { result: "skipped" };
 
 function format(results: object[], facts: object = {}): string[] {
-  const report = { scope: "case files", checks: results.map((result, index) => ({ id: `${index}`, ...result })) };
+  const checks = results.map((result, index) => ({ id: `${index}`, ...result }));
+  const report = { scope: "case files", checks, listMissed: () => checks.filter((check) => "isMissed" in check) };
   const overview = { subject: "It", entries: [], caveats: [], table: [], ...facts };
   return formatOverview(report as never, overview as never, {} as never, 200).split("\n");
 }
@@ -19,22 +20,17 @@ test.each<[string, object[], object?]>([
     [PASSED, { result: "fail", isKnown: true, failsOutsideBaseline: true }],
   ],
   ["wasn't checked", [SKIPPED, { result: "absent" }]],
-  ["wasn't checked completely", [PASSED, { ...SKIPPED, isProblem: true }]],
+  ["wasn't checked completely", [PASSED, { ...SKIPPED, isMissed: true }]],
   [
     "has failed",
     [
-      { ...SKIPPED, isProblem: true },
+      { ...SKIPPED, isMissed: true },
       { result: "fail", isProblem: true },
     ],
   ],
   ["no longer passes 2 checks of its baseline", [PASSED], { lostCount: 2 }],
 ])("the first line says: %s", (answer, results, facts = {}) => {
   expect(format(results, facts)[0]).toContain(`It ${answer} (case files).`);
-});
-
-test("--strict is only named if a skipped check fails the run", () => {
-  expect(format([PASSED, { ...SKIPPED, isProblem: true }])[1]).toContain("With --strict, a skipped check fails");
-  expect(format([SKIPPED, { result: "fail", isProblem: true }])[1]).not.toContain("--strict");
 });
 
 test.each([

@@ -113,9 +113,9 @@ describe("consent", () => {
   test("that is missing comes first, with the whole command", async () => {
     startBroker();
     const command = `\n  kwire test broker ${ADDRESS} --only 'bytes/DeleteGroups,bytes/ApiVersions'`;
-    const { stdout } = await testBroker(ONLY);
-    expect(stdout).toMatch(/^kwire left out 1 check /);
-    expect(stdout).toContain(`${command} --allow-changes\n\n${ADDRESS} has no failure in the checks that ran.`);
+    const { code, stdout } = await testBroker(ONLY);
+    expect([code, stdout]).toEqual([1, expect.stringMatching(/^kwire left out 1 check /)]);
+    expect(stdout).toContain(`${command} --allow-changes\n\n${ADDRESS} wasn't checked completely.`);
     expect((await testBroker(`${ONLY} --json`)).stderr).toContain(`${command} --json --allow-changes\n`);
   });
 });
@@ -126,9 +126,9 @@ test.each([
   ["producer", "client -- ./adapter"],
   ["-- node a.js", "codec -- node a.js"],
   ["--client -- node a.js", "client -- node a.js"],
-  ["broker --strict", "broker localhost:9092 --strict"],
+  ["broker --verbose", "broker localhost:9092 --verbose"],
   ["broker a 19", "broker a:19"],
-  ["client --strict", "client --strict -- ./adapter"],
+  ["client --verbose", "client --verbose -- ./adapter"],
   ["broker 127.0.0.1 uses --allow-changes", "broker 127.0.0.1:9092 --allow-changes"],
   ["broker --allow-changes", "broker localhost:9092"],
   ["--to a:19 --tls --skip manners", "broker --to a:19 --tls --skip manners"],
@@ -139,7 +139,7 @@ test.each([
   ["client kafkajs -- node a.js", "client -- node a.js"],
   ["client a.case b.case go run go", "client --case a.case --case b.case -- go run go"],
   ["client --", "client -- ./adapter"],
-  ["codec --strict python3 -u a.py", "codec --strict -- python3 -u a.py"],
+  ["codec --verbose python3 -u a.py", "codec --verbose -- python3 -u a.py"],
   ["client cargo run -- fast", "client -- cargo run -- fast"],
   ["client a.case -- a", "client --case a.case -- a"],
   ["client a:19 -- a", "client -- a"],
@@ -183,7 +183,7 @@ test.each(
       "no longer passes 1 check of its baseline",
     ],
     ["--only uses", 1, "wasn't checked"],
-    ["--only uses,bytes/ApiVersions --strict", 3, "wasn't checked completely"],
+    ["--only uses,bytes/ApiVersions", 1, "wasn't checked completely"],
   ].map(([flags, code, answer]) => ({ flags: String(flags), code, answer })),
 )("a run without a failure can say that the broker $answer", async ({ flags, code, answer }) => {
   startBroker();

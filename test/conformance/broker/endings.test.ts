@@ -76,6 +76,14 @@ describe("--json and --junit have the error", () => {
     await expectEnding([server.to, "--user", "alice", "--password-file", password], 1, /GSSAPI/);
   });
 
+  test.each([
+    ["\x15\x03\x03\x00\x02\x02\x50", /needs TLS/],
+    ["HTTP/1.1 400 Bad Request\r\n\r\n", /Check the port/],
+  ])("of a port that responds with %j, and blame no check", async (response, error) => {
+    using server = await startServer((socket) => socket.once("data", () => socket.end(response, "latin1")));
+    await expectEnding([server.to], 1, error);
+  });
+
   test("of a crash at the first request, with a command that repeats it", async () => {
     const received: string[] = [];
     const server = await startServer((socket) =>
@@ -147,29 +155,34 @@ test("a broker that hangs in the login of new connections gets its entry", { tim
 
 test("a run that sent no check has no verdict", async () => {
   using server = await startBroker(0);
-  const { code, stderr } = await kwire(["test", "broker", server.to, "--only", "bytes/UpdateFeatures", "--strict"]);
+  const { code, stderr } = await kwire(["test", "broker", server.to, "--only", "bytes/UpdateFeatures"]);
   expect([code, stderr]).toEqual([1, expect.stringContaining("no check could run")]);
 });
 
-describe("--strict", () => {
+describe("a check without a result", () => {
   const ONLY = ["--only", "manners/split-frame,bytes/ListGroups,bytes/UpdateFeatures,bytes/Produce"];
 
-  test("fails if a permission is missing, and only with the flag", async () => {
+  test("ends the run with 1 in each report, and the flag that kwire names leaves it out", async () => {
     using server = await startBroker(31);
-    expect((await kwire(["test", "broker", server.to, ...ONLY])).code).toBe(0);
-    const { code, stdout } = await kwire(["test", "broker", server.to, ...ONLY, "--strict", "--junit", junit]);
-    expect([code, stdout]).toEqual([3, expect.stringContaining("With --strict, a skipped check fails the run.\n")]);
-    expect(readFileSync(junit, "utf8")).toMatch(
-      /failures="1".*<failure message="skipped with --strict: no permission/s,
-    );
+    const run = (...flags: string[]) => kwire(["test", "broker", server.to, ...ONLY, ...flags]);
+    const reason = "bytes/ListGroups/v0 has no result: no permission: CLUSTER_AUTHORIZATION_FAILED";
+    expect(await run("--junit", junit)).toEqual({
+      code: 1,
+      stdout: expect.stringContaining("wasn't checked completely."),
+      stderr: `${reason}\n  To leave it out, add --skip bytes\n`,
+    });
+    expect(readFileSync(junit, "utf8")).toContain('failures="0" errors="1"');
+    expect(readFileSync(junit, "utf8")).toContain(`<error message="${reason}">`);
+    expect(JSON.parse((await run("--json")).stdout).error).toBe(reason);
+    expect((await run("--skip", "bytes")).code).toBe(0);
   });
 
-  test("accepts checks that are absent, never sent, left out or known", async () => {
+  test("doesn't include checks that are absent, never sent, left out or known", async () => {
     using allowed = await startBroker(0);
     using denied = await startBroker(31);
     const known = join(directory, "known.txt");
     writeFileSync(known, "# CR line ends, Windows-1252: é\rbytes/ListGroups\rbytes/ListGroup\r", "latin1");
-    const run = (to: string, ...flags: string[]) => kwire(["test", "broker", to, ...ONLY, "--strict", ...flags]);
+    const run = (to: string, ...flags: string[]) => kwire(["test", "broker", to, ...ONLY, ...flags]);
     expect((await run(allowed.to)).code).toBe(0);
     expect((await run(denied.to, "--skip", "bytes/ListGroups")).code).toBe(0);
     expect(await run(denied.to, "--known-failures", known)).toMatchObject({

@@ -52,12 +52,11 @@ describe("the text", () => {
 
   test("of bytes that don't decode shows them once, with a command that sends the request", async () => {
     startFaultyBroker();
-    const { code, stdout } = await check(FAULTY, ["--strict"], { columns: 80 });
+    const { code, stdout } = await check(FAULTY, [], { columns: 80 });
     expect(code).toBe(3);
     expect(stdout).toMatchInlineSnapshot(`
       "127.0.0.1:1 has 1 thing that you must fix.
-      2 checks passed, 2 failed, 1 skipped, 1 not applicable. With --strict, a skipped
-      check fails the run.
+      2 checks passed, 2 failed, 1 skipped, 1 not applicable.
 
       bytes: responses decode          2 of 3 failed (1)
       manners: frames and connections  1 passed
@@ -202,8 +201,8 @@ describe("the text", () => {
 
   test.each([
     ["bytes/ListGroups/v0", [], "\x1b[32m", "has no failure."],
-    ["bytes/ListGroups/v0,bytes/ListGroups/v3", [], "\x1b[32m", "has no failure."],
-    ["bytes/ListGroups/v0,bytes/ListGroups/v3", ["--strict"], "\x1b[31m", "wasn't checked completely."],
+    ["bytes/ListGroups/v0,bytes/ListGroups/v3", ["--skip", "bytes/ListGroups/v3"], "\x1b[32m", "has no failure."],
+    ["bytes/ListGroups/v0,bytes/ListGroups/v3", [], "\x1b[31m", "wasn't checked completely."],
     ["bytes/ListGroups/v1", [], "\x1b[31m", "has 1 thing that you must fix."],
   ])("of %s with %j has the colour %j and says that it %s", async (only, flags, colour, verdict) => {
     startFaultyBroker();
@@ -359,10 +358,10 @@ test("--json has the evidence of a failure", async () => {
 test("--junit has a case for each check", async () => {
   startFaultyBroker();
   writeFileSync(KNOWN, "bytes/ListGroups/v2");
-  await check(FAULTY, ["--junit", JUNIT, "--known-failures", KNOWN, "--strict"]);
+  await check(FAULTY, ["--junit", JUNIT, "--known-failures", KNOWN]);
   expect(readFileSync(JUNIT, "utf8")).toMatchInlineSnapshot(`
     "<?xml version="1.0" encoding="UTF-8"?>
-    <testsuites><testsuite name="kwire test broker" tests="6" failures="2" errors="0" skipped="2">
+    <testsuites><testsuite name="kwire test broker" tests="6" failures="1" errors="0" skipped="3">
     <testcase classname="bytes" name="bytes/Produce"><skipped message="absent: the broker doesn&#39;t advertise Produce"/></testcase>
     <testcase classname="bytes" name="bytes/ListGroups/v0"></testcase>
     <testcase classname="bytes" name="bytes/ListGroups/v1"><failure message="Sent ListGroups v1. Kafka responds to each version that it advertises, with the request&#39;s correlation ID and exactly that version&#39;s fields. ListGroups v1, byte 0xe, groups: needs 4 bytes, 0 left">Sent ListGroups v1. Kafka responds to each version that it advertises, with the request&#39;s correlation ID and exactly that version&#39;s fields.
@@ -374,7 +373,7 @@ test("--junit has a case for each check", async () => {
       Or, about as likely: The message lacks Groups, an array after ErrorCode.
     kwire send --to 127.0.0.1:1 --bytes 0000000f001000010000000300056b77697265</failure></testcase>
     <testcase classname="bytes" name="bytes/ListGroups/v2"><skipped message="known failure: needs 4 bytes, 0 left"/></testcase>
-    <testcase classname="bytes" name="bytes/ListGroups/v3"><failure message="skipped with --strict: no permission: CLUSTER_AUTHORIZATION_FAILED"/></testcase>
+    <testcase classname="bytes" name="bytes/ListGroups/v3"><skipped message="skipped: no permission: CLUSTER_AUTHORIZATION_FAILED"/></testcase>
     <testcase classname="manners" name="manners/split-frame"></testcase>
     </testsuite></testsuites>
     "
@@ -449,8 +448,8 @@ test.each([
 
 test("--skip leaves a check out, and ignores an empty pattern", async () => {
   startFaultyBroker();
-  const { code, stdout } = await check("bytes/ListGroups", ["--skip", "*/*/v1,*/*/v2,"]);
-  expect([code, stdout]).toEqual([0, expect.stringContaining("\n2 skipped: left out with --skip\n")]);
+  const { code, stdout } = await check("bytes/ListGroups", ["--skip", "*/*/v1,*/*/v2,*/*/v3,"]);
+  expect([code, stdout]).toEqual([0, expect.stringContaining("\n3 skipped: left out with --skip\n")]);
 });
 
 describe("--list", () => {

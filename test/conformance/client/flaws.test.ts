@@ -103,7 +103,7 @@ test("a flaw fails a case file, although kwire has a check for it", async () => 
 });
 
 test("a baseline excuses the notes and skips that have an excused flaw", async () => {
-  const flags = `--only producer --baseline ${file(BASELINE_HEADER)} --fail-on-notes --strict`;
+  const flags = `--only producer --baseline ${file(BASELINE_HEADER)} --fail-on-notes`;
   expect(await checkModel(`${flags} -- model early-timestamps`)).toMatchObject({ code: 0 });
 });
 

@@ -42,7 +42,7 @@ test("one bug is one failure in each report, and its patterns make it known", as
   expect(readFileSync(junit, "utf8").match(/<failure/g)).toHaveLength(1);
   expect(readFileSync(join(folder, "failed.jsonl"), "utf8")).toContain('"hex":"03e7"');
   writeFileSync(known, stdout.match(/(?<=--known-failures: ).*/g)!.join("\n"));
-  expect((await run(REJECTS_ERRORS, "--known-failures", known, "--strict")).code).toBe(0);
+  expect((await run(REJECTS_ERRORS, "--known-failures", known)).code).toBe(0);
 });
 
 test.each([

@@ -9,26 +9,28 @@ class MadeUpReport extends TestReport {
 
   failsWith(result: Omit<BasicResult, "id">): boolean {
     this.add({ id: "a", ...result });
-    return this.checks[0]!.isProblem;
+    this.add({ id: "b", result: "fail" });
+    return this.checks[0]!.isProblem || this.listMissed().length > 0;
   }
 }
 
-const STRICT = { strict: true };
 const NOTES = { failOnNotes: true };
 
 test.each<[Omit<BasicResult, "id">, Partial<ReportOptions>, string, boolean]>([
-  [{ result: "pass" }, { ...STRICT, ...NOTES }, "", false],
-  [{ result: "absent" }, { ...STRICT, ...NOTES }, "", false],
+  [{ result: "pass" }, NOTES, "", false],
+  [{ result: "absent" }, NOTES, "", false],
   [{ result: "fail" }, {}, "b", true],
   [{ result: "fail" }, {}, "a", false],
   [{ result: "fail" }, {}, "note a", true],
   [{ result: "timeout" }, {}, "", true],
   [{ result: "timeout" }, {}, "a", false],
-  [{ result: "skipped" }, NOTES, "", false],
-  [{ result: "skipped" }, STRICT, "", true],
-  [{ result: "skipped" }, STRICT, "a", false],
-  [{ result: "skipped", isIntended: true }, STRICT, "", false],
-  [{ result: "note" }, STRICT, "", false],
+  [{ result: "skipped", blockedBy: "b" }, {}, "", true],
+  [{ result: "skipped", blockedBy: "b" }, {}, "b", false],
+  [{ result: "skipped" }, {}, "b", true],
+  [{ result: "skipped" }, {}, "", true],
+  [{ result: "skipped" }, {}, "a", false],
+  [{ result: "skipped", isIntended: true }, {}, "", false],
+  [{ result: "note" }, {}, "", false],
   [{ result: "note" }, NOTES, "note b", true],
   [{ result: "note" }, NOTES, "note a", false],
   [{ result: "note" }, NOTES, "a", false],
@@ -48,10 +50,10 @@ test.each<[BasicResult["result"], string[] | "updating", boolean]>([
   ["skipped", [], false],
   ["fail", "updating", false],
   ["note", "updating", true],
-  ["skipped", "updating", true],
-])("with --fail-on-notes and --strict, %s with the baseline %j fails the run: %s", (result, baseline, isProblem) => {
-  const report = new MadeUpReport({ ...NOTES, ...STRICT });
+  ["skipped", "updating", false],
+])("with --fail-on-notes, %s with the baseline %j fails the run: %s", (result, baseline, isProblem) => {
+  const report = new MadeUpReport(NOTES);
   report.baseline = baseline === "updating" ? baseline : new Set(baseline);
   expect(report.failsWith({ result })).toBe(isProblem);
-  expect(report.checks[0]!.failsOutsideBaseline).toBe(!isProblem);
+  expect(report.checks[0]!.failsOutsideBaseline).toBe(!isProblem && result !== "skipped");
 });

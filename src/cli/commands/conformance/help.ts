@@ -2,7 +2,7 @@ import type { TestSubject } from "./flags.ts";
 
 /** The text after the list of `kwire test`'s commands. */
 export const TEST_HELP = `
-Each runs its checks, and lists the first things to fix. Exit code 3 means that a check failed.
+Each runs its checks, and lists the first things to fix. Exit code 3 means that a check failed, and 1 that a check has no result.
 
 Examples:
   kwire test broker localhost:9092
@@ -17,7 +17,7 @@ export const SUBJECT_HELP: Record<TestSubject, { description: string; text: stri
     description: "Check whether a broker, proxy or mock responds like Kafka.",
     text: `
 Use a test broker: kwire sends unusual requests, which can crash it. Without --allow-changes, kwire asks in a terminal, and
-elsewhere changes nothing. If you log in, it also tries one wrong password.
+elsewhere changes nothing. Most checks then have no result, so the run fails. If you log in, it also tries one wrong password.
 
 kwire imitates the requests of Java, librdkafka, kafkajs and franz-go. It runs none of these libraries.
 

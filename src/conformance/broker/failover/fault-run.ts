@@ -240,7 +240,8 @@ export class FaultRun {
     }
     if (stuck.length > 0 && (await this.#replicas.hasLostLastReplica(this.events))) {
       const reason = "the cluster dropped the paused followers, so kwire killed the last in-sync replica";
-      skipColumn(this.gaps, "failover", reason);
+      // The cluster may wait for that replica.
+      this.gaps.failover ??= { result: "absent", reason };
       return undefined;
     }
     const limit = delay(this.#context.settings.limitMs);

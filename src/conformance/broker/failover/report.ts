@@ -97,7 +97,6 @@ export class FailoverReport extends TestReport<FailoverResult, FailoverOptions> 
         laggingNodes,
         events: events.map(({ action, nodes, time }) => ({ action, nodes, ms: time - startTime })),
       })),
-      error: this.error?.message ?? null,
     };
   }
 

@@ -53,7 +53,7 @@ function findObstacle(earlierId: string, { findEarlier, isReported }: RestartedU
   const earlier = findEarlier(earlierId);
   if (earlier.result === "pass") return undefined;
   if (earlier.needsConsent || earlier.result === "absent") return earlier;
-  // The same cell mustn't fail a run with `--strict` a second time.
+  // The same cell mustn't count against the run a second time.
   if (isReported(earlierId))
     return { result: "skipped", reason: "it didn't pass before the restart", isIntended: true };
   const lacksApi = earlier.obstacle?.symptom.kind === "missing-api";

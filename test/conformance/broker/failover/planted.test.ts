@@ -62,7 +62,7 @@ function testCluster(bug: FailoverBug, flags: string) {
 
 describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () => {
   test("passes every check, although it loses responses and is out of date for a moment", async ({ expect }) => {
-    const { code, addresses, report, findings, listIds } = await testCluster(makeOddHabits(), "--strict");
+    const { code, addresses, report, findings, listIds } = await testCluster(makeOddHabits(), "--only *");
     expect([report.error, findings, listIds("skipped"), code]).toEqual([null, [], [], 0]);
     expect(listIds("pass")).toHaveLength(23);
     expect(report.nodes.join()).toBe(addresses);
@@ -96,7 +96,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
 
   longTest("passes although a node exits after its pause", async ({ expect }) => {
     const onReturn: FailoverBug["onReturn"] = ({ node, wasKilled }) => wasKilled || node.control!.write("exit");
-    const { code, report, listIds } = await testCluster({ onReturn }, "--only pause --strict");
+    const { code, report, listIds } = await testCluster({ onReturn }, "--only pause");
     expect(report.faults[1]!.events.map(({ action }: Body) => action)).toEqual([
       "paused",
       "resumed",
@@ -115,19 +115,19 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     expect(findings).toMatchObject([{ id: "returned/records", symptom: "lost" }]);
   });
 
-  longTest("isn't applicable if the node never leads again, also with --strict", async ({ expect }) => {
+  longTest("isn't applicable if the node never leads again", async ({ expect }) => {
     const onReturn: FailoverBug["onReturn"] = ({ node }, { partitions }) => {
       for (const { replicaIds } of partitions)
         replicaIds.push(...replicaIds.splice(replicaIds.indexOf(node.nodeId), 1));
     };
-    const { code, report, listIds } = await testCluster({ onReturn }, "--only returned --strict");
+    const { code, report, listIds } = await testCluster({ onReturn }, "--only returned");
     expect([listIds("absent").length, code]).toEqual([4, 0]);
     expect(report.checks.at(-1)!.reason).toMatch(/^node \d didn't lead its partitions again, which is legal$/);
   });
 
   longTest("may wait for its last in-sync replica, and then has its records", async ({ expect }) => {
     const { code, report, listIds } = await testCluster({ hasSeparateController: true }, `--only alone ${SHORT_LIMIT}`);
-    expect([listIds("skipped"), listIds("pass").length, code]).toEqual([["alone/failover"], 6, 0]);
+    expect([listIds("absent"), listIds("pass").length, code]).toEqual([["alone/failover"], 6, 0]);
     expect(report.checks.at(-1)!.reason).toContain("kwire killed the last in-sync replica");
   });
 
@@ -162,7 +162,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
 
   longTest("only names a node that doesn't catch up in the older rows", async ({ expect }) => {
     const bug = FAILOVER_BUGS["a node that returns never copies its old partitions"]();
-    const { code, report } = await testCluster(bug, `--only kill --strict ${SHORT_LIMIT}`);
+    const { code, report } = await testCluster(bug, `--only kill ${SHORT_LIMIT}`);
     expect([report.faults[1]!.laggingNodes, code]).toEqual([report.faults[1]!.events[0].nodes, 0]);
   });
 

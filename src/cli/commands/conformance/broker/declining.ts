@@ -13,14 +13,13 @@ import {
 import { compilePatterns } from "../../../../conformance/shared/index.ts";
 import { groupsOf } from "../../../../core/collections/index.ts";
 import type { ConformanceFlags } from "../flags.ts";
+import { LONGEST_SKIP } from "../report-parts.ts";
 import { formatVersions } from "./cause-text.ts";
 
 /** You can't decline connecting, writing or reading. */
 const BASIC_APIS = ["ApiVersions", "Metadata", "Produce", "Fetch"];
 /** Consumers need each of these, so leaving out one repairs nothing. */
 const CONSUMER_APIS = /^(?:ListOffsets|FindCoordinator|(?:Join|Sync|Leave)Group|Heartbeat|Offset(?:Commit|Fetch))$/;
-/** A longer value of `--skip` would push other entries off the screen. */
-const LONGEST_SKIP = 200;
 
 /** Returns the sentence for a thing to fix, or nothing if it can't be declined. */
 export function describeDeclining(

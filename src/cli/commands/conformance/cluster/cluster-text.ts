@@ -73,21 +73,23 @@ function listEntries(checks: readonly Check[]): ClusterEntry[] {
     .filter((entry) => entry.cases.length > 0);
 }
 
-function describeAnswer({ checks, runs, options, error }: FailoverReport, entries: readonly ClusterEntry[]): string {
+function describeAnswer(report: FailoverReport, entries: readonly ClusterEntry[]): string {
+  const { checks, runs, options, error } = report;
   const subject = `Your cluster of ${options.settings.target.bootstrap.length} nodes`;
   if (entries.length > 0) return `${subject} has ${counted(entries.length, "thing")} to fix.`;
   const count = (result: string): number =>
     checks.filter((check) => check.result === result && !check.isIntended).length;
   const rest = [
     count("fail") > 0 && counted(count("fail"), "known failure"),
-    count("skipped") > 0 && `${count("skipped")} without a result${options.strict ? ", so --strict fails" : ""}`,
+    count("skipped") > 0 && `${count("skipped")} without a result`,
   ].filter(Boolean);
   if (error) {
     const scope = runs.length > 1 ? "" : ", but kwire finished no fault";
     return `The run is incomplete. ${counted(count("pass"), "check")} passed${scope}.`;
   }
+  const opening = report.listMissed().length > 0 ? `${subject} wasn't checked completely. It` : subject;
   if (rest.length > 0 || count("pass") === 0)
-    return `${subject} passes ${counted(count("pass"), "check")}${rest.map((part) => `, with ${part}`).join("")}.`;
+    return `${opening} passes ${counted(count("pass"), "check")}${rest.map((part) => `, with ${part}`).join("")}.`;
   return `${subject} loses nothing in ${counted(count("pass"), "check")}.`;
 }
 
