@@ -151,10 +151,10 @@ test.each([
 
 test("a case whose fault never happened has no result, until you leave it out", async () => {
   const plain = file("kwire-case 1\nworkload plain", "plain.case");
-  const missed = file("kwire-case 1\nworkload plain\nEndTxn times=1 disconnect", "a,b.case");
+  const missed = file("kwire-case 1\nworkload plain\nEndTxn times=1 disconnect", "missed.case");
   const run = (flags: string) => checkModel(`--case ${plain} --case ${missed}${flags} -- model`);
-  expect(await run("")).toMatchObject({ code: 1, stderr: expect.stringContaining("add --skip 'case/a*b'") });
-  expect((await run(" --skip case/a*b")).code).toBe(0);
+  expect(await run("")).toMatchObject({ code: 1, stderr: expect.stringContaining("add --skip case/missed") });
+  expect((await run(" --skip case/missed")).code).toBe(0);
 });
 
 test("a pass that becomes a note isn't lost, and stays in the baseline", async () => {

@@ -29,8 +29,7 @@ function listCoveringPatterns(missed: readonly BasicResult[], all: readonly Basi
   const judged = all.filter(({ result }) => result !== "skipped" && result !== "absent");
   const judgedPaths = new Set(judged.flatMap(({ id }) => listPaths(id)));
   const paths = missed.map(({ id }) => listPaths(id).find((path) => !judgedPaths.has(path)) ?? id);
-  // The name of a case file can have a comma, which would end the pattern.
-  return [...new Set(paths)].map((path) => path.replaceAll(",", "*"));
+  return [...new Set(paths)];
 }
 
 /** Returns `a`, `a/b` and `a/b/c` for `a/b/c`. */
