@@ -12,6 +12,7 @@ export interface Description
   /** A problem by default. */
   isNote?: boolean;
   isEarly?: boolean;
+  isUndecided?: boolean;
   commands?: (string | undefined | false)[];
   subjects: (string | undefined | false)[];
   details: (string | undefined | false)[];

@@ -62,4 +62,6 @@ export interface ShownFinding extends WrittenFinding {
   during: readonly [number, number];
   /** Whether healthy traffic looks like this for a while. A live view doesn't print it. */
   isEarly: boolean;
+  /** Whether a member stands still while records wait. As a note, it may have paused on purpose, or hang. */
+  isUndecided: boolean;
 }

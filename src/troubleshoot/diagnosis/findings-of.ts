@@ -115,7 +115,18 @@ function toFinding({ root, related }: FindingGroup, { injected, start, end }: Le
     related: present([...subjects, ...related]),
     during: root.during ?? [start, end],
     isEarly: root.isEarly ?? false,
+    isUndecided: root.isUndecided ?? false,
   };
+}
+
+/**
+ * Returns the first words of a headline. kwire only says that it found no problems if it has no doubt.
+ * @param hasDoubt whether something other than a finding leaves the result open
+ */
+export function nameResult(findings: readonly ShownFinding[], hasDoubt: boolean, noun = "problem"): string {
+  const problems = problemsIn(findings);
+  if (problems > 0) return counted(problems, "problem");
+  return hasDoubt || findings.some(({ isUndecided }) => isUndecided) ? `No ${noun} proven` : `No ${noun}s found`;
 }
 
 /** Counts the findings that aren't notes. */
