@@ -18,6 +18,7 @@ export class ClusterConnections {
   /** Those that passed their greeting, by node ID. */
   readonly #byNode = new Map<number, ProbeConnection>();
   readonly #dialing = new Map<number, Promise<void>>();
+  readonly #unreached = new Set<number>();
   #isClosed = false;
 
   constructor(bootstrap: Joined, dialer: Dialer, dissector: Dissector, ledger: Ledger) {
@@ -51,13 +52,23 @@ export class ClusterConnections {
     const fresh = [...this.#ledger.probe.brokers.advertised.keys()].filter((nodeId) => !this.#dialing.has(nodeId));
     for (const nodeId of fresh) {
       const greeted = this.open(nodeId).then(async (connection) => {
-        if (!connection) return;
+        if (!connection) {
+          this.#unreached.add(nodeId);
+          return;
+        }
         await greet(connection);
         this.#byNode.set(nodeId, connection);
       });
       this.#dialing.set(nodeId, greeted);
     }
     await waitBriefly(Promise.all(fresh.map((nodeId) => this.#dialing.get(nodeId))));
+  }
+
+  /** Gives the brokers and the requests that have failed another try. */
+  forgetFailures(): void {
+    for (const nodeId of this.#unreached) this.#dialing.delete(nodeId);
+    this.#unreached.clear();
+    for (const connection of this.#all) connection.skippedUntil.clear();
   }
 
   /** Waits until each broker has been reached or given up. */

@@ -76,6 +76,7 @@ export async function probeCluster(options: ProbeOptions): Promise<DiagnosisRepo
       close();
     }
   }
+  ledger.probe.hasFailedLogin = dialer.hasFailedLogin;
   return clusterReportOf(ledger, {
     ...compareLimits(await dialer.result(), dialer.file, limits, options.groups),
     isInterrupted: signal?.aborted === true,
@@ -88,16 +89,13 @@ async function askAll(connections: ClusterConnections, ledger: Ledger, options: 
   await sampler.begin();
   await connections.any.ask("DescribeCluster", { includeClusterAuthorizedOperations: true });
   if (connections.brokers.length === 0) await connections.settle();
-  const controllers = askControllers(connections, ledger);
   await sampler.sample(true);
-  if (!sampler.hasGroups || seconds === 0) {
-    // A broker that was slow to connect may have the groups.
-    const count = connections.brokers.length;
-    await connections.settle();
-    if (connections.brokers.length > count) await sampler.sample(true);
-  }
+  // A broker that was slow to connect may have the groups.
+  if (!sampler.hasGroups) await sampler.includeLateBrokers();
   if (seconds > 0) await watch(sampler, seconds, options);
   onProgress?.("Checking partitions and controllers");
+  await sampler.includeLateBrokers();
+  const controllers = askControllers(connections, ledger);
   await askCommits(connections, ledger.probe.chosenGroups.filter(isBeforeStart));
   await askTransactions(connections, sampler.partitions, ledger);
   await askRecords(connections, ledger, onRecord);

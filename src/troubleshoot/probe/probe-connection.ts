@@ -25,7 +25,7 @@ export class ProbeConnection {
   #isAway = false;
   readonly #closing = new AbortController();
   /** An API that has failed is skipped for as long as its failure took, so that it can't use up the watch. */
-  readonly #skippedUntil = new Map<ApiName, number>();
+  readonly skippedUntil: Map<ApiName, number> = new Map();
   readonly #versions: Joined["versions"];
   readonly #client: BrokerClient;
   #pending: { since: number; annotate: ((response: never) => ProbeNote) | undefined } | undefined;
@@ -66,14 +66,14 @@ export class ProbeConnection {
     if (!this.supports(api, 0)) return Promise.resolve();
     const result = this.#turn.then(async () => {
       const since = performance.now();
-      this.hasFailed = !this.isOpen || since < (this.#skippedUntil.get(api) ?? 0);
+      this.hasFailed = !this.isOpen || since < (this.skippedUntil.get(api) ?? 0);
       if (this.hasFailed) return;
       this.#pending = { since, annotate };
       this.hasFailed = !(await this.#tryAsking(api, body));
       this.#pending = undefined;
       if (!this.hasFailed) return;
       const now = performance.now();
-      this.#skippedUntil.set(api, now + (now - since));
+      this.skippedUntil.set(api, now + (now - since));
       await waitBriefly(this.#reconnect());
     });
     this.#turn = result.catch(() => {});

@@ -4,6 +4,7 @@ import { askCommits, askShareOffsets, describeGroups, listGroups } from "./ask-g
 import { greetBroker } from "./ask-health.ts";
 import { askMetadata, askOffsets, askProducers, askRelatedTopics } from "./ask-partitions.ts";
 import type { ClusterConnections } from "./cluster-connections.ts";
+import type { ProbeConnection } from "./probe-connection.ts";
 
 /** The names that the user has given. */
 export interface ProbeScope {
@@ -20,6 +21,8 @@ export class Sampler {
   readonly #scope: ProbeScope;
   /** The groups whose topics have been asked for at least once. */
   readonly #known = new Set<DescribedGroup>();
+  /** The brokers that were connected when the latest sample began. */
+  #sampled: readonly ProbeConnection[] = [];
 
   constructor(connections: ClusterConnections, ledger: Ledger, scope: ProbeScope) {
     this.#connections = connections;
@@ -51,7 +54,9 @@ export class Sampler {
     const connections = this.#connections;
     const { probe } = this.#ledger;
     connections.isPatient = isFull;
-    const groups = await this.#findGroups();
+    if (isFull && this.began > 0) connections.forgetFailures();
+    this.#sampled = connections.brokers;
+    const groups = await this.#findGroups(isFull);
     // The first sample has its Metadata from `begin`, unless named groups choose the topics.
     const hasTopics = this.began === 0 && (this.#scope.topics.length > 0 || this.#scope.groups.length === 0);
     this.began = performance.now();
@@ -73,6 +78,12 @@ export class Sampler {
     if (isFull && probe.isNarrow) await this.#askRelatedTopics();
     connections.isPatient = true;
     await this.#dial();
+  }
+
+  /** Waits for the brokers that are still connecting. Takes another sample if the latest one lacks a broker. */
+  async includeLateBrokers(): Promise<void> {
+    await this.#connections.settle();
+    if (this.#connections.brokers.some((broker) => !this.#sampled.includes(broker))) await this.sample(true);
   }
 
   /** Asks for all topics if a named one is missing, to find a similar name. */
@@ -101,14 +112,17 @@ export class Sampler {
     await askOffsets(this.#connections, partitions, ["end", "start"]);
   }
 
-  /** Lists the groups of new brokers, and of all if a group may have moved. Returns those to ask about. */
-  async #findGroups(): Promise<DescribedGroup[]> {
+  /**
+   * Lists the groups of new brokers, and of all if a group may have moved. Returns those to ask about.
+   * @param isFull whether each broker must show that it responds, even if it leads nothing
+   */
+  async #findGroups(isFull: boolean): Promise<DescribedGroup[]> {
     const { probe } = this.#ledger;
     const hasMoved = probe.chosenGroups.some(({ type, latest, coordinator }) =>
       type || latest ? !this.#connections.at(coordinator) : true,
     );
     const brokers = this.#connections.brokers.filter(
-      ({ nodeId }) => hasMoved || probe.groups.listings.get(nodeId!) !== 0,
+      ({ nodeId }) => isFull || hasMoved || probe.groups.listings.get(nodeId!) !== 0,
     );
     await Promise.all(brokers.map((connection) => listGroups(connection, this.#scope.groups)));
     if (this.#scope.groups.length > 0) return probe.groups.named;

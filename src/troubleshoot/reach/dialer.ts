@@ -61,6 +61,11 @@ export class Dialer {
     return tls && certificate && distinguishedName(certificate.subject);
   }
 
+  /** Whether a login has failed at an address where an earlier one worked. */
+  get hasFailedLogin(): boolean {
+    return this.#failedRejoins.size > 0;
+  }
+
   /** The settings of `--config`. */
   get file(): DialSetup["file"] {
     return this.#setup.file;

@@ -28,6 +28,46 @@ describe.concurrent("during the watch", { timeout: 60_000 }, () => {
     expect(headline).toMatch(/^No problems found/);
   });
 
+  test("a broker that dies is a problem, also with a login", async () => {
+    using shop = await startShop({ sessionLifetimeMs: 0 });
+    shop.script.after("OffsetFetch", 2, () => shop.cluster.setListening(shop.cluster.findNode(3)!.port, false));
+    const { findings, statuses } = await shop.probe({ groups, seconds: 3 });
+    expect(findings).toMatchObject([{ id: "broker-unreachable", severity: "problem" }]);
+    expect(statuses!.slice(0, 2)).toMatchObject([{ result: "failed" }, { result: "failed" }]);
+  });
+
+  test("a broker that leads nothing must still respond at the end", async () => {
+    using shop = await startShop();
+    shop.cluster.getPartition("orders-2").moveLeader(1);
+    shop.script.after("OffsetFetch", 2, () => shop.cluster.hungNodes.push(shop.cluster.findNode(3)!));
+    const { findings } = await shop.probe({ groups, seconds: 3, broker: { timeoutMs: 3000 } });
+    expect(findings).toMatchObject([{ id: "broker-stalled", summary: expect.stringMatching(/^Broker 3/) }]);
+  });
+
+  test("a broker that stalls and recovers is no problem", async () => {
+    using shop = await startShop();
+    shop.script.after("OffsetFetch", 2, (_, call) => Object.assign(call, { delivery: "none" }));
+    const { headline, brokers } = await shop.probe({ groups, seconds: 6, broker: { timeoutMs: 3000 } });
+    expect(headline).toMatch(/^No problems found/);
+    expect(brokers).toMatchObject({ result: "ok", text: expect.stringMatching(/broker 2 stopped .* was back/) });
+  });
+
+  test("a broker that was down at the start is checked at the end", async () => {
+    using shop = await startShop();
+    const { port } = shop.cluster.findNode(3)!;
+    shop.cluster.setListening(port, false);
+    shop.script.after("OffsetFetch", 2, () => shop.cluster.setListening(port, true));
+    expect((await shop.probe({ seconds: 4 })).headline).toMatch(/^No problems found/);
+  });
+
+  test("the controllers are asked at the end, like the partitions", async () => {
+    using shop = await startShop();
+    await shop.probe({ groups, seconds: 2 });
+    const apis = shop.calls.map(({ api }) => api);
+    // This cluster has no DescribeQuorum, so only the greeting of that connection shows.
+    expect(apis.lastIndexOf("ApiVersions")).toBeGreaterThan(apis.lastIndexOf("OffsetFetch"));
+  });
+
   test("a session that expires is renewed and named", async () => {
     using shop = await startShop({ sessionLifetimeMs: 2000 });
     const { headline, statuses } = await shop.probe({ groups, seconds: 3 });

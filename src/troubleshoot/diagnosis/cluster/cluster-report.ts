@@ -1,15 +1,15 @@
-import { counted, duration, named } from "../../../core/text/index.ts";
+import { duration, named } from "../../../core/text/index.ts";
 import type { Ledger } from "../../ledger/index.ts";
 import type { Described } from "../check.ts";
 import { CLUSTER_CHECKS } from "../checks/cluster/all.ts";
 import { standstillsIn } from "../checks/cluster/standstills.ts";
-import type { Status } from "../finding.ts";
-import { chosenFindings, type DiagnosisReport, problemsIn, type ReportChoice } from "../findings-of.ts";
+import type { ShownFinding, Status } from "../finding.ts";
+import { chosenFindings, type DiagnosisReport, nameResult, problemsIn, type ReportChoice } from "../findings-of.ts";
 import { findUndecidedGroups, type Gap, gapsIn } from "./gaps.ts";
 import { listGroupTables } from "./group-tables.ts";
 import { lagFlowsOf, lagsPictureOf } from "./lag-flows.ts";
 import { explainFailure } from "./reasons.ts";
-import { accessStatus, brokerStatus } from "./statuses.ts";
+import { accessStatus, brokerStatus, connectionStatus } from "./statuses.ts";
 
 /** What only the probe itself knows, and its recording lacks. */
 export interface ConnectionFacts {
@@ -38,9 +38,12 @@ export function clusterReportOf(ledger: Ledger, connection?: ConnectionFacts, ch
   const undecided = findUndecidedGroups(ledger);
   const gaps = hasCluster ? [...gapsIn(ledger, withProblem, undecided)] : explainMissingCluster(ledger);
   const isIncomplete = !hasCluster || connection?.isInterrupted === true || gaps.some(({ isMajor }) => isMajor);
-  const hasNamedBacklog = standstillsIn(ledger).some(({ group, reader }) => group.isNamed && reader.moves.length === 0);
-  const isUndecided = isIncomplete || hasNamedBacklog || undecided.length > 0 || connection?.isDoubtful === true;
-  const headline = headlineOf(ledger, problemsIn(findings), isUndecided, connection);
+  const flows = lagFlowsOf(ledger);
+  const hasBacklog =
+    flows.some(({ trend }) => trend === "rising") ||
+    standstillsIn(ledger).some(({ group, hasReaderStopped }) => group.isNamed && hasReaderStopped);
+  const isUndecided = isIncomplete || hasBacklog || undecided.length > 0 || connection?.isDoubtful === true;
+  const headline = headlineOf(ledger, findings, isUndecided, connection);
   const { topic, group } = choice?.filter ?? {};
   return {
     headline,
@@ -52,13 +55,11 @@ export function clusterReportOf(ledger: Ledger, connection?: ConnectionFacts, ch
       ...gaps.map(({ text }) => text),
     ],
     statuses: [
-      ...(connection ? [connection.status] : []),
+      ...(connection ? [connectionStatus(connection.status, ledger)] : []),
       ...(hasCluster ? [brokerStatus(ledger, connection?.isInterrupted === true), accessStatus(ledger)] : []),
       ...(connection?.settingsStatus ? [connection.settingsStatus] : []),
     ],
-    flows: lagFlowsOf(ledger).filter(
-      (flow) => (topic?.includes(flow.topic) ?? true) && (group?.includes(flow.group ?? "") ?? true),
-    ),
+    flows: flows.filter((flow) => (topic?.includes(flow.topic) ?? true) && (group?.includes(flow.group ?? "") ?? true)),
     groupTables: listGroupTables(ledger, group),
     lagPicture: lagsPictureOf(ledger),
     start: ledger.start,
@@ -75,10 +76,15 @@ function explainMissingCluster(ledger: Ledger): Gap[] {
   return exchanges > 0 ? [{ text: `Brokers, topics and groups: ${reason}.`, isMajor: true }] : [];
 }
 
-function headlineOf({ probe }: Ledger, problems: number, isUndecided: boolean, connection?: ConnectionFacts): string {
+function headlineOf(
+  { probe }: Ledger,
+  findings: readonly ShownFinding[],
+  isUndecided: boolean,
+  connection?: ConnectionFacts,
+): string {
   const { clusterId, advertised } = probe.brokers;
-  const result = problems > 0 ? counted(problems, "problem") : isUndecided ? "No problem proven" : "No problems found";
-  if (advertised.size === 0 && problems > 0) return `${result} on the way from this host to the cluster`;
+  const result = nameResult(findings, isUndecided);
+  if (advertised.size === 0 && problemsIn(findings) > 0) return `${result} on the way from this host to the cluster`;
   if (advertised.size === 0) return connection?.observation ?? "Nothing was checked in the cluster";
   const cluster = clusterId ? named("cluster", clusterId) : "the cluster";
   const look = probe.watchedSeconds > 0 ? `watched for ${duration(probe.watchedSeconds)}` : "asked once";

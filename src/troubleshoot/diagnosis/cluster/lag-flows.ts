@@ -1,5 +1,6 @@
 import { groupsByKey, groupsOf, sumOf } from "../../../core/collections/index.ts";
 import {
+  type DescribedGroup,
   type Ledger,
   lagIn,
   movesOf,
@@ -39,6 +40,13 @@ export function lagFlowsOf(ledger: Ledger): TopicFlow[] {
     );
   });
   return [...read, ...unread.map((topic) => emptyFlowOf(topic, isWatched, ledger))];
+}
+
+/** The groups that are in use, and whose lag in a topic is rising. */
+export function findRisingGroups(ledger: Ledger): DescribedGroup[] {
+  return rowsIn(ledger)
+    .filter((lags) => lags[0]!.group.members.length > 0 || movesOf(lags).length > 0)
+    .flatMap((lags) => (trendOf(lags, false) === "rising" ? lags[0]!.group : []));
 }
 
 /** Draws the highest lags over time. Undefined without a group, or with a single sample. */

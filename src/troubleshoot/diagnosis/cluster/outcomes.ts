@@ -24,16 +24,16 @@ const DESCRIBE_QUERIES: ReadonlyMap<string | undefined, Query> = new Map([
 const MIN_ERROR_SECONDS = { fromStart: 1, later: 10 };
 
 /** Says whether a broker responded until the end. */
-export function judgeBroker(nodeId: number, { probe: { brokers }, start }: Ledger): Outcome {
+export function judgeBroker(nodeId: number, { probe: { brokers, losses }, start }: Ledger): Outcome {
   if (brokers.isWorking(nodeId)) return FINE;
   const broker = brokers.all.get(nodeId);
   if (broker?.stranger) return { state: "faulty", reason: "the address doesn't lead to that broker" };
-  const stall = brokers.stalls.findLast((request) => request.nodeId === nodeId && !request.isRepeated);
+  const stall = brokers.stalls.findLast((request) => request.nodeId === nodeId);
   if (stall) return { state: "faulty", reason: `${stall.api} got no response in time` };
   const lost = broker?.interruptions.at(-1)?.request;
   if (!lost) return { state: "unchecked", reason: "kwire got no connection" };
   const reason = `the connection was closed after ${duration(lost.time - start)}, and no new one worked`;
-  return { state: "unchecked", reason };
+  return { state: losses.includes(lost) ? "faulty" : "unchecked", reason };
 }
 
 /** Judges all partitions in scope, except those of topics that were deleted during the watch. */

@@ -1,10 +1,18 @@
 import { amountOf, duration, listed, named } from "../../../core/text/index.ts";
 import type { AskedBroker, Ledger } from "../../ledger/index.ts";
 import { quorumTroubleIn } from "../checks/cluster/brokers.ts";
+import { theBrokers } from "../checks/cluster/common.ts";
 import { troubledIn } from "../checks/cluster/replicas.ts";
 import { type Right, rightsIn } from "../checks/cluster/rights.ts";
 import type { Status } from "../finding.ts";
 import { judgeBroker, judgePartitions } from "./outcomes.ts";
+
+/** Adds to the result of the first connections that later ones have failed. */
+export function connectionStatus(first: Status, { probe: { losses } }: Ledger): Status {
+  if (losses.length === 0) return first;
+  const lost = theBrokers(losses.map(({ nodeId }) => nodeId!));
+  return { ...first, result: "failed", text: `${first.text}; later, no connection to ${lost} worked` };
+}
 
 /** Says in a line how the brokers are. */
 export function brokerStatus(ledger: Ledger, isInterrupted: boolean): Status {

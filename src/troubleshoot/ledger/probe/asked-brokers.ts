@@ -30,8 +30,6 @@ export interface UnansweredRequest extends Sighting {
   isOptional: boolean;
   /** Whether it was sent during a throttle time, when a broker doesn't read. */
   isThrottled: boolean;
-  /** Whether the broker has responded to the same API since. */
-  isRepeated: boolean;
   /** Whether the probe gave up waiting. Otherwise the broker closed the connection. */
   isTimeout: boolean;
 }
@@ -63,7 +61,7 @@ export class AskedBrokers {
   /** The brokers in the latest Metadata, by node ID. */
   advertised: ReadonlyMap<number, { host: string; port: number }> = new Map();
   readonly all: BoundedMap<number, AskedBroker> = new BoundedMap(MAX_NODES);
-  /** A request leaves this list if its retry gets a response on a new connection. */
+  /** A request leaves this list if the broker responds to the same API later, or to the ListGroups of a later sample. */
   unanswered: UnansweredRequest[] = [];
   #metadataCount = 0;
 
@@ -76,7 +74,10 @@ export class AskedBrokers {
 
   /** The requests that timed out, although the broker had no reason to wait. */
   get stalls(): UnansweredRequest[] {
-    return this.unanswered.filter(({ isTimeout, isOptional, isThrottled }) => isTimeout && !isOptional && !isThrottled);
+    // The bootstrap address leads to one of the brokers, so it only counts if none of them was asked.
+    return this.unanswered
+      .filter(({ isTimeout, isOptional, isThrottled }) => isTimeout && !isOptional && !isThrottled)
+      .filter(({ nodeId }) => nodeId !== undefined || this.all.size === 0);
   }
 
   /** Returns `broker 2 (kafka-2:9092)`. */
@@ -90,7 +91,7 @@ export class AskedBrokers {
     const broker = this.all.get(nodeId);
     const isLost =
       broker?.interruptions.some(({ end }) => end === undefined) ||
-      this.stalls.some((request) => request.nodeId === nodeId && !request.isRepeated);
+      this.stalls.some((request) => request.nodeId === nodeId);
     return broker?.hasResponded === true && !broker.stranger && !isLost;
   }
 
@@ -130,7 +131,6 @@ export class AskedBrokers {
       api: apiName ?? "",
       isOptional: OPTIONAL_APIS.includes(apiName),
       isThrottled: isTimeout && startOf(exchange) + MIN_THROTTLE_SECONDS < (broker?.throttledUntil ?? 0),
-      isRepeated: false,
       isTimeout,
     };
     if (this.unanswered.length < MAX_NODES) this.unanswered.push(request);
@@ -142,9 +142,9 @@ export class AskedBrokers {
 
   #addResponse(exchange: Exchange, broker: AskedBroker | undefined): void {
     const { apiName, throttleMs } = exchange;
-    for (const request of this.unanswered)
-      request.isRepeated ||= request.nodeId === broker?.nodeId && request.api === apiName;
-    this.unanswered = this.unanswered.filter(({ isTimeout, isRepeated }) => isTimeout || !isRepeated);
+    const isOver = ({ nodeId, api }: UnansweredRequest): boolean =>
+      nodeId === broker?.nodeId && (api === apiName || apiName === "ListGroups");
+    this.unanswered = this.unanswered.filter((request) => !isOver(request));
     if (!broker) return;
     const interruption = broker.interruptions.at(-1);
     if (interruption) interruption.end ??= timeOf(exchange);

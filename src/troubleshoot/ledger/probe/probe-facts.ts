@@ -6,7 +6,7 @@ import { type Sighting, sightingOf } from "../measures/occurrences.ts";
 import type { ClusterLayout } from "../partitions/cluster.ts";
 import type { Partition } from "../partitions/partition.ts";
 import type { Partitions } from "../partitions/partitions.ts";
-import { AskedBrokers } from "./asked-brokers.ts";
+import { AskedBrokers, type UnansweredRequest } from "./asked-brokers.ts";
 import { ClusterHealth } from "./cluster-health.ts";
 import type { DescribedGroup } from "./described-group.ts";
 import { DescribedGroups } from "./described-groups.ts";
@@ -34,6 +34,8 @@ export class ProbeFacts {
   isSecured = false;
   /** Whether the listener didn't ask for the user's certificate. A recording lacks that. */
   isCertificateUnused = false;
+  /** Whether a login has failed after the first one worked. A recording lacks that. */
+  hasFailedLogin: boolean | undefined;
   fetchQuotas: readonly FetchQuota[] | undefined;
   readonly queries: QueryResults = new QueryResults();
   readonly brokers: AskedBrokers = new AskedBrokers();
@@ -69,6 +71,15 @@ export class ProbeFacts {
       (points.at(-1)?.[0] ?? 0) - (points[0]?.[0] ?? 0);
     const seconds = [...this.groups.all.values()].reduce((most, group) => Math.max(most, spanOf(group)), 0);
     return seconds < MIN_WATCH_SECONDS ? 0 : seconds;
+  }
+
+  /** The requests at which listed brokers went away for good. None if a failed login can explain that. */
+  get losses(): UnansweredRequest[] {
+    const { all, advertised } = this.brokers;
+    if (this.hasFailedLogin ?? this.isSecured) return [];
+    return [...advertised.keys()]
+      .flatMap((nodeId) => all.get(nodeId)?.interruptions ?? [])
+      .flatMap(({ request, end }) => (end === undefined && !request.isTimeout && !request.isOptional ? request : []));
   }
 
   /** Whether the user has named topics or groups. */

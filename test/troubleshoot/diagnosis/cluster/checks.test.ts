@@ -122,6 +122,12 @@ const SCENES: Scene[] = [
   ],
   ["another cluster", ["wrong-broker"], well, after(metadata({ clusterId: "test" }))],
   ["a silent broker", ["broker-stalled"], well, after({ ...listOffsets([1], -1n, 0), timeout: "silent" })],
+  [
+    "a lost broker",
+    ["broker-unreachable"],
+    well,
+    after({ ...listOffsets([1], -1n, 0), timeout: "silent", closedBy: "broker" }),
+  ],
   ["a failing partition", ["persistent-error"], well, { seconds: -1, isNamed: false, after: [failingEnd, failingEnd] }],
   ["a quota", ["note throttled"], well, after(ask("DescribeConfigs", 4, { throttleTimeMs: 2000 }))],
   ["no controller", ["quorum-degraded"], well, after(ask("DescribeQuorum", 1, { errorCode: 7 }))],

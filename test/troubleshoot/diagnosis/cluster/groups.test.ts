@@ -126,6 +126,81 @@ describe("an offset that stands still", () => {
   });
 });
 
+describe("a change during the watch", () => {
+  const seconds = 45;
+  const until = (end: number) => (t: number) => 100 + 20 * Math.min(t, end);
+  const [always, untilHalf] = [until(seconds), until(22)];
+  const headlineOf = async (...args: Parameters<typeof watch>) => (await watch(...args)).headline;
+
+  test.for<[string, string[], (t: number) => State]>([
+    ["the member hangs", ["note stale-commits"], (t) => ({ ends: [always(t)], commits: [untilHalf(t)] })],
+    [
+      "one of two members hangs or pauses",
+      ["note stale-commits"],
+      (t) => ({ ends: [always(t), always(t)], commits: [until(5)(t), always(t)], members: { a: [0], b: [1] } }),
+    ],
+    [
+      "a partition is paused",
+      ["note stale-commits"],
+      (t) => ({ ends: [always(t), always(t)], commits: [untilHalf(t), always(t)] }),
+    ],
+    [
+      "the member leaves just before the end",
+      ["note no-members"],
+      (t) => ({ ends: [always(t)], commits: [until(42)(t)], ...(t > 42 && { members: {} }) }),
+    ],
+    [
+      "the members leave one after the other",
+      ["no-members", "note rebalance-storm"],
+      (t) => ({
+        ends: [always(t)],
+        commits: [untilHalf(t)],
+        members: { ...(t < 22 && { a: [0] }), ...(t < 15 && { b: [] }) },
+      }),
+    ],
+    [
+      "the member slows down",
+      ["consumer-lag"],
+      (t) => ({ ends: [always(t)], commits: [untilHalf(t) + 5 * Math.max(t - 22, 0)] }),
+    ],
+  ])("is named if %s", async ([, ids, stateAt]) => {
+    expect(await idsOf(stateAt, { seconds })).toEqual(ids);
+    expect(await headlineOf(stateAt, { seconds })).not.toMatch(/^No problems found/);
+  });
+
+  test("is no finding once it's over", async () => {
+    const stateAt = (t: number): State => ({ ends: [always(t)], commits: [t < 35 ? until(10)(t) : always(t)] });
+    expect(await idsOf(stateAt, { seconds })).toEqual([]);
+    expect(await headlineOf(stateAt, { seconds })).toMatch(/^No problems found/);
+  });
+
+  test("is a problem after 65 s without a commit, unless the member pauses for that long anyway", async () => {
+    const options = { seconds: 150 };
+    const end = until(options.seconds);
+    expect(await idsOf((t) => ({ ends: [end(t)], commits: [until(72)(t)] }), options)).toEqual(["stuck-consumer"]);
+    expect(await idsOf((t) => ({ ends: [end(t)], commits: [end(lastCommit(t, 80))] }), options)).toEqual([]);
+  });
+
+  test("isn't a problem for irregular commits, even if another member keeps up", async () => {
+    for (const times of [[2, 4], [2, 4, 6, 20, 22], [15, 17, 19, 21], [3, 30, 32, 34], [40]]) {
+      const commitAt = (t: number): number => always(times.findLast((time) => time <= t) ?? 0);
+      const members = { a: [0], b: [1] };
+      const stateAt = (t: number) => ({ ends: [always(t), always(t)], commits: [commitAt(t), always(t)], members });
+      expect(await headlineOf(stateAt, { seconds }), `${times}`).toMatch(/^No problem/);
+    }
+  });
+
+  test("that only shows in a rising lag leaves the result open", async () => {
+    const stateAt = (t: number): State => ({ ends: [always(t)], commits: [always(lastCommit(Math.min(t, 30), 10))] });
+    const { findings, flows, headline, notChecked } = await watch(stateAt, { seconds });
+    expect({ findings, flows }).toMatchObject({ findings: [], flows: [{ trend: "rising" }] });
+    expect(headline).toMatch(/^No problem proven/);
+    expect(notChecked.join()).toContain("Whether group `billing` can keep up");
+    const abandoned = (t: number): State => ({ ends: [always(t)], commits: [100], members: {} });
+    expect(await headlineOf(abandoned, { isNamed: false })).toMatch(/^No problem proven/);
+  });
+});
+
 describe("an offset outside the log", () => {
   test("is a problem if two or more offsets were deleted", async () => {
     expect(await idsOf(() => ({ ends: [102], commits: [100], starts: [102] }))).toEqual(["offset-reset"]);

@@ -23,8 +23,18 @@ test.for<[file: string, problems: string[], text: RegExp]>([
     /__consumer_offsets.*kwire diagnose .* --group stream-group/,
   ],
   ["advertised-address.pcap.gz", ["advertised-address"], /127\.0\.0\.1:21515/],
+  ["group-leaves.pcapng.gz", ["no-members"], /Nothing was committed for 33 s/],
+  ["group-sticks.pcapng.gz", [], /is stuck, or commits rarely.*may have paused/],
+  ["group-slows.pcapng.gz", ["consumer-lag"], /`d-lag-mid` falls behind/],
+  ["transaction-opens.pcapng.gz", ["open-transaction"], /open for 36 s/],
+  ["broker-dies.pcapng.gz", ["broker-unreachable"], /Broker 1 .* has stopped accepting connections/],
+  ["only-broker-freezes.pcapng.gz", ["broker-stalled"], /Broker 1 .* didn't respond/],
 ])("%s has the problems %j", async ([file, problems, text]) => {
   const findings = await read(file);
   expect(findings.filter(({ severity }) => severity === "problem").map(({ id }) => id)).toEqual(problems);
   expect(JSON.stringify(findings[0])).toMatch(text);
+});
+
+test("a recording whose last sample doesn't ask each broker blames none of them", async () => {
+  expect(await read("follower-freezes.pcapng.gz")).toEqual([]);
 });

@@ -25,6 +25,8 @@ export interface Question {
   facts?: Fact[];
   /** The client gives up and closes the connection. The response comes after that, or never. */
   timeout?: "late" | "silent" | undefined;
+  /** Who closes the connection at the timeout. The client by default. */
+  closedBy?: "broker";
 }
 
 interface Link {
@@ -54,7 +56,8 @@ export class Network {
   }
 
   /** Sends a request now. Responses take different times, so those on different connections overtake each other. */
-  ask(client: Identity, broker: number, { api, version, request, response, facts = [], timeout }: Question): Call {
+  ask(client: Identity, broker: number, question: Question): Call {
+    const { api, version, request, response, facts = [], timeout, closedBy = "client" } = question;
     const link = this.#linkOf(client, broker);
     const correlationId = link.correlationId++;
     const frame = (codecs: unknown, header: object, body: object): Uint8Array =>
@@ -69,7 +72,7 @@ export class Network {
       this.#send(end, link, "broker", frame(responses, { correlationId }, response));
       this.calls.push(call);
     } else if (!response) this.calls.push(call);
-    if (timeout) this.#close(client, link, "client", this.now + TIMEOUT_MS);
+    if (timeout) this.#close(client, link, closedBy, this.now + TIMEOUT_MS);
     return call;
   }
 

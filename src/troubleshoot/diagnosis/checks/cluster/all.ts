@@ -1,5 +1,5 @@
 import { type ExplainedCheck, explained } from "../../check.ts";
-import { offlineLogDir, oneAddress, otherBroker, silentBroker, weakQuorum } from "./brokers.ts";
+import { lostBroker, offlineLogDir, oneAddress, otherBroker, silentBroker, weakQuorum } from "./brokers.ts";
 import { failingPartition } from "./failing-partitions.ts";
 import {
   missingCoordinator,
@@ -32,6 +32,7 @@ export const CLUSTER_CHECKS: readonly ExplainedCheck[] = [
   explained(oneAddress),
   explained(otherBroker),
   explained(silentBroker),
+  explained(lostBroker),
   explained(weakQuorum),
   explained(offlineLogDir),
   explained(underReplicated, [leaderless, belowMinimum]),

@@ -81,6 +81,20 @@ export const silentBroker: Check<UnansweredRequest> = {
   }),
 };
 
+/** A broker that the cluster still lists has closed the connection, and takes no new one. */
+export const lostBroker: Check<UnansweredRequest> = {
+  id: "broker-unreachable",
+  find: ({ probe }) => probe.losses,
+  describe: ([{ nodeId, time, exchange }], { probe, start }) => ({
+    subjects: [addressOf(probe.brokers.advertised.get(nodeId!)!)],
+    summary: `${capital(probe.brokers.nameOf(nodeId!))} has stopped accepting connections`,
+    details: [`The broker closed the connection after ${duration(time - start)}, and no new one worked.`],
+    fix: "Check whether the broker is running, and read the end of its log. If it's restarting, run kwire again later.",
+    evidence: [exchange],
+    picture: NO_PICTURE,
+  }),
+};
+
 /** A broker has taken a log directory offline. */
 export const offlineLogDir: Check<number> = {
   id: "storage-error",

@@ -14,8 +14,7 @@ import {
 export const noMembers: Cause<Standstill> = {
   id: "no-members",
   // A consumer that chooses its own partitions commits without being a member.
-  fits: ({ group, reader }) =>
-    group.latest?.members.length === 0 && group.rebalances.count < 2 && reader.moves.length === 0,
+  fits: ({ group, hasReaderStopped }) => group.latest?.members.length === 0 && hasReaderStopped,
   keyOf: ({ group }) => (group.isNamed ? group : undefined),
   describe(standstills) {
     const [first] = standstills;
@@ -23,10 +22,11 @@ export const noMembers: Cause<Standstill> = {
     const groups = [...new Set(standstills.map((one) => one.group.id))];
     const topics = standstills.map(({ partition }) => partition.topic);
     const isFallingBehind = standstills.some(({ arrived, seconds }) => arrived > 0 && seconds >= MIN_STILL_SECONDS);
+    const mayNeverJoin = group.rebalances.count === 0;
     const isShortWatch = first.seconds < RARE_COMMIT_SECONDS;
     const ages = standstills.flatMap((standstill) => ageOf(standstill) ?? []);
     const areYoung = ages.length > 0 && ages.every((age) => age < RARE_COMMIT_SECONDS);
-    const mayCommitRarely = isShortWatch && areYoung && group.rebalances.count === 0;
+    const mayCommitRarely = mayNeverJoin && isShortWatch && areYoung;
     return {
       isNote: !group.isNamed || !isFallingBehind || mayCommitRarely,
       subjects: [...groups, ...topics],
@@ -40,8 +40,9 @@ export const noMembers: Cause<Standstill> = {
         stillText("Nothing was committed", standstills),
         groups.length === 1 && oddRecordText(standstills),
         "The application is down, uses another group ID, or can't join. For a job between two runs, this is normal.",
-        "Flink and other programs that choose their own partitions aren't members either, and can commit rarely.",
-        group.isNamed && isShortWatch && `To see such commits, add --for ${RARE_COMMIT_SECONDS + 5}.`,
+        mayNeverJoin &&
+          "Flink and other programs that choose their own partitions aren't members either, and can commit rarely.",
+        mayNeverJoin && group.isNamed && isShortWatch && `To see such commits, add --for ${RARE_COMMIT_SECONDS + 5}.`,
       ],
       fix: "If the application should be running, start it. If it's already running, read its log, and check its group ID and its cluster.",
       evidence: [group.latest!.exchange, first.last.exchange],

@@ -34,6 +34,7 @@ export const restlessGroup: Check<DescribedGroup> = {
       isNote: !isLoop && !(returns && isStopped) && !(count >= 3 && fallsBehind),
       subjects: [group.id, returns && restless.member.clientId],
       affects: [group.id],
+      leadsTo: returns ? ["no-members"] : undefined,
       summary: `${theGroup(group)} rebalanced at least ${times(count)} in ${duration(group.latest!.time - start)}`,
       details: [
         returns

@@ -75,11 +75,22 @@ export function hasSlowMembers(ledger: Ledger): boolean {
   return memberLagsIn(ledger).some(isSlow);
 }
 
-/** Between two commits, every lag rises. So only the samples that show a new commit count. */
+/** Whether a member falls behind during the whole watch, or since it last kept up. */
 export function isSlow({ group, member, lags, moves }: MemberLag): boolean {
   // A group keeps the offsets of topics that it no longer reads.
   const own =
     member || group.members.length === 0 || group.type === "share" ? lags : lags.filter((lag) => lag.moves.length > 0);
+  if (fallsBehind(own, moves)) return true;
+  const values = moves.map((time) => sumAt(own, time, readableLagIn));
+  const allowed = Math.min(...values) + TRAIL_SECONDS * (rateOf(own, "end") ?? 0);
+  const late = moves.slice(values.findLastIndex((value) => value <= allowed));
+  // A partition that has stood still since then may be paused.
+  const moving = own.filter((lag) => lag.moves.some((time) => time > late[0]!));
+  return late.length > 2 && fallsBehind(moving, late);
+}
+
+/** Between two commits, every lag rises. So only the samples that show a new commit count. */
+function fallsBehind(own: readonly PartitionLag[], moves: readonly number[]): boolean {
   const [start = 0, end = 0] = [moves[0], moves.at(-1)];
   if (end - start < MIN_SECONDS) return false;
   const { samples, first, last } = own[0]!;

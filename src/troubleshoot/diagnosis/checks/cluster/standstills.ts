@@ -21,6 +21,10 @@ import { memberLagsIn } from "./common.ts";
 /** A partition in which records wait, while a group's offset doesn't move. */
 export interface Standstill extends PartitionLag {
   reader: MemberLag;
+  /** Whether the member has stopped committing its other partitions too. */
+  hasReaderStopped: boolean;
+  /** Whether it covers most of the watch. If not, kwire saw the consumer work, so it may have paused on purpose. */
+  isLasting: boolean;
   /** Those of the whole group. */
   steps: CommitSteps;
   /** How long the offset has been the same. 0 with a single sample. */
@@ -37,8 +41,10 @@ export const MIN_STILL_SECONDS = 6;
 export const RARE_COMMIT_SECONDS = 65;
 /** A member that keeps up can trail by what arrives in this time. */
 export const TRAIL_SECONDS = 5;
-/** A standstill must last this share of all samples. A shorter one may be a pause between two commits. */
+/** Most of the watch is this share of all samples. */
 const MIN_SHARE = 2 / 3;
+/** A standstill must be this many times as long as each earlier pause between two commits. */
+const MIN_PAUSES = 2;
 
 const keepingUp = new WeakMap<MemberLag, boolean>();
 
@@ -58,15 +64,25 @@ function standstillOf(
   steps: CommitSteps,
   { probe }: Ledger,
 ): Standstill | undefined {
-  const { samples, first, last, partition, moves } = lag;
+  const { samples, first, last, partition, moves, group } = lag;
   const still = samples.filter(({ time }) => time >= (moves.at(-1) ?? 0));
   const records = probe.records.get(partition, last.offset);
   // Markers of transactions and aborted records count as lag, but nobody reads them.
   const next = records?.next ?? last.offset + Number(still[0]!.end === last.end);
   const waiting = still.find(({ end }) => end > next);
-  if (!waiting || last.time - waiting.time < MIN_SHARE * (last.time - first.time)) return undefined;
-  if (last.offset < (partition.start ?? 0)) return undefined;
-  return { ...lag, reader, steps, seconds: last.time - still[0]!.time, arrived: last.end - still[0]!.end, records };
+  if (!waiting || last.offset < (partition.start ?? 0)) return undefined;
+  const isLasting = last.time - waiting.time >= MIN_SHARE * (last.time - first.time);
+  const isDeserted = group.members.length === 0 && group.rebalances.count > 0;
+  if (!isLasting && !isDeserted && !isOverdue(lag, [...moves, waiting.time])) return undefined;
+  const hasReaderStopped = reader.moves.length === 0 || isDeserted || isOverdue(lag, reader.moves);
+  const seconds = last.time - still[0]!.time;
+  return { ...lag, reader, hasReaderStopped, isLasting, steps, seconds, arrived: last.end - still[0]!.end, records };
+}
+
+/** Whether the pause from the last of some times to the end of the watch is far longer than all earlier ones. */
+function isOverdue({ first, last }: PartitionLag, times: readonly number[]): boolean {
+  const pauses = times.map((time, i) => time - (times[i - 1] ?? first.time));
+  return last.time - (times.at(-1) ?? first.time) >= Math.max(MIN_STILL_SECONDS, MIN_PAUSES * Math.max(...pauses));
 }
 
 /** The standstills whose records can tell why. A member that has a backlog on another partition is only busy with that. */
@@ -74,14 +90,17 @@ export function standstillsToRead(ledger: Ledger): Standstill[] {
   return standstillsIn(ledger)
     .filter(({ group, seconds }) => seconds >= MIN_STILL_SECONDS && (group.isNamed || group.lastOwners.length > 0))
     .filter(({ hasCommit }) => hasCommit)
-    .filter((one) => one.reader.moves.length === 0 || keepsUpElsewhere(one));
+    .filter((one) => one.hasReaderStopped || keepsUpElsewhere(one));
 }
 
 /** Whether a member commits its other partitions again and again, and has no backlog there that keeps it busy. */
 export function keepsUpElsewhere({ reader }: Standstill): boolean {
   if (!keepingUp.has(reader)) {
-    const isMoving = ({ moves, first, last }: PartitionLag): boolean =>
-      last.time - (moves.at(-1) ?? first.time) < MIN_SHARE * (last.time - first.time);
+    const isMoving = (lag: PartitionLag): boolean => {
+      const { moves, first, last } = lag;
+      const isRecent = last.time - (moves.at(-1) ?? first.time) < MIN_SHARE * (last.time - first.time);
+      return isRecent && (lagIn(last) === 0 || !isOverdue(lag, moves));
+    };
     keepingUp.set(reader, keepsUp(reader.lags.filter(isMoving)));
   }
   return keepingUp.get(reader)!;
