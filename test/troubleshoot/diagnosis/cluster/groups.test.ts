@@ -145,6 +145,11 @@ describe("a change during the watch", () => {
       (t) => ({ ends: [always(t), always(t)], commits: [untilHalf(t), always(t)] }),
     ],
     [
+      "partitions are paused one after the other",
+      ["note stale-commits"],
+      (t) => ({ ends: [always(t), always(t), always(t)], commits: [until(16)(t), until(32)(t), always(t)] }),
+    ],
+    [
       "the member leaves just before the end",
       ["note no-members"],
       (t) => ({ ends: [always(t)], commits: [until(42)(t)], ...(t > 42 && { members: {} }) }),

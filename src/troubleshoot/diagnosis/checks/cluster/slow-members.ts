@@ -16,7 +16,7 @@ import type { Check } from "../../check.ts";
 import { partitionsOfTopic } from "../../lookups.ts";
 import { lagPicture, memberLagsIn, theGroup, theMember, thePartitions, toolTarget } from "./common.ts";
 import { describeFetchQuotas } from "./quotas.ts";
-import { TRAIL_SECONDS } from "./standstills.ts";
+import { isOverdue, TRAIL_SECONDS } from "./standstills.ts";
 
 const MIN_SECONDS = 4;
 const MIN_GROWTH = 10;
@@ -84,9 +84,9 @@ export function isSlow({ group, member, lags, moves }: MemberLag): boolean {
   const values = moves.map((time) => sumAt(own, time, readableLagIn));
   const allowed = Math.min(...values) + TRAIL_SECONDS * (rateOf(own, "end") ?? 0);
   const late = moves.slice(values.findLastIndex((value) => value <= allowed));
-  // A partition that has stood still since then may be paused.
-  const moving = own.filter((lag) => lag.moves.some((time) => time > late[0]!));
-  return late.length > 2 && fallsBehind(moving, late);
+  // A partition that stands still may be paused.
+  const moving = own.filter((lag) => !isOverdue(lag, lag.moves) && lag.moves.some((time) => time > late[0]!));
+  return late.length > 2 && moving.length > 0 && fallsBehind(moving, late);
 }
 
 /** Between two commits, every lag rises. So only the samples that show a new commit count. */

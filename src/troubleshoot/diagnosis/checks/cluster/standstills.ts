@@ -80,7 +80,7 @@ function standstillOf(
 }
 
 /** Whether the pause from the last of some times to the end of the watch is far longer than all earlier ones. */
-function isOverdue({ first, last }: PartitionLag, times: readonly number[]): boolean {
+export function isOverdue({ first, last }: PartitionLag, times: readonly number[]): boolean {
   const pauses = times.map((time, i) => time - (times[i - 1] ?? first.time));
   return last.time - (times.at(-1) ?? first.time) >= Math.max(MIN_STILL_SECONDS, MIN_PAUSES * Math.max(...pauses));
 }
