@@ -3,6 +3,7 @@ import { relayTo } from "../../src/cli/server/broker-relay.ts";
 import { startLocalServer } from "../../src/cli/server/local-server.ts";
 import { type BrokerOptions, pinTarget, targetOf } from "../../src/live/client/index.ts";
 import { startExample, startServer } from "../live/client/brokers.ts";
+import { startShop } from "../troubleshoot/probe/shop.ts";
 
 async function serve(broker: BrokerOptions) {
   const { entry, listener } = relayTo(await pinTarget(targetOf(broker)), { broker });
@@ -51,6 +52,14 @@ test("a cluster that can't be reached is a finding", async () => {
   const { ask, stop } = await silentBroker();
   stop();
   expect((await linesOf(await ask("{}"))).at(-1).report.findings).toMatchObject([{ id: "bootstrap-refused" }]);
+});
+
+test("so is a broker that goes away during the watch", { timeout: 30_000 }, async () => {
+  using shop = await startShop();
+  shop.script.after("OffsetFetch", 2, () => shop.cluster.setListening(shop.cluster.findNode(3)!.port, false));
+  const ask = await serve({ to: shop.to });
+  const { findings } = (await linesOf(await ask('{"seconds":3}'))).at(-1).report;
+  expect(findings).toMatchObject([{ id: "broker-unreachable", severity: "problem" }]);
 });
 
 test("a diagnosis needs the token and the server's own origin", async () => {
