@@ -39,7 +39,7 @@ describe.concurrent("during the watch", { timeout: 60_000 }, () => {
   test("a broker that leads nothing must still respond at the end", async () => {
     using shop = await startShop();
     shop.cluster.getPartition("orders-2").moveLeader(1);
-    shop.script.after("OffsetFetch", 2, () => shop.cluster.hungNodes.push(shop.cluster.findNode(3)!));
+    shop.script.after("OffsetFetch", 1, () => shop.cluster.hungNodes.push(shop.cluster.findNode(3)!));
     const { findings } = await shop.probe({ groups, seconds: 3, broker: { timeoutMs: 3000 } });
     expect(findings).toMatchObject([{ id: "broker-stalled", summary: expect.stringMatching(/^Broker 3/) }]);
   });
@@ -47,7 +47,7 @@ describe.concurrent("during the watch", { timeout: 60_000 }, () => {
   test("a broker that stalls and recovers is no problem", async () => {
     using shop = await startShop();
     shop.script.after("OffsetFetch", 2, (_, call) => Object.assign(call, { delivery: "none" }));
-    const { headline, brokers } = await shop.probe({ groups, seconds: 6, broker: { timeoutMs: 3000 } });
+    const { headline, brokers } = await shop.probe({ groups, seconds: 8, broker: { timeoutMs: 3000 } });
     expect(headline).toMatch(/^No problems found/);
     expect(brokers).toMatchObject({ result: "ok", text: expect.stringMatching(/broker 2 stopped .* was back/) });
   });
