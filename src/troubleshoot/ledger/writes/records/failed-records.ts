@@ -4,7 +4,7 @@ import type { SeenClient } from "../../connections/clients.ts";
 import type { Partition } from "../../partitions/partition.ts";
 import { isIdempotent, isLate, LATE_RETRY_SECONDS, type WriteTry } from "../write-try.ts";
 import { recordsOf, standInOf } from "./contents.ts";
-import type { RepeatEvidence, TopicHabits } from "./equal-records.ts";
+import { RESEND_SECONDS, type RepeatEvidence, type TopicHabits } from "./equal-records.ts";
 import { FailureTimes } from "./failure-times.ts";
 import { joinRetries } from "./join-retries.ts";
 import { keepsTimestamps, offsetOfTry, type RecordTry, type SentRecord } from "./record-try.ts";
@@ -109,7 +109,7 @@ export class FailedRecords {
         } else if (keptTries >= MAX_RECORD_TRIES) this.#onFull();
         else {
           const lane = this.#lanes.at(batch.client, batch.partition.topic, () => ({ ...newLane(), habits }));
-          lane.tries.push(...record.tries);
+          for (const one of record.tries) lane.tries.push(one);
           lane.awaited.add(record.tries[0].content);
           keptTries += record.tries.length;
           kept.push(record);
@@ -146,9 +146,13 @@ function newLane(): Lane {
 /** A confirmed record only counts as sent again with its whole batch, because a program can also repeat a record. */
 function explainRepeat({ tries }: FollowedRecord, next: FollowedTry): RepeatEvidence {
   const last = tries.at(-1)!;
-  const { heard, endedAt, partition, identity, hasFailedSibling } = last.batch;
+  const { heard, sentAt, endedAt, connection, partition, identity, hasFailedSibling } = last.batch;
   const hasSameTime = last.timestamp === next.timestamp;
   if (last.batch === next.batch || (partition.isRepetitive && !hasSameTime)) return "on-purpose";
+  const isMuchLater = next.batch.sentAt - (Number.isFinite(endedAt) ? endedAt : sentAt) > RESEND_SECONDS;
+  // A broker responds in order. So if it responded to the later try, the capture only lacks the earlier response.
+  const wasAnswered = heard === "cut-off" && connection === next.batch.connection && next.batch.heard === "success";
+  if (!hasSameTime && (wasAnswered || (isMuchLater && keepsTimestamps(last)))) return "on-purpose";
   if (heard !== "success" || !mayComeAgain(last.batch)) return undefined;
   const isSoon = next.batch.sentAt - endedAt <= LATE_RETRY_SECONDS;
   const isSameBatch = hasFailedSibling || identity === next.batch.identity;
@@ -165,13 +169,14 @@ function dropMiddleTries({ tries }: FollowedRecord): void {
 
 function noteOvertakers(records: readonly FollowedRecord[]): void {
   const lowest = new Map<Partition, Delivery["overtaker"]>();
-  for (const { tries } of records.toReversed()) {
+  for (const { tries, hasTwins } of records.toReversed()) {
     const stored = tries.find(({ batch }) => batch.offset !== undefined);
     const { batch } = stored ?? tries.at(-1)!;
     const offset = stored ? offsetOfTry(stored)! : Number.POSITIVE_INFINITY;
     const later = lowest.get(batch.partition);
     if (later && later.offset < offset) tries[0].overtaker ??= later;
-    else if (stored) lowest.set(batch.partition, { write: batch, offset });
+    // A twin may be a retry that wasn't recognized.
+    else if (stored && !hasTwins) lowest.set(batch.partition, { write: batch, offset });
   }
 }
 
