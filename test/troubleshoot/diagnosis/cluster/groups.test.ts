@@ -179,11 +179,16 @@ describe("a change during the watch", () => {
     expect(await headlineOf(stateAt, { seconds })).toMatch(/^No problems found/);
   });
 
-  test("is a problem after 65 s without a commit, unless the member pauses for that long anyway", async () => {
+  test("stays a note after 65 s without a commit, and is none if the member pauses for that long anyway", async () => {
     const options = { seconds: 150 };
     const end = until(options.seconds);
-    expect(await idsOf((t) => ({ ends: [end(t)], commits: [until(72)(t)] }), options)).toEqual(["stuck-consumer"]);
+    expect(await idsOf((t) => ({ ends: [end(t)], commits: [until(72)(t)] }), options)).toEqual(["note stale-commits"]);
     expect(await idsOf((t) => ({ ends: [end(t)], commits: [end(lastCommit(t, 80))] }), options)).toEqual([]);
+  });
+
+  test("isn't a single early commit of a group that commits rarely", async () => {
+    const stateAt = (t: number): State => ({ ends: [always(t)], commits: [always(t < 3 ? 0 : 3)], members: {} });
+    expect(await idsOf(stateAt, { seconds })).toEqual([]);
   });
 
   test("isn't a problem for irregular commits, even if another member keeps up", async () => {

@@ -82,7 +82,8 @@ export function isSlow({ group, member, lags, moves }: MemberLag): boolean {
     member || group.members.length === 0 || group.type === "share" ? lags : lags.filter((lag) => lag.moves.length > 0);
   if (fallsBehind(own, moves)) return true;
   const values = moves.map((time) => sumAt(own, time, readableLagIn));
-  const allowed = Math.min(...values) + TRAIL_SECONDS * (rateOf(own, "end") ?? 0);
+  const lowest = values.reduce((least, value) => Math.min(least, value), Number.POSITIVE_INFINITY);
+  const allowed = lowest + TRAIL_SECONDS * (rateOf(own, "end") ?? 0);
   const late = moves.slice(values.findLastIndex((value) => value <= allowed));
   // A partition that stands still may be paused.
   const moving = own.filter((lag) => !isOverdue(lag, lag.moves) && lag.moves.some((time) => time > late[0]!));

@@ -1,6 +1,6 @@
 // From outside, a stuck consumer looks like one that commits rarely. This file collects the facts that tell them apart.
 
-import { groupsOf, sumOf } from "../../../../core/collections/index.ts";
+import { groupsOf, highest, sumOf } from "../../../../core/collections/index.ts";
 import { amount, amountOf, duration } from "../../../../core/text/index.ts";
 import type { RecordForms } from "../../../../traffic/dissect/index.ts";
 import { frameworkIn } from "../../../advice/index.ts";
@@ -74,7 +74,9 @@ function standstillOf(
   const isLasting = last.time - waiting.time >= MIN_SHARE * (last.time - first.time);
   const isDeserted = group.members.length === 0 && group.rebalances.count > 0;
   if (!isLasting && !isDeserted && !isOverdue(lag, [...moves, waiting.time])) return undefined;
-  const hasReaderStopped = reader.moves.length === 0 || isDeserted || isOverdue(lag, reader.moves);
+  // A single commit doesn't show how often a member commits.
+  const hasBrokenOff = reader.moves.length > 1 && isOverdue(lag, reader.moves);
+  const hasReaderStopped = reader.moves.length === 0 || isDeserted || hasBrokenOff;
   const seconds = last.time - still[0]!.time;
   return { ...lag, reader, hasReaderStopped, isLasting, steps, seconds, arrived: last.end - still[0]!.end, records };
 }
@@ -82,7 +84,8 @@ function standstillOf(
 /** Whether the pause from the last of some times to the end of the watch is far longer than all earlier ones. */
 export function isOverdue({ first, last }: PartitionLag, times: readonly number[]): boolean {
   const pauses = times.map((time, i) => time - (times[i - 1] ?? first.time));
-  return last.time - (times.at(-1) ?? first.time) >= Math.max(MIN_STILL_SECONDS, MIN_PAUSES * Math.max(...pauses));
+  const longest = highest(pauses, (pause) => pause) ?? 0;
+  return last.time - (times.at(-1) ?? first.time) >= Math.max(MIN_STILL_SECONDS, MIN_PAUSES * longest);
 }
 
 /** The standstills whose records can tell why. A member that has a backlog on another partition is only busy with that. */
