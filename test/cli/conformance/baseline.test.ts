@@ -194,10 +194,10 @@ test("a check that is skipped for a known failure isn't lost", async () => {
 });
 
 test.each([
-  ["CreateTopics", "behaviour/idempotence/first-batch"],
-  ["Produce", "durability/running/concurrent-writes"],
-] as const)("a known failure of %s excuses %s, but that of another API doesn't", async (api, id) => {
-  const run = async (knownApi: "ListGroups" | typeof api): Promise<Run> => {
+  ["CreateTopics", "behaviour/idempotence/first-batch", "ListGroups"],
+  ["Produce", "durability/running/concurrent-writes", "Fetch"],
+] as const)("a known failure of %s excuses %s, but that of %s doesn't", async (api, id, other) => {
+  const run = async (knownApi: typeof other | typeof api): Promise<Run> => {
     const broker = new MadeUpBroker("Metadata CreateTopics InitProducerId Produce ListOffsets Fetch ListGroups");
     broker.replies[api] = () => TRUNCATED;
     broker.replies[knownApi] = () => TRUNCATED;
@@ -205,5 +205,13 @@ test.each([
     return kwire(["test", "broker", ADDRESS, "--allow-changes", ...flags]);
   };
   expect(await run(api)).toMatchObject({ code: 0 });
-  expect(await run("ListGroups")).toMatchObject({ code: 1, stderr: expect.stringContaining(`${id} has no result`) });
+  expect(await run(other)).toMatchObject({ code: 1, stderr: expect.stringContaining(`${id} has no result`) });
+});
+
+test("a run that writes a baseline doesn't succeed without consent", async () => {
+  const broker = new MadeUpBroker("ListGroups:0-0 Metadata:0-12 Produce:3-3 CreateTopics:2-2");
+  broker.replies.ListGroups = () => ({});
+  const flags = ["--baseline", `${folder}/no-consent.txt`, "--update-baseline", "--only", `${ID},bytes/Produce`];
+  const { code, stderr } = await kwire(["test", "broker", ADDRESS, ...flags]);
+  expect([code, stderr]).toEqual([1, expect.stringContaining("--allow-changes")]);
 });

@@ -58,8 +58,10 @@ describe("the example brokers", () => {
 
   test("the small one passes the basics of what it advertises", async () => {
     using small = await startExample("small-broker");
-    const { code, failed, counts } = await check(small.to, ...BASICS);
-    expect({ code, failed }).toEqual({ code: 0, failed: [] });
+    const { code, failed, counts, errors } = await check(small.to, ...BASICS);
+    // It can't create topics, so the checks that need one have no result.
+    expect({ code, failed }).toEqual({ code: 1, failed: [] });
+    expect(errors.join(" ")).toContain("add --skip behaviour/topic-id");
     expect(counts.pass).toBeGreaterThan(30);
   });
 });
@@ -77,7 +79,7 @@ test("without --allow-changes, the broker only gets requests that read", async (
   const { code, byId } = await check(spy.to, "--only", "bytes,behaviour,manners/acks*,manners/order*");
   expect([...seen].sort()).toEqual(["ApiVersions", "Fetch", "ListOffsets", "Metadata", "OffsetFetch"]);
   expect([code, byId["bytes/Produce/v9"].reason, await topicsOf(broker.to)]).toEqual([
-    0,
+    1,
     "needs --allow-changes",
     before,
   ]);
@@ -142,7 +144,7 @@ test("a missing permission skips a check", async () => {
     responses.ListGroups(request.apiVersion as 0).encodeFrame(request, { errorCode: 31 }),
   );
   const { code, byId } = await check(server.to, "--only", "bytes");
-  expect([code, byId["bytes/ListGroups/v0"].reason]).toEqual([0, "no permission: CLUSTER_AUTHORIZATION_FAILED"]);
+  expect([code, byId["bytes/ListGroups/v0"].reason]).toEqual([1, "no permission: CLUSTER_AUTHORIZATION_FAILED"]);
 });
 
 describe("bad input", () => {

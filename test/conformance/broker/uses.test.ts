@@ -115,7 +115,7 @@ test("without --allow-changes, kwire plays no use and prints no table", async ()
   const broker = startWritable();
   const flags = ["--only", "uses,manners/null-client-id"];
   const { code, stdout } = await withoutWaiting(() => kwire(["test", "broker", ADDRESS, ...flags]));
-  expect([code, broker.list("Produce"), broker.list("CreateTopics")]).toEqual([0, [], []]);
+  expect([code, broker.list("Produce"), broker.list("CreateTopics")]).toEqual([1, [], []]);
   expect(stdout).toMatch(/\n1 check passed, 38 skipped\.\n\n38 skipped: needs --allow-changes\n$/);
 });
 

@@ -133,6 +133,7 @@ export function describeFault(error: unknown): FaultFacts {
     found,
     expected: "On Kafka, the request succeeds.",
     isRefusal: true,
+    failedApi: error.details.api,
     repeatsTitle: symptom.kind === "error" || symptom.kind === "closed",
     ...(mayPass && { wait }),
   };

@@ -18,6 +18,8 @@ export interface FaultFacts {
   needsMarker?: boolean;
   /** Whether a request has failed, so that applications hear of it. */
   isRefusal?: boolean;
+  /** The API of that request. */
+  failedApi?: string | undefined;
 }
 
 /** A response that the model rules out. */
