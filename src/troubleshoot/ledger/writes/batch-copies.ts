@@ -8,7 +8,7 @@ export interface CopiedTry {
   holders: number;
 }
 
-const MAX_SPARE_BYTES = 8 << 20;
+const MAX_SPARE_BYTES = 32 << 20;
 
 /** Copies batches into buffers that it uses again. A new buffer for each batch would slow `diagnose` down. */
 export class BatchCopies {

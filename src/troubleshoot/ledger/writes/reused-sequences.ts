@@ -21,8 +21,10 @@ interface Sightings {
 }
 
 const MAX_WRITERS = 5000;
-/** A broker remembers five batches of a producer in a partition. As many again can be on their way. */
-const MAX_RECENT = 10;
+/** A broker remembers this many batches of a producer in a partition. */
+const REMEMBERED = 5;
+/** As many again can be on their way. */
+const MAX_RECENT = 2 * REMEMBERED;
 const MAX_COPIED_BYTES = 32 << 20;
 const MAX_SUSPECTS = 1000;
 const MAX_SUSPECT_RECORDS = 100_000;
@@ -101,6 +103,7 @@ export class ReusedSequences {
     if (first) this.#compare(first, next);
     if (this.isOpen(write.partition)) this.#addTwin(next);
     if (oldest && oldest !== recent[0]) this.#copies.release(oldest);
+    while (isOldestForgotten(recent)) this.#copies.release(recent.shift()!);
     this.#room -= bytes.length;
     if (this.#room < 0) this.#forgetCopies();
   }
@@ -158,9 +161,20 @@ export class ReusedSequences {
     copies.sort((a, b) => isSmooth(a) - isSmooth(b) || b.write.number - a.write.number);
     this.#room = MAX_COPIED_BYTES;
     for (const copy of copies)
-      if (this.#room - copy.bytes.length < MAX_COPIED_BYTES / 2) copy.bytes = FORGOTTEN;
-      else this.#room -= copy.bytes.length;
+      if (this.#room - copy.bytes.length < MAX_COPIED_BYTES / 2) {
+        this.#copies.release(copy);
+        copy.bytes = FORGOTTEN;
+      } else this.#room -= copy.bytes.length;
   }
+}
+
+/** Whether the broker has stored so many later batches of the same producer that it no longer knows the first. */
+function isOldestForgotten(recent: readonly CopiedTry[]): boolean {
+  if (recent[REMEMBERED]?.write.heard !== "success") return false;
+  const { producerId } = recent[0]!.write.head;
+  return recent.every(
+    ({ write }, i) => i > REMEMBERED || (write.heard === "success" && write.head.producerId === producerId),
+  );
 }
 
 function isSwallowed({ first, second }: SequenceReuse): boolean {
