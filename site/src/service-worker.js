@@ -1,11 +1,13 @@
 // Keeps the site working without a network: the search, the workbench, Troubleshoot, the errors and the guides after the first
-// visit, and every page that you have opened. The build fills in the texts in capitals.
+// visit, and the pages that you open after that. The build fills in the texts in capitals.
 /** The files and folders at the top of the site. On a local port, other servers may have the same origin later. */
 const OWN = new Set("NAMES".split(" "));
 const ROOT = new URL("./", self.location.href).href;
 /** One host can have several copies of the site, and each has its own cache. */
 const CACHE = `kwire-VERSION ${ROOT}`;
 const FIRST = "FIRST_FILES".split(" ");
+/** After this time without a response, a stored copy takes its place. */
+const PATIENCE_MS = 3000;
 
 /** Whether an address is one of the site's own, by the first name after the site's root. */
 function isOwn(address) {
@@ -55,17 +57,17 @@ self.addEventListener("fetch", (event) => {
 async function answer(request) {
   const cache = await caches.open(CACHE);
   const url = request.url.replace(/[#?].*$/, "");
-  if (/\/_\//.test(url)) {
-    const known = await cache.match(url);
-    if (known) return known;
-  }
+  const known = await cache.match(url);
+  if (known && url.includes("/_/")) return known;
+  const stopper = new AbortController();
+  const timer = known && setTimeout(() => stopper.abort(), PATIENCE_MS);
   try {
-    const response = await fetch(request);
+    const response = await fetch(request, { signal: stopper.signal }).finally(() => clearTimeout(timer));
     if (response.ok) await cache.put(url, response.clone());
     return response;
   } catch (error) {
-    const known = (await cache.match(url)) ?? (request.mode === "navigate" && (await readOfflinePage(cache)));
-    if (known) return known;
+    const substitute = known ?? (request.mode === "navigate" && (await readOfflinePage(cache)));
+    if (substitute) return substitute;
     throw error;
   }
 }

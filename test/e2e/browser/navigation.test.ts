@@ -254,6 +254,15 @@ test("after the first visit, the site works without a network", async () => {
   }
 });
 
+test("a stored page opens while the network hangs", async () => {
+  const page = await open("errors/", { serviceWorkers: "allow" });
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { timeout: 60_000 });
+  const hanging: string[] = [];
+  await page.context().route("**/errors/", (route) => void hanging.push(route.request().url()));
+  await page.reload();
+  expect([await page.locator("h1").textContent(), hanging.length]).toEqual(["Errors", 1]);
+});
+
 test.each([
   ["reference/", "18", "ApiVersions"],
   ["reference/", "ApiKeys.LIST_OFFSETS", "ListOffsets"],
