@@ -20,6 +20,12 @@ const basics = {
   test: /core[\\/](?:error[\\/](?:kwire-error|wire-error)|text[\\/]numbers|wire[\\/](?:hex|base64|utf8|plain-bytes|memory|crc32|writer))\.ts$/,
 };
 
+// WebKit runs a worker's entry again if another file imports it, so no shared code may be in there.
+const sharedByWorker = { name: "shared", tags: ["$initial"], test: (id) => !/-worker\.ts/.test(id) };
+
+// The oldest browsers that docs/install.md names. Styles get the prefixes that they need.
+const BROWSERS = ["safari17.5", "ios17.5", "firefox128", "chrome123"];
+
 // Each worker is a bundle of its own, and is finished before the pages' bundle.
 const workerFiles = [];
 const collectWorkers = {
@@ -61,11 +67,15 @@ export default defineConfig({
       alias: [...INTERNAL_ALIASES, { find: "kafka-wire/messages", replacement: messages }],
     },
     // `buildSite` empties the folder, because another step writes to it at the same time.
-    build: { emptyOutDir: false, assetsInlineLimit: 0, chunkSizeWarningLimit: 1200 },
+    build: { emptyOutDir: false, assetsInlineLimit: 0, chunkSizeWarningLimit: 1200, cssTarget: BROWSERS },
     environments: { client: { build: { rolldownOptions: { output: { codeSplitting: { groups: [basics] } } } } } },
     // Scripts find other files from their own address. For pages and styles, see `makeAssetLinksRelative`.
     experimental: { renderBuiltUrl: (_file, { ssr }) => ({ relative: !ssr }) },
     plugins: [wordsLater, writeLicenses],
-    worker: { format: "es", plugins: () => [wordsLater, collectWorkers] },
+    worker: {
+      format: "es",
+      plugins: () => [wordsLater, collectWorkers],
+      rolldownOptions: { output: { codeSplitting: { groups: [sharedByWorker] } } },
+    },
   },
 });
