@@ -9,11 +9,16 @@ export function loadListingStyles(): Promise<unknown> {
   return Promise.all([findings, listing].map(loadStylesheet));
 }
 
-/** Adds a stylesheet to the page, once. It never rejects. */
+/** Adds a stylesheet to the page, unless it has it. It never rejects, and the next call repeats a failed load. */
 export function loadStylesheet(href: string): Promise<unknown> {
-  const loaded =
-    loading.get(href) ??
-    new Promise((done) => document.head.append(make("link", { rel: "stylesheet", href, onload: done, onerror: done })));
+  const loaded = loading.get(href) ?? addStylesheet(href);
   loading.set(href, loaded);
   return loaded;
+}
+
+function addStylesheet(href: string): Promise<unknown> {
+  return new Promise((done) => {
+    const onerror = (): void => done(loading.delete(href));
+    document.head.append(make("link", { rel: "stylesheet", href, onload: done, onerror }));
+  });
 }

@@ -15,6 +15,8 @@ export interface Listing {
   warnings: string[];
   /** Accounts for every byte. */
   sum: string;
+  /** Whether the file or the tap has had more entries than these. */
+  isPartial?: boolean;
   /** The diagnosis of a capture. */
   report?: DiagnosisReport;
   /** The totals of a capture. */

@@ -21,6 +21,7 @@ import { useTapSchemas } from "./tap-schemas.ts";
 import { VerdictPanel } from "./verdict/verdict-panel.ts";
 
 const POLL_MS = 500;
+const STOPPED_POLL_MS = 2000;
 /** Pictures that are drawn again all the time can't be read. A new finding comes at once. */
 const REDRAW_MS = 10_000;
 /** The tap keeps as many. */
@@ -95,24 +96,37 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
     firstTab: "Exchanges",
   });
   host.signal.addEventListener("abort", () => view.destroy());
+  let known = "";
+  const poll = async (): Promise<void> => {
+    await Promise.all([rules.refresh(), verdict.refresh()]);
+    const news = isPaused ? undefined : await ask<News>(`rows-after/${rows.last}?figures-after=${rows.figuresEnd}`);
+    const state = news && JSON.stringify([news.last, news.report.end]);
+    if (!news || isPaused || (state === known && news.report.end === rows.listing.report?.end)) return;
+    known = state!;
+    view.update(rows.add(news));
+  };
+  const showFailure = (failure: string | undefined): void => {
+    const hasStopped = failure !== undefined;
+    pause.hidden = hasStopped;
+    rules.setStopped(hasStopped);
+    verdict.setStopped(hasStopped);
+    view.update({ ...rows.listing, warnings: hasStopped ? [failure] : [] });
+    if (!hasStopped) view.refresh();
+  };
+  // A tap that can't be reached looks like one that has stopped, so the page never gives up.
   const follow = async (): Promise<void> => {
-    for (let known = ""; ; ) {
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-      host.signal.throwIfAborted();
-      await Promise.all([rules.refresh(), verdict.refresh()]);
-      const news = isPaused ? undefined : await ask<News>(`rows-after/${rows.last}?figures-after=${rows.figuresEnd}`);
-      const state = news && JSON.stringify([news.last, news.report.end]);
-      if (!news || isPaused || (state === known && news.report.end === rows.listing.report?.end)) continue;
-      known = state!;
-      view.update(rows.add(news));
+    for (let shown: string | undefined; ; ) {
+      await new Promise((resolve) => setTimeout(resolve, shown === undefined ? POLL_MS : STOPPED_POLL_MS));
+      const failure = await poll().then(
+        () => undefined,
+        (error: Error) => error.message,
+      );
+      if (host.signal.aborted) return;
+      if (failure !== shown) showFailure(failure);
+      shown = failure;
     }
   };
-  follow().catch((error: Error) => {
-    pause.hidden = true;
-    rules.stop();
-    verdict.stop();
-    if (!host.signal.aborted) view.update({ ...rows.listing, warnings: [error.message] });
-  });
+  void follow();
   return view;
 }
 
@@ -140,7 +154,7 @@ class LiveRows {
     const missed = this.#missedCount > 0 ? ` This page missed ${amountOf(this.#missedCount, "older row")}.` : "";
     const sum =
       last > entries.length ? `The list has the newest ${amountOf(entries.length, "exchange")}.${missed}` : "";
-    this.listing = { kind: "capture", entries, facts, warnings: [], sum, report, figures };
+    this.listing = { kind: "capture", entries, facts, warnings: [], sum, isPartial: sum !== "", report, figures };
     return this.listing;
   }
 

@@ -2,6 +2,7 @@ import { fromBase64 } from "kafka-wire/internal/wire";
 import { SITE_ROOT } from "../page.ts";
 
 const STOPPED = "The tap has stopped. The rows stay, but their bytes are gone.";
+const RETRY_MS = 300;
 
 /**
  * Sends a request to `kwire tap --ui`.
@@ -19,7 +20,14 @@ export async function askTap(path: string, token: string, signal: AbortSignal, m
  */
 export async function sendToTap(path: string, token: string, init: RequestInit): Promise<Response> {
   const headers = { Authorization: `Bearer ${token}` };
-  const response = await fetch(`${SITE_ROOT}live-tap/${path}`, { ...init, headers }).catch(() => undefined);
+  const send = (): Promise<Response | undefined> =>
+    fetch(`${SITE_ROOT}live-tap/${path}`, { ...init, headers }).catch(() => undefined);
+  let response = await send();
+  // A request that only reads is safe to repeat.
+  if (init.method === "GET" && (!response || response.status >= 500)) {
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    response = await send();
+  }
   if (response?.ok || response?.headers.get("Content-Type") === "application/json") return response;
   throw new Error(!response || response.status === 404 ? STOPPED : (await response.text()).trim());
 }

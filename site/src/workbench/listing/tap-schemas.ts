@@ -23,12 +23,16 @@ export async function useTapSchemas(token: string, signal: AbortSignal, onArriva
     await pageSchemas.useTap([], find);
     onArrival();
   };
+  /** Lets the next record with this ID ask again. If the tap has stopped, the page says so. */
+  const forget = (id: string): Promise<void> => {
+    known.delete(id);
+    return pageSchemas.useTap([], find);
+  };
   const find = (key: SchemaKey): SchemaSource | undefined => {
     const id = keyText(key);
     if (known.has(id) || known.size >= MAX_IDS) return known.get(id);
     known.set(id, undefined);
-    // If the tap has stopped, the page says so, and the schema stays missing.
-    withStatus("Loading a schema", load(key)).catch(() => {});
+    withStatus("Loading a schema", load(key)).catch(() => forget(id));
     return undefined;
   };
   await pageSchemas.useTap(files, find);

@@ -146,7 +146,7 @@ export class FindingsPanel {
       this.#charts.push(chart);
       place.append(chart.element);
     } catch {
-      place.replaceChildren("The picture couldn't be loaded.");
+      place.replaceChildren("The picture couldn't be loaded. Reload the page to try again.");
     }
   }
 

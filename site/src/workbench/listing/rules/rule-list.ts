@@ -28,8 +28,8 @@ export class RuleList {
     }
   }
 
-  disable(): void {
-    for (const control of this.element.querySelectorAll("button")) control.disabled = true;
+  setDisabled(isDisabled: boolean): void {
+    for (const control of this.element.querySelectorAll("button")) control.disabled = isDisabled;
   }
 
   #add(rule: TapRule): HTMLElement {

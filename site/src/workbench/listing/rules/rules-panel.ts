@@ -17,6 +17,7 @@ export class RulesPanel {
   readonly #list: RuleList;
   readonly #submit = make("button", { className: "button" }, "Add rule");
   readonly #address: HTMLElement;
+  readonly #stopped = make("p", {}, "The tap has stopped, so you can't change its rules.");
   readonly #error = make("p", { id: "rule-error", className: "no", role: "alert" });
   /** Only your own changes are announced. Hits change too often for that. */
   readonly #status = make("p", { className: "sr", role: "status" });
@@ -62,14 +63,15 @@ export class RulesPanel {
     if (turn === 1 || document.activeElement === this.#box.input) await this.#loadSeen();
   }
 
-  /** Says that the tap has stopped. The rules and the text in the box stay, so you can copy them. */
-  stop(): void {
+  /** Says that the tap has stopped, or takes that back. The rules and the text in the box stay, so you can copy them. */
+  setStopped(hasStopped: boolean): void {
     this.#box.close();
-    this.#box.input.readOnly = true;
-    this.#submit.disabled = true;
-    this.#list.disable();
+    this.#box.input.readOnly = hasStopped;
+    this.#submit.disabled = hasStopped;
+    this.#list.setDisabled(hasStopped);
     this.#showError("");
-    this.#address.replaceChildren("The tap has stopped, so you can't change its rules.");
+    if (hasStopped) this.#address.replaceWith(this.#stopped);
+    else this.#stopped.replaceWith(this.#address);
   }
 
   async #loadSeen(): Promise<void> {

@@ -66,9 +66,9 @@ export class VerdictPanel {
     if (!this.#action) await this.#ask(`known=${this.#news.number}`, "GET");
   }
 
-  /** Disables the buttons. The last verdict stays. */
-  stop(): void {
-    this.#hasStopped = true;
+  /** Disables the buttons, or enables them again. The last verdict stays. */
+  setStopped(hasStopped: boolean): void {
+    this.#hasStopped = hasStopped;
     this.#showState();
   }
 
