@@ -10,6 +10,8 @@ export interface ListedRow extends ExchangeRow {
   places: readonly ExchangePlace[];
   /** Whether it is a Fetch with which a broker copies records. */
   isReplication: boolean;
+  /** Whether it has only the first of its topics, groups or errors. */
+  lacksNames?: boolean;
 }
 
 const MAX_PLACES = 24;

@@ -42,14 +42,22 @@ export function offsetSpanOf({ offset }: LogFilter): OffsetRange | undefined {
   return { first: ends[0]!, last: ends.at(-1)! };
 }
 
-/** @throws KwireError `usage` if a time can't be read */
-export function logMatcher(filter: LogFilter, catalog: Catalog, decoder: RecordDecoder): LogMatcher {
+/**
+ * @param onUndecoded is called if only the bytes of a key or value could be searched, although it names a schema
+ * @throws KwireError `usage` if a time can't be read
+ */
+export function logMatcher(
+  filter: LogFilter,
+  catalog: Catalog,
+  decoder: RecordDecoder,
+  onUndecoded?: () => void,
+): LogMatcher {
   const { offset, key, contains, producer, payloads } = filter;
   const isInTime = (filter.since ?? filter.until) === undefined ? undefined : timeMatcher(filter);
   const overlaps = (first: bigint, last: bigint): boolean =>
     !offset || offset.some((range) => first <= range.last && last >= range.first);
-  const isKey = recordMatcher({ key }, payloads);
-  const hasText = recordMatcher({ contains }, payloads);
+  const isKey = recordMatcher({ key }, payloads, onUndecoded);
+  const hasText = recordMatcher({ contains }, payloads, onUndecoded);
   const mayHaveText = createBatchScreen({ contains }, payloads);
   const hasKey = (record: AnyRecord): boolean => {
     if (!record.key || record.control) return false;

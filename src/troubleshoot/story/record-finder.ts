@@ -36,6 +36,8 @@ import { trailsOf } from "./trails.ts";
 export interface RecordQuery extends RecordSearch, CommandFilter {
   /** Leaves out the records that only followers get, such as those of Kafka's own topics. */
   hidesReplication?: boolean | undefined;
+  /** More filters, which must match too. */
+  scope?: Pick<CommandFilter, "clientId" | "topic" | "partition" | "group" | "address"> | undefined;
 }
 
 /** Options for finding records. */
@@ -55,9 +57,12 @@ export class RecordFinder {
   /** Whether keys or values name a schema, but only their bytes could be searched. */
   hasUndecoded = false;
   readonly #query: RecordQuery;
+  /** The query and its scope. */
+  readonly #filters: readonly CommandFilter[];
   readonly #showSecrets: boolean;
   readonly #isWanted: (row: ExchangeRow) => boolean;
   readonly #places: PlaceMatcher;
+  readonly #scopePlaces: PlaceMatcher;
   readonly #watch: Watch;
   readonly #fetched: FetchWatcher;
   readonly #limits: SearchLimits;
@@ -71,9 +76,13 @@ export class RecordFinder {
     ledger.commits.onAccept = (entry, client) => commits.add(entry, client);
     this.#query = query;
     this.#showSecrets = showSecrets;
-    this.#isWanted = matcherOf({ ...query, topic: undefined, group: undefined }, catalog);
+    this.#filters = query.scope ? [query, query.scope] : [query];
+    const rowTests = this.#filters.map((own) => matcherOf({ ...own, topic: undefined, group: undefined }, catalog));
+    this.#isWanted = (row) => rowTests.every((test) => test(row));
     this.#places = placeMatcher(query);
-    this.#limits = new SearchLimits(query, this.#places);
+    this.#scopePlaces = placeMatcher(query.scope ?? {});
+    const narrowest = { ...query.scope, ...query };
+    this.#limits = new SearchLimits(narrowest, placeMatcher(narrowest));
     const matches = recordMatcher(query, payloads, () => {
       this.hasUndecoded = true;
     });
@@ -121,14 +130,14 @@ export class RecordFinder {
   *eachStory(): Generator<RecordStory> {
     const { ledger, commits, sightings } = this.#watch;
     const reads = new ReadTeller(ledger, commits);
-    const { group: groups = [] } = this.#query;
     for (const twins of sightings.selected)
       for (const trail of trailsOf(twins, ledger.twins)) {
         const { sends, places } = trail;
         if (!sends.some((own) => own.isSelected) && !places.some((own) => own.isSelected)) continue;
         if (![...sends, ...places].some(({ offset }) => this.#places.hasOffset(offset))) continue;
         const story = storyOf(twins.content, trail, ledger, reads);
-        if (groups.length === 0 || story.steps.some(({ group }) => groups.includes(group!))) yield story;
+        const isRead = (name: string): boolean => story.steps.some(({ group }) => group === name);
+        if (this.#filters.every(({ group }) => !group?.length || group.some(isRead))) yield story;
       }
   }
 
@@ -154,8 +163,10 @@ export class RecordFinder {
   }
 
   #has({ topic, topicId, index }: Partition): boolean {
-    const { topic: topics = [] } = this.#query;
-    if (!this.#places.hasPartition(index) || (isSecretTopic(topic) && !this.#showSecrets)) return false;
-    return topics.length === 0 || topics.includes(topic) || topics.includes(topicId);
+    if (!this.#places.hasPartition(index) || !this.#scopePlaces.hasPartition(index)) return false;
+    if (isSecretTopic(topic) && !this.#showSecrets) return false;
+    return this.#filters.every(
+      ({ topic: names }) => !names?.length || names.includes(topic) || names.includes(topicId),
+    );
   }
 }

@@ -1,7 +1,8 @@
-import { type CommandFilter, type ListedRow, matcherOf, parseFilter } from "kafka-wire/internal/analysis";
+import { type ListedRow, matcherOf } from "kafka-wire/internal/analysis";
 import { grouped } from "kafka-wire/internal/text";
 import type { Entry, Listing } from "./listing.ts";
 import type { Scope } from "./scope.ts";
+import type { Clause, TypedFilter } from "./typed-filter.ts";
 
 /** A choice of entries: 1 at the index of each chosen one, and 0 at the others. */
 export type Chosen = Uint8Array;
@@ -18,7 +19,7 @@ export function searchTextOf(texts: readonly string[], neededLength = 0): string
   return words.replace(/[,.:)]{1,4} \(?| \(/g, " ").toLowerCase();
 }
 
-/** Returns the number of the exchange that a query asks for: `82` or `#82`. */
+/** Returns the number of the exchange, or the offset, that a query asks for: `82` or `#82`. */
 export function numberIn(query: string): number | undefined {
   return /^\s*#?\d+\s*$/.test(query) ? Number(query.replace("#", "")) : undefined;
 }
@@ -45,25 +46,20 @@ export class EntryFinder {
   }
 
   /**
-   * Chooses the entries that have all words of a query, and none of those with a minus before them. Whole words win over
-   * parts of words, so `produce` doesn't find `java-producer`. In a segment, a number is an offset. In a capture, it also finds
-   * the exchange with that number, and `topic=orders` is the command's `--topic orders`.
+   * Chooses the entries that meet all clauses. Whole words win over parts of words, so `produce` doesn't find `java-producer`.
+   * In a segment, a number is also an offset. In a capture, it also finds the exchange with that number, and `topic=orders` is
+   * the command's `--topic orders`.
+   * @param inRecords in a segment, the batches whose records match each clause
+   * @throws KwireError if the value of a filter can't be read
    */
-  find(query: string, among: Chosen = this.all): Chosen {
-    const words = query.match(/\S+/g) ?? [];
-    const excluded = words.filter((word) => /^-./.test(word)).map((word) => word.slice(1));
-    const wanted = words.filter((word) => !word.startsWith("-"));
-    try {
-      const found = this.#withWords(wanted, among).slice();
-      for (const word of excluded) {
-        const unwanted = this.#withWords([word], found);
-        for (let i = 0; i < found.length; i++) if (unwanted[i]) found[i] = 0;
-      }
-      return found;
-    } catch {
-      // A time, an address or an offset is incomplete while you type it.
-      return new Uint8Array(among.length);
+  find(clauses: readonly Clause[], among: Chosen = this.all, inRecords: readonly Chosen[] = []): Chosen {
+    const found = among.slice();
+    for (const [at, clause] of clauses.entries()) {
+      const [byRow, byRecords] = [this.#withClause(clause, found), inRecords[at]];
+      for (let i = 0; i < found.length; i++)
+        if (Boolean(byRow[i] || byRecords?.[i]) === clause.isExcluded) found[i] = 0;
     }
+    return found;
   }
 
   /** Chooses the exchanges in a scope. */
@@ -89,11 +85,9 @@ export class EntryFinder {
     return found;
   }
 
-  #withWords(words: readonly string[], among: Chosen): Chosen {
-    const { filter, rest } = this.#kind === "capture" ? parseFilter(words) : { filter: {}, rest: words };
-    let found = among;
-    for (const word of rest) found = this.#withWord(word.toLowerCase(), found);
-    return rest.length < words.length ? this.passing(rowTest(filter), found) : found;
+  #withClause({ filter, word }: Clause, among: Chosen): Chosen {
+    if (word !== undefined) return this.#withWord(searchTextOf([word]).trim() || word, among);
+    return this.#kind === "capture" ? this.passing(rowTest(filter), among) : new Uint8Array(among.length);
   }
 
   #withWord(word: string, among: Chosen): Chosen {
@@ -128,7 +122,10 @@ export class EntryFinder {
   }
 }
 
-function rowTest(filter: CommandFilter): (entry: Entry) => boolean {
+function rowTest({ error, ...filter }: TypedFilter): (entry: Entry) => boolean {
   const matches = matcherOf(filter, undefined, ({ places }: ListedRow) => places);
-  return ({ row }) => matches(row!);
+  const errors = error?.map((name) => name.toUpperCase());
+  const hasError = (row: ListedRow): boolean =>
+    !errors || row.errors.some(({ code, name }) => errors.includes(`${code}`) || errors.includes(name!));
+  return ({ row }) => hasError(row!) && matches(row!);
 }

@@ -11,10 +11,13 @@ export function entryOf(row: ListedRow): Entry {
   const { number, time, latencyMs, client, broker, clientSoftware, groups, errors, flaws } = row;
   const lane = clipped(row.clientId || hostOf(client));
   const title = `${apiTitle(row)} v${row.apiVersion}`;
-  const topics = clipped(shownTopics(row).join(", "));
+  const allTopics = shownTopics(row).join(", ");
+  const topics = clipped(allTopics);
   const groupNames = groups.map((group) => `group ${group}`).filter((name) => !row.summary.includes(name));
-  const summary = clipped([row.summary || topics, ...groupNames].filter(Boolean).join(", "));
-  const problems = problemsOf(row).slice(0, 8).map(clipped);
+  const wholeSummary = [row.summary || topics, ...groupNames].filter(Boolean).join(", ");
+  const summary = clipped(wholeSummary);
+  const allProblems = problemsOf(row);
+  const problems = allProblems.slice(0, 8).map(clipped);
   const isNormal =
     !hasFailed(row) &&
     row.injected === undefined &&
@@ -31,7 +34,8 @@ export function entryOf(row: ListedRow): Entry {
     problems,
     hasFailed: problems.length > 0 && !isNormal,
     searchText: searchTextOf([lane, title, summary, topics, ...problems, ...more]),
-    row: { ...row, summary, errors: errors.slice(0, 8) },
+    hasMoreText: topics !== allTopics || summary !== wholeSummary || problems.length < allProblems.length,
+    row: { ...row, summary, errors: shortErrors(errors) },
   };
 }
 
@@ -46,6 +50,11 @@ export function aboutExchange({ lane }: Entry, row: ListedRow): string {
   if (latencyMs !== null) about.push(`Response after ${formatMs(latencyMs)} ms${delay && ` (${delay})`}.`);
   if (row.outcome === "acks-0") about.push("With acks=0, the broker doesn't respond.");
   return about.join(" ");
+}
+
+/** Keeps the first errors, and one with each other code. */
+function shortErrors(errors: ListedRow["errors"]): ListedRow["errors"] {
+  return errors.filter(({ code }, i) => i < 8 || errors.findIndex((own) => own.code === code) === i);
 }
 
 /** Returns an address without its port. */

@@ -51,6 +51,7 @@ export class ListedFile {
       const listing = sumUp?.(entries);
       if (!listing) continue;
       const command = listing.kind === "capture" ? "kwire capture" : "kwire log";
+      listing.isPartial = hasMore;
       if (hasMore)
         listing.warnings.push(
           `The list ends after ${amountOf(entries.length, "row")}. To read the whole file, run \`${command}\`.`,

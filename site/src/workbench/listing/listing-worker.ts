@@ -4,12 +4,13 @@ import type { RecordQuery } from "kafka-wire/internal/story";
 import { payloadSchemasOf } from "../schemas/payload-schemas-of.ts";
 import { ListedFile } from "./listed-file.ts";
 import type { EntryMessage, Listing } from "./listing.ts";
-import type { SearchReply } from "./records/record-search.ts";
 import { fileSearch } from "./records/search-file.ts";
+import type { SearchReply } from "./search.ts";
+import { type BatchQuery, segmentSearch } from "./search-segment.ts";
 
 /** Asks for a search, with a port for its replies. A message on that port stops it. */
-interface SearchRequest {
-  query: RecordQuery;
+export interface SearchRequest {
+  query: RecordQuery | BatchQuery;
   schemas: readonly PayloadSchemaFile[];
 }
 
@@ -46,12 +47,16 @@ async function handle(request: Exclude<Request, SearchRequest>): Promise<void> {
 }
 
 async function search({ query, schemas }: SearchRequest, port: MessagePort): Promise<void> {
-  const post = (message: SearchReply): void => port.postMessage(message);
+  const post = (message: SearchReply<unknown>): void => port.postMessage(message);
   const searching = new AbortController();
   port.onmessage = () => searching.abort();
   try {
     const payloads = schemas.length > 0 ? await payloadSchemasOf(schemas) : undefined;
-    post(await fileSearch(source.file, source.keylog, payloads)(query, post, searching.signal));
+    const found =
+      "clauses" in query
+        ? await segmentSearch(source.file, payloads)(query, post, searching.signal)
+        : await fileSearch(source.file, source.keylog, payloads)(query, post, searching.signal);
+    post({ found });
   } catch (error) {
     post({ error: (error as Error).message });
   }

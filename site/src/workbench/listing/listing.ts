@@ -50,6 +50,8 @@ export interface Entry {
   hasFailed: boolean;
   /** What the filter searches. See `searchTextOf`. */
   searchText: string;
+  /** Whether an exchange has more names than that text. */
+  hasMoreText?: boolean;
   /** The facts of an exchange. */
   row?: ListedRow;
   /** The facts of a batch. */

@@ -6,13 +6,14 @@ import { allKeys } from "./key-logs.ts";
 import { loadListingStyles } from "./listing-styles.ts";
 import { type ListingEvents, ListingView } from "./listing-view.ts";
 import type { Reply, Request } from "./listing-worker.ts";
-import { workerSearch } from "./records/search-worker.ts";
+import { workerSearch } from "./search-worker.ts";
 
 export { brokerFileVerdict } from "../broker-file.ts";
 export { KEY_LOG_VERDICT, takeKeyLogs } from "./key-logs.ts";
 
 /** The page around a listing. */
-export interface ListingHost extends Omit<ListingEvents, "load" | "search" | "emptyText"> {
+export interface ListingHost
+  extends Omit<ListingEvents, "load" | "search" | "searchBatches" | "emptyText" | "unlistedText"> {
   /** Stops reading and releases the file. */
   signal: AbortSignal;
   /** Files that came with this one, and aren't read. */
@@ -44,8 +45,15 @@ export async function openListing(file: File, host: ListingHost): Promise<Listin
     view?.say(reason);
     reject(new Error(reason));
   };
-  const search = workerSearch(worker);
   const emptyText = "This capture has no Kafka requests that can be read.";
+  const events: ListingEvents = {
+    ...host,
+    load,
+    search: workerSearch(worker),
+    searchBatches: workerSearch(worker),
+    emptyText,
+    unlistedText: "The file has more.",
+  };
   let view: ListingView | undefined;
   worker.onerror = () => fail("Reload the page and try again.");
   worker.onmessage = ({ data: reply }: MessageEvent<Reply>) => {
@@ -57,8 +65,7 @@ export async function openListing(file: File, host: ListingHost): Promise<Listin
         reply.listing?.warnings.push(
           "Only this file was read. To read several as one, run `kwire diagnose FILE…` or `kwire capture FILE…`.",
         );
-      view =
-        reply.listing && new ListingView(host.show(), file.name, reply.listing, { ...host, load, search, emptyText });
+      view = reply.listing && new ListingView(host.show(), file.name, reply.listing, events);
       resolve(view);
     } else if ("error" in reply) fail(reply.error);
     else if (view) {

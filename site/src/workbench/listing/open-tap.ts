@@ -93,6 +93,7 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
     panel: rules.element,
     verdict,
     emptyText: `No traffic yet. Give your client ${setup.address} as its bootstrap server.`,
+    unlistedText: "Older traffic is gone.",
     firstTab: "Exchanges",
   });
   host.signal.addEventListener("abort", () => view.destroy());

@@ -15,12 +15,19 @@ const NOT_READ = "Select this row to see its records";
 
 const decoder = new TextDecoder();
 
+/** What a row says about the records of a batch. */
+export interface Preview {
+  text: string;
+  /** The parts of the text that are in no key or value: types of metadata with their topics, and types of markers. */
+  names: string[];
+}
+
 /** Returns a function that writes the first keys and values of each batch of a file as a line. For metadata, it has all types and topics. */
-export function createPreview(): (batch: SegmentBatch, bytes: Uint8Array) => string {
+export function createPreview(): (batch: SegmentBatch, bytes: Uint8Array) => Preview {
   let compressed = 0;
   const previewMetadata = createMetadataPreview();
   return (batch, bytes) => {
-    if (batch.compression !== "none" && ++compressed > MAX_COMPRESSED_BATCHES) return NOT_READ;
+    if (batch.compression !== "none" && ++compressed > MAX_COMPRESSED_BATCHES) return { text: NOT_READ, names: [] };
     const texts: string[] = [];
     const metadataTexts = new Set<string>();
     let readCount = 0;
@@ -37,7 +44,8 @@ export function createPreview(): (batch: SegmentBatch, bytes: Uint8Array) => str
       if (!(error instanceof KwireError)) throw error;
     }
     if (readCount < batch.count) texts.push(readCount === 0 ? NOT_READ : "…");
-    return [...metadataTexts, ...texts].join("  |  ");
+    const parts = [...metadataTexts, ...texts];
+    return { text: parts.join("  |  "), names: batch.control ? parts : [...metadataTexts] };
   };
 }
 

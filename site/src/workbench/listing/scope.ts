@@ -1,3 +1,5 @@
+import { listed } from "kafka-wire/internal/text";
+
 /** The part of a capture that the reader has chosen. It filters all tabs. */
 export interface Scope {
   clientId?: string | undefined;
@@ -16,6 +18,13 @@ export function isSameScope(a: Scope, b: Scope): boolean {
   const textOf = ({ clientId, topic, partition, group, connection }: Scope): string =>
     JSON.stringify([clientId, topic, partition, group, connection]);
   return textOf(a) === textOf(b);
+}
+
+/** Says which part of the capture a search has left out. It's empty if the scope has all. */
+export function remarksOnScope(scope: Scope): string[] {
+  const names = partsOf(scope).map(({ kind, name }) => `${kind} "${name}"`);
+  const remarks = names.length > 0 ? [`The search is limited to ${listed(names)}.`] : [];
+  return scope.hidesReplication ? [...remarks, "Replication is hidden."] : remarks;
 }
 
 /** Names each part of a scope, with the scope that is left without it. */

@@ -1,9 +1,16 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { noteText, PROBLEM_NAMES, parseLogName, readPartition, type SegmentBatch } from "kafka-wire/internal/log";
+import {
+  type LogFile,
+  noteText,
+  PROBLEM_NAMES,
+  parseLogName,
+  readPartition,
+  type SegmentBatch,
+} from "kafka-wire/internal/log";
 import { amountOf } from "kafka-wire/internal/text";
 import { searchTextOf } from "./entry-finder.ts";
 import type { Entry, Source } from "./listing.ts";
-import { createPreview } from "./record-preview.ts";
+import { createPreview, type Preview } from "./record-preview.ts";
 
 /** No row is wide enough for more. */
 const MAX_SUMMARY = 1000;
@@ -17,9 +24,7 @@ export const segmentSource: Source = async (reading) => {
   let isSegment = /^\d{20}\b/.test(reading.name);
   // Don't search other files: a Produce request contains batches too.
   const size = (): number => (isSegment ? reading.size() : 0);
-  // Browsers add " (1)" and the like to a name, and then its number says nothing.
-  const named = parseLogName(/^[\d-]{20,31}\.(?:log|checkpoint)$/.test(reading.name) ? reading.name : "");
-  const file = { ...named, name: reading.name, isPipe: false, size, chunks: reading.chunks, stamp: () => "" };
+  const file = segmentFileOf(reading.name, size, reading.chunks);
   for await (const events of readPartition([file], { catalog: defaultCatalog(), findsOutcomes: true }))
     for (const event of events) {
       if (event.kind === "batch") {
@@ -48,7 +53,14 @@ export const segmentSource: Source = async (reading) => {
   return (entries) => ({ kind: "segment", entries, facts, warnings, sum });
 };
 
-function entryOf(batch: SegmentBatch, number: number, records: string): Entry {
+/** Describes a segment that the browser has. */
+export function segmentFileOf(name: string, size: LogFile["size"], chunks: LogFile["chunks"]): LogFile {
+  // Browsers add " (1)" and the like to a name, and then its number says nothing.
+  const named = parseLogName(/^[\d-]{20,31}\.(?:log|checkpoint)$/.test(name) ? name : "");
+  return { ...named, name, isPipe: false, size, chunks, stamp: () => "" };
+}
+
+function entryOf(batch: SegmentBatch, number: number, { text, names }: Preview): Entry {
   const { position, baseOffset, lastOffset, count, producerId, compression, sizeInBytes } = batch;
   const offsets = baseOffset === lastOffset ? `${baseOffset}` : `${baseOffset} to ${lastOffset}`;
   const lane = producerId < 0n ? "no producer ID" : `producer ${producerId}`;
@@ -67,11 +79,11 @@ function entryOf(batch: SegmentBatch, number: number, records: string): Entry {
     start: Number(baseOffset),
     length: Math.max(Number(lastOffset - baseOffset), 0) + 1,
     title: `${baseOffset === lastOffset ? "Offset" : "Offsets"} ${offsets}`,
-    summary: records.slice(0, MAX_SUMMARY),
+    summary: text.slice(0, MAX_SUMMARY),
     problems,
     hasFailed: problems.length > 0,
     // One batch of a snapshot can name thousands of topics.
-    searchText: searchTextOf([facts.time, format, records, ...problems, lane], 2 * sizeInBytes),
+    searchText: searchTextOf([facts.time, format, ...names, ...problems, lane], 2 * sizeInBytes),
     batch: facts,
   };
 }

@@ -33,6 +33,7 @@ export function framesOf(
 
 function shortRow(row: ListedRow): ListedRow {
   for (const key of ["topics", "sessionTopics", "unnamedTopics", "groups", "errors"] as const)
-    if (row[key] && row[key].length > MAX_NAMES) Object.assign(row, { [key]: row[key].slice(0, MAX_NAMES) });
+    if (row[key] && row[key].length > MAX_NAMES)
+      Object.assign(row, { [key]: row[key].slice(0, MAX_NAMES), lacksNames: true });
   return row;
 }

@@ -18,6 +18,7 @@ export async function* searchLines(
   registry: Registry | undefined,
 ): AsyncGenerator<string> {
   const { first, last } = recent;
+  let droppedCount = first - 1;
   let sliceEnd = performance.now() + SLICE_MS;
   const pause = async (): Promise<void> => {
     await setImmediate();
@@ -26,7 +27,10 @@ export async function* searchLines(
   for (let number = first; number <= last; number++) {
     // New traffic can push an exchange out meanwhile.
     const exchange = recent.exchangeOf(number);
-    if (!exchange) continue;
+    if (!exchange) {
+      droppedCount++;
+      continue;
+    }
     if (registry) for (const id of newSchemaIdsIn(exchange, recent.names, registry)) await registry.load(id);
     finder.add({ kind: "request", exchange });
     finder.add({ kind: "exchange", exchange });
@@ -43,7 +47,8 @@ export async function* searchLines(
     yield lineOf({ story });
     if (performance.now() >= sliceEnd) await pause();
   }
-  yield lineOf({ isFull: finder.isFull, unreadCount: finder.unreadCount, hasUndecoded: finder.hasUndecoded });
+  const { isFull, unreadCount, hasUndecoded } = finder;
+  yield lineOf({ isFull, unreadCount, hasUndecoded, droppedCount });
 }
 
 function lineOf(value: object): string {

@@ -1,56 +1,50 @@
-import { parseFilter } from "kafka-wire/internal/analysis";
 import type { RecordQuery, RecordStory, Unsearched } from "kafka-wire/internal/story";
 import type { Scope } from "../scope.ts";
+import type { Search, SearchGaps } from "../search.ts";
+import { clausesOf, termsIn } from "../typed-filter.ts";
 
 /** The result of a search. It is plain data. */
-export interface FoundRecords {
+export interface FoundRecords extends SearchGaps {
   stories: RecordStory[];
   /** Whether more records match than the search keeps. */
   isFull: boolean;
-  /** How many messages and batches couldn't be searched. */
-  unreadCount: number;
-  /** Whether keys or values name a schema, but only their bytes could be searched. */
-  hasUndecoded?: boolean;
   /** The brokers and the names that a capture file lacks. */
   unsearched?: Unsearched;
 }
 
-/** How far a search is. */
-export interface SearchProgress {
-  /** Between 0 and 1. */
-  share: number;
-  matchCount: number;
+/** Searches the records of a capture. */
+export type SearchRecords = Search<RecordQuery, FoundRecords>;
+
+/**
+ * Reads the text of the search box. Its words are one text, which keeps its quotes unless they are around all of it.
+ * @throws Error with sentences for the page, if a filter can't be used
+ */
+export function recordQueryOf(text: string, scope: Scope): RecordQuery {
+  const terms = termsIn(text);
+  const words = terms.filter(({ name }) => name === undefined);
+  const clauses = clausesOf(
+    terms.filter((term) => !words.includes(term)),
+    "records",
+  );
+  if (clauses.some(({ isExcluded }) => isExcluded)) throw new Error("This list can't exclude a filter with a minus.");
+  const query: RecordQuery = { ...clauses[0]?.filter, scope: filterOf(scope) };
+  const isAlone = words.length === 1 && !words[0]!.isExcluded;
+  const contained = isAlone ? words[0]!.value : words.map((word) => word.text).join(" ");
+  if (contained !== "") query.contains = [contained];
+  // A record that you ask for by its place is shown, whoever got it.
+  const hasPlace = (query.topic ?? query.offset ?? scope.topic) !== undefined;
+  if (scope.hidesReplication && !hasPlace) query.hidesReplication = true;
+  return query;
 }
 
-/** A message from a search in a worker. */
-export type SearchReply = SearchProgress | FoundRecords | { error: string };
-
-/** Searches the records of a capture. After the signal, it soon returns what it has found. */
-export type SearchRecords = (
-  query: RecordQuery,
-  onProgress: (progress: SearchProgress) => void,
-  signal: AbortSignal,
-) => Promise<FoundRecords>;
-
-/** Reads the text of the search box. `key=` and the filters of exchanges are words of their own. */
-export function recordQueryOf(text: string, scope: Scope): RecordQuery {
-  const { clientId, topic, partition, group, connection, hidesReplication } = scope;
-  const words = text.trim().split(" ");
-  const { filter, rest } = parseFilter(words);
-  const query: RecordQuery = filter;
-  const plain: string[] = [];
-  for (const word of rest) {
-    if (/^key=./.test(word)) query.key = [...(query.key ?? []), word.slice("key=".length)];
-    else plain.push(word);
-  }
-  const contained = plain.join(" ").trim();
-  if (contained !== "") query.contains = [contained];
-  if (clientId !== undefined) query.clientId = [clientId];
-  if (topic !== undefined) query.topic = [topic];
-  if (partition !== undefined) query.partition = [`${partition}`];
-  if (group !== undefined) query.group = [group];
-  if (connection) query.address = [connection.client];
-  // A record that you ask for by its place is shown, whoever got it.
-  if (hidesReplication && !query.topic && !query.offset) query.hidesReplication = true;
-  return query;
+function filterOf({ clientId, topic, partition, group, connection }: Scope): RecordQuery["scope"] {
+  const listOf = (value: string | number | undefined): string[] | undefined =>
+    value === undefined ? undefined : [`${value}`];
+  return {
+    clientId: listOf(clientId),
+    topic: listOf(topic),
+    partition: listOf(partition),
+    group: listOf(group),
+    address: listOf(connection?.client),
+  };
 }

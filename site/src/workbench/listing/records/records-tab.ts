@@ -3,11 +3,13 @@ import { amountOf, grouped } from "kafka-wire/internal/text";
 import { button, make } from "../../dom.ts";
 import { Status } from "../../status.ts";
 import { RowList } from "../row-list.ts";
-import type { Scope } from "../scope.ts";
+import { remarksOnScope, type Scope } from "../scope.ts";
+import { remarkOnError, remarksOnGaps, type SearchProgress } from "../search.ts";
 import type { TabPanel } from "../tabs.ts";
+import { quoteAdviceOn, termsIn } from "../typed-filter.ts";
 import { RECORD_COLUMNS } from "./record-columns.ts";
 import { RecordPane } from "./record-pane.ts";
-import { type FoundRecords, recordQueryOf, type SearchProgress, type SearchRecords } from "./record-search.ts";
+import { type FoundRecords, recordQueryOf, type SearchRecords } from "./record-search.ts";
 
 /** What the tab of records needs from its owner. */
 export interface RecordsEvents {
@@ -120,14 +122,18 @@ export class RecordsTab implements TabPanel {
     try {
       const query = recordQueryOf(this.#query.value, this.#scope);
       const found = await this.#events.search(query, (now) => isCurrent() && this.#showProgress(now), signal);
-      if (isCurrent()) this.#showResult(found, this.#remarkOn(found, signal.aborted));
+      const scope = { ...this.#scope, hidesReplication: query.hidesReplication };
+      if (isCurrent()) this.#showResult(found, this.#remarkOn(found, scope, signal.aborted));
     } catch (error) {
-      const remark = `The search failed: ${(error as Error).message}`;
-      if (isCurrent()) this.#showResult({ stories: [], isFull: false, unreadCount: 0 }, remark);
+      if (!isCurrent()) return;
+      this.#showResult({ stories: [], isFull: false, unreadCount: 0 }, remarkOnError(error));
+      this.#count.textContent = "Not searched";
+      this.#events.counted("");
+      this.markOutdated();
     }
   }
 
-  #showProgress({ share, matchCount }: SearchProgress): void {
+  #showProgress({ share, matchCount = 0 }: SearchProgress): void {
     this.#progress.hidden = this.#stop.hidden = false;
     this.#progress.value = share;
     this.#count.ariaBusy = "true";
@@ -153,7 +159,8 @@ export class RecordsTab implements TabPanel {
     this.#select(stories.find(isSame) ?? stories[0]);
   }
 
-  #remarkOn({ stories, isFull, unreadCount, hasUndecoded, unsearched }: FoundRecords, wasStopped: boolean): string {
+  #remarkOn(found: FoundRecords, scope: Scope, wasStopped: boolean): string {
+    const { stories, isFull, unsearched } = found;
     const remarks: string[] = [];
     const hasQuery = this.#query.value.trim() !== "";
     if (wasStopped)
@@ -163,12 +170,12 @@ export class RecordsTab implements TabPanel {
     else if (stories.length === 0 && hasQuery)
       remarks.push("No results in keys, values and headers. Case matters. For a topic, type topic=NAME.");
     else if (stories.length === 0) remarks.push("No records. Only Produce requests and Fetch responses have them.");
+    if (stories.length === 0) remarks.push(remarksOnScope(scope).join(" "));
     // Text in the page has no marks for code.
     if (!wasStopped) for (const reason of unsearched?.reasons ?? []) remarks.push(reason.replaceAll("`", '"'));
     if (isFull) remarks.push("These are only the first records. Search for a key or a text to find the others.");
-    if (hasUndecoded) remarks.push("Some records lack their schema, so only their bytes were searched.");
-    if (unreadCount > 0) remarks.push(`Skipped ${amountOf(unreadCount, "truncated or damaged message")}.`);
-    return remarks.join(" ");
+    const advice = quoteAdviceOn(termsIn(this.#query.value));
+    return [...remarks, ...remarksOnGaps(found, "message"), ...advice].filter(Boolean).join(" ");
   }
 
   #select(story: RecordStory | undefined): void {

@@ -1,6 +1,7 @@
 import type { RecordStory } from "kafka-wire/internal/story";
+import type { SearchProgress } from "../search.ts";
 import { askTap, parseWithBytes } from "../tap-client.ts";
-import type { FoundRecords, SearchProgress, SearchRecords } from "./record-search.ts";
+import type { FoundRecords, SearchRecords } from "./record-search.ts";
 
 /** A line from the tap: first the progress, then each story, then the end. */
 type Line = SearchProgress | { story: RecordStory } | Omit<FoundRecords, "stories">;

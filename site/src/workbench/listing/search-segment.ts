@@ -1,0 +1,66 @@
+import { parseOffsetRange } from "kafka-wire/internal/analysis";
+import { defaultCatalog } from "kafka-wire/internal/catalog";
+import { type LogFilter, type LogMatcher, logMatcher, readPartition } from "kafka-wire/internal/log";
+import type { PayloadSchemas } from "kafka-wire/internal/payload";
+import type { Chosen } from "./entry-finder.ts";
+import type { Search, SearchGaps } from "./search.ts";
+import { segmentFileOf } from "./segment-source.ts";
+import type { Clause } from "./typed-filter.ts";
+
+/** A search can stop after each chunk. */
+const CHUNK_BYTES = 1 << 20;
+
+/** What to look for in the first batches of a segment. */
+export interface BatchQuery {
+  clauses: Clause[];
+  batchCount: number;
+}
+
+/** The result of a search in a segment. */
+export interface FoundBatches extends SearchGaps {
+  /** For each clause, the batches with a record that matches it. */
+  matches: Chosen[];
+}
+
+/** Returns the search for the batches of a segment, which reads it again as `kwire log` does. Load the codecs first. */
+export function segmentSearch(file: File, payloads: PayloadSchemas | undefined): Search<BatchQuery, FoundBatches> {
+  return async ({ clauses, batchCount }, onProgress, signal) => {
+    const catalog = defaultCatalog();
+    const filters = clauses.map((clause) => ({ ...logFilterOf(clause), payloads }));
+    const found: FoundBatches = { matches: clauses.map(() => new Uint8Array(batchCount)), unreadCount: 0 };
+    const onUndecoded = (): void => {
+      found.hasUndecoded = true;
+    };
+    let matchers: LogMatcher[] = [];
+    let index = 0;
+    async function* chunks(start: number): AsyncGenerator<Uint8Array> {
+      for (let at = start; at < file.size; at += CHUNK_BYTES) {
+        onProgress({ share: at / file.size });
+        yield new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer());
+      }
+    }
+    for await (const events of readPartition([segmentFileOf(file.name, () => file.size, chunks)], { catalog })) {
+      for (const event of events) {
+        if (event.kind === "begin")
+          matchers = filters.map((filter) => logMatcher(filter, catalog, event.decoder, onUndecoded));
+        if (event.kind !== "batch" || index === batchCount) continue;
+        const results = matchers.map((matcher) => matcher.batch(event.batch, event.bytes));
+        for (const [i, result] of results.entries()) found.matches[i]![index] = Number(result === true);
+        if (results.some((result) => typeof result !== "boolean")) found.unreadCount++;
+        index++;
+      }
+      if (signal.aborted || index === batchCount) break;
+    }
+    return found;
+  };
+}
+
+function logFilterOf({ filter: { key, offset, since, until, producer }, word }: Clause): LogFilter {
+  const contains = word === undefined ? undefined : [word];
+  return { key, contains, since, until, offset: offset?.map(parseOffsetRange), producer: producer?.map(producerIdOf) };
+}
+
+function producerIdOf(text: string): bigint {
+  if (!/^(?:\d+|-1)$/.test(text)) throw new Error(`expected a producer ID, got ${JSON.stringify(text)}`);
+  return BigInt(text);
+}

@@ -1,0 +1,92 @@
+import { type CommandFilter, FILTERS, parseFilter } from "kafka-wire/internal/analysis";
+import { listed } from "kafka-wire/internal/text";
+
+/** A part of the text in a filter box: a word, or a filter such as `topic=orders`. */
+export interface Term {
+  /** As it was typed. */
+  text: string;
+  /** Undefined for a word. */
+  name: string | undefined;
+  /** Without its quotes. */
+  value: string;
+  /** Whether it has a minus before it. */
+  isExcluded: boolean;
+}
+
+/** The values of the filters that a list can know. */
+export interface TypedFilter extends CommandFilter {
+  key?: string[];
+  error?: string[];
+  producer?: string[];
+}
+
+/** A condition for the rows of a list. */
+export interface Clause {
+  /** The filters that apply together. A word has those that were typed next to it. */
+  filter: TypedFilter;
+  word: string | undefined;
+  isExcluded: boolean;
+}
+
+const COMMAND_NAMES = FILTERS.filter(({ form }) => form !== "switch").map(({ word }) => word);
+const OWN_NAMES = ["key", "error", "producer"] as const;
+const NAMES = {
+  exchanges: [...COMMAND_NAMES, "error"],
+  records: ["key", ...COMMAND_NAMES],
+  batches: ["key", "offset", "since", "until", "producer"],
+};
+/** Quotes only count around a whole word or value, so JSON such as `"n":60` stays as it is. */
+const TERM = /(?=\S)(-(?=\S))?(?:([a-z][\w-]*)=)?(?:"([^"]*)"(?!\S)|'([^']*)'(?!\S)|(\S*))/gi;
+
+/** Splits the text of a filter box. */
+export function termsIn(typed: string): Term[] {
+  return Array.from(typed.matchAll(TERM), ([text, minus, name, double, single, plain]) => ({
+    text,
+    name: FILTERS.find(({ key }) => key === name)?.word ?? name,
+    value: double ?? single ?? plain!,
+    isExcluded: minus !== undefined,
+  }));
+}
+
+/**
+ * Returns the conditions that the terms make: first the wanted filters, then each word and each excluded filter.
+ * @throws Error with sentences for the page, if the list doesn't know a filter
+ */
+export function clausesOf(terms: readonly Term[], list: keyof typeof NAMES): Clause[] {
+  const unknown = terms.find(({ name }) => name !== undefined && !NAMES[list].includes(name));
+  if (unknown) {
+    const known = listed(NAMES[list].map((name) => `${name}=`));
+    throw new Error(`Unknown filter ${unknown.name}=. This list knows ${known}. To search for text, put it in quotes.`);
+  }
+  const wanted = terms.filter(({ name, isExcluded }) => name !== undefined && !isExcluded);
+  const filter = filterOf(wanted);
+  const others = terms
+    .filter((term) => !wanted.includes(term) && term.value !== "" && term.text !== "-")
+    .map((term) => ({
+      filter: term.isExcluded ? filterOf([term]) : filter,
+      word: term.name === undefined ? term.value : undefined,
+      isExcluded: term.isExcluded,
+    }));
+  return wanted.length > 0 ? [{ filter, word: undefined, isExcluded: false }, ...others] : others;
+}
+
+/** Returns advice if a word may be the rest of the value before it, as in `key=Jane Doe`. */
+export function quoteAdviceOn(terms: readonly Term[]): string[] {
+  return terms.flatMap(({ text, name, value }, i) => {
+    const next = terms[i + 1];
+    const mayHaveSpaces = name === "key" || name === "group" || name === "client-id";
+    if (!mayHaveSpaces || !next || next.text !== next.value || !text.endsWith(`=${value}`)) return [];
+    return `Searched for ${text} and the text "${next.value}". For a value with spaces, type ${name}="${value} ${next.value}".`;
+  });
+}
+
+function filterOf(terms: readonly Term[]): TypedFilter {
+  const named = terms.filter(({ name }) => name !== undefined);
+  const ofCommand = named.filter(({ name }) => COMMAND_NAMES.includes(name!));
+  const parsed = parseFilter(ofCommand.map(({ name, value }) => `${name}=${value}`));
+  if (parsed.rest.length > 0) throw new Error(`Expected a duration such as 100 or 2s, got ${parsed.rest[0]}.`);
+  const filter: TypedFilter = parsed.filter;
+  for (const own of OWN_NAMES)
+    for (const { name, value } of named) if (name === own) filter[own] = [...(filter[own] ?? []), value];
+  return filter;
+}
