@@ -53,6 +53,16 @@ export const BATCH_COLUMNS: readonly EntryColumn[] = [
   },
 ];
 
+/** Gives the styles the length of the longest number in each column, as `--size-length`. */
+export function fitNumbers(list: HTMLElement, columns: readonly EntryColumn[], entries: readonly Entry[]): void {
+  const [first] = entries;
+  for (const { name, keyOf, cellOf } of columns) {
+    if (!first || typeof keyOf(first) !== "number" || typeof cellOf(first) !== "string") continue;
+    const highest = entries.reduce((a, b) => (Number(keyOf(b)) > Number(keyOf(a)) ? b : a));
+    list.style.setProperty(`--${name}-length`, `${cellOf(highest).length}ch`);
+  }
+}
+
 function amountColumn(title: string, name: string, keyOf: (entry: Entry) => number): EntryColumn {
   return { title, name, isAmount: true, keyOf, cellOf: (entry) => grouped(keyOf(entry)) };
 }

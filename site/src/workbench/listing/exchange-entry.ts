@@ -54,7 +54,12 @@ export function aboutExchange({ lane }: Entry, row: ListedRow): string {
 
 /** Keeps the first errors, and one with each other code. */
 function shortErrors(errors: ListedRow["errors"]): ListedRow["errors"] {
-  return errors.filter(({ code }, i) => i < 8 || errors.findIndex((own) => own.code === code) === i);
+  const codes = new Set<number>();
+  return errors.filter(({ code }, i) => {
+    const isNew = !codes.has(code);
+    codes.add(code);
+    return isNew || i < 8;
+  });
 }
 
 /** Returns an address without its port. */

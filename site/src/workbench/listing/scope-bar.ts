@@ -3,6 +3,12 @@ import { partsOf, type Scope } from "./scope.ts";
 
 const REPLICATION_HINT = "Show the requests with which brokers copy records from each other.";
 
+/** What the reader has chosen in the bar. */
+export interface ScopePlace {
+  scope: Scope;
+  showsReplication: boolean;
+}
+
 /** Holds the scope. It shows a button for each of its parts that removes it, and the switch for replication. */
 export class ScopeBar {
   readonly element: HTMLElement = make("div", { className: "scope", role: "group", ariaLabel: "Filters for all tabs" });
@@ -28,6 +34,15 @@ export class ScopeBar {
     // If you choose a follower, you want to see it.
     const isChosen = clientId !== undefined || connection !== undefined;
     return { ...this.#scope, hidesReplication: this.#hasSwitch && !this.#replication.checked && !isChosen };
+  }
+
+  get place(): ScopePlace {
+    return { scope: this.#scope, showsReplication: this.#replication.checked };
+  }
+
+  returnTo({ scope, showsReplication }: ScopePlace): void {
+    this.#replication.checked = showsReplication;
+    this.set(scope);
   }
 
   set(scope: Scope, wasRemoved = false): void {

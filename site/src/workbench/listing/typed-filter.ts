@@ -1,5 +1,4 @@
 import { type CommandFilter, FILTERS, parseFilter } from "kafka-wire/internal/analysis";
-import { listed } from "kafka-wire/internal/text";
 
 /** A part of the text in a filter box: a word, or a filter such as `topic=orders`. */
 export interface Term {
@@ -55,7 +54,7 @@ export function termsIn(typed: string): Term[] {
 export function clausesOf(terms: readonly Term[], list: keyof typeof NAMES): Clause[] {
   const unknown = terms.find(({ name }) => name !== undefined && !NAMES[list].includes(name));
   if (unknown) {
-    const known = listed(NAMES[list].map((name) => `${name}=`));
+    const known = NAMES[list].map((name) => `${name}=`).join(", ");
     throw new Error(`Unknown filter ${unknown.name}=. This list knows ${known}. To search for text, put it in quotes.`);
   }
   const wanted = terms.filter(({ name, isExcluded }) => name !== undefined && !isExcluded);

@@ -19,6 +19,13 @@ export interface RecordsEvents {
   counted(text: string): void;
 }
 
+/** The search and the selected record. */
+export interface RecordsPlace {
+  query: string;
+  /** See `idOf`. */
+  selected: string | undefined;
+}
+
 /** A search begins this long after the last key. */
 const TYPING_MS = 350;
 
@@ -43,6 +50,8 @@ export class RecordsTab implements TabPanel {
   #scope: Scope = {};
   #stories: readonly RecordStory[] = [];
   #selected: RecordStory | undefined;
+  /** The record to select after each search, if it finds it. */
+  #selectedId: string | undefined;
   #searching: AbortController | undefined;
   #typing: ReturnType<typeof setTimeout> | undefined;
   /** Whether the list isn't the result for the query, the scope, the schemas and the traffic. */
@@ -66,6 +75,15 @@ export class RecordsTab implements TabPanel {
     const filters = make("div", { className: "filters" }, ...controls);
     const list = make("div", { className: "list" }, filters, this.#remark, this.#list.element);
     this.element = make("div", { className: "both records" }, list, this.#pane.element);
+  }
+
+  get place(): RecordsPlace {
+    return { query: this.#query.value, selected: this.#selectedId };
+  }
+
+  returnTo({ query, selected }: RecordsPlace): void {
+    this.#selectedId = selected;
+    this.setQuery(query);
   }
 
   shown(): void {
@@ -141,12 +159,6 @@ export class RecordsTab implements TabPanel {
   }
 
   #showResult({ stories, isFull }: FoundRecords, remark: string): void {
-    const before = this.#selected;
-    const isSame = ({ topic, partition, time, offsets }: RecordStory): boolean =>
-      topic === before?.topic &&
-      partition === before.partition &&
-      time === before.time &&
-      offsets[0] === before.offsets[0];
     if (this.#stop.matches(":focus")) this.#query.focus();
     this.#status.hide();
     this.#progress.hidden = this.#stop.hidden = true;
@@ -156,7 +168,7 @@ export class RecordsTab implements TabPanel {
     this.#remark.textContent = remark;
     this.#remark.hidden = remark === "";
     this.#stories = stories;
-    this.#select(stories.find(isSame) ?? stories[0]);
+    this.#select(stories.find((story) => idOf(story) === this.#selectedId) ?? stories[0]);
   }
 
   #remarkOn(found: FoundRecords, scope: Scope, wasStopped: boolean): string {
@@ -180,7 +192,13 @@ export class RecordsTab implements TabPanel {
 
   #select(story: RecordStory | undefined): void {
     this.#selected = story;
+    this.#selectedId = story && idOf(story);
     this.#list.show(this.#stories, story);
     this.#pane.show(story);
   }
+}
+
+/** Identifies a record from one search to the next. */
+function idOf({ topic, partition, time, offsets }: RecordStory): string {
+  return JSON.stringify([topic, partition, time, offsets[0]]);
 }
