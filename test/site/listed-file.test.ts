@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { EntryFinder } from "../../site/src/workbench/listing/entry-finder.ts";
 import { type Limits, ListedFile } from "../../site/src/workbench/listing/listed-file.ts";
+import { clausesOf, termsIn } from "../../site/src/workbench/listing/typed-filter.ts";
 import { fromHex } from "../../src/core/wire/index.ts";
 import { randomOf, SEED } from "../random.ts";
 import { chooseByTier } from "../sample.ts";
@@ -37,6 +38,7 @@ test("a list says so if it doesn't have the whole file", async () => {
   const warningsAt = async (entries: number) => (await fileOf(CAPTURE, { entries, keptBytes: 1 }).list())!.warnings;
   expect(await warningsAt(70)).toEqual(["The list ends after 70 rows. To read the whole file, run `kwire capture`."]);
   expect(await warningsAt(71)).toEqual([]);
+  expect((await fileOf(CAPTURE, { entries: 70, keptBytes: 1 }).list())!.isPartial).toBe(true);
 });
 
 test("a truncated segment has its complete batches, and the place where it stops", async () => {
@@ -87,7 +89,7 @@ test.each([
   ["control", ["Offset 2", "Offset 5", "Offset 8"], SEGMENT],
 ])("the filter %s finds %s", async (query, titles, bytes) => {
   const listing = (await fileOf(bytes).list())!;
-  const chosen = new EntryFinder(listing).find(query);
+  const chosen = new EntryFinder(listing).find(clausesOf(termsIn(query), "exchanges"));
   const found = listing.entries.filter((_, i) => chosen[i]);
   expect([...new Set(found.map(({ title }) => title))]).toEqual(titles);
 });

@@ -7,13 +7,30 @@ import { fileSearch } from "../../site/src/workbench/listing/records/search-file
 const CAPTURE = new URL("../troubleshoot/diagnosis/data/consumer-lag-java.pcap.gz", import.meta.url);
 
 test.each([
-  ["", {}, {}],
-  [" New York ", {}, { contains: ["New York"] }],
-  ["key=k6 partition=2 topic=orders a=b", {}, { key: ["k6"], partition: ["2"], topic: ["orders"], contains: ["a=b"] }],
-  ["topic=orders", { topic: "refunds", partition: 0 }, { topic: ["refunds"], partition: ["0"] }],
-  ["", { connection: { client: "10.0.0.7:1", broker: "10.0.0.1:9092" } }, { address: ["10.0.0.7:1"] }],
-])("the text %j in the scope %j is the query %j", (text, scope, query) => {
-  expect(recordQueryOf(text, scope)).toEqual(query);
+  ["", {}],
+  [" New York ", { contains: ["New York"] }],
+  ['"New  York"', { contains: ["New  York"] }],
+  ['"city": "Bern"', { contains: ['"city": "Bern"'] }],
+  ["-5", { contains: ["-5"] }],
+  ["O'Brien's", { contains: ["O'Brien's"] }],
+  ['key=k6 partition=2 topic=orders "a=b"', { key: ["k6"], partition: ["2"], topic: ["orders"], contains: ["a=b"] }],
+  [`clientId='a "b"'`, { clientId: ['a "b"'] }],
+])("the text %j is the query %j", (text, query) => {
+  expect(recordQueryOf(text, {})).toEqual({ ...query, scope: {} });
+});
+
+test.each([
+  [
+    { topic: "refunds", partition: 0 },
+    { topic: ["refunds"], partition: ["0"] },
+  ],
+  [{ connection: { client: "10.0.0.7:1", broker: "10.0.0.1:9092" } }, { address: ["10.0.0.7:1"] }],
+])("the scope %j applies next to the text", (scope, filter) => {
+  expect(recordQueryOf("topic=orders", scope)).toEqual({ topic: ["orders"], scope: filter });
+});
+
+test("a filter with a minus is refused", () => {
+  expect(() => recordQueryOf("-topic=orders", {})).toThrow("can't exclude");
 });
 
 test("a search that is stopped reads no further, and returns what it has found", async () => {

@@ -198,6 +198,17 @@ test("a segment's list shows keys and values, and the filter finds them", async 
   await shows(page, ".entry h2", "Offset 5");
 });
 
+test("a segment's filter reads what its rows don't show, and names a filter that it doesn't know", async () => {
+  const page = await dropped(readFileSync(new URL("../../site/data/orders.log", import.meta.url)));
+  await page.fill(FILTER, "t14x");
+  await shows(page, ".filters output", "1 of 3 batches");
+  await shows(page, ".entry h2", "Offsets 8 to 15");
+  await page.fill(FILTER, "topic=orders");
+  await shows(page, ".list > .remark", "Unknown filter topic=.");
+  await page.fill(FILTER, "offset=x");
+  await shows(page, ".list > .remark", "Expected an offset");
+});
+
 test("a segment's list points out an open transaction", async () => {
   const page = await dropped(segment("java-txn-0"));
   await shows(page, "#listing", "The transaction of producer 8 from offset 0 doesn't end in what was read.");

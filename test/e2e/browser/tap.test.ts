@@ -7,7 +7,7 @@ import { encodeBatch } from "../../../src/core/records/index.ts";
 import { startRegistry } from "../../live/registry/stub-registry.ts";
 import { dial } from "../../troubleshoot/tap/sockets.ts";
 import { axeViolations } from "./axe.ts";
-import { metadata, open, shows, startUi, useBrokerAndBrowser, write } from "./tap-ui.ts";
+import { metadata, open, POLL, shows, startUi, useBrokerAndBrowser, write } from "./tap-ui.ts";
 
 useBrokerAndBrowser();
 
@@ -55,6 +55,36 @@ test("the workbench shows rows, bytes and findings as they come, and can pause",
   expect([top > 0, Math.round(room - top)]).toEqual([true, 0]);
   child.kill();
   await shows(page, ".warnings", "The tap has stopped");
+});
+
+test("the page follows the tap again after requests have failed", async () => {
+  const { address, link } = await startUi();
+  const page = await open(link);
+  await shows(page, ".nothing", "No traffic yet");
+  await page.route("**/exchange/1", (route) => route.abort(), { times: 1 });
+  await metadata(address);
+  await shows(page, ".entry .values", /orders/);
+  await page.route("**/rows-after/**", (route) => route.abort());
+  await shows(page, ".warnings", "The tap has stopped");
+  await page.unrouteAll();
+  await write(address);
+  await shows(page, "#listing .paste", "2 exchanges");
+  await expect.poll(() => page.textContent("#listing"), POLL).not.toContain("has stopped");
+  expect(await page.isEnabled("text=Add rule")).toBe(true);
+});
+
+test("a search says that the tap has dropped traffic, and large sizes fit their column", async () => {
+  const { address, link } = await startUi();
+  const records = encodeBatch({ records: [{ timestamp: 1n, key: null, value: new Uint8Array(12_000_000) }] });
+  for (let i = 0; i < 6; i++) await write(address, records);
+  const page = await open(link);
+  await shows(page, "#entry-6 .size", /^12,000,\d{3}$/);
+  expect(await page.$eval("#entry-6 .size", (cell) => cell.scrollWidth - cell.clientWidth)).toBe(0);
+  await page.fill("#exchanges .filters > input", "#1");
+  await shows(page, "#exchanges .list > .remark", "Only the 5 exchanges of this list were searched.");
+  await page.click("#records-tab");
+  await page.fill("#records input", "key=e1");
+  await shows(page, "#records .remark", /^No results.*the tap has dropped 1 exchange\./);
 });
 
 test("the page and its search use the schemas of the tap", async () => {
