@@ -37,7 +37,7 @@ test("a search that is stopped reads no further, and returns what it has found",
   const search = fileSearch(new File([gunzipSync(readFileSync(CAPTURE))], "file"), undefined, undefined);
   const query = { topic: ["clicks"] };
   const stopping = new AbortController();
-  const part = await search(query, ({ matchCount }) => matchCount > 0 && stopping.abort(), stopping.signal);
+  const part = await search(query, ({ matchCount = 0 }) => matchCount > 0 && stopping.abort(), stopping.signal);
   const whole = await search(query, () => {}, new AbortController().signal);
   expect(whole.stories).toHaveLength(3520);
   expect(part.stories.length).toBeGreaterThan(0);
