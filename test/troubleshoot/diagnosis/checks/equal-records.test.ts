@@ -29,3 +29,13 @@ test("an equal record minutes later isn't the retry of a library that keeps time
   });
   expect(problems).toEqual(["Client `rdkafka` gave up 1 record for topic `orders`"]);
 });
+
+test("true retries don't use up the room for reused sequence numbers", async () => {
+  const problems = await listProblems("kafkajs", (client) => {
+    const write = (time: number, sequence: number, key: string) =>
+      client.produce(time, { sequence, keys: [key], timestamp: 1000 + sequence, offset: 1 + sequence });
+    for (const i of range(1100)) for (const delay of [0, 0.02]) write(1 + i / 20 + delay, i, "a");
+    write(60, 1099, "b");
+  });
+  expect(problems).toContainEqual(expect.stringContaining("1 confirmed record"));
+});
