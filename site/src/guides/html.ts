@@ -115,7 +115,8 @@ function stepsHtml(message: Message, steps: readonly Step[]): string {
     const fields = leaves.slice(at, at + count);
     at += count;
     const chips = chipsOf(message, fields);
-    const shown = isNextToTitle(title, value, chips) ? chips.map(chipHtml).join("") : "";
+    const copy = chips.map(chipHtml).join("");
+    const shown = isNextToTitle(title, value, chips) ? copy : `<span class="below">${copy}</span>`;
     const [start, end] = [fields[0]!.node.start, fields.at(-1)!.node.end];
     const says = value === "" ? "" : ` <span>${inline(value)}</span>`;
     const words = text === "" ? "" : `<p>${inline(text)}</p>`;

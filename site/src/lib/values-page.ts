@@ -7,5 +7,5 @@ export function valuesPage(node: Node): string | undefined {
   const set = kindOf(node) === "value" ? namesOf(catalog, node) : undefined;
   if (!set) return undefined;
   if (set.name === "ErrorCode") return "errors/";
-  return set.name === "ApiKey" ? "" : `values/#${set.name}`;
+  return set.name === "ApiKey" ? "api-keys/" : `values/#${set.name}`;
 }

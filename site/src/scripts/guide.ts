@@ -1,6 +1,7 @@
 // A guide: the bytes of a step light up as you read it, and exercises are checked.
 import { startExercises } from "../guides/exercise/form.ts";
 import { messagesOf } from "./fields.ts";
+import { isOnScreen } from "./follow.ts";
 
 const messages = new Map(messagesOf(document).map((message) => [message.id, message]));
 const steps = new IntersectionObserver(
@@ -14,5 +15,13 @@ const steps = new IntersectionObserver(
   { rootMargin: "-35% 0px -60% 0px" },
 );
 for (const step of document.querySelectorAll(".step")) steps.observe(step);
+
+// If the bytes that a click lights up are out of sight, the step shows its own copy.
+document.addEventListener("click", ({ target }) => {
+  const step = (target as HTMLElement).closest(".step");
+  if (!step) return;
+  const bytes = step.closest(".talks")!.querySelectorAll<HTMLElement>(".layout .f:is(.lit, .in)");
+  if (bytes.length === 0 || ![...bytes].every(isOnScreen)) step.classList.add("far");
+});
 
 startExercises(document);

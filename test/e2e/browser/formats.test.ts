@@ -20,7 +20,8 @@ test.each(["", "scram/", "key-partition/", "control-batch/"])("formats/%s fits a
 
 test("a batch in a tree leads to its page, which has the tree of the command", async () => {
   const page = await open("Produce/v9/");
-  await page.getByRole("link", { name: "RecordBatch[0]" }).click();
+  await page.locator(".n", { hasText: "RecordBatch[0]" }).first().click();
+  await page.locator(".tree").getByRole("link", { name: "RecordBatch[0]" }).click();
   await page.waitForURL("**/formats/record-batch/");
   const rows = await page.locator(".tree .n").allTextContents();
   const { stdout } = await kwire(["show", "RecordBatch", "--tree"]);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
-import { open, useSite } from "./open-site.ts";
+import { isInView, open, PHONE, useSite } from "./open-site.ts";
 
 useSite();
 
@@ -57,4 +57,18 @@ test("the bytes that you read about light up", async () => {
   const step = page.locator("#ask .step").nth(7);
   await step.evaluate((element) => scrollTo(0, element.getBoundingClientRect().top + scrollY - innerHeight * 0.38));
   await expect.poll(() => page.locator("#ask .layout .lit").first().textContent()).toContain("04");
+});
+
+test("on a phone, each step has a copy of its bytes", async () => {
+  const page = await open("guides/election/", PHONE);
+  expect(await page.locator(".step:visible:not(:has(.f:visible))").count()).toBe(0);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+});
+
+test("a click on a step shows a copy of its bytes if the layout is out of sight", async () => {
+  const page = await open("guides/election/", { viewport: { width: 800, height: 400 } });
+  const step = ".step:has-text('Voter directory ID') >> nth=0";
+  expect(await page.locator(`${step} >> .f`).isVisible()).toBe(false);
+  await page.click(`${step} >> b >> nth=0`);
+  expect(await isInView(page, `${step} >> .f`)).toBe(true);
 });

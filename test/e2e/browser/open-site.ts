@@ -12,6 +12,9 @@ const FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-ru
 /** The whole browser draws a window of its own for each test, which takes most of the time. */
 const CHROMIUM = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"].find(existsSync) ?? "chromium";
 
+/** A phone with touch. */
+export const PHONE: BrowserContextOptions = { viewport: { width: 390, height: 720 }, hasTouch: true, isMobile: true };
+
 let browser: Browser;
 let site: LocalServer;
 

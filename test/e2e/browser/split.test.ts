@@ -3,7 +3,7 @@
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { chooseByTier, sample } from "../../sample.ts";
-import { isInView, open, useSite } from "./open-site.ts";
+import { isInView, open, PHONE, useSite } from "./open-site.ts";
 
 useSite();
 
@@ -196,4 +196,33 @@ test.each([
     await page.setViewportSize({ width, height: 800 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth), `${width} px`).toBe(width);
   }
+});
+
+describe("a name or a type with a page of its own", () => {
+  const TYPE = "[id='request.Topics[0].Partitions[0].LastOffset'] .k i";
+
+  test("shows its bytes on each tap, and is a link in the gauge", async () => {
+    const page = await open("Vote/v2/", PHONE);
+    for (const [selector, bytes] of [
+      ["#request .n .k b:has-text('request_api_key')", "00 34"],
+      [TYPE, "00 00 00 00 00 00 00 00"],
+      [TYPE, "00 00 00 00 00 00 00 00"],
+    ] as const) {
+      await page.locator(selector).first().tap();
+      expect(await page.textContent("#request .gauge code")).toBe(bytes);
+      expect(await isInView(page, "#request .gauge code")).toBe(true);
+    }
+    await page.locator("#request .gauge").getByRole("link", { name: "int64" }).tap();
+    await page.waitForURL("**/types/int64/");
+  });
+
+  test.each([1, 2])("shows its bytes after %i clicks, and then is an underlined link", async (clickCount) => {
+    const page = await open("Vote/v2/", LAPTOP);
+    await page.click(TYPE, { clickCount });
+    expect(new URL(page.url()).hash).toBe("#request.Topics[0].Partitions[0].LastOffset");
+    const link = page.locator(`${TYPE} a`);
+    expect(await link.evaluate((a) => getComputedStyle(a).textDecorationLine)).toBe("underline");
+    await link.click();
+    await page.waitForURL("**/types/int64/");
+  });
 });
