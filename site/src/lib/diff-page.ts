@@ -116,33 +116,3 @@ function describeReleases(subject: Subject, versions: readonly number[]): string
   });
   return sentences.join(" ");
 }
-
-/** A line about a field. `next` is the field that took its place. */
-export interface ChangeRow extends ChangeLine {
-  next?: { from: string; to: string; text: string };
-}
-
-/** Puts a field that took the place of another on one line with it: `Topics`: `Topic string`, `TopicId uuid`. */
-export function changeRows(lines: readonly ChangeLine[]): ChangeRow[] {
-  const rows: ChangeRow[] = [];
-  for (const line of lines) {
-    const before = rows.at(-1);
-    const [parent, name] = splitPath(line.path);
-    const [oldParent, oldName] = splitPath(before?.path ?? "");
-    const isNext = before?.mark === "-" && line.mark === "+" && before.depth === 0 && line.depth === 0;
-    if (isNext && parent !== "" && parent === oldParent)
-      rows[rows.length - 1] = {
-        ...before,
-        mark: "~",
-        path: parent,
-        next: { from: oldName, to: name, text: line.text },
-      };
-    else rows.push(line);
-  }
-  return rows;
-}
-
-function splitPath(path: string): [parent: string, name: string] {
-  const dot = path.lastIndexOf(".");
-  return [path.slice(0, Math.max(dot, 0)), path.slice(dot + 1)];
-}

@@ -47,9 +47,12 @@ describe("without JavaScript", () => {
     const page = await open("Fetch/diff/12-13/", { javaScriptEnabled: false });
     const rows = await page.locator(".fields tbody tr").allTextContents();
     expect(rows.map((row) => row.replace(/\s+/g, " ").trim())).toEqual([
-      "Request Topics Topic string to TopicId uuid",
-      "Request ForgottenTopicsData Topic string to TopicId uuid",
-      "Response Responses Topic string to TopicId uuid",
+      "Request Topics.Topic removed string",
+      "Request Topics.TopicId new uuid",
+      "Request ForgottenTopicsData.Topic removed string",
+      "Request ForgottenTopicsData.TopicId new uuid",
+      "Response Responses.Topic removed string",
+      "Response Responses.TopicId new uuid",
     ]);
     for (const version of [12, 13]) {
       const subject = { kind: "frame", api: "Fetch", direction: "request", version, sizePrefix: true } as const;
