@@ -47,12 +47,13 @@ function compare(): void {
     const [a, b] = columns.map((column) => rangeIn(row.cells[column]!)) as [Range, Range];
     const highest = Math.min(a.highest, b.highest);
     const isShared = highest >= Math.max(a.lowest, b.lowest);
-    use.textContent = isShared ? `v${highest}` : "";
+    use.textContent = isShared ? `v${highest}` : "none";
     if (isShared) count++;
   }
   const title = document.createElement("b");
   title.textContent = `Client ${nameOf(client)}, broker ${nameOf(broker)}:`;
   byId("meets").replaceChildren(title, ` ${count} APIs in common`);
+  void readResponse();
 }
 
 interface Range {
@@ -67,11 +68,13 @@ function rangeIn({ textContent, dataset }: HTMLTableCellElement): Range {
 
 async function readResponse(): Promise<void> {
   const text = response.value;
+  const release = nameOf(client);
   const answer = byId("answer");
   if (!text.trim()) return answer.replaceChildren();
-  const { meetResponse } = await import("./pasted-response.ts");
-  const met = await meetResponse(nameOf(client), text);
-  if (response.value === text) answer.replaceChildren(...partsOf(met));
+  const parts = await import("./pasted-response.ts")
+    .then(({ meetResponse }) => meetResponse(release, text))
+    .then(partsOf, () => [make("p", { className: "note" }, "A part of this page didn't load. Reload the page.")]);
+  if (response.value === text && nameOf(client) === release) answer.replaceChildren(...parts);
 }
 
 /** A damaged response can have a warning for every second byte. */

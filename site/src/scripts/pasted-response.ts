@@ -27,11 +27,12 @@ interface Facts {
   schema: MessageSchema;
 }
 
-let facts: Promise<Facts> | undefined;
+let facts: Facts | undefined;
 
 /** Compares a client of a release with the server that sent an ApiVersions response, in hex or JSON. */
 export async function meetResponse(client: string, text: string): Promise<Met> {
-  const { history, schema } = await load();
+  facts ??= await load();
+  const { history, schema } = facts;
   let versions: ApiVersionRanges;
   const texts: GuessText[] = [];
   try {
@@ -68,11 +69,9 @@ function only(title: string, details: string[]): Met {
 }
 
 /** Ranges of versions lost their class in JSON. */
-function load(): Promise<Facts> {
-  facts ??= fetch(`${document.body.dataset.root}compat.json`).then(async (answer) =>
-    JSON.parse(await answer.text(), (_key, value) =>
-      typeof value?.highest === "number" ? VersionRange.of(value.lowest, value.highest) : value,
-    ),
+async function load(): Promise<Facts> {
+  const answer = await fetch(`${document.body.dataset.root}compat.json`);
+  return JSON.parse(await answer.text(), (_key, value) =>
+    typeof value?.highest === "number" ? VersionRange.of(value.lowest, value.highest) : value,
   );
-  return facts;
 }

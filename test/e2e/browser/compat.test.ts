@@ -34,6 +34,15 @@ describe("a client and a broker", () => {
     expect(await page.locator("#meets").textContent()).toContain("Client 3.0, broker 4.0");
   });
 
+  test("say if they share no version, and have room for their ranges", async () => {
+    const page = await open("compat/#1.0-4.0");
+    expect((await rowOf(page, ".releases", "DescribeConfigs"))[0]).toBe("none");
+    const overflows = await page
+      .locator(".releases td")
+      .evaluateAll((cells) => cells.map(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth));
+    expect(Math.max(...overflows)).toBe(0);
+  });
+
   test("2.8 and 4.4 have 53 APIs in common", async () => {
     const page = await open("compat/#2.8-4.4");
     expect(await page.locator("#meets").textContent()).toBe("Client 2.8, broker 4.4: 53 APIs in common");
@@ -48,6 +57,16 @@ describe("a pasted response", () => {
     await page.locator("#answer .note").waitFor();
     expect(await page.locator("#answer .note p").textContent()).toBe("It looks like Kafka 4.4, a broker");
     expect(await rowOf(page, "#answer", "Produce")).toEqual(["v9", "0-13"]);
+  });
+
+  test("follows the client, also after a failed load", async () => {
+    const page = await open("compat/");
+    await page.route("**/compat.json", (route) => route.abort(), { times: 1 });
+    await page.locator("#paste summary").click();
+    await page.fill("#response", responses.get("broker-v3")!);
+    await page.locator("#answer", { hasText: "didn't load" }).waitFor();
+    await page.selectOption("#client", { label: "Kafka 2.0" });
+    await page.locator("#answer h2", { hasText: "Client 2.0 and this server" }).waitFor();
   });
 
   test("can be JSON; anything else gets an error", async () => {
