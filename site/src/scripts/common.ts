@@ -1,5 +1,6 @@
 // The theme, the search and copying bytes: on every page.
 import { showBroker } from "../send/show-broker.ts";
+import { guardDoubleClicks } from "./double-clicks.ts";
 import { keepOffline } from "./offline.ts";
 import { showSearch } from "./search.ts";
 import { lettersAreKeys, onKey, setLettersAreKeys, store } from "./shortcuts.ts";
@@ -16,6 +17,7 @@ function switchTheme(): void {
 
 const openSearch = (): void => showSearch(document.body.dataset.root ?? "");
 
+guardDoubleClicks();
 document.getElementById("theme")!.addEventListener("click", switchTheme);
 document.getElementById("search-button")!.addEventListener("click", openSearch);
 

@@ -2,7 +2,7 @@
 import { download, make } from "../workbench/dom.ts";
 
 for (const button of document.querySelectorAll<HTMLElement>("[data-vectors]"))
-  button.addEventListener("click", () => downloadVectors(button));
+  button.addEventListener("click", ({ detail }) => detail < 2 && downloadVectors(button));
 
 function downloadVectors(button: HTMLElement): void {
   const messages = button.dataset.vectors!;

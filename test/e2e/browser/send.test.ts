@@ -120,6 +120,13 @@ test.for([
   await expect.poll(dialogOf(page), POLL).toMatch(summary);
 });
 
+test("double clicks send a request once, and leave its response open", async () => {
+  const page = await visit("CreateTopics/v7/", "--to", broker.to, "--allow-changes");
+  await page.getByRole("button", { name: "Send", exact: true }).dblclick();
+  await page.getByRole("button", { name: "Send anyway" }).dblclick();
+  await expect.poll(dialogOf(page), POLL).toContain("Response from");
+});
+
 test("a share link sends nothing until you press Send and confirm", async () => {
   const page = await visit("DeleteGroups/v2/", "--to", broker.to, "--allow-changes");
   const before = connections;
@@ -142,6 +149,16 @@ test("Troubleshoot diagnoses the cluster, and shows names as text", async () => 
   await expect.poll(() => findings.textContent(), POLL).toMatch(/from this host.*Connectionok.*Not checked/);
   expect(await findings.textContent()).toContain("<i>orders</i>");
   expect(await page.locator("#cluster-command").isVisible()).toBe(false);
+});
+
+test("a double click on Diagnose doesn't stop the diagnosis", async () => {
+  const page = await visit("troubleshoot/", "--to", broker.to);
+  const methods: string[] = [];
+  page.on("request", (request) => request.url().endsWith("/diagnose") && methods.push(request.method()));
+  await page.getByRole("spinbutton", { name: "Seconds to watch" }).fill("1");
+  await page.getByRole("button", { name: "Diagnose", exact: true }).dblclick();
+  await page.getByRole("region", { name: "Findings" }).waitFor();
+  expect(methods).toEqual(["POST"]);
 });
 
 test("without --to, the page offers the command", async () => {
