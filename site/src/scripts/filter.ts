@@ -33,6 +33,19 @@ function update(): void {
   document.getElementById("none")!.hidden = count > 0;
 }
 
+/** Clears the filter if it hides the row that a link leads to. */
+function revealTarget(): void {
+  const row = rows.find(({ id }) => `#${id}` === location.hash);
+  if (!row?.hidden) return;
+  form.reset();
+  update();
+  row.scrollIntoView();
+}
+
+// Unlike "hashchange", this also follows a link to the current address.
+addEventListener("popstate", revealTarget);
+// The Back button restores the form after this script has run.
+addEventListener("pageshow", update);
 form.addEventListener("input", update);
 form.addEventListener("submit", (event) => event.preventDefault());
 update();

@@ -5,7 +5,9 @@ import { searchLongPastes, showSearch } from "./search.ts";
 
 const ask = document.querySelector<HTMLInputElement>("#ask")!;
 searchLongPastes("", ask);
-ask.addEventListener("input", () => showSearch("", ask.value));
+ask.addEventListener("input", moveTextToSearch);
+// You may have typed before this script loaded.
+if (ask.value) moveTextToSearch();
 
 const card = document.querySelector<HTMLElement>(".wrong-byte")!;
 let editor: Promise<RequestEditor> | undefined;
@@ -29,6 +31,11 @@ card.addEventListener("input", (event) => {
 card.addEventListener("focusout", ({ target }) => {
   if (target instanceof HTMLInputElement && target.value.length < 2) target.value = target.defaultValue;
 });
+
+function moveTextToSearch(): void {
+  showSearch("", ask.value);
+  ask.value = "";
+}
 
 async function edit(change: (loaded: RequestEditor) => void): Promise<void> {
   const output = card.querySelector("output")!;

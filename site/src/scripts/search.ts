@@ -1,5 +1,5 @@
 // The search above the page. Its index is fetched when somebody first opens it.
-import type { Update } from "../search/dialog.ts";
+import type { Update, UpdateOptions } from "../search/dialog.ts";
 import type { Entry } from "../search/entry.ts";
 
 const LONG_PASTE = 200;
@@ -17,7 +17,7 @@ export function showSearch(root: string, text = "", pasted?: string): void {
   const input = dialog.querySelector("input")!;
   if (text) input.value = text;
   else input.select();
-  void showResults(root, pasted);
+  void showResults(root, { pasted });
 }
 
 /** Searches for long pastes as they are, because a field would join their lines. */
@@ -30,13 +30,19 @@ export function searchLongPastes(root: string, input: HTMLInputElement): void {
   });
 }
 
-async function showResults(root: string, pasted?: string): Promise<void> {
+async function showResults(root: string, options: UpdateOptions = {}): Promise<void> {
   const load = (file: string): Promise<Entry[]> => fetch(root + file).then((response) => response.json());
   // The large index is requested last, so that it doesn't slow down the names.
   loaded ??= Promise.all([import("../search/dialog.ts"), load("search-names.json")]).then(
-    ([{ connectDialog }, names]) => connectDialog(dialog!, root, names, load("search.json")),
+    ([{ connectDialog }, names]) => connectDialog(dialog!, root, names, () => load("search.json")),
   );
-  (await loaded)(pasted);
+  await loaded.then(
+    (update) => update(options),
+    () => {
+      loaded = undefined;
+      dialog!.querySelector("output")!.textContent = "The search didn't load. Try again, or reload the page.";
+    },
+  );
 }
 
 function createDialog(root: string): HTMLDialogElement {
@@ -54,7 +60,10 @@ function createDialog(root: string): HTMLDialogElement {
   own.addEventListener("click", (event) => event.target === own && own.close());
   input.addEventListener("input", () => showResults(root));
   searchLongPastes(root, input);
-  own.querySelector("form")!.addEventListener("submit", (event) => event.preventDefault());
+  own.querySelector("form")!.addEventListener("submit", (event) => {
+    event.preventDefault();
+    void showResults(root, { opensFirst: true });
+  });
   document.body.append(own);
   return own;
 }

@@ -12,24 +12,34 @@ const HAS_WORDS = /[g-wyz]/i;
 const MIN_ERROR_WORDS = 4;
 const MIDDLE_BUTTON = 1;
 
-/** Shows the results for the text in the field. `pasted` is the whole of a long paste, whose start is in the field. */
-export type Update = (pasted?: string) => void;
+/** Shows the results for the text in the field. */
+export type Update = (options: UpdateOptions) => void;
+
+/** How a text got into the field, and what to do with its results. */
+export interface UpdateOptions {
+  /** The whole of a long paste, whose start is in the field. */
+  pasted?: string | undefined;
+  /** Whether you pressed Enter before there was a result. The first one then opens when it arrives. */
+  opensFirst?: boolean;
+}
 
 /**
  * Makes the search dialog show results, and open them.
- * @param names what it finds until all `entries` are loaded and indexed
+ * @param names what it finds until all entries are loaded and indexed
+ * @param loadEntries is called again by the next search if it fails
  */
 export function connectDialog(
   dialog: HTMLDialogElement,
   root: string,
   names: readonly Entry[],
-  entries: Promise<readonly Entry[]>,
+  loadEntries: () => Promise<readonly Entry[]>,
 ): Update {
   const input = dialog.querySelector("input")!;
   const results = dialog.querySelector<HTMLElement>(".results")!;
   let search = createNameSearch(names, "Loading more results…");
   let hasAllEntries = false;
   let hasFailed = false;
+  let isWaitingToOpen = false;
   const recognizer = new Recognizer();
   let long: { start: string; text: string } | undefined;
   /** The address of the result that you moved to. It stays selected when more results arrive. */
@@ -63,7 +73,7 @@ export function connectDialog(
     const at = all.findIndex((option) => option.ariaSelected === "true");
     if (event.key === "ArrowDown") select(all[(at + 1) % all.length]);
     else if (event.key === "ArrowUp") select(all.at(at - 1));
-    else if (event.key === "Enter") go(all[at], event.ctrlKey || event.metaKey);
+    else if (event.key === "Enter" && all[at]) go(all[at], event.ctrlKey || event.metaKey);
     else return;
     chosenUrl = all.find((option) => option.ariaSelected === "true")?.dataset.url;
     event.preventDefault();
@@ -89,7 +99,7 @@ export function connectDialog(
       const hasMessage = opinions[0]?.message !== undefined;
       if (hasMessage || isKnown) show(text, opinions);
       const [first] = options();
-      if (isPasted && (hasMessage || !isKnown) && first?.dataset.takesText) go(first);
+      if (isWaitingToOpen || (isPasted && (hasMessage || !isKnown) && first?.dataset.takesText)) go(first);
     };
     const ask = (): void =>
       recognizer.ask(text, {}, (answer) => answered("recognized" in answer ? answer.recognized.opinions : []));
@@ -97,29 +107,31 @@ export function connectDialog(
     show(text);
     const mayBeError = HAS_WORDS.test(text) && text.trim().split(/\s+/, MIN_ERROR_WORDS).length === MIN_ERROR_WORDS;
     results.ariaBusy = mayBeError && !hasFailed ? "true" : null;
+    if (isWaitingToOpen && dialog.open && !results.ariaBusy) go(options()[0]);
     // The recognizer is large, and its opinions need the entries.
     if (!hasAllEntries) return;
     if (HAS_WORDS.test(text)) timer = setTimeout(ask, isPasted ? 0 : PAUSE_MS);
     else answered([]);
   };
 
-  void entries
-    .then(createSearch)
-    .then(
-      (fullSearch) => {
-        search = fullSearch;
-        hasAllEntries = true;
-      },
-      () => {
-        search = createNameSearch(names, "Only names could be loaded. Reload the page.");
-        hasFailed = true;
-      },
-    )
-    .then(() => refresh(long?.start === input.value));
+  const loadIndex = async (): Promise<void> => {
+    hasFailed = false;
+    try {
+      search = await createSearch(await loadEntries());
+      hasAllEntries = true;
+    } catch {
+      search = createNameSearch(names, "Only names could be loaded. Search again to load the rest.");
+      hasFailed = true;
+    }
+    refresh(long?.start === input.value);
+  };
+  void loadIndex();
 
-  return (pasted) => {
+  return ({ pasted, opensFirst = false }) => {
+    if (hasFailed) void loadIndex();
     if (pasted !== undefined) long = { start: input.value, text: pasted };
     chosenUrl = undefined;
+    isWaitingToOpen = opensFirst;
     refresh(pasted !== undefined);
   };
 }
