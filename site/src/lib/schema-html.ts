@@ -27,7 +27,7 @@ export function schemaHtml({ layout: { schema, struct } }: Specimen): string {
     linesBySchema.get(schema) ??
     schemaLines(schema).map(({ text, schemaPath }) => ({
       depth: Math.min(Math.floor(text.search(/[^ ]|$/) / 2), DEEPEST_INDENT),
-      html: colourLine(text.trim()),
+      html: colourLine(text.trimEnd()).replace(/^\s+/, "<span>$&</span>"),
       schemaPath,
     }));
   linesBySchema.set(schema, lines);

@@ -1,35 +1,53 @@
 import { LITERALS } from "kafka-wire/internal/render";
 import { fromHex } from "kafka-wire/internal/wire";
 
-/** Starts the buttons below a message's bytes: they copy the bytes as hex or as code, and send a request. */
+/** Starts the buttons of each message: they copy its bytes as hex or as code, copy its schema, and send a request. */
 export function addCopying(): void {
   for (const actions of document.querySelectorAll<HTMLElement>(".actions[data-hex]")) {
     const forms = actions.querySelector("select")!;
     for (const name of [...Object.keys(LITERALS), "kwire decode"]) if (name !== "hex") forms.append(new Option(name));
-    forms.addEventListener("change", async () => {
-      await copy(actions, forms.value);
-      forms.value = "";
-    });
-    actions.querySelector("[name=copy]")!.addEventListener("click", () => void copy(actions, "hex"));
+    forms.addEventListener("change", () => forms.value && copyBytes(actions, forms.value));
+    // The choice stays while the arrow keys move through the list. Afterwards, you can choose it again.
+    for (const type of ["blur", "pointerdown"])
+      forms.addEventListener(type, () => {
+        forms.value = "";
+      });
+    actions.querySelector("[name=copy]")!.addEventListener("click", () => copyBytes(actions, "hex"));
     actions.querySelector("[name=send]")?.addEventListener("click", () => void send(actions));
   }
+  for (const actions of document.querySelectorAll<HTMLElement>(".schema-title .actions")) {
+    const schema = actions.closest(".part")!.querySelector(".schema")!;
+    actions.querySelector("button")!.addEventListener("click", () => void copy(actions, schema.textContent, "Copied"));
+  }
 }
 
-async function send({ dataset: { hex, working } }: HTMLElement): Promise<void> {
-  const { openSendDialog, sendWorkingRequest } = await import("../send/send-dialog.ts");
+async function send(actions: HTMLElement): Promise<void> {
+  const { hex, working } = actions.dataset;
+  const sender = await import("../send/send-dialog.ts").catch(() => undefined);
+  if (!sender) return say(actions, "A part of this page didn't load. Reload the page.");
+  // A second click can come while the code loads.
+  if (document.querySelector("dialog[open]")) return;
   const sample = fromHex(hex!)!;
-  if (working === undefined) openSendDialog(sample);
-  else sendWorkingRequest(JSON.parse(working), sample);
+  if (working === undefined) sender.openSendDialog(sample);
+  else sender.sendWorkingRequest(JSON.parse(working), sample);
 }
 
-async function copy(actions: HTMLElement, form: string): Promise<void> {
+function copyBytes(actions: HTMLElement, form: string): void {
   const { hex, command } = actions.dataset;
   const writeLiteral = LITERALS[form as keyof typeof LITERALS];
-  const output = actions.querySelector("output")!;
+  const text = writeLiteral ? writeLiteral(fromHex(hex!)!) : `echo ${hex} | ${command}`;
+  void copy(actions, text, `Copied as ${form}`);
+}
+
+async function copy(actions: HTMLElement, text: string, confirmation: string): Promise<void> {
   try {
-    await navigator.clipboard.writeText(writeLiteral ? writeLiteral(fromHex(hex!)!) : `echo ${hex} | ${command}`);
-    output.textContent = `Copied as ${form}`;
+    await navigator.clipboard.writeText(text);
+    say(actions, confirmation);
   } catch {
-    output.textContent = "Your browser doesn't allow copying here";
+    say(actions, "Your browser doesn't allow copying here");
   }
+}
+
+function say(actions: HTMLElement, text: string): void {
+  actions.querySelector("output")!.textContent = text;
 }

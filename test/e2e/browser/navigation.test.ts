@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { kwire } from "../../cli/run.ts";
-import { open, useSite } from "./open-site.ts";
+import { isInView, open, PHONE, useSite } from "./open-site.ts";
 
 useSite();
 
@@ -88,7 +88,81 @@ test("bytes are copied in the form that you need", async () => {
   expect(await clipboard()).toMatch(/^echo 0000001c0{8}\w+ \| kwire decode Vote 2 --response$/);
 });
 
+test("the arrow keys go through the formats of the bytes", async () => {
+  const page = await open("Vote/v2/", { permissions: ["clipboard-read", "clipboard-write"] });
+  const list = page.locator("[data-m=request] select");
+  for (const format of (await list.locator("option").allTextContents()).slice(1, 4)) {
+    await list.press("ArrowDown");
+    await page.locator("#request output", { hasText: `Copied as ${format}` }).waitFor();
+  }
+});
+
+test("a schema is copied with its indentation, by its button or as a selection", async () => {
+  const page = await open("Vote/v2/", { permissions: ["clipboard-read", "clipboard-write"] });
+  await page.locator("#response").getByRole("button", { name: "Copy schema" }).click();
+  await page.locator("#response-schema output", { hasText: "Copied" }).waitFor();
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  expect(copied).toContain('\n    { "name": "ErrorCode", ');
+  await page.locator("#response .schema").selectText();
+  expect(await page.evaluate(() => getSelection()!.toString().trim())).toBe(copied.trim());
+});
+
+test("a type's links to its neighbours fit a phone", async () => {
+  const page = await open("types/compact-string/", PHONE);
+  const { x, width } = (await page.locator("a[rel=next]").boundingBox())!;
+  expect(x + width).toBeLessThanOrEqual(390);
+});
+
 describe("the search", () => {
+  test.each(["search-names.json", "search.json"])("loads %s again after a failure", async (file) => {
+    const page = await open("Vote/v2/");
+    await page.route(`**/${file}`, (route) => route.abort(), { times: 1 });
+    await page.keyboard.press("/");
+    await page.keyboard.type("t");
+    await page.locator(".search output", { hasText: /didn't load|Only names|results?$/ }).waitFor();
+    await page.fill("#query", "tombstone");
+    await page.locator(".search [role=option]").first().waitFor();
+  });
+
+  test.each(["search-names.json", "search.json"])("follows an Enter that comes before %s", async (file) => {
+    const page = await open("Vote/v2/");
+    const { promise: mayArrive, resolve: letArrive } = Promise.withResolvers<void>();
+    await page.route(`**/${file}`, (route) => mayArrive.then(() => route.continue()));
+    await page.keyboard.press("/");
+    await page.fill("#query", "KIP-848");
+    await page.keyboard.press("Enter");
+    letArrive();
+    await page.waitForURL(/848/);
+  });
+
+  test("stays open after a double click on its button", async () => {
+    const page = await open("Vote/v2/");
+    await page.dblclick("#search-button");
+    await page.keyboard.type("vote");
+    expect(await page.inputValue("#query")).toBe("vote");
+  });
+
+  test("starts again on the home page after Escape", async () => {
+    const page = await open("");
+    await page.locator("#ask").pressSequentially("fetch");
+    await page.keyboard.press("Escape");
+    await page.keyboard.type("vote v2");
+    expect(await page.inputValue("#query")).toBe("vote v2");
+  });
+
+  test("clears a filter that hides its result", async () => {
+    const page = await open("errors/");
+    // The second time, the address doesn't change.
+    for (let time = 0; time < 2; time++) {
+      await page.fill("#filter [name=q]", "35");
+      await page.click("#search-button");
+      await page.fill("#query", "error code 27");
+      await page.locator(".search [aria-selected=true]", { hasText: "REBALANCE_IN_PROGRESS" }).waitFor();
+      await page.keyboard.press("Enter");
+      await expect.poll(() => isInView(page, "#REBALANCE_IN_PROGRESS")).toBe(true);
+    }
+  });
+
   test("is a key away on every page, and leads to the field", async () => {
     const page = await open("types/uvarint/");
     await page.keyboard.press("/");
