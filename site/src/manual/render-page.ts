@@ -76,12 +76,30 @@ const PHONE_ROW_LENGTH = 30;
 function renderTable({ header, rows }: Tokens.Table, parser: Parser): string {
   const headings = header.map(({ tokens }) => parser.parseInline(tokens));
   const renderCell = ({ tokens }: Tokens.TableCell, column: number): string =>
-    `<td data-heading="${escapeHtml(textOf(headings[column]!))}">${parser.parseInline(tokens)}</td>\n`;
+    `<td data-heading="${escapeHtml(textOf(headings[column]!))}">${markCodeWords(parser.parseInline(tokens))}</td>\n`;
   const hasLongRow = [header, ...rows].some((row) => row.map(({ text }) => text).join("").length > PHONE_ROW_LENGTH);
-  return `<table${header.length > 2 && hasLongRow ? ' class="stack"' : ""}>
+  const longestWords = header.map((_, column) =>
+    findLongestWord(
+      rows.map((row) => row[column]!),
+      parser,
+    ),
+  );
+  const isStacked = header.length > 2 ? hasLongRow : longestWords.join("").length > PHONE_ROW_LENGTH;
+  return `<table${isStacked ? ' class="stack"' : ""}>
 <thead><tr>${headings.map((heading) => `<th scope="col">${heading}</th>\n`).join("")}</tr></thead>
 <tbody>${rows.map((row) => `<tr>${row.map(renderCell).join("")}</tr>`).join("")}</tbody>
 </table>\n`;
+}
+
+/** Returns the word that decides how narrow a column can be. */
+function findLongestWord(cells: readonly Tokens.TableCell[], parser: Parser): string {
+  const words = cells.flatMap(({ tokens }) => textOf(parser.parseInline(tokens)).split(" "));
+  return words.reduce((longest, word) => (word.length > longest.length ? word : longest), "");
+}
+
+/** Gives each word of code an element, so that the stylesheet can keep it on one line. */
+function markCodeWords(html: string): string {
+  return html.replace(/(?<=<code>)[^<]+/g, (code) => code.replace(/\S+/g, "<span>$&</span>"));
 }
 
 const ENTITIES: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
-import { open, useSite } from "./open-site.ts";
+import { open, PHONE, useSite } from "./open-site.ts";
 
 useSite();
 
@@ -131,3 +131,26 @@ test.each([
   const heading = (await page.locator(":target").boundingBox())!;
   expect(heading.y).toBeGreaterThanOrEqual(bar.y + bar.height);
 });
+
+test.each(["terms", "send", "commands/tap"])(
+  "on a phone, the tables of %s keep each word of code whole",
+  async (slug) => {
+    const page = await open(`docs/${slug}/`, PHONE);
+    const broken = await page.locator("td code").evaluateAll((codes) =>
+      codes.flatMap((code) => {
+        const texts = document.createTreeWalker(code, NodeFilter.SHOW_TEXT);
+        const words: string[] = [];
+        // A line has room for 40 characters.
+        while (texts.nextNode())
+          for (const { 0: word, index } of texts.currentNode.textContent!.matchAll(/(?<!\S)\S{1,40}(?!\S)/g)) {
+            const range = new Range();
+            range.setStart(texts.currentNode, index);
+            range.setEnd(texts.currentNode, index + word.length);
+            if (range.getClientRects().length > 1 || range.getBoundingClientRect().right > innerWidth) words.push(word);
+          }
+        return words;
+      }),
+    );
+    expect(broken).toEqual([]);
+  },
+);
