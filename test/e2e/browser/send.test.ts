@@ -121,10 +121,12 @@ test.for([
 });
 
 test("double clicks send a request once, and leave its response open", async () => {
-  const page = await visit("CreateTopics/v7/", "--to", broker.to, "--allow-changes");
+  const page = await visit("DeleteGroups/v2/", "--to", broker.to, "--allow-changes");
+  const before = connections;
   await page.getByRole("button", { name: "Send", exact: true }).dblclick();
   await page.getByRole("button", { name: "Send anyway" }).dblclick();
   await expect.poll(dialogOf(page), POLL).toContain("Response from");
+  expect(connections).toBe(before + 1);
 });
 
 test("a share link sends nothing until you press Send and confirm", async () => {
