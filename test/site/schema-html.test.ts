@@ -21,11 +21,11 @@ function renderLines(version: number): string[] {
 
 test("values are coloured by their key, and all text stays text", () => {
   const lines = renderLines(0);
-  expect(lines[1]).toBe('<span class="i1"><span>  </span>// "name": "&lt;Comment&gt;"');
+  expect(lines[1]).toBe('<span class="i1">  // "name": "&lt;Comment&gt;"');
   expect(lines.slice(4, 7)).toEqual([
-    '<span class="i2 has"><span>    </span>{ "name": <b>"Old"</b>, "type": <var>"string"</var>, "versions": <samp>"0"</samp>, "default": <i>"&lt;script&gt;"</i>,',
-    '<span class="i3 has"><span>      </span>"about": "Has \\"name\\": \\"&lt;img&gt;\\" // inside." },',
-    '<span class="i2 past"><span>    </span>{ "name": <s>"New"</s>, "type": <var>"int8"</var>, "versions": <samp>"1+"</samp>, "tag": <em>0</em>, "taggedVersions": <em>"1+"</em> }',
+    '<span class="i2 has">    { "name": <b>"Old"</b>, "type": <var>"string"</var>, "versions": <samp>"0"</samp>, "default": <i>"&lt;script&gt;"</i>,',
+    '<span class="i3 has">      "about": "Has \\"name\\": \\"&lt;img&gt;\\" // inside." },',
+    '<span class="i2 past">    { "name": <s>"New"</s>, "type": <var>"int8"</var>, "versions": <samp>"1+"</samp>, "tag": <em>0</em>, "taggedVersions": <em>"1+"</em> }',
   ]);
 });
 

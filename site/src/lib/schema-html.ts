@@ -27,14 +27,15 @@ export function schemaHtml({ layout: { schema, struct } }: Specimen): string {
     linesBySchema.get(schema) ??
     schemaLines(schema).map(({ text, schemaPath }) => ({
       depth: Math.min(Math.floor(text.search(/[^ ]|$/) / 2), DEEPEST_INDENT),
-      html: colourLine(text.trimEnd()).replace(/^\s+/, "<span>$&</span>"),
+      html: colourLine(text.trim()),
       schemaPath,
     }));
   linesBySchema.set(schema, lines);
   const renderLine = ({ depth, html, schemaPath }: (typeof lines)[number]): string => {
-    if (schemaPath === undefined) return `<span class="i${depth}">${html}\n</span>`;
-    if (presentPaths.has(schemaPath)) return `<span class="i${depth} has">${html}\n</span>`;
-    return `<span class="i${depth} past">${html.replace(/(?<=<\/?)b>/g, "s>")}\n</span>`;
+    const line = "  ".repeat(depth) + html;
+    if (schemaPath === undefined) return `<span class="i${depth}">${line}\n</span>`;
+    if (presentPaths.has(schemaPath)) return `<span class="i${depth} has">${line}\n</span>`;
+    return `<span class="i${depth} past">${line.replace(/(?<=<\/?)b>/g, "s>")}\n</span>`;
   };
   return lines.map(renderLine).join("");
 }
