@@ -19,7 +19,8 @@ import { describeNullable } from "../message/nullable.ts";
 import { anatomyDetails } from "./anatomy.ts";
 import { button, make, withCode } from "./dom.ts";
 import { replaceKeepingFocus } from "./editing-dom.ts";
-import { typedBytes, valueControl } from "./value-input.ts";
+import { readBytes, typedFieldOf } from "./typed-field.ts";
+import { valueControl } from "./value-input.ts";
 
 const MAX_HEX = 8;
 
@@ -99,10 +100,11 @@ export class FieldPanel {
   }
 
   #value(place: Place, editing: Editing): HTMLElement {
-    const control = valueControl(`Value of ${nameOf(place.node)}`, editing);
-    const form = make("form", {}, control);
+    const field = typedFieldOf(place, editing);
+    const { control, extras } = valueControl(`Value of ${nameOf(place.node)}`, field);
+    const form = make("form", {}, control, ...extras);
     const apply = (): void => {
-      if (control.value === editing.text) return;
+      if (control.value === field.text) return;
       const wrong = this.#events.setValue(place, control.value);
       control.setCustomValidity(wrong ?? "");
       if (wrong) control.reportValidity();
@@ -172,11 +174,11 @@ export class FieldPanel {
     });
     const data = make("input", { placeholder: "bytes as hex", ariaLabel: "Bytes of the unknown tagged field" });
     const addUnknown = (): void => {
-      const bytes = typedBytes(data.value);
+      const bytes = readBytes(data.value, false);
       const wrong =
-        typeof bytes === "string"
-          ? bytes
-          : this.#events.edit({ kind: "add-tag", id, tag: Number(tag.value), data: bytes });
+        "wrong" in bytes
+          ? bytes.wrong
+          : this.#events.edit({ kind: "add-tag", id, tag: Number(tag.value), data: bytes.value });
       tag.setCustomValidity(wrong ?? "");
       if (wrong) tag.reportValidity();
     };

@@ -1,40 +1,33 @@
-import type { Editing } from "kafka-wire/internal/edit";
-import { fromHex } from "kafka-wire/internal/wire";
 import { make } from "./dom.ts";
+import type { TypedField } from "./typed-field.ts";
 
 /** Something to type or choose a value with. */
-export type ValueControl = HTMLInputElement | HTMLSelectElement;
-
-/** Makes the control for a value: a list if its values have names, otherwise an input. */
-export function valueControl(name: string, { input, text, choices }: Editing): ValueControl {
-  const named =
-    input === "bool"
-      ? [
-          { value: "false", name: "false" },
-          { value: "true", name: "true" },
-        ]
-      : input === "choice"
-        ? choices.map(({ value, name }) => ({ value, name: `${value} ${name}` }))
-        : [];
-  if (named.length === 0)
-    return make("input", { defaultValue: text, spellcheck: false, autocomplete: "off", ariaLabel: name });
-  const select = make("select", { ariaLabel: name });
-  if (!named.some(({ value }) => value === text)) select.add(new Option(text, text, false, true));
-  for (const { value, name } of named) select.add(new Option(name, value, false, value === text));
-  return select;
+export interface ValueControl {
+  control: HTMLInputElement | HTMLSelectElement;
+  /** What goes after the control: its suggestions, and the format of typed bytes. */
+  extras: HTMLElement[];
 }
 
-let readInput: typeof import("./later.ts").readInput | undefined;
+let listCount = 0;
 
-/** Loads the formats of bytes besides hex. */
-export async function loadFormats(): Promise<void> {
-  ({ readInput } = await import("./later.ts"));
-}
-
-/** The bytes that were typed, or why there are none. */
-export function typedBytes(text: string): Uint8Array | string {
-  const hex = fromHex(text.replace(/\s/g, ""));
-  const read = hex ? undefined : readInput?.(text);
-  if (read?.kind === "bytes" && !read.error) return read.bytes;
-  return hex ?? ((read?.kind === "bytes" && read.error?.message) || "expected hex, base64 or a list of bytes");
+/** Makes the control for a value. */
+export function valueControl(name: string, { text, options, hasOnlyOptions, read }: TypedField): ValueControl {
+  const items = options.map(({ value, label }) => new Option(label, value, false, value === text));
+  if (hasOnlyOptions) return { control: make("select", { ariaLabel: name }, ...items), extras: [] };
+  const control = make("input", { defaultValue: text, spellcheck: false, autocomplete: "off", ariaLabel: name });
+  if (items.length > 0) {
+    const list = make("datalist", { id: `named-values-${++listCount}` }, ...items);
+    control.setAttribute("list", list.id);
+    return { control, extras: [list] };
+  }
+  const format = make("small", { className: "soft", ariaLive: "polite" });
+  const showFormat = (): void => {
+    const typed = read(control.value);
+    const name = "wrong" in typed ? "hex" : typed.format;
+    format.textContent = name ? ` as ${name}` : "";
+    if (name) control.title = 'Type text in quotes, or hex after 0x: "hello" or 0x68656c6c6f';
+  };
+  control.addEventListener("input", showFormat);
+  showFormat();
+  return { control, extras: [format] };
 }

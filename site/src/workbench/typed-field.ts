@@ -1,0 +1,58 @@
+// What the control of a value shows, and what typed text means there.
+import type { Editing, Place } from "kafka-wire/internal/edit";
+import { decodeUtf8, encodeUtf8, fromHex } from "kafka-wire/internal/wire";
+
+/** What typed text stands for. Bytes come with the name of the format that they were typed in. */
+export type TypedValue = { value: string | Uint8Array; format?: string } | { wrong: string };
+
+/** A field as you type it. */
+export interface TypedField {
+  /** Its value now. */
+  text: string;
+  options: readonly { value: string; label: string }[];
+  /** Whether the options are all possible values. Otherwise they are suggestions. */
+  hasOnlyOptions: boolean;
+  read(text: string): TypedValue;
+}
+
+const BOOLEANS = ["false", "true"].map((value) => ({ value, label: value }));
+
+let readInput: typeof import("./later.ts").readInput | undefined;
+
+/** Loads the formats of bytes besides hex and text. */
+export async function loadFormats(): Promise<void> {
+  ({ readInput } = await import("./later.ts"));
+}
+
+/** Returns how to type the value of a place. Bytes that are text are shown in quotes, and other bytes as hex. */
+export function typedFieldOf({ node }: Place, { input, text, choices }: Editing): TypedField {
+  const read = (value: string): TypedValue => ({ value });
+  if (input === "bool") return { text, options: BOOLEANS, hasOnlyOptions: true, read };
+  const named = input === "choice" ? choices : [];
+  const options = named.map(({ value, name }) => ({ value, label: `${value} ${name}` }));
+  const field = { text, options, hasOnlyOptions: false, read };
+  if (input !== "bytes") return field;
+  const content = decodeUtf8(node.value instanceof Uint8Array ? node.value : new Uint8Array());
+  // The parts of a record usually hold text, and the bytes fields of a message don't.
+  const isText = text === "" ? node.of.kind !== "field" : !content.broken && !/\p{Cc}/u.test(content.text);
+  const shown = isText && text !== "" ? `"${content.text}"` : text;
+  return { ...field, text: shown, read: (typed) => readBytes(typed, isText) };
+}
+
+/**
+ * Reads typed bytes. Quotes always mean text, and `0x` always means hex.
+ * @param isText whether anything else is text
+ */
+export function readBytes(typed: string, isText: boolean): { value: Uint8Array; format: string } | { wrong: string } {
+  const quoted = /^\s*"(.*)"\s*$/s.exec(typed)?.[1];
+  const isPlainText = isText && !typed.startsWith("0x");
+  if (quoted !== undefined || isPlainText) return { value: encodeUtf8(quoted ?? typed), format: "text" };
+  const digits = typed.replace(/^0x|\s/g, "");
+  const hex = fromHex(digits);
+  if (hex) return { value: hex, format: "hex" };
+  // Hex with a missing digit could be mistaken for base64.
+  if (/^[\da-f]+$/i.test(digits)) return { wrong: "expected two hex digits for each byte, or text in quotes" };
+  const read = readInput?.(typed);
+  if (read?.kind !== "bytes") return { wrong: "expected hex, base64, a list of bytes, or text in quotes" };
+  return read.error ? { wrong: read.error.message } : { value: read.bytes, format: read.format };
+}

@@ -1,0 +1,107 @@
+/// <reference lib="dom" />
+import { expect, test } from "vitest";
+import { loadFormats, type TypedField, typedFieldOf } from "../../site/src/workbench/typed-field.ts";
+import { defaultCatalog } from "../../src/core/catalog/index.ts";
+import { BATCH, encodeBatch, MESSAGE, RECORD, RECORD_HEADER } from "../../src/core/records/index.ts";
+import { kindOf, type Part, typeOfValue } from "../../src/core/trace/index.ts";
+import { toHex } from "../../src/core/wire/index.ts";
+import {
+  applyEdit,
+  type Editing,
+  editingOf,
+  idOf,
+  openDoc,
+  type Place,
+  placeOf,
+  placesIn,
+  presetDoc,
+  rootOf,
+  type Subject,
+  type View,
+} from "../../src/inspect/edit/index.ts";
+
+const catalog = defaultCatalog();
+await loadFormats();
+
+const fieldAt = (view: View, place: Place): TypedField => typedFieldOf(place, editingOf(catalog, view, place));
+
+/** Types a value as the editor does, and returns what the control shows afterwards. */
+function typeInto(view: View, place: Place, text: string): string {
+  const { options, hasOnlyOptions, read } = fieldAt(view, place);
+  if (hasOnlyOptions && !options.some(({ value }) => value === text)) return "not in the list";
+  const typed = read(text);
+  if ("wrong" in typed) return typed.wrong;
+  const edited = applyEdit(catalog, view, { kind: "value", id: idOf(place), value: typed.value }).view;
+  const after = placeOf(edited, idOf(place));
+  return after ? fieldAt(edited, after).text : "gone";
+}
+
+function ordinaryValue({ node }: Place, { input, range }: Editing): string {
+  if (range) return "77";
+  if (input === "bytes") return '"hello world"';
+  const values: Record<string, string> = { bool: "true", uuid: "q1Sh-9_ISia_zwGINzRvyQ", float64: "1.5" };
+  return values[typeOfValue(node)?.kind ?? ""] ?? "orders";
+}
+
+/** Another value in these places makes the bytes another message. */
+function decidesLayout({ node }: Place): boolean {
+  const parts: readonly unknown[] = [BATCH.magic, BATCH.attributes, MESSAGE.magic, MESSAGE.attributes];
+  return parts.includes(node.of) || (node.of.kind === "field" && /^RequestApi(?:Key|Version)$/.test(node.of.name));
+}
+
+const subjects = [...catalog.messages.values()].flatMap((schema): Subject[] => {
+  const api = catalog.apiOf(schema)?.name;
+  const direction = schema.type === "request" ? "request" : "response";
+  return catalog
+    .versions(schema.name)
+    .map((version) =>
+      api
+        ? { kind: "frame", api, direction, version, sizePrefix: true }
+        : { kind: "message", name: schema.name, version, stored: false },
+    );
+});
+
+test("every field of every sample takes an ordinary value", () => {
+  const refused: string[] = [];
+  let count = 0;
+  for (const subject of subjects) {
+    const view = openDoc(catalog, presetDoc(catalog, subject, "everything"));
+    for (const place of placesIn(rootOf(view))) {
+      const editing = editingOf(catalog, view, place);
+      if (!editing.input || editing.derived || kindOf(place.node) !== "value" || decidesLayout(place)) continue;
+      const text = ordinaryValue(place, editing);
+      const shown = typeInto(view, place, text);
+      if (shown !== text) refused.push(`${JSON.stringify(subject)} ${idOf(place)}: ${shown}`);
+      count++;
+    }
+  }
+  expect(refused).toEqual([]);
+  expect(count).toBeGreaterThan(5000);
+});
+
+function recordField(part: Part, content: string | null): TypedField {
+  const value = content === null ? null : Buffer.from(content, "latin1");
+  const bytes = encodeBatch({ records: [{ timestamp: 1n, key: value, value, headers: [{ key: "h", value }] }] });
+  const view = openDoc(catalog, { subject: { kind: "records" }, bytes, locks: [] });
+  return fieldAt(view, [...placesIn(rootOf(view))].find(({ node }) => node.of === part)!);
+}
+
+test.each([
+  ["hi", '"hi"', "2024", "text 32303234"],
+  ["hi", '"hi"', '"a b"', "text 612062"],
+  ["hi", '"hi"', '{"a":1}', "text 7b2261223a317d"],
+  ["hi", '"hi"', "0x20 24", "hex 2024"],
+  ["hi", '"hi"', '"0x"', "text 3078"],
+  [null, "", "test", "text 74657374"],
+  ["\x00\x01", "0001", "2024", "hex 2024"],
+  ["\xff", "ff", '"2024"', "text 32303234"],
+  ["a\nb", "610a62", "202", "expected two hex digits for each byte, or text in quotes"],
+  ["\xff", "ff", "hello, world", "expected hex, base64, a list of bytes, or text in quotes"],
+])("a key, value or header of %j is shown as %s, and reads %s as: %s", (content, shown, text, expected) => {
+  for (const part of [RECORD.key, RECORD.value, RECORD_HEADER.value]) {
+    const field = recordField(part, content);
+    const typed = field.read(text);
+    expect(field.text).toBe(shown);
+    expect("wrong" in typed ? typed.wrong : `${typed.format} ${toHex(typed.value as Uint8Array)}`).toBe(expected);
+  }
+});
