@@ -8,6 +8,7 @@ import { absentFieldsHtml } from "../message/absent-fields.ts";
 import { regionsIn } from "../message/byte-layout.ts";
 import { renderSplit, type SplitHtml } from "../message/split.ts";
 import { type Traced, tracedBytes } from "../message/traced.ts";
+import { isReadableInBrowser } from "./browser-reading.ts";
 import { toWorkbenchFragment } from "./bytes-fragment.ts";
 import { catalog } from "./catalog.ts";
 import { renderContentHtml } from "./formats.ts";
@@ -27,8 +28,8 @@ export interface MessageView {
   absentFields: string;
   regions: ReadonlySet<Region>;
   hex: string;
-  /** The part of the workbench's address that opens these bytes. */
-  share: string;
+  /** The part of the workbench's address that opens these bytes; undefined if it can't read them. */
+  share: string | undefined;
   /** The command that reads these bytes from standard input. */
   command: string;
   size: number;
@@ -50,6 +51,8 @@ export function messageView(specimen: Specimen, isSmallest: boolean): MessageVie
   // The tree is one stop for the Tab key.
   const renderText = (text: string): string => linkNames(text, { page, isTabStop: false });
   const selected = (direction === "response" && errorCodesOf(root)?.node) || firstSelected(message);
+  const subject = subjectOf(specimen);
+  const isReadable = isReadableInBrowser(catalog, { subject, bytes, locks: [] });
   return {
     id,
     title,
@@ -58,7 +61,7 @@ export function messageView(specimen: Specimen, isSmallest: boolean): MessageVie
     absentFields: absentFieldsHtml(listAbsentFields(layout, root), id, (text) => linkNames(text, { page })),
     regions: regionsIn(message),
     hex: toHex(bytes),
-    share: toWorkbenchFragment(subjectOf(specimen), bytes),
+    share: isReadable ? toWorkbenchFragment(subject, bytes) : undefined,
     command: commandFor(specimen),
     size: bytes.length,
     vectors: `${layout.name}:${layout.version}`,
