@@ -4,6 +4,7 @@ import { guardDoubleClicks } from "./double-clicks.ts";
 import { keepOffline } from "./offline.ts";
 import { showSearch } from "./search.ts";
 import { lettersAreKeys, onKey, setLettersAreKeys, store } from "./shortcuts.ts";
+import { forwardToWorkbench } from "./to-workbench.ts";
 
 const root = document.documentElement;
 
@@ -62,6 +63,7 @@ document.addEventListener("copy", (event) => {
   event.preventDefault();
 });
 
+if (!document.querySelector("main.bench")) forwardToWorkbench();
 void showBroker();
 
 // After everything that the page itself needs.

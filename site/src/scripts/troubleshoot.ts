@@ -5,6 +5,7 @@ import { answerView } from "../troubleshoot/answer-view.ts";
 import { withCopyButton } from "../troubleshoot/copy-button.ts";
 import { headlineOf } from "../troubleshoot/headline.ts";
 import { Recognizer } from "../workbench/recognizer.ts";
+import { forwardFiles } from "./to-workbench.ts";
 
 /** The recognizer waits for a pause in typing, since each new text restarts a busy worker. */
 const PAUSE_MS = 150;
@@ -12,6 +13,7 @@ const PAUSE_MS = 150;
 const box = document.querySelector<HTMLTextAreaElement>("#error")!;
 const view = document.getElementById("explained")!;
 const status = document.getElementById("explained-status")!;
+const captureFile = document.querySelector<HTMLInputElement>("#capture-file")!;
 const recognizer = new Recognizer();
 let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -54,6 +56,11 @@ box.addEventListener("input", () => {
 // After "Back", the browser fills the box again just before this event.
 addEventListener("pageshow", explainBox);
 box.value = takeText() ?? box.value;
+
+captureFile.addEventListener("change", () => {
+  if (captureFile.files?.length) void forwardFiles([...captureFile.files]);
+  captureFile.value = "";
+});
 
 for (const block of document.querySelectorAll<HTMLElement>(".incidents .command")) withCopyButton(block);
 void brokerAddress().then(async (address) => {

@@ -1,4 +1,4 @@
-/** The workbench reads this key too. */
+/** `theme.js` reads this key too. */
 const PASTED = "pasted";
 
 /** Opens a page with a text. The text goes through the tab's own store, because it doesn't belong in an address. */

@@ -7,16 +7,16 @@ const MAX_KEPT_BYTES = 16 << 20;
 
 /** Keeps a message for a reload of the tab. */
 export function keepMessage(message: Shared): void {
-  let fragment = "";
   try {
-    fragment = shareFragment(message, MAX_KEPT_BYTES);
-    sessionStorage.setItem(STORE, fragment);
+    sessionStorage.setItem(STORE, shareFragment(message, MAX_KEPT_BYTES));
   } catch {
     // The tab's storage is full or disabled. A reload then starts empty.
   }
-  // The address of a share link is for the message that it brought.
-  const isOtherLink = location.hash.includes("=") && location.hash !== `#${fragment}`;
-  if (isOtherLink) resetAddress();
+}
+
+/** Resets an address that names anything but the kept message. A reload would open that instead. */
+export function dropOtherAddress(): void {
+  if (location.hash.includes("=") && location.hash !== `#${sessionStorage.getItem(STORE)}`) resetAddress();
 }
 
 /**

@@ -1,6 +1,8 @@
 import { byId } from "./page.ts";
 import { withStatus } from "./status.ts";
 
+/** How long a notice stays. */
+export const NOTICE_MS = 8000;
 /** How long an error stays. */
 export const ERROR_MS = 32_000;
 /** What the page says if one of its modules is missing. */

@@ -8,7 +8,7 @@ import { type ListingEvents, ListingView } from "./listing-view.ts";
 import type { Reply, Request } from "./listing-worker.ts";
 import { workerSearch } from "./search-worker.ts";
 
-export { brokerFileVerdict } from "../broker-file.ts";
+export { otherFileVerdict } from "../other-file.ts";
 export { KEY_LOG_VERDICT, takeKeyLogs } from "./key-logs.ts";
 
 /** The page around a listing. */
@@ -23,6 +23,11 @@ export interface ListingHost
   /** Shows the element for the listing, and returns it. */
   show(): HTMLElement;
 }
+
+const COMMANDS_FOR_SEVERAL = {
+  capture: "`kwire diagnose FILE…` or `kwire capture FILE…`",
+  segment: "`kwire log FOLDER`",
+};
 
 /**
  * Reads a file in a worker and shows it. Returns undefined if it's neither a capture nor a segment.
@@ -61,9 +66,10 @@ export async function openListing(file: File, host: ListingHost): Promise<Listin
       if (reply.number === wanted) loading.hide();
       view?.showMessages(reply.number, reply.messages);
     } else if ("listing" in reply) {
+      if (!reply.listing) worker.terminate();
       if (host.skipped.length > 0)
         reply.listing?.warnings.push(
-          "Only this file was read. To read several as one, run `kwire diagnose FILE…` or `kwire capture FILE…`.",
+          `Only this file was read. To read several as one, run ${COMMANDS_FOR_SEVERAL[reply.listing.kind]}.`,
         );
       view = reply.listing && new ListingView(host.show(), file.name, reply.listing, events);
       resolve(view);

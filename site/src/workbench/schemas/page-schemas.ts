@@ -8,9 +8,9 @@ import {
 } from "kafka-wire/internal/payload";
 import { amountOf } from "kafka-wire/internal/text";
 import { payloadFactsOf } from "kafka-wire/internal/trace";
-import { button, make } from "../dom.ts";
+import { button, choice, make } from "../dom.ts";
 import { readFileText } from "../file-text.ts";
-import { byId, chooseSchemas } from "../page.ts";
+import { byId, chooseSchemas, SCHEMAS_CHANGED } from "../page.ts";
 import { payloadSchemasOf } from "./payload-schemas-of.ts";
 
 const ID_FILE = /^(?:\d{1,10}|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})\.(?:avsc|proto|json)$/i;
@@ -45,7 +45,10 @@ export class PageSchemas {
       forValues: isValueSchema ? { message: undefined } : undefined,
     }));
     await this.#use([...kept, ...(await Promise.all(read))]);
-    if (isValueSchema) return `${added[0]!.name} is now the schema for values without an ID.`;
+    dispatchEvent(new Event(SCHEMAS_CHANGED));
+    const message = this.payloads.valueMessages?.chosen;
+    const use = message === undefined ? "" : ` They are read as its message ${message}.`;
+    if (isValueSchema) return `${added[0]!.name} is now the schema for values without an ID.${use}`;
     const advice = hasIds
       ? ""
       : " None has an ID as its name. To use one for values without an ID, add it again alone.";
@@ -58,8 +61,20 @@ export class PageSchemas {
     await this.#use([...new Set([...files, ...this.files])]);
   }
 
-  /** Returns a line about the first of some schemas that decoding has found to be missing or broken. */
+  /** Returns the lines above a record: a problem with one of its schemas, and the choice of a Protobuf message. */
   noteOn(ids: Iterable<SchemaId | undefined>): HTMLElement | undefined {
+    const lines = [this.#problemNote(ids), this.#messageChoice()].filter((line) => line !== undefined);
+    return lines.length > 1 ? make("div", {}, ...lines) : lines[0];
+  }
+
+  /** Like `noteOn`, for the records in a message. */
+  noteOnView(view: View): HTMLElement | undefined {
+    const mayHaveNote = this.#problems.length > 0 || this.payloads.valueMessages !== undefined;
+    return mayHaveNote && hasRecord(view) ? this.noteOn(lackingIdsIn(view)) : undefined;
+  }
+
+  /** Returns a line about the first of some schemas that decoding has found to be missing or broken. */
+  #problemNote(ids: Iterable<SchemaId | undefined>): HTMLElement | undefined {
     for (const id of ids) {
       const problem = this.#problems.find(
         (line) => line.startsWith(`schema ${id} `) || line.startsWith(`schema ${id}:`),
@@ -77,9 +92,17 @@ export class PageSchemas {
     return undefined;
   }
 
-  /** Like `noteOn`, for the records in a message. */
-  noteOnView(view: View): HTMLElement | undefined {
-    return this.#problems.length === 0 ? undefined : this.noteOn(lackingIdsIn(view));
+  /** A value doesn't say which message of a `.proto` file it is. */
+  #messageChoice(): HTMLElement | undefined {
+    const messages = this.payloads.valueMessages;
+    if (!messages || messages.names.length < 2) return undefined;
+    const choose = async (message: string): Promise<void> => {
+      await this.#use(this.files.map((file) => (file.forValues ? { ...file, forValues: { message } } : file)));
+      dispatchEvent(new Event(SCHEMAS_CHANGED));
+    };
+    const options = messages.names.map((name) => [name, name] as const);
+    const menu = choice("Read values without a schema ID as", options, messages.chosen, choose);
+    return make("p", { className: "schema-note" }, menu);
   }
 
   async #use(files: readonly PayloadSchemaFile[]): Promise<void> {
@@ -102,6 +125,11 @@ export async function isSchemaFile(file: File): Promise<boolean> {
   if (ID_FILE.test(file.name) || /\.(?:avsc|proto|protoset|desc)$/i.test(file.name)) return true;
   if (!/\.json$/i.test(file.name)) return false;
   return /"\$schema"\s*:|"type"\s*:\s*"(?:record|object)"/.test(await readFileText(file.slice(0, HEAD_BYTES)));
+}
+
+function hasRecord(view: View): boolean {
+  for (const { node } of placesIn(rootOf(view))) if (node.of.kind === "record-batch") return true;
+  return false;
 }
 
 function* lackingIdsIn(view: View): Generator<string | undefined> {

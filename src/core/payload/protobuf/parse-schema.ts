@@ -25,12 +25,14 @@ export function parseProtobufSchema(sources: SchemaFiles, messageName: string | 
       : findMessage(name, messageName, own, linker.trees.slice(1, files.length).flatMap(messagesIn));
   if (!message) throw brokenSchema(name, "", "expected a message, got a file without any");
   linker.link([message, ...own]);
-  if (!linker.unknown) return { format: "protobuf", messages, message };
+  const messageNames = own.map(({ fullName }) => fullName);
+  const schema: ProtoSchema = { format: "protobuf", messages, messageNames, message };
+  if (!linker.unknown) return schema;
   const { file, place, typeName } = linker.unknown;
   const fix =
     missing.length === 0 ? "" : `. Add the missing import: ${missing.slice(0, 3).map(printableName).join(", ")}`;
   const reason = `unknown type ${quote(typeName)}, so this field is shown by its numbers${fix}`;
-  return { format: "protobuf", messages, message, gap: brokenSchema(file, printableName(place), reason).message };
+  return { ...schema, gap: brokenSchema(file, printableName(place), reason).message };
 }
 
 function parseWithImports(sources: SchemaFiles): { files: ProtoFile[]; missing: string[] } {

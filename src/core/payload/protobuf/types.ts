@@ -75,6 +75,8 @@ export interface ProtoSchema {
   format: "protobuf";
   /** The messages of its own file. */
   messages: readonly MessageTree[];
+  /** The full names of those, and of the messages in them. */
+  messageNames: readonly string[];
   /** The one to read if no message indexes say otherwise. */
   message: ProtoMessage;
   /** Names the first field with an unknown type. */

@@ -1,4 +1,8 @@
+import { readFileText } from "./file-text.ts";
+import { isKafkaSchema, KAFKA_SCHEMA_ADVICE } from "./kafka-schema.ts";
 import type { VerdictText } from "./verdict.ts";
+
+const HEAD_BYTES = 1 << 16;
 
 /** Only their names identify these files. Their bytes could be anything. */
 const FILES: readonly (readonly [name: RegExp, title: string])[] = [
@@ -7,10 +11,24 @@ const FILES: readonly (readonly [name: RegExp, title: string])[] = [
   [/\.txnindex$/, "Index of aborted transactions"],
   [/\.snapshot$/, "Producer snapshot"],
   [/-checkpoint$/, "Checkpoint file of a broker"],
+  [/^partition\.metadata$/, "Topic ID of a partition"],
 ];
 
-/** Identifies a file in a broker's data folder that has no messages or batches. */
-export function brokerFileVerdict(name: string): VerdictText | undefined {
+/** Identifies a file that has no messages or batches. */
+export async function otherFileVerdict(file: File): Promise<VerdictText | undefined> {
+  const verdict = brokerFileVerdict(file.name);
+  if (verdict) return verdict;
+  if (file.size === 0) return { state: "unsure", title: "This file is empty", sentences: [], hasMessage: false };
+  if (!(await isKafkaSchemaFile(file))) return undefined;
+  return { state: "unsure", title: "Kafka message schema", sentences: [KAFKA_SCHEMA_ADVICE], hasMessage: false };
+}
+
+/** Whether a file defines a Kafka message. */
+export async function isKafkaSchemaFile(file: File): Promise<boolean> {
+  return isKafkaSchema(await readFileText(file.slice(0, HEAD_BYTES)));
+}
+
+function brokerFileVerdict(name: string): VerdictText | undefined {
   if (/^\d+-\d+-v\d\.log$/.test(name)) {
     const sentences = ["Its format isn't Kafka's, so kwire doesn't read it. Read the records with a consumer."];
     return { state: "unsure", title: "Log segment of Redpanda", sentences, hasMessage: false };

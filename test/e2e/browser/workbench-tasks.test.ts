@@ -1,0 +1,198 @@
+/// <reference lib="dom" />
+// Whole tasks in the workbench: nothing that is open gets lost, and a file or a link opens from anywhere.
+import { readFileSync } from "node:fs";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { open, useSite } from "./open-site.ts";
+import { bytesOf, panel, pasted, RESPONSE, row, started, type } from "./workbench-page.ts";
+
+useSite();
+
+const TLS = "test/traffic/tls/data/tls13-aes256";
+const CAPTURE = "test/cli/data/wrong.pcap";
+const SEGMENT = "test/cli/logdir/java-txn-0/00000000000000000002.log";
+/** A Produce request whose only value is the Protobuf for 1: 7, 2: "Ann". */
+const PAYMENT =
+  "0000007e000000070000001f000762696c6c696e67ffff000100003a98000000010008696e766f6963657300000001000000020000004b00000000000000000000003f00000000020bbca20d0000000000000000019a03c78a000000019a03c78a00ffffffffffffffffffffffffffff000000011a000000010e08071203416e6e00";
+const PROTO = `syntax = "proto3";
+message Money { int64 cents = 1; string currency = 2; }
+message Payment { int64 id = 1; string payer = 2; }`;
+const KAFKA_SCHEMA = '// A fork\n{ "apiKey": 1000, "type": "request", "name": "PingRequest", "validVersions": "0" }';
+
+const fileOf = (name: string, content: string | Buffer) => ({ name, mimeType: "", buffer: Buffer.from(content) });
+
+function shows(page: Page, selector: string, text: string): Promise<void> {
+  return page.locator(selector, { hasText: text }).first().waitFor();
+}
+
+function paste(page: Page, text: string): Promise<void> {
+  return page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text", text);
+    const event = new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true });
+    document.activeElement!.dispatchEvent(event);
+  }, text);
+}
+
+async function linkToVote(): Promise<string> {
+  const page = await open("Vote/v2/");
+  return page.locator("#request >> text=Edit these bytes").evaluate((link: HTMLAnchorElement) => link.href);
+}
+
+test("a field with named values takes any other value, and suggests the named ones", async () => {
+  const page = await started("Produce", "request", "realistic");
+  await type(page, "TopicId", "q1Sh-9_ISia_zwGINzRvyQ");
+  await shows(page, ".tree .lit", "q1Sh-9_ISia_zwGINzRvyQ");
+  const input = panel(page).locator("form input");
+  expect(await input.evaluate(({ list }: HTMLInputElement) => list?.textContent)).toContain("METADATA_TOPIC_ID");
+});
+
+test("the input of a record's value says whether it reads text or hex", async () => {
+  const page = await pasted(PAYMENT);
+  await row(page, "value").locator("b").first().click();
+  await shows(page, ".panel form", "as hex");
+  for (const text of ['"hello"', "2024"]) {
+    await page.fill(".panel form input", text);
+    await shows(page, ".panel form", "as text");
+    await page.keyboard.press("Enter");
+  }
+  await expect.poll(() => page.inputValue(".panel form input")).toBe('"2024"');
+  expect(await bytesOf(page)).toContain("0832303234");
+});
+
+test("a paste replaces a message that was only looked at, but not one in use", async () => {
+  const page = await started("Vote", "request");
+  await paste(page, RESPONSE);
+  await expect.poll(() => bytesOf(page)).toBe(RESPONSE);
+  await row(page, "size").click();
+  await paste(page, "5000");
+  await shows(page, "#notice", "choose New");
+  expect(await bytesOf(page)).toBe(RESPONSE);
+});
+
+test("a file that can't be shown keeps the list or the message", async () => {
+  const list = await open("workbench/");
+  await list.setInputFiles("#file", `${TLS}.pcap.gz`);
+  await shows(list, "#listing h1", "tls13-aes256");
+  const message = await started("Vote", "request");
+  for (const [page, part] of [
+    [list, "#listing h1"],
+    [message, "#editor .tree"],
+  ] as const)
+    for (const [file, notice] of [
+      [fileOf("keys.log", ""), "keys.log: This file is empty."],
+      [fileOf("0.index", "12345678"), "kwire log 0.index"],
+      [fileOf("PingRequest.json", KAFKA_SCHEMA), "kwire decode --add-schemas"],
+    ] as const) {
+      await page.setInputFiles("#file", file);
+      await shows(page, "#notice", notice);
+      expect(await page.isVisible(part)).toBe(true);
+    }
+  await message.setInputFiles("#file", `${TLS}.keylog`);
+  await shows(message, "#notice", "TLS key log");
+  expect(await message.isVisible("#editor .tree")).toBe(true);
+  await list.setInputFiles("#file", fileOf("notes.txt", "These are no keys."));
+  await list.click("#back");
+  await shows(list, "#listing h1", "tls13-aes256");
+});
+
+test("a served capture is still there after a key log and a reload, but not after another capture", async () => {
+  const page = await open("workbench/");
+  const headers = { "Kwire-File-Name": "served.pcap.gz" };
+  await page.route("**/served-file", (route) => route.fulfill({ headers, body: readFileSync(`${TLS}.pcap.gz`) }));
+  await page.goto(`${page.url()}#file=abc`);
+  await shows(page, ".warnings", "Some TLS traffic wasn't read");
+  await page.setInputFiles("#file", `${TLS}.keylog`);
+  await page.waitForSelector(".warnings.tls", { state: "detached" });
+  await page.reload();
+  await shows(page, "#listing h1", "served.pcap.gz");
+  await page.setInputFiles("#file", CAPTURE);
+  await shows(page, "#listing h1", "wrong.pcap");
+  await page.reload();
+  await shows(page, "#file-note", "Open wrong.pcap again");
+});
+
+test("a reload right after an edit keeps it, also of a link's message", async () => {
+  const page = await open("workbench/");
+  await page.goto(await linkToVote());
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await type(page, "ClusterId", "kept");
+  await page.reload();
+  await shows(page, ".tree .lit", "kept");
+});
+
+test("Back to the list and Forward keep an edit", async () => {
+  const page = await open("workbench/");
+  await page.setInputFiles("#file", SEGMENT);
+  await page.click("text=Edit these bytes");
+  await page.dblclick('#editor .n:has(> .k > b:text-is("producer_id"))');
+  await page.keyboard.type("7654321\n");
+  await page.goBack();
+  await page.waitForSelector("#listing h1");
+  await page.goForward();
+  await shows(page, "#editor .tree .lit", "7654321");
+});
+
+test.each(["", "Vote/v2/", "troubleshoot/"])("a capture that is dropped on /%s opens, and isn't kept", async (path) => {
+  const page = await open(path);
+  await page.evaluate(
+    (bytes) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([Uint8Array.from(bytes)], "dropped.pcap"));
+      document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    [...readFileSync(CAPTURE)],
+  );
+  await shows(page, "#listing h1", "dropped.pcap");
+  await page.goto(`${page.url()}#dropped=1`);
+  await shows(page, "#notice", "Open or drop it here");
+});
+
+test("Troubleshoot opens a capture with its key log", async () => {
+  const page = await open("troubleshoot/");
+  await page.getByLabel("Open a capture").setInputFiles([`${TLS}.keylog`, `${TLS}.pcap.gz`]);
+  await shows(page, ".findings", "No problems found");
+  expect(await page.locator(".warnings").count()).toBe(0);
+});
+
+test("the files of a partition open its segment", async () => {
+  const page = await open("workbench/");
+  await page.setInputFiles("#file", [
+    fileOf("0.log", ""),
+    fileOf("notes.txt", "Copied from broker 1."),
+    fileOf("2.index", "12345678"),
+    fileOf("2.log", readFileSync(SEGMENT)),
+    fileOf("partition.metadata", "version: 0"),
+  ]);
+  await shows(page, "#listing h1", "2.log");
+  expect(await page.locator(".warnings").count()).toBe(0);
+});
+
+test("a pasted share link opens its message", async () => {
+  const link = await linkToVote();
+  await shows(await pasted(link), "#verdict h1", "Vote request v2");
+  for (const path of ["workbench/", "troubleshoot/"]) {
+    const page = await open(path);
+    await paste(page, `${link}\n`);
+    await shows(page, "#verdict h1", "Vote request v2");
+  }
+});
+
+test("a Kafka schema gets the command that takes it", async () => {
+  await shows(await pasted(KAFKA_SCHEMA), "#verdict", "kwire decode --add-schemas");
+  const page = await open("workbench/");
+  await page.setInputFiles("#schema-file", fileOf("PingRequest.json", KAFKA_SCHEMA));
+  await shows(page, "#verdict", "kwire decode --add-schemas");
+});
+
+test("a .proto file names its message in use and offers the others, and a reload asks for it again", async () => {
+  const page = await pasted(PAYMENT);
+  await page.setInputFiles("#file", fileOf("payment.proto", PROTO));
+  await shows(page, "#notice", "its message Money");
+  await shows(page, "#editor .tree", "currency");
+  await page.selectOption(".schema-note select", "Payment");
+  await shows(page, "#editor .tree", "payer");
+  await page.reload();
+  await shows(page, "#notice", "Add your schemas again");
+});
