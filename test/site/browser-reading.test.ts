@@ -9,7 +9,9 @@ const schemasOf = (api: string, apiKey: number) =>
   [
     { type: "request", name: `${api}Request`, listeners: ["broker"] },
     { type: "response", name: `${api}Response` },
-  ].map((own) => loadSchema(JSON.stringify({ ...own, apiKey, validVersions: "0", flexibleVersions: "0+", fields })));
+  ].map((own) =>
+    loadSchema(JSON.stringify({ ...own, apiKey, validVersions: "0", flexibleVersions: "0+", fields }), own.name),
+  );
 const catalog = extendCatalog([...schemasOf("Ping", 1000), ...schemasOf("Vote", 52)]);
 
 test.each([

@@ -1,6 +1,5 @@
-/// <reference lib="dom" />
 import { expect, test } from "vitest";
-import { loadFormats, type TypedField, typedFieldOf } from "../../site/src/workbench/typed-field.ts";
+import { provideFormats, type TypedField, typedFieldOf } from "../../site/src/workbench/typed-field.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { BATCH, encodeBatch, MESSAGE, RECORD, RECORD_HEADER } from "../../src/core/records/index.ts";
 import { kindOf, type Part, typeOfValue } from "../../src/core/trace/index.ts";
@@ -19,9 +18,10 @@ import {
   type Subject,
   type View,
 } from "../../src/inspect/edit/index.ts";
+import { readInput } from "../../src/inspect/input/index.ts";
 
 const catalog = defaultCatalog();
-await loadFormats();
+provideFormats(readInput);
 
 const fieldAt = (view: View, place: Place): TypedField => typedFieldOf(place, editingOf(catalog, view, place));
 

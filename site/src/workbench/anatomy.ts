@@ -1,4 +1,6 @@
-import type { Anatomy } from "kafka-wire/internal/edit";
+import type { Catalog } from "kafka-wire/internal/catalog";
+import { type Anatomy, anatomyOf, bytesAt, type Place, type View } from "kafka-wire/internal/edit";
+import { explainNode } from "kafka-wire/internal/render";
 import { make } from "./dom.ts";
 
 const TITLES: Record<Anatomy["kind"], string> = {
@@ -8,12 +10,11 @@ const TITLES: Record<Anatomy["kind"], string> = {
   number: "Other forms",
 };
 
-/**
- * How bytes make a value, closed at first.
- * @param about says how values of this type are written
- */
-export function anatomyDetails(anatomy: Anatomy | undefined, about: string): HTMLElement | undefined {
+/** How bytes make a value, closed at first. */
+export function anatomyDetails(catalog: Catalog, view: View, place: Place): HTMLElement | undefined {
+  const anatomy = anatomyOf(catalog, place.node, bytesAt(view, place));
   if (!anatomy) return undefined;
+  const about = explainNode(place.node, place.parent?.node);
   const rows = rowsOf(anatomy).map(([label, value]) => make("div", {}, make("dt", {}, label), make("dd", {}, value)));
   const notes = [about, "note" in anatomy ? anatomy.note : ""].filter(Boolean).map((text) => make("p", {}, text));
   return make(

@@ -1,28 +1,25 @@
 import type { Catalog } from "kafka-wire/internal/catalog";
-import { TAGGED_FIELDS } from "kafka-wire/internal/codec";
-import {
-  anatomyOf,
-  bytesAt,
-  type Edit,
-  type Editing,
-  editingOf,
-  ghostsOf,
-  idOf,
-  type Place,
-  type View,
-} from "kafka-wire/internal/edit";
-import { describe, explainNode, formatOffset, nameOf, typeOf } from "kafka-wire/internal/render";
+import { bytesAt, type Edit, type Editing, editingOf, idOf, type Place, type View } from "kafka-wire/internal/edit";
+import { describe, formatOffset, nameOf, typeOf } from "kafka-wire/internal/render";
 import { grouped } from "kafka-wire/internal/text";
 import { kindOf } from "kafka-wire/internal/trace";
 import { spacedHex } from "kafka-wire/internal/wire";
 import { describeNullable } from "../message/nullable.ts";
-import { anatomyDetails } from "./anatomy.ts";
 import { button, make, withCode } from "./dom.ts";
 import { replaceKeepingFocus } from "./editing-dom.ts";
-import { readBytes, typedFieldOf } from "./typed-field.ts";
+import { provideFormats, typedFieldOf } from "./typed-field.ts";
 import { valueControl } from "./value-input.ts";
+import { loadWords } from "./words.ts";
 
 const MAX_HEX = 8;
+
+let later: typeof import("./later.ts") | undefined;
+
+/** Loads the panel's descriptions, rarer parts and formats of bytes. The workbench's first load has no room for them. */
+export async function loadPanelParts(): Promise<void> {
+  [later] = await Promise.all([import("./later.ts").catch(() => undefined), loadWords()]);
+  if (later) provideFormats(later.readInput);
+}
 
 /** What the panel tells its owner. */
 export interface PanelEvents {
@@ -58,9 +55,9 @@ export class FieldPanel {
       wrong && make("p", { className: "why" }, wrong),
       about && make("p", { className: "soft" }, ...withCode(about)),
       this.#actions(place, editing),
-      editing.input === "bits" && this.#bits(place, editing),
-      this.#tags(place),
-      anatomyDetails(anatomyOf(this.#catalog, node, bytesAt(view, place)), explainNode(node, parent?.node)),
+      editing.input === "bits" && later?.bitBoxes(editing, (text) => this.#events.setValue(place, text)),
+      later?.tagDetails(place, (edit) => this.#events.edit(edit)),
+      later?.anatomyDetails(this.#catalog, view, place),
     ];
     const shownParts = parts.filter((part) => part instanceof HTMLElement);
     replaceKeepingFocus(this.element, shownParts);
@@ -120,22 +117,6 @@ export class FieldPanel {
     return form;
   }
 
-  #bits(place: Place, editing: Editing): HTMLElement {
-    const list = make("fieldset", { className: "bits" }, make("legend", { className: "sr" }, "Bits"));
-    const value = BigInt(editing.text || "0");
-    for (const { value: bit, name, about } of editing.choices) {
-      if (bit.startsWith("-")) continue;
-      const mask = 1n << BigInt(bit);
-      const box = make("input", { type: "checkbox", checked: value >= 0n && (value & mask) !== 0n });
-      box.addEventListener("change", () => {
-        const text = String(box.checked ? value | mask : value & ~mask);
-        this.#events.edit({ kind: "value", id: idOf(place), value: text });
-      });
-      list.append(make("label", { title: about }, box, ` ${name}`));
-    }
-    return list;
-  }
-
   #actions(place: Place, editing: Editing): HTMLElement | undefined {
     const { node } = place;
     const items: HTMLElement[] = [];
@@ -158,43 +139,5 @@ export class FieldPanel {
       );
     }
     return items.length === 0 ? undefined : make("div", { className: "does" }, ...items);
-  }
-
-  /** The tagged fields that could be added. */
-  #tags(place: Place): HTMLElement | undefined {
-    const isList = place.node.of === TAGGED_FIELDS;
-    const owner = isList ? place.parent : place;
-    if (!owner?.node.children.some(({ of }) => of === TAGGED_FIELDS)) return undefined;
-    const id = idOf(owner);
-    const known = ghostsOf(owner);
-    const tag = make("input", {
-      defaultValue: known.length > 0 ? "900" : "100",
-      inputMode: "numeric",
-      ariaLabel: "Tag",
-    });
-    const data = make("input", { placeholder: "bytes as hex", ariaLabel: "Bytes of the unknown tagged field" });
-    const addUnknown = (): void => {
-      const bytes = readBytes(data.value, false);
-      const wrong =
-        "wrong" in bytes
-          ? bytes.wrong
-          : this.#events.edit({ kind: "add-tag", id, tag: Number(tag.value), data: bytes.value });
-      tag.setCustomValidity(wrong ?? "");
-      if (wrong) tag.reportValidity();
-    };
-    const box = make("details", { className: "tags" }, make("summary", {}, "Add a tagged field"));
-    for (const { tag, name, type, standard } of known)
-      box.append(
-        make(
-          "p",
-          {},
-          button(name, () => this.#events.edit({ kind: "add-tag", id, tag }), { className: "link" }),
-          ` ${type}, tag ${tag}. Left out because it's ${standard}.`,
-        ),
-      );
-    box.append(
-      make("p", { className: "does" }, "Unknown tag", tag, data, button("Add", addUnknown, { className: "button" })),
-    );
-    return box;
   }
 }

@@ -17,11 +17,11 @@ export interface TypedField {
 
 const BOOLEANS = ["false", "true"].map((value) => ({ value, label: value }));
 
-let readInput: typeof import("./later.ts").readInput | undefined;
+let readInput: typeof import("kafka-wire/internal/input").readInput | undefined;
 
-/** Loads the formats of bytes besides hex and text. */
-export async function loadFormats(): Promise<void> {
-  ({ readInput } = await import("./later.ts"));
+/** Adds the formats of bytes besides hex and text, once their reader has loaded. */
+export function provideFormats(reader: NonNullable<typeof readInput>): void {
+  readInput = reader;
 }
 
 /** Returns how to type the value of a place. Bytes that are text are shown in quotes, and other bytes as hex. */
