@@ -1,5 +1,6 @@
 import { LITERALS } from "kafka-wire/internal/render";
 import { fromHex } from "kafka-wire/internal/wire";
+import { resetAfterUse } from "./action-menu.ts";
 
 /** Starts the buttons of each message: they copy its bytes as hex or as code, copy its schema, and send a request. */
 export function addCopying(): void {
@@ -7,11 +8,7 @@ export function addCopying(): void {
     const forms = actions.querySelector("select")!;
     for (const name of [...Object.keys(LITERALS), "kwire decode"]) if (name !== "hex") forms.append(new Option(name));
     forms.addEventListener("change", () => forms.value && copyBytes(actions, forms.value));
-    // The choice stays while the arrow keys move through the list. Afterwards, you can choose it again.
-    for (const type of ["blur", "pointerdown"])
-      forms.addEventListener(type, () => {
-        forms.value = "";
-      });
+    resetAfterUse(forms);
     actions.querySelector("[name=copy]")!.addEventListener("click", () => copyBytes(actions, "hex"));
     actions.querySelector("[name=send]")?.addEventListener("click", () => void send(actions));
   }

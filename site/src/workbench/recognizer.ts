@@ -8,7 +8,12 @@ export class Recognizer {
 
   /** Loads the worker, so that the first answer comes sooner. */
   prepare(): void {
-    this.#worker ??= new Worker(new URL("./recognition-worker.ts", import.meta.url), { type: "module" });
+    if (this.#worker) return;
+    this.#worker = new Worker(new URL("./recognition-worker.ts", import.meta.url), { type: "module" });
+    // If it doesn't load, the first question tries again.
+    this.#worker.onerror = () => {
+      this.#worker = undefined;
+    };
   }
 
   /** Ends the search. */

@@ -2,6 +2,7 @@ import type { Catalog } from "kafka-wire/internal/catalog";
 import type { ExpectedMessage } from "kafka-wire/internal/edit";
 import { KwireError } from "kafka-wire/internal/error";
 import { LITERALS } from "kafka-wire/internal/render";
+import { resetAfterUse } from "../scripts/action-menu.ts";
 import { button, choice, download, make } from "./dom.ts";
 import type { Editor } from "./editor.ts";
 import { whenLoaded } from "./notice.ts";
@@ -94,7 +95,6 @@ function copyMenu(catalog: Catalog, editor: Editor, said: HTMLElement): HTMLElem
     }
   };
   const menu = choice("Copy as", forms, "", (form) => {
-    menu.querySelector("select")!.value = "";
     if (!form) return;
     const { doc } = editor;
     const writeLiteral = (LITERALS as Record<string, (bytes: Uint8Array) => string>)[form];
@@ -103,5 +103,6 @@ function copyMenu(catalog: Catalog, editor: Editor, said: HTMLElement): HTMLElem
       attempt(said, () => copy(form, form === "JSON" ? formatDocJson(catalog, doc) : formatDecodeCommand(doc))),
     );
   });
+  resetAfterUse(menu.querySelector("select")!);
   return menu;
 }
