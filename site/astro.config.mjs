@@ -20,6 +20,12 @@ const basics = {
   test: /core[\\/](?:error[\\/](?:kwire-error|wire-error)|text[\\/]numbers|wire[\\/](?:hex|base64|utf8|plain-bytes|memory|crc32|writer))\.ts$/,
 };
 
+// The same goes for these modules, which every page loads.
+const everyPage = {
+  name: "every-page",
+  test: /site[\\/]src[\\/](?:scripts[\\/](?:to-workbench|workbench-links|shortcuts)|search[\\/]hand-over|send[\\/]token)\.ts$/,
+};
+
 // WebKit runs a worker's entry again if another file imports it, so no shared code may be in there.
 const sharedByWorker = { name: "shared", tags: ["$initial"], test: (id) => !/-worker\.ts/.test(id) };
 
@@ -68,7 +74,9 @@ export default defineConfig({
     },
     // `buildSite` empties the folder, because another step writes to it at the same time.
     build: { emptyOutDir: false, assetsInlineLimit: 0, chunkSizeWarningLimit: 1200, cssTarget: BROWSERS },
-    environments: { client: { build: { rolldownOptions: { output: { codeSplitting: { groups: [basics] } } } } } },
+    environments: {
+      client: { build: { rolldownOptions: { output: { codeSplitting: { groups: [basics, everyPage] } } } } },
+    },
     // Scripts find other files from their own address. For pages and styles, see `makeAssetLinksRelative`.
     experimental: { renderBuiltUrl: (_file, { ssr }) => ({ relative: !ssr }) },
     plugins: [wordsLater, writeLicenses],

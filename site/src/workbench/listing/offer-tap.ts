@@ -1,7 +1,6 @@
-import tapStyles from "../../styles/tap.css?url";
 import { button, make } from "../dom.ts";
 import { byId } from "../page.ts";
-import { loadStylesheet } from "./listing-styles.ts";
+import { loadListingStyles } from "./listing-styles.ts";
 import { askTap } from "./tap-client.ts";
 
 const OFFER_ID = "tap-offer";
@@ -13,7 +12,7 @@ const TIMEOUT_MS = 10_000;
  */
 export async function offerTap(token: string): Promise<void> {
   const setup = askTap("setup", decodeURIComponent(token), AbortSignal.timeout(TIMEOUT_MS));
-  const [response] = await Promise.all([setup.catch(() => undefined), loadStylesheet(tapStyles)]);
+  const [response] = await Promise.all([setup.catch(() => undefined), loadListingStyles()]);
   document.getElementById(OFFER_ID)?.remove();
   if (!response) return;
   const back = button("Back to the tap", () => location.replace(`#tap=${token}`), { className: "button main" });

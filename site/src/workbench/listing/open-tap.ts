@@ -2,7 +2,6 @@ import type { ListedRow } from "kafka-wire/internal/analysis";
 import type { DiagnosisReport } from "kafka-wire/internal/diagnosis";
 import { amountOf } from "kafka-wire/internal/text";
 import { fromBase64 } from "kafka-wire/internal/wire";
-import tapStyles from "../../styles/tap.css?url";
 import { button } from "../dom.ts";
 import { loadSchemas } from "../schemas/load-schemas.ts";
 import { withStatus } from "../status.ts";
@@ -10,7 +9,7 @@ import { loadWords } from "../words.ts";
 import { loadAvailableCodecs } from "./available-codecs.ts";
 import { entryOf } from "./exchange-entry.ts";
 import type { Entry, EntryMessage, Figures, Listing } from "./listing.ts";
-import { loadListingStyles, loadStylesheet } from "./listing-styles.ts";
+import { loadListingStyles } from "./listing-styles.ts";
 import { ListingView } from "./listing-view.ts";
 import type { ListingHost } from "./open-listing.ts";
 import { tapSearch } from "./records/search-tap.ts";
@@ -56,7 +55,6 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
     useTapSchemas(token, host.signal, () => view.refresh()),
     loadAvailableCodecs(),
     loadListingStyles(),
-    loadStylesheet(tapStyles),
   ]);
   const rules = new RulesPanel(rulesClient, setup);
   await rules.refresh();
