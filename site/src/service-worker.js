@@ -58,7 +58,7 @@ async function answer(request) {
   const cache = await caches.open(CACHE);
   const url = request.url.replace(/[#?].*$/, "");
   const known = await cache.match(url);
-  if (known && url.includes("/_/")) return known;
+  if (known && url.startsWith(`${ROOT}_/`)) return known;
   const stopper = new AbortController();
   const timer = known && setTimeout(() => stopper.abort(), PATIENCE_MS);
   try {

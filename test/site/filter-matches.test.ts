@@ -142,5 +142,6 @@ test.each([
 
 test("a word after a key without quotes gets advice", () => {
   expect(quoteAdviceOn(termsIn("key=Jane Doe"))).toEqual([expect.stringContaining('type key="Jane Doe"')]);
+  expect(quoteAdviceOn(termsIn('key={"id": 1}'))).toEqual([expect.stringContaining(`type key='{"id": 1}'`)]);
   expect(quoteAdviceOn(termsIn('key="Jane" Doe key=k1 topic=a b'))).toEqual([]);
 });

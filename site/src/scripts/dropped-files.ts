@@ -1,7 +1,6 @@
 // Passes files from any page to the workbench. A file only outlives its page in the browser's database.
-import { DROPPED_FRAGMENT } from "./workbench-links.ts";
+import { DROPPED_DATABASE, DROPPED_FRAGMENT } from "./workbench-links.ts";
 
-const DATABASE = "kwire-dropped";
 const STORE = "files";
 const KEY = "last";
 
@@ -34,7 +33,7 @@ async function copyFile(file: File): Promise<File> {
 /** Runs a request, and returns its result once its transaction is complete. */
 async function useStore<Result>(ask: (store: IDBObjectStore) => IDBRequest<Result>): Promise<Result> {
   const database = await new Promise<IDBDatabase>((resolve, reject) => {
-    const opening = indexedDB.open(DATABASE);
+    const opening = indexedDB.open(DROPPED_DATABASE);
     opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
     opening.onsuccess = () => resolve(opening.result);
     opening.onerror = () => reject(opening.error);

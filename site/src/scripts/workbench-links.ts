@@ -1,5 +1,7 @@
 /** Tells the workbench that another page has stored files for it. */
 export const DROPPED_FRAGMENT = "#dropped=1";
+/** Where those files are. */
+export const DROPPED_DATABASE = "kwire-dropped";
 
 /** Returns the fragment of a share link, if a text is one. */
 export function shareFragmentIn(text: string): string | undefined {

@@ -54,5 +54,6 @@ export function readBytes(typed: string, isText: boolean): { value: Uint8Array; 
   if (/^[\da-f]+$/i.test(digits)) return { wrong: "expected two hex digits for each byte, or text in quotes" };
   const read = readInput?.(typed);
   if (read?.kind !== "bytes") return { wrong: "expected hex, base64, a list of bytes, or text in quotes" };
+  if (typed.startsWith("0x") && read.format.startsWith("base64")) return { wrong: "expected hex digits after 0x" };
   return read.error ? { wrong: read.error.message } : { value: read.bytes, format: read.format };
 }

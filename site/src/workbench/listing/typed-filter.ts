@@ -75,7 +75,9 @@ export function quoteAdviceOn(terms: readonly Term[]): string[] {
     const next = terms[i + 1];
     const mayHaveSpaces = name === "key" || name === "group" || name === "client-id";
     if (!mayHaveSpaces || !next || next.text !== next.value || !text.endsWith(`=${value}`)) return [];
-    return `Searched for ${text} and the text "${next.value}". For a value with spaces, type ${name}="${value} ${next.value}".`;
+    const whole = `${value} ${next.value}`;
+    const quoted = whole.includes('"') ? `'${whole}'` : `"${whole}"`;
+    return `Searched for ${text} and the text "${next.value}". For a value with spaces, type ${name}=${quoted}.`;
   });
 }
 
