@@ -196,3 +196,48 @@ test("a .proto file names its message in use and offers the others, and a reload
   await page.reload();
   await shows(page, "#notice", "Add your schemas again");
 });
+
+test("a file with other bytes doesn't replace an edited message, and a typo after 0x isn't base64", async () => {
+  const page = await pasted(PAYMENT);
+  await row(page, "value").locator("b").first().click();
+  await page.fill(".panel form input", "0x68656c6c6O");
+  await page.keyboard.press("Enter");
+  const complaint = await page.$eval(".panel form input", (input: HTMLInputElement) => input.validationMessage);
+  expect(complaint).toContain("expected hex");
+  await page.setInputFiles("#file", fileOf("other.txt", RESPONSE));
+  await shows(page, "#notice", "choose New");
+  expect(await bytesOf(page)).toBe(PAYMENT);
+});
+
+test("Back keeps a second capture open", async () => {
+  const page = await open("workbench/");
+  await page.setInputFiles("#file", CAPTURE);
+  await page.click("#exchanges-tab");
+  await page.setInputFiles("#file", "examples/orders.pcap.gz");
+  await shows(page, "#listing h1", "orders.pcap.gz");
+  await page.goBack();
+  await page.click("#records-tab");
+  await shows(page, "#records-tab", "Records 18");
+});
+
+test("going back twice keeps the last edit for Forward", async () => {
+  const page = await open("workbench/");
+  await page.setInputFiles("#file", "examples/orders.pcap.gz");
+  await page.click("#exchanges-tab");
+  await page.locator("#exchanges [role=gridcell]", { hasText: "Produce" }).first().click();
+  await page
+    .locator("#listing")
+    .getByRole("button", { name: /^Edit|in the editor/ })
+    .first()
+    .click();
+  await type(page, "TimeoutMs", "4321");
+  for (const step of ["goBack", "goBack", "goForward", "goForward"] as const) await page[step]();
+  await expect.poll(() => bytesOf(page)).toContain("000010e1");
+});
+
+test("the workbench deletes dropped files that an earlier visit has left", async () => {
+  const page = await open("errors/");
+  await page.evaluate(() => new Promise((done) => indexedDB.open("kwire-dropped").addEventListener("success", done)));
+  await page.goto(new URL("../workbench/", page.url()).href);
+  await expect.poll(() => page.evaluate(() => indexedDB.databases())).toEqual([]);
+});
