@@ -175,8 +175,8 @@ function noteOvertakers(records: readonly FollowedRecord[]): void {
     const offset = stored ? offsetOfTry(stored)! : Number.POSITIVE_INFINITY;
     const later = lowest.get(batch.partition);
     if (later && later.offset < offset) tries[0].overtaker ??= later;
-    // A twin may be a retry that wasn't recognized.
-    else if (stored && !hasTwins) lowest.set(batch.partition, { write: batch, offset });
+    // If a retry gets a new timestamp, a twin may be one.
+    else if (stored && (!hasTwins || keepsTimestamps(stored))) lowest.set(batch.partition, { write: batch, offset });
   }
 }
 
