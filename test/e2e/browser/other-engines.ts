@@ -70,6 +70,8 @@ export async function startFirefox(home: string, defer: Defer): Promise<Engine> 
 }
 
 async function startProgram(command: string[], env: NodeJS.ProcessEnv, defer: Defer): Promise<void> {
-  const group = await startGroup(command, env, { stdio: "ignore", sparesDaemons: false });
+  const group = await startGroup(command, env, { stdio: "pipe", sparesDaemons: false });
+  group.pipes.stdout!.resume();
+  group.pipes.stderr!.resume();
   defer(() => group.end());
 }
