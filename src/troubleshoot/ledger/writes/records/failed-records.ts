@@ -169,14 +169,15 @@ function dropMiddleTries({ tries }: FollowedRecord): void {
 
 function noteOvertakers(records: readonly FollowedRecord[]): void {
   const lowest = new Map<Partition, Delivery["overtaker"]>();
+  const withRetries = new Set(records.flatMap(({ tries }) => tries.slice(1).map(({ batch }) => batch)));
   for (const { tries, hasTwins } of records.toReversed()) {
     const stored = tries.find(({ batch }) => batch.offset !== undefined);
     const { batch } = stored ?? tries.at(-1)!;
     const offset = stored ? offsetOfTry(stored)! : Number.POSITIVE_INFINITY;
     const later = lowest.get(batch.partition);
     if (later && later.offset < offset) tries[0].overtaker ??= later;
-    // If a retry gets a new timestamp, a twin may be one.
-    else if (stored && (!hasTwins || keepsTimestamps(stored))) lowest.set(batch.partition, { write: batch, offset });
+    // In a batch with retries, a twin may be one too.
+    else if (stored && !(hasTwins && withRetries.has(batch))) lowest.set(batch.partition, { write: batch, offset });
   }
 }
 
