@@ -12,7 +12,7 @@ import { createUserEnvironment, ROOT } from "./packed.ts";
 const ANSWERS: Record<string, RegExp> = {
   show: /VoteRequest message v2/,
   explain: /The size is wrong: expected 10, got 11/,
-  test: /^127\.0\.0\.1:\d+ has .*(?:you must fix|no failure|differences? from Kafka)/m,
+  test: /^127\.0\.0\.1:\d+ wasn't checked completely\.$.*^\d+ checks passed, \d+ skipped/ms,
   tap: /127\.0\.0\.1:19092/,
 };
 

@@ -3,8 +3,8 @@ import {
   type BatchHead,
   batchHeadAt,
   contentOf,
+  hashRecordKey,
   isAbortMarker,
-  keyOf,
   MAX_BATCH_RECORDS,
   openBatch,
 } from "../../ledger/index.ts";
@@ -140,7 +140,7 @@ export class PartitionLog {
       if (unplaced) this.timestamps.push(isAppendTime ? maxTimestamp : baseTimestamp + timestampDelta);
     };
     openBatch(bytes, (view, record) => {
-      const key = needsKeys ? keyOf(view, record) : 0;
+      const key = needsKeys ? hashRecordKey(view, record) : 0;
       push(record.offsetDelta, Number(record.timestampDelta), contentOf(view, record), key);
     });
     for (let i = this.length - start; i < Math.min(head.count, MAX_BATCH_RECORDS); i++) push(i, 0, UNOPENED, UNOPENED);

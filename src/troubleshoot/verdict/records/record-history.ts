@@ -1,7 +1,7 @@
 import { PairMap } from "../../../core/collections/index.ts";
 import {
   contentOf,
-  keyOf,
+  hashRecordKey,
   MAX_BATCH_RECORDS,
   type Opening,
   openBatch,
@@ -65,7 +65,7 @@ export class RecordHistory {
     if (!isCompressed) {
       const opening = openBatch(bytes, (view, record) => {
         contents.push(contentOf(view, record));
-        keys.push(keyOf(view, record));
+        keys.push(hashRecordKey(view, record));
         timestamps.push(baseTimestamp + Number(record.timestampDelta));
       });
       this.#note(opening, batch);
@@ -124,7 +124,7 @@ export class RecordHistory {
     let at = this.batches.firstOf(batch.row);
     const opening = openBatch(bytes, (view, record) => {
       contents.set(at, contentOf(view, record));
-      keys.set(at, keyOf(view, record));
+      keys.set(at, hashRecordKey(view, record));
       timestamps.set(at++, head.baseTimestamp + Number(record.timestampDelta));
     });
     this.#note(opening, batch);

@@ -41,7 +41,7 @@ export function contentOf(view: DataView, { key, value, valueSize }: RecordParts
 }
 
 /** Hashes the key. NaN without one. */
-export function keyOf(view: DataView, { key, keySize }: RecordParts): number {
+export function hashRecordKey(view: DataView, { key, keySize }: RecordParts): number {
   return keySize < 0 ? Number.NaN : hashOf(view, key, key + keySize);
 }
 
