@@ -26,7 +26,7 @@ const everyPage = {
   test: /site[\\/]src[\\/](?:scripts[\\/](?:to-workbench|workbench-links|shortcuts)|search[\\/]hand-over|send[\\/]token)\.ts$/,
 };
 
-// WebKit runs a worker's entry again if another file imports it, so no shared code may be in there.
+// WebKit runs a worker's entry again if another file imports it, so shared code must stay out of the entry.
 const sharedByWorker = { name: "shared", tags: ["$initial"], test: (id) => !/-worker\.ts/.test(id) };
 
 // The oldest browsers that docs/install.md names. Styles get the prefixes that they need.

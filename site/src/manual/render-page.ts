@@ -1,4 +1,5 @@
 import { posix } from "node:path";
+import { highest } from "kafka-wire/internal/collections";
 import { Marked, type Parser, type Tokens } from "marked";
 import { gfmHeadingId } from "marked-gfm-heading-id";
 import { escapeHtml } from "../lib/html.ts";
@@ -94,7 +95,7 @@ function renderTable({ header, rows }: Tokens.Table, parser: Parser): string {
 /** Returns the word that decides how narrow a column can be. */
 function findLongestWord(cells: readonly Tokens.TableCell[], parser: Parser): string {
   const words = cells.flatMap(({ tokens }) => textOf(parser.parseInline(tokens)).split(" "));
-  return words.reduce((longest, word) => (word.length > longest.length ? word : longest), "");
+  return highest(words, ({ length }) => length) ?? "";
 }
 
 /** Gives each word of code an element, so that the stylesheet can keep it on one line. */

@@ -1,7 +1,7 @@
 // Sends dropped files, chosen files and pasted share links to the workbench.
 import { shareFragmentIn } from "./workbench-links.ts";
 
-/** Starts that on a page other than the workbench. */
+/** Listens for drops and pastes on a page other than the workbench. */
 export function forwardToWorkbench(): void {
   addEventListener("dragover", (event) => {
     if (event.dataTransfer?.types.includes("Files")) event.preventDefault();

@@ -1,6 +1,6 @@
 /** Tells the workbench that another page has stored files for it. */
 export const DROPPED_FRAGMENT = "#dropped=1";
-/** Where those files are. */
+/** The name of the browser database that holds those files. */
 export const DROPPED_DATABASE = "kwire-dropped";
 
 /** Returns the fragment of a share link, if a text is one. */

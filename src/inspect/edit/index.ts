@@ -16,7 +16,7 @@ export { excuseHiddenRecords, FILLER, restoreFaults } from "./hidden-records.ts"
 export { History } from "./history.ts";
 export { atVersion } from "./new-doc.ts";
 export { openBroken } from "./open-broken.ts";
-export { bytesAt, idOf, type Place, partsOf, placeAt, placeOf, placesIn, rootOf } from "./place.ts";
+export { bytesAt, hasRecordBatch, idOf, type Place, partsOf, placeAt, placeOf, placesIn, rootOf } from "./place.ts";
 export {
   isRecordedPreset,
   PAGE_PRESETS,

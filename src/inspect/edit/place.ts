@@ -125,3 +125,9 @@ function kindIn(node: Node): string {
   const kind = kindOf(node);
   return `:${kind === "bytes" ? "message" : kind}`;
 }
+
+/** Whether a place has a record batch in it. */
+export function hasRecordBatch(root: Place): boolean {
+  for (const { node } of placesIn(root)) if (node.of.kind === "record-batch") return true;
+  return false;
+}

@@ -98,11 +98,11 @@ describe("a group with input left", () => {
   });
 });
 
-describe("a doubt that nothing covers", () => {
+describe("the verdict on a group's results", () => {
   const KILL = "OffsetCommit kill after times=1";
   const RESTARTED = "start 0-5 commit5 start 5-10 commit10";
 
-  test("is fewer outputs than inputs", async () => {
+  test("is unknown if a group has fewer outputs than inputs", async () => {
     expect(await play("start 0-9 commit10").finalReport()).toMatchObject({
       verdict: "unknown",
       reasons: [
@@ -111,14 +111,14 @@ describe("a doubt that nothing covers", () => {
     });
   });
 
-  test("is a crash, even if the counts match", async () => {
+  test("is unknown after a crash, even if the counts match", async () => {
     expect(await play(RESTARTED, { faults: [KILL] }).finalReport()).toMatchObject({
       verdict: "unknown",
       reasons: [expect.stringMatching(/^A rule ended the program, .* --expect 'each orders -> invoices'\.$/)],
     });
   });
 
-  test("is a crash of a group that writes nothing, until a check has a result", async () => {
+  test("is unknown after a crash of a group that writes nothing, until a check has a result", async () => {
     const { finalReport, watch } = play("start commit5 start commit10", { faults: [KILL] });
     expect(await finalReport()).toMatchObject({
       verdict: "unknown",
@@ -144,7 +144,7 @@ describe("a doubt that nothing covers", () => {
     expect((await play(steps, plan).finalReport()).verdict).toBe(verdict);
   });
 
-  test("isn't about a group whose topics are left out", async () => {
+  test("ignores a group whose topics are left out", async () => {
     const { finalReport } = play("start commit5 start commit10", { faults: [KILL], onlyTopics: ["dlq"] });
     expect((await finalReport()).reasons.join()).not.toContain("billing");
   });

@@ -1,3 +1,4 @@
+import { highest } from "kafka-wire/internal/collections";
 import { formatMs, grouped } from "kafka-wire/internal/text";
 import { make } from "../dom.ts";
 import type { Entry } from "./listing.ts";
@@ -58,8 +59,8 @@ export function fitNumbers(list: HTMLElement, columns: readonly EntryColumn[], e
   const [first] = entries;
   for (const { name, keyOf, cellOf } of columns) {
     if (!first || typeof keyOf(first) !== "number" || typeof cellOf(first) !== "string") continue;
-    const highest = entries.reduce((a, b) => (Number(keyOf(b)) > Number(keyOf(a)) ? b : a));
-    list.style.setProperty(`--${name}-length`, `${cellOf(highest).length}ch`);
+    const longest = highest(entries, (entry) => Number(keyOf(entry)))!;
+    list.style.setProperty(`--${name}-length`, `${cellOf(longest).length}ch`);
   }
 }
 

@@ -15,7 +15,7 @@ export interface Filtered {
   hasFailed: boolean;
 }
 
-/** The filter box of the exchanges or batches. For batches, it has the records searched first. */
+/** The filter box of the exchanges or batches. In a segment, it searches the records first. */
 export class EntryFilter {
   readonly input: HTMLInputElement = make("input", { type: "search", ariaLabel: "Filter", spellcheck: false });
   readonly #status = new Status();

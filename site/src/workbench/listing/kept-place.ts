@@ -17,7 +17,7 @@ export interface TabsPlace {
   records: RecordsPlace;
 }
 
-/** @param id that of the list in the tab's history */
+/** @param id the list's ID in the tab's history */
 export function keepPlace(id: number, place: ListPlace): void {
   try {
     sessionStorage.setItem(`list ${id}`, JSON.stringify(place));

@@ -57,7 +57,7 @@ export async function openListing(file: File, host: ListingHost): Promise<Listin
     search: workerSearch(worker),
     searchBatches: workerSearch(worker),
     emptyText,
-    unlistedText: "The file has more.",
+    unlistedText: "The rest of the file isn't listed.",
   };
   let view: ListingView | undefined;
   worker.onerror = () => fail("Reload the page and try again.");

@@ -20,7 +20,7 @@ export function isSameScope(a: Scope, b: Scope): boolean {
   return textOf(a) === textOf(b);
 }
 
-/** Says which part of the capture a search has left out. It's empty if the scope has all. */
+/** Says which part of the capture a search has left out. It's empty if nothing was left out. */
 export function remarksOnScope(scope: Scope): string[] {
   const names = partsOf(scope).map(({ kind, name }) => `${kind} "${name}"`);
   const remarks = names.length > 0 ? [`The search is limited to ${listed(names)}.`] : [];

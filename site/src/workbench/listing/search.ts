@@ -33,7 +33,7 @@ export function remarksOnGaps({ unreadCount, hasUndecoded, droppedCount }: Searc
   const remarks: string[] = [];
   if (droppedCount)
     remarks.push(
-      `Older traffic wasn't searched: the tap has dropped ${amountOf(droppedCount, "exchange")}. To keep all, record with --write.`,
+      `Older traffic wasn't searched: the tap has dropped ${amountOf(droppedCount, "exchange")}. To keep everything, record with --write.`,
     );
   if (hasUndecoded) remarks.push("Some records lack their schema, so only their bytes were searched.");
   if (unreadCount > 0) remarks.push(`Skipped ${amountOf(unreadCount, `truncated or damaged ${unit}`)}.`);

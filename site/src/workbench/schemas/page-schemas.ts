@@ -1,4 +1,4 @@
-import { placesIn, rootOf, type View } from "kafka-wire/internal/edit";
+import { hasRecordBatch, placesIn, rootOf, type View } from "kafka-wire/internal/edit";
 import {
   type PayloadSchemaFile,
   PayloadSchemas,
@@ -70,7 +70,7 @@ export class PageSchemas {
   /** Like `noteOn`, for the records in a message. */
   noteOnView(view: View): HTMLElement | undefined {
     const mayHaveNote = this.#problems.length > 0 || this.payloads.valueMessages !== undefined;
-    return mayHaveNote && hasRecord(view) ? this.noteOn(lackingIdsIn(view)) : undefined;
+    return mayHaveNote && hasRecordBatch(rootOf(view)) ? this.noteOn(lackingIdsIn(view)) : undefined;
   }
 
   /** Returns a line about the first of some schemas that decoding has found to be missing or broken. */
@@ -125,11 +125,6 @@ export async function isSchemaFile(file: File): Promise<boolean> {
   if (ID_FILE.test(file.name) || /\.(?:avsc|proto|protoset|desc)$/i.test(file.name)) return true;
   if (!/\.json$/i.test(file.name)) return false;
   return /"\$schema"\s*:|"type"\s*:\s*"(?:record|object)"/.test(await readFileText(file.slice(0, HEAD_BYTES)));
-}
-
-function hasRecord(view: View): boolean {
-  for (const { node } of placesIn(rootOf(view))) if (node.of.kind === "record-batch") return true;
-  return false;
 }
 
 function* lackingIdsIn(view: View): Generator<string | undefined> {

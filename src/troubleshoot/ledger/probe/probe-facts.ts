@@ -73,7 +73,7 @@ export class ProbeFacts {
     return seconds < MIN_WATCH_SECONDS ? 0 : seconds;
   }
 
-  /** The requests at which listed brokers went away for good. None if a failed login can explain that. */
+  /** The last request to each listed broker that never came back. It's empty if a failed login could be the cause. */
   get losses(): UnansweredRequest[] {
     const { all, advertised } = this.brokers;
     if (this.hasFailedLogin ?? this.isSecured) return [];

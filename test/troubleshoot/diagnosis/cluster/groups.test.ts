@@ -173,20 +173,20 @@ describe("a change during the watch", () => {
     expect(await headlineOf(stateAt, { seconds })).not.toMatch(/^No problems found/);
   });
 
-  test("is no finding once it's over", async () => {
+  test("isn't reported once it's over", async () => {
     const stateAt = (t: number): State => ({ ends: [always(t)], commits: [t < 35 ? until(10)(t) : always(t)] });
     expect(await idsOf(stateAt, { seconds })).toEqual([]);
     expect(await headlineOf(stateAt, { seconds })).toMatch(/^No problems found/);
   });
 
-  test("stays a note after 65 s without a commit, and is none if the member pauses for that long anyway", async () => {
+  test("only gets a note after 65 s without a commit, and no finding if the member always pauses that long", async () => {
     const options = { seconds: 150 };
     const end = until(options.seconds);
     expect(await idsOf((t) => ({ ends: [end(t)], commits: [until(72)(t)] }), options)).toEqual(["note stale-commits"]);
     expect(await idsOf((t) => ({ ends: [end(t)], commits: [end(lastCommit(t, 80))] }), options)).toEqual([]);
   });
 
-  test("isn't a single early commit of a group that commits rarely", async () => {
+  test("isn't reported if a group that commits rarely commits once, early on", async () => {
     const stateAt = (t: number): State => ({ ends: [always(t)], commits: [always(t < 3 ? 0 : 3)], members: {} });
     expect(await idsOf(stateAt, { seconds })).toEqual([]);
   });

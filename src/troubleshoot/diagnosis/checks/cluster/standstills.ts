@@ -41,7 +41,7 @@ export const MIN_STILL_SECONDS = 6;
 export const RARE_COMMIT_SECONDS = 65;
 /** A member that keeps up can trail by what arrives in this time. */
 export const TRAIL_SECONDS = 5;
-/** Most of the watch is this share of all samples. */
+/** This share of the watch counts as most of it. */
 const MIN_SHARE = 2 / 3;
 /** A standstill must be this many times as long as each earlier pause between two commits. */
 const MIN_PAUSES = 2;
@@ -81,7 +81,7 @@ function standstillOf(
   return { ...lag, reader, hasReaderStopped, isLasting, steps, seconds, arrived: last.end - still[0]!.end, records };
 }
 
-/** Whether the pause from the last of some times to the end of the watch is far longer than all earlier ones. */
+/** Whether the pause since the last of these times is far longer than each earlier pause. */
 export function isOverdue({ first, last }: PartitionLag, times: readonly number[]): boolean {
   const pauses = times.map((time, i) => time - (times[i - 1] ?? first.time));
   const longest = highest(pauses, (pause) => pause) ?? 0;

@@ -176,7 +176,7 @@ function noteOvertakers(records: readonly FollowedRecord[]): void {
     const offset = stored ? offsetOfTry(stored)! : Number.POSITIVE_INFINITY;
     const later = lowest.get(batch.partition);
     if (later && later.offset < offset) tries[0].overtaker ??= later;
-    // In a batch with retries, a twin may be one too.
+    // If its batch has retries, a record with a twin may be a retry too.
     else if (stored && !(hasTwins && withRetries.has(batch))) lowest.set(batch.partition, { write: batch, offset });
   }
 }
