@@ -103,3 +103,13 @@ test.each([80, 60])("the legend fits a terminal of %i columns", async (columns) 
   const { stdout } = await kwire(["show", "3.6"], "", { columns });
   expect(stdout.split("\n").filter(({ length }) => length > columns)).toEqual([]);
 });
+
+// Kafka's own clients give these with `latestAllowedVersion()`.
+test.each([
+  [["3.6", "4.4"], "OffsetCommit", 8],
+  [["3.6", "4.4", "--unstable"], "OffsetCommit", 9],
+  [["4.4", "4.4"], "InitProducerId", 5],
+])("a client only uses an unstable version on demand: %j", async (args, api, version) => {
+  const { apis } = JSON.parse((await kwire(["compat", ...args, "--json"])).stdout);
+  expect(apis).toContainEqual(expect.objectContaining({ name: api, version }));
+});

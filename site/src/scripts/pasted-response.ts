@@ -3,10 +3,10 @@ import {
   type ApiHistory,
   type ApiVersionRanges,
   cautions,
-  clientVersions,
   guessRelease,
   listenersOf,
   negotiate,
+  supportedVersions,
 } from "kafka-wire/internal/catalog";
 import { readApiVersions } from "kafka-wire/internal/protocol";
 import { describeGuesses, type GuessText, type UnusedApis, unusedApis } from "kafka-wire/internal/render";
@@ -47,7 +47,7 @@ export async function meetResponse(client: string, text: string): Promise<Met> {
   }
   const guesses = versions.size > 0 ? guessRelease(history, versions) : [];
   const [guess] = guesses;
-  const rows = negotiate(history, clientVersions(history, client), versions);
+  const rows = negotiate(history, supportedVersions(history, client), versions);
   const listenersAt = (apiKey: number): readonly string[] =>
     guess?.distance === 0 ? listenersOf(history, apiKey, guess.release) : [];
   const used = rows.filter(({ version }) => version !== undefined);

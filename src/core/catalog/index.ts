@@ -24,7 +24,6 @@ export {
   type ApiVersionRanges,
   advertisedVersions,
   BROKERS,
-  clientVersions,
   findRelease,
   isSameRanges,
   listenersOf,

@@ -6,7 +6,6 @@ import {
   apiHistory,
   BROKERS,
   cautions,
-  clientVersions,
   defaultCatalog,
   findRelease,
   guessRelease,
@@ -94,10 +93,9 @@ describe("what a server has", () => {
     expect(supportedVersions(history, "4.4", { listeners: BROKERS }).has(4)).toBe(false);
   });
 
-  test("an unstable version is a client's, and a server's on demand", () => {
+  test("an unstable version only counts on demand", () => {
     expect(String(supportedVersions(history, "4.4").get(22))).toBe("0-5");
     expect(String(supportedVersions(history, "4.4", { unstable: true }).get(22))).toBe("0-6");
-    expect(String(clientVersions(history, "4.4").get(22))).toBe("0-6");
     expect(supportedVersions(history, "3.6").has(68)).toBe(false);
   });
 
@@ -145,7 +143,7 @@ describe("negotiation takes the highest version that both have", () => {
 
   const rows = negotiate(
     history,
-    clientVersions(history, "2.8"),
+    supportedVersions(history, "2.8"),
     supportedVersions(history, "4.4", { listeners: BROKERS }),
   );
   const byName = new Map(rows.map((row) => [row.name, row]));

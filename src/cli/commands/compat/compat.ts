@@ -4,7 +4,6 @@ import {
   apiHistory,
   BROKERS,
   cautions,
-  clientVersions,
   defaultCatalog,
   findRelease,
   formatVersions,
@@ -172,7 +171,7 @@ async function meetRelease(
   const listeners = listener === undefined ? BROKERS : [listener];
   const server = supportedVersions(history, theirs, { listeners, unstable });
   if (server.size === 0) throw usage("compat", `Kafka ${theirs} has no ${listener}`);
-  const rows = negotiate(history, clientVersions(history, ours), server);
+  const rows = negotiate(history, supportedVersions(history, ours, { unstable }), server);
   const serverName = listener === "controller" ? "controller" : "broker";
   if (options.json) {
     const json = { client: { release: ours }, server: { release: theirs, listeners }, apis: negotiationJson(rows) };
@@ -234,7 +233,7 @@ async function meetResponse(
   options: CompatOptions,
   live?: LiveFacts,
 ): Promise<void> {
-  const rows = negotiate(history, clientVersions(history, release), response.versions);
+  const rows = negotiate(history, supportedVersions(history, release), response.versions);
   const { errorCode } = response;
   const warnings = [...response.warnings, ...cautions(rows)];
   // With an error a server lists only what the client should try again with.

@@ -28,7 +28,10 @@ export function findRelease({ releases }: ApiHistory, text: string): string {
   throw new KwireError(`unknown Kafka release "${text}"`, { code: "unknown-release", hint });
 }
 
-/** Returns the versions that a server of a release accepts. */
+/**
+ * Returns the versions that a server of a release accepts. Without options, these are also the versions of its client.
+ * @source Kafka 4.4.0, `AbstractRequest.Builder` leaves out an unstable version
+ */
 export function supportedVersions(
   history: ApiHistory,
   release: string,
@@ -43,14 +46,6 @@ export function supportedVersions(
     if (!versions.isEmpty) found.set(apiKey, versions);
   }
   return found;
-}
-
-/**
- * Returns the versions that a client of a release supports. They include unstable ones, because a client uses whatever
- * the server advertises.
- */
-export function clientVersions(history: ApiHistory, release: string): ApiVersionRanges {
-  return supportedVersions(history, release, { unstable: true });
 }
 
 /**

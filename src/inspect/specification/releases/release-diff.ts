@@ -3,10 +3,10 @@ import {
   type ApiError,
   type ApiPast,
   apiHistory,
-  clientVersions,
   defaultCatalog,
   describePatchGap,
   type ErrorCodeFact,
+  supportedVersions,
 } from "../../../core/catalog/index.ts";
 import { isForClients } from "../scope.ts";
 import { type ApiChange, listApiChanges, type ReleaseSpan } from "./api-changes.ts";
@@ -63,7 +63,7 @@ export function diffReleases(from: string | undefined, to: string, apiKeys?: rea
   const isChosen = ({ apiKey }: Pick<ApiPast, "apiKey">): boolean => apiKeys?.includes(apiKey) ?? true;
   const span: ReleaseSpan = { history, releases: [older, ...laterReleases], isDowngrade };
 
-  const newerVersions = clientVersions(history, laterReleases.at(-1)!);
+  const newerVersions = supportedVersions(history, laterReleases.at(-1)!, { unstable: true });
   const isReturnedByChosen = ({ api, versions }: ApiError): boolean => {
     const { apiKey } = catalog.api(api);
     const supported = [...(newerVersions.get(apiKey) ?? [])];
