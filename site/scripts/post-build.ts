@@ -29,6 +29,7 @@ function serviceWorker(): string {
     "troubleshoot/",
     "errors/",
     "reference/",
+    "compat.json",
     "search.json",
     "search-names.json",
     "theme.js",

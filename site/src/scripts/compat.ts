@@ -12,11 +12,17 @@ const BEFORE = 2;
 
 for (const select of [client, broker])
   select.addEventListener("change", () => {
-    history.replaceState(null, "", `#${nameOf(client)}-${nameOf(broker)}`);
+    history.replaceState(history.state, "", `#${nameOf(client)}-${nameOf(broker)}`);
     compare();
   });
-response.addEventListener("input", () => void readResponse());
+response.addEventListener("input", () => {
+  // A reload and the Back button keep this state.
+  history.replaceState({ response: response.value }, "");
+  void readResponse();
+});
 addEventListener("hashchange", restore);
+response.value ||= history.state?.response ?? "";
+if (response.value) byId<HTMLDetailsElement>("paste").open = true;
 restore();
 
 function nameOf(select: HTMLSelectElement): string {

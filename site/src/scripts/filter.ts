@@ -4,6 +4,7 @@ import { createNameResolver, type KnownName } from "kafka-wire/internal/names";
 const form = document.querySelector<HTMLFormElement>("#filter")!;
 const rows = [...document.querySelectorAll<HTMLElement>("tr[data-kind]")];
 const words = form.elements.namedItem("q") as HTMLInputElement;
+const kinds = form.elements.namedItem("kind") as RadioNodeList | null;
 const resolve = createNameResolver(
   rows.flatMap((row) => (row.dataset.names ? { ...(JSON.parse(row.dataset.names) as KnownName), row } : [])),
 );
@@ -21,9 +22,9 @@ function toPlain(text: string): string {
 function update(): void {
   const wanted = words.value.split(/\s+/).filter(Boolean);
   const namedRows = resolve(words.value).map(({ known }) => known.row);
-  const kind = new FormData(form).get("kind") ?? "all";
+  const kind = kinds?.value ?? "all";
   for (const row of rows) {
-    const isKind = kind === "all" || row.dataset.kind!.split(" ").includes(String(kind));
+    const isKind = kind === "all" || row.dataset.kind!.split(" ").includes(kind);
     row.hidden = !isKind || !(namedRows.includes(row) || wanted.every((word) => matches(row, word)));
   }
   for (const group of new Set(rows.map((row) => row.parentElement!)))
@@ -33,19 +34,32 @@ function update(): void {
   document.getElementById("none")!.hidden = count > 0;
 }
 
+/** Keeps the filter for a reload and for the Back button. */
+function keep(): void {
+  history.replaceState({ words: words.value, kind: kinds?.value }, "");
+}
+
+function restore(): void {
+  words.value = history.state?.words ?? words.value;
+  if (kinds) kinds.value = history.state?.kind ?? kinds.value;
+  update();
+}
+
 /** Clears the filter if it hides the row that a link leads to. */
 function revealTarget(): void {
   const row = rows.find(({ id }) => `#${id}` === location.hash);
   if (!row?.hidden) return;
   form.reset();
+  keep();
   update();
   row.scrollIntoView();
 }
 
 // Unlike "hashchange", this also follows a link to the current address.
 addEventListener("popstate", revealTarget);
-// The Back button restores the form after this script has run.
-addEventListener("pageshow", update);
+// The Back button restores a part of the form after this script has run.
+addEventListener("pageshow", restore);
+form.addEventListener("input", keep);
 form.addEventListener("input", update);
 form.addEventListener("submit", (event) => event.preventDefault());
-update();
+restore();

@@ -19,7 +19,12 @@ function selected(by: MessageFields, row: HTMLElement | undefined): void {
   const range = by.selected;
   const link = row?.id.includes(".") ? row.id : range && rangeLink(by.id, range.start, range.end);
   if (link) history.replaceState(null, "", `#${link}`);
-  for (const version of versionLinks) version.hash = link?.includes(".") ? link : "";
+  linkVersionsTo(link ?? "");
+}
+
+/** A field keeps its path in other versions, but not its bytes. */
+function linkVersionsTo(link: string): void {
+  for (const version of versionLinks) version.hash = link.includes(".") ? link : "";
 }
 
 /** Opens the page where its address points. */
@@ -39,6 +44,7 @@ function followLink(): void {
     if (!row) continue;
     if (!isAbsent(row)) message.select("path" in link ? rangeOf(row) : { start: link.first, end: link.last + 1 });
     active = message;
+    linkVersionsTo(row.id);
     reveal(message, row);
     // The browser scrolls to the row itself until the page has loaded.
     if (document.readyState !== "complete")

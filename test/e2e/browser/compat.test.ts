@@ -69,6 +69,16 @@ describe("a pasted response", () => {
     await page.locator("#answer h2", { hasText: "Client 2.0 and this server" }).waitFor();
   });
 
+  test("stays after a reload, and agrees with the table", async () => {
+    const page = await open("compat/");
+    await page.locator("#paste summary").click();
+    await page.fill("#response", responses.get("broker-v5")!);
+    await page.selectOption("#client", { label: "Kafka 3.6" });
+    await page.reload();
+    await page.locator("#answer h2", { hasText: "Client 3.6 and this server" }).waitFor();
+    for (const table of ["#answer", ".releases"]) expect((await rowOf(page, table, "OffsetCommit"))[0]).toBe("v8");
+  });
+
   test("can be JSON; anything else gets an error", async () => {
     const page = await open("compat/");
     await page.locator("#paste summary").click();

@@ -14,12 +14,12 @@ const firstResult = (page: Page): Promise<string | null> =>
 describe("keys", () => {
   test("[ and ] change the version, and the selected field stays", async () => {
     const page = await open("Vote/v2/#request.Topics[0].TopicName");
-    await page.locator("[id='request.Topics[0].TopicName']").click();
     await page.keyboard.press("[");
     await page.waitForURL("**/Vote/v1/*");
     expect(await page.locator(".n.lit").first().textContent()).toContain("TopicName string");
+    await page.locator("[id='request.Topics[0].Partitions[0].ReplicaId']").click();
     await page.keyboard.press("]");
-    await page.waitForURL("**/Vote/v2/*");
+    await page.waitForURL(/v2\/#.*ReplicaId$/);
   });
 
   test("r goes to the response and back", async () => {
@@ -291,6 +291,19 @@ test("a table keeps the rows that match", async () => {
   ]);
   await errors.fill("#filter [name=q]", "nothing like it");
   expect(await errors.locator("#none").isVisible()).toBe(true);
+});
+
+test("a table keeps its filter after Back and a reload", async () => {
+  const page = await open("errors/");
+  await page.fill("#filter [name=q]", "coordinator");
+  await page.locator("label", { hasText: /^Retry$/ }).click();
+  const count = await page.textContent("#count");
+  await page.goto(new URL("../types/", page.url()).href);
+  for (const leave of [() => page.goBack(), () => page.reload()]) {
+    await leave();
+    expect(await page.inputValue("#filter [name=q]")).toBe("coordinator");
+    expect(await page.textContent("#count")).toBe(count);
+  }
 });
 
 test("an address in lower case redirects to its page", async () => {
