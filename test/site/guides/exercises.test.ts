@@ -125,6 +125,19 @@ test.each([
   expect(verdict(id, hex)).toMatch(expected);
 });
 
+test.each([
+  ["a null client ID", "ffff 00 04617070 04312e30 00", /^right/],
+  ["a null name", "ffff 00 00 04312e30 00", /^wrong 15-16/],
+  ["a length that is too large", "0003 6d65 00 04617070 04312e30 00", /^wrong 12-14: This length doesn't fit/],
+  ["a length that is too small", "0001 6d65 00 04617070 04312e30 00", /^wrong 12-14: This length doesn't fit/],
+  ["a miscounted name", "0002 6d65 00 09617070 04312e30 00", /^wrong 17-18: This length doesn't fit/],
+  ["no length", "6d65 00 04617070 04312e30 00", /^wrong 12-12: The length of client ID is missing/],
+])("an ApiVersions request with %s", (_, rest, expected) => {
+  const hex = `0012 0004 0000012c ${rest}`;
+  const size = bytesOf(hex).length.toString(16).padStart(8, "0");
+  expect(verdict("write-it", size + hex)).toMatch(expected);
+});
+
 /** Whether kwire reads a response that does what the exercise asks for. */
 function isRight(bytes: Uint8Array): boolean {
   const { header, body, error, findings } = decodeFrame(catalog, ApiVersions, "response", 4, bytes);

@@ -1,4 +1,4 @@
-import { nameOf, type RegionLeaf, readingOf } from "kafka-wire/internal/render";
+import { isNullable, nameOf, type RegionLeaf, readingOf } from "kafka-wire/internal/render";
 import { encodingOf, kindOf, type Node } from "kafka-wire/internal/trace";
 import { toHex } from "kafka-wire/internal/wire";
 import type { Traced } from "../../message/traced.ts";
@@ -107,7 +107,8 @@ function formOf(node: Node): Form {
   if (kind === "tagged-fields" || nameOf(node) === "tagged_fields") return { form: "tags" };
   if (kind === "length") return { form: "count", length: encodingOfLength(node) };
   const length = encodingOf(node);
-  if (length !== undefined) return { form: "text", length };
+  if (length !== undefined)
+    return { form: "text", length, canBeNull: node.of.kind === "field" && isNullable(node.of.type) };
   const type = "typeName" in node.of ? node.of.typeName : "";
   return /^var/.test(type) ? { form: "varint" } : { form: "number", size: node.end - node.start };
 }

@@ -26,7 +26,7 @@ export type Form =
   /** A number in a record, which can be negative. */
   | { form: "varint" }
   /** Text or bytes after their length. */
-  | { form: "text"; length: LengthForm }
+  | { form: "text"; length: LengthForm; canBeNull: boolean }
   | { form: "count"; length: LengthForm }
   | { form: "tags" }
   | List;

@@ -36,8 +36,13 @@ export function readRight(field: Field, bytes: readonly number[], at: number): T
     case "varint":
       return uvarintAt(bytes, at);
     default:
-      return readCounted(field, bytes, at, field.length);
+      return readNull(field, bytes, at) ?? readCounted(field, bytes, at, field.length);
   }
+}
+
+/** Reads the length -1, if the field can be null. */
+function readNull(field: Field, bytes: readonly number[], at: number): Taken | undefined {
+  return field.form === "text" && field.canBeNull ? startsWith(bytes, at, written(-1, field.length)) : undefined;
 }
 
 /** Reads a length or a count in a form of its own, and text after it. */
@@ -114,6 +119,17 @@ function written(length: number, form: LengthForm | "plain"): number[] {
   return uvarint({ plain: length, uvarint: length + 1, varint: 2 * length }[form]);
 }
 
+/** Reads a text that the reader chose, and whose length is wrong or left out. The text ends with its printable bytes. */
+function miscounted(hasLength: boolean): Mistake["read"] {
+  return (field, bytes, at) => {
+    if (field.form !== "text" || field.hex !== undefined) return undefined;
+    const size = hasLength ? lengthAt(bytes, at, field.length)?.size : 0;
+    if (size === undefined) return undefined;
+    const count = [...bytes.slice(at + size), 0].findIndex((byte) => byte < 0x20 || byte > 0x7e);
+    return count > 0 ? { size: size + count, wrong: { size, instead: written(count, field.length) } } : undefined;
+  };
+}
+
 /** Reads a number that has other bytes than it should have. */
 function asNumber(change: (right: readonly number[]) => readonly number[] | undefined): Mistake["read"] {
   return (field, bytes, at) => {
@@ -161,6 +177,16 @@ export const MISTAKES: readonly Mistake[] = [
       lengthOf(field) === "varint"
         ? ZIGZAG
         : `This length takes ${lengthOf(field) === "int16" ? "two" : "four"} bytes.`,
+  },
+  {
+    cost: 1,
+    read: miscounted(true),
+    says: (field) => `This length doesn't fit the text of ${field.name}. Count its bytes, and write the length in hex.`,
+  },
+  {
+    cost: 1,
+    read: miscounted(false),
+    says: (field) => `The length of ${field.name} is missing. It comes before the text.`,
   },
   {
     cost: 1,
