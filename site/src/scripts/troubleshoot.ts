@@ -5,6 +5,7 @@ import { answerView } from "../troubleshoot/answer-view.ts";
 import { withCopyButton } from "../troubleshoot/copy-button.ts";
 import { headlineOf } from "../troubleshoot/headline.ts";
 import { Recognizer } from "../workbench/recognizer.ts";
+import { keepWork } from "./kept-work.ts";
 import { forwardFiles } from "./to-workbench.ts";
 
 /** The recognizer waits for a pause in typing, since each new text restarts a busy worker. */
@@ -45,6 +46,9 @@ function unfoldTarget(): void {
   area.scrollIntoView();
 }
 
+const areas = [...document.querySelectorAll<HTMLDetailsElement>(".areas details")];
+const wereOpen = keepWork("areas", () => areas.map(({ open }) => open));
+for (const [i, area] of areas.entries()) if (wereOpen?.[i]) area.open = true;
 addEventListener("hashchange", unfoldTarget);
 unfoldTarget();
 
@@ -55,7 +59,8 @@ box.addEventListener("input", () => {
 });
 // After "Back", the browser fills the box again just before this event.
 addEventListener("pageshow", explainBox);
-box.value = takeText() ?? box.value;
+const keptText = keepWork("text", () => box.value);
+box.value = takeText() ?? keptText ?? box.value;
 
 captureFile.addEventListener("change", () => {
   if (captureFile.files?.length) void forwardFiles([...captureFile.files]);

@@ -1,3 +1,5 @@
+import type { DiagnosisReport } from "kafka-wire/internal/diagnosis";
+import { keepWork } from "../scripts/kept-work.ts";
 import { FindingsPanel } from "../workbench/listing/overview/findings-panel.ts";
 import { askCluster, stopAsking } from "./ask-cluster.ts";
 
@@ -6,14 +8,22 @@ export function showClusterForm(address: string): void {
   const form = document.querySelector<HTMLFormElement>("#ask-cluster")!;
   const control = form.querySelector("button")!;
   const status = form.querySelector("output")!;
+  const inputs = [...form.querySelectorAll("input")];
   const panel = new FindingsPanel();
   const textOf = (name: string): string => String(new FormData(form).get(name)).trim();
   let isRunning = false;
+  let shown: DiagnosisReport | undefined;
 
   const say = (text: string, className = ""): void => void Object.assign(status, { textContent: text, className });
+  const show = (report: DiagnosisReport): void => {
+    shown = report;
+    form.after(panel.element);
+    panel.show(report);
+  };
   const run = async (): Promise<void> => {
     isRunning = true;
     control.textContent = "Stop";
+    shown = undefined;
     panel.element.remove();
     say("Connecting");
     const choice = { topic: textOf("topic"), group: textOf("group"), seconds: Number(textOf("seconds")) };
@@ -23,8 +33,7 @@ export function showClusterForm(address: string): void {
     if ("error" in result) return say(result.error, "no");
     // The panel shows the headline. Screen readers get it from here.
     say(result.report.headline, "sr");
-    form.after(panel.element);
-    panel.show(result.report);
+    show(result.report);
   };
   form.addEventListener("submit", (event) => {
     event.preventDefault();
@@ -34,4 +43,10 @@ export function showClusterForm(address: string): void {
   form.querySelector("code")!.textContent = address;
   form.hidden = false;
   document.getElementById("cluster-command")!.hidden = true;
+
+  const kept = keepWork(address, () => ({ values: inputs.map(({ value }) => value), report: shown }));
+  for (const [i, input] of inputs.entries()) input.value = kept?.values[i] ?? input.value;
+  if (!kept?.report) return;
+  say("This is your last diagnosis. To see the cluster as it is now, diagnose it again.");
+  show(kept.report);
 }

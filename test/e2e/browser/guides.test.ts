@@ -43,6 +43,22 @@ describe("an exercise", () => {
     expect(new Set(ids).size).toBeGreaterThan(1);
   });
 
+  test("keeps its bytes and its correlation ID after a reload and Back", async () => {
+    const page = await open("guides/build-a-broker/");
+    const input = page.locator("#respond textarea");
+    const work = async () => [await input.inputValue(), await page.textContent("#respond .asked")];
+    await input.fill("00 00 00 13");
+    const before = await work();
+    await page.reload();
+    expect(await work()).toEqual(before);
+    await page.goto(new URL("../", page.url()).href);
+    await page.goBack();
+    expect(await work()).toEqual(before);
+    await page.goto(new URL("../", page.url()).href);
+    await page.goto(new URL("build-a-broker/", page.url()).href);
+    expect(await input.inputValue()).toBe("");
+  });
+
   test("shows its solution without a script", async () => {
     const page = await open("guides/build-a-broker/", { javaScriptEnabled: false });
     const exercise = page.locator("#respond");

@@ -153,6 +153,20 @@ test("Troubleshoot diagnoses the cluster, and shows names as text", async () => 
   expect(await page.locator("#cluster-command").isVisible()).toBe(false);
 });
 
+test("a reload keeps the diagnosis, and says that it isn't new", async () => {
+  const page = await visit("troubleshoot/", "--to", broker.to);
+  const topic = page.getByRole("textbox", { name: "Topic" });
+  const findings = page.getByRole("region", { name: "Findings" });
+  await topic.fill("orders");
+  await page.getByRole("spinbutton", { name: "Seconds to watch" }).fill("0");
+  await press(page, "Diagnose");
+  const report = await findings.textContent();
+  await page.reload();
+  expect(await findings.textContent()).toBe(report);
+  expect(await topic.inputValue()).toBe("orders");
+  expect(await page.textContent("#ask-cluster output")).toMatch(/^This is your last diagnosis/);
+});
+
 test("a double click on Diagnose doesn't stop the diagnosis", async () => {
   const page = await visit("troubleshoot/", "--to", broker.to);
   const methods: string[] = [];

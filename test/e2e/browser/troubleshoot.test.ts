@@ -57,6 +57,16 @@ test("the box explains a log, with its other situations and what it doesn't know
   expect(page.url()).toBe(address);
 });
 
+test("a reload keeps the pasted log and the unfolded areas", async () => {
+  const page = await open("troubleshoot/");
+  await page.fill("#error", LOG);
+  await page.click(".areas details:has(#tls) summary");
+  await page.reload();
+  expect(await page.inputValue("#error")).toBe(LOG);
+  expect(await page.locator(".areas details[open] dl").getAttribute("id")).toBe("tls");
+  await shows(page, "#explained", "Also in this log");
+});
+
 test("the box marks a guess, admits an unknown error, and keeps text as text", async () => {
   const page = await open("troubleshoot/");
   await page.fill("#error", "connection refused");

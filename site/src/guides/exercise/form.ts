@@ -1,5 +1,6 @@
 import { escapeHtml } from "../../lib/html.ts";
 import { digitsHtml } from "../../message/digits.ts";
+import { keepWork } from "../../scripts/kept-work.ts";
 import { check, type Marking, type Piece } from "./check.ts";
 import type { Field } from "./field.ts";
 import { askedText, fixed, hexBytes, hexOf, spaced } from "./numbers.ts";
@@ -14,7 +15,10 @@ function start(section: HTMLElement): void {
   const input = form.querySelector("textarea")!;
   const output = form.querySelector<HTMLElement>(".checked")!;
   const done = form.querySelector<HTMLElement>(".done")!;
-  const fields = withOwnId(JSON.parse(section.dataset.fields!) as Field[], section.querySelector(".asked"));
+  const kept = keepWork(section.id, () => ({ id, text: input.value }));
+  const id: number = kept?.id ?? 256 + Math.floor(Math.random() * 65000);
+  const fields = withOwnId(JSON.parse(section.dataset.fields!) as Field[], section.querySelector(".asked"), id);
+  if (kept?.text) input.value = kept.text;
   form.hidden = false;
   form.addEventListener("submit", (event) => {
     event.preventDefault();
@@ -52,9 +56,8 @@ function problemWith(hex: string): string | undefined {
 }
 
 /** Asks for another correlation ID than the solution has, so that nobody can copy it. */
-function withOwnId(fields: readonly Field[], asked: Element | null): readonly Field[] {
+function withOwnId(fields: readonly Field[], asked: Element | null, id: number): readonly Field[] {
   if (!asked) return fields;
-  const id = 256 + Math.floor(Math.random() * 65000);
   asked.textContent = askedText(id);
   const hex = hexOf(fixed(id, 4));
   return fields.map((field) => {

@@ -1,0 +1,23 @@
+/**
+ * Keeps the reader's work on this page for a reload and for Back. A link to the page starts afresh.
+ * @param current returns the work when the reader leaves
+ * @returns the work that the page had before
+ */
+export function keepWork<Work>(name: string, current: () => Work): Work | undefined {
+  const key = `${location.pathname} ${name}`;
+  addEventListener("pagehide", () => {
+    try {
+      sessionStorage.removeItem(key);
+      sessionStorage.setItem(key, JSON.stringify(current()));
+    } catch {
+      // The tab's storage is full or blocked. The page then starts afresh.
+    }
+  });
+  const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+  if (navigation?.type === "navigate") return undefined;
+  try {
+    return JSON.parse(sessionStorage.getItem(key) ?? "null") ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
