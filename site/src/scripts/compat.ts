@@ -1,5 +1,6 @@
 // Marks the columns of the client and the broker that you choose, and fills in the version that they use.
 import { make } from "../workbench/dom.ts";
+import { keepWork } from "./kept-work.ts";
 import type { Met } from "./pasted-response.ts";
 
 const byId = <T extends HTMLElement>(id: string): T => document.getElementById(id) as T;
@@ -12,16 +13,12 @@ const BEFORE = 2;
 
 for (const select of [client, broker])
   select.addEventListener("change", () => {
-    history.replaceState(history.state, "", `#${nameOf(client)}-${nameOf(broker)}`);
+    history.replaceState(null, "", `#${nameOf(client)}-${nameOf(broker)}`);
     compare();
   });
-response.addEventListener("input", () => {
-  // A reload and the Back button keep this state.
-  history.replaceState({ response: response.value }, "");
-  void readResponse();
-});
+response.addEventListener("input", () => void readResponse());
 addEventListener("hashchange", restore);
-response.value ||= history.state?.response ?? "";
+response.value = keepWork("response", () => response.value) ?? response.value;
 if (response.value) byId<HTMLDetailsElement>("paste").open = true;
 restore();
 

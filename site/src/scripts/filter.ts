@@ -1,5 +1,6 @@
 // Filters the rows of a table by words, by a copied name and by kind.
 import { createNameResolver, type KnownName } from "kafka-wire/internal/names";
+import { keepWork } from "./kept-work.ts";
 
 const form = document.querySelector<HTMLFormElement>("#filter")!;
 const rows = [...document.querySelectorAll<HTMLElement>("tr[data-kind]")];
@@ -34,32 +35,22 @@ function update(): void {
   document.getElementById("none")!.hidden = count > 0;
 }
 
-/** Keeps the filter for a reload and for the Back button. */
-function keep(): void {
-  history.replaceState({ words: words.value, kind: kinds?.value }, "");
-}
-
-function restore(): void {
-  words.value = history.state?.words ?? words.value;
-  if (kinds) kinds.value = history.state?.kind ?? kinds.value;
-  update();
-}
-
 /** Clears the filter if it hides the row that a link leads to. */
 function revealTarget(): void {
   const row = rows.find(({ id }) => `#${id}` === location.hash);
   if (!row?.hidden) return;
   form.reset();
-  keep();
   update();
   row.scrollIntoView();
 }
 
+const kept = keepWork("filter", () => ({ words: words.value, kind: kinds?.value }));
+if (kept) words.value = kept.words;
+if (kinds && kept?.kind) kinds.value = kept.kind;
 // Unlike "hashchange", this also follows a link to the current address.
 addEventListener("popstate", revealTarget);
-// The Back button restores a part of the form after this script has run.
-addEventListener("pageshow", restore);
-form.addEventListener("input", keep);
+// The Back button restores the form after this script has run.
+addEventListener("pageshow", update);
 form.addEventListener("input", update);
 form.addEventListener("submit", (event) => event.preventDefault());
-restore();
+update();

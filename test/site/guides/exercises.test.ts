@@ -138,6 +138,10 @@ test.each([
   expect(verdict("write-it", size + hex)).toMatch(expected);
 });
 
+test("half of a null client ID is right so far", () => {
+  expect(verdict("write-it", "00000000 0012 0004 0000012c ff")).toMatch(/^incomplete/);
+});
+
 /** Whether kwire reads a response that does what the exercise asks for. */
 function isRight(bytes: Uint8Array): boolean {
   const { header, body, error, findings } = decodeFrame(catalog, ApiVersions, "response", 4, bytes);

@@ -118,8 +118,8 @@ function after({ field, next, lists }: Rest, { count = 0 }: Taken): Rest | undef
 /** Whether bytes end inside a field, and are right up to there. */
 function isCutOff({ hex, ...field }: Field, rest: readonly number[]): boolean {
   if (rest.length === 0) return true;
-  // With enough bytes after them, they would be right.
-  if (hex === undefined) return readRight(field, [...rest, ...Array(300).fill(0)], 0) !== undefined;
+  // With enough bytes after them, they would be right. Null goes on with ff.
+  if (hex === undefined) return [0, 0xff].some((byte) => readRight(field, [...rest, ...Array(300).fill(byte)], 0));
   const right = hexBytes(hex);
   return rest.length < right.length && rest.every((byte, i) => byte === right[i]);
 }
