@@ -18,7 +18,9 @@ let later: typeof import("./later.ts") | undefined;
 /** Loads the panel's descriptions, rarer parts and formats of bytes. The workbench's first load has no room for them. */
 export async function loadPanelParts(): Promise<void> {
   [later] = await Promise.all([import("./later.ts").catch(() => undefined), loadWords()]);
-  if (later) provideFormats(later.readInput);
+  if (!later) return;
+  provideFormats(later.readInput);
+  later.applyTextOnClick();
 }
 
 /** What the panel tells its owner. */
@@ -49,13 +51,15 @@ export class FieldPanel {
     const { node, parent } = place;
     const editing = editingOf(this.#catalog, view, place);
     const about = describe(node, parent?.node);
+    const setValue = (text: string): unknown => this.#events.setValue(place, text);
     const parts = [
       this.#title(place),
       this.#facts(view, place, editing),
+      editing.input === "choice" && later?.namedValuesMenu(typedFieldOf(place, editing), setValue),
       wrong && make("p", { className: "why" }, wrong),
       about && make("p", { className: "soft" }, ...withCode(about)),
       this.#actions(place, editing),
-      editing.input === "bits" && later?.bitBoxes(editing, (text) => this.#events.setValue(place, text)),
+      editing.input === "bits" && later?.bitBoxes(editing, setValue),
       later?.tagDetails(place, (edit) => this.#events.edit(edit)),
       later?.anatomyDetails(this.#catalog, view, place),
     ];

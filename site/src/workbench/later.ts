@@ -1,10 +1,13 @@
 /** What isn't needed to show a message. The page loads it when it's idle, or when it's needed first. */
-export { atVersion, formatDocJson, presetDoc } from "kafka-wire/internal/edit";
+export { formatDocJson, presetDoc } from "kafka-wire/internal/edit";
 export { readInput } from "kafka-wire/internal/input";
 export { anatomyDetails } from "./anatomy.ts";
 export { bitBoxes } from "./bit-boxes.ts";
+export { applyTextOnClick } from "./click-after-typing.ts";
+export { convertVersion } from "./convert-version.ts";
 export { formatDecodeCommand } from "./decode-command.ts";
 export { findRepair } from "./find-repair.ts";
+export { namedValuesMenu } from "./named-values.ts";
 export { openDropped } from "./open-dropped.ts";
 export { withRuleNotes } from "./rule-verdict.ts";
 export { fetchServedFile } from "./served-file.ts";

@@ -53,14 +53,9 @@ export function toolsOf(catalog: Catalog, editor: Editor, getExpected: GetExpect
     const name = subject.kind === "message" ? subject.name : catalog.api(subject.api)[subject.direction].name;
     const versions = catalog.versions(name).map((version) => [String(version), `v${version}`] as const);
     const convert = (text: string): void =>
-      whenLoaded(`Converting to v${text}`, import("./later.ts"), ({ atVersion }) => {
-        attempt(said, () => {
-          const { doc, dropped } = atVersion(catalog, editor.doc, Number(text));
-          const more = dropped.length > 4 ? ` and ${dropped.length - 4} more` : "";
-          const lost = dropped.length > 0 ? ` It doesn't have ${dropped.slice(0, 4).join(", ")}${more}.` : "";
-          editor.replace(doc, "version", `Converted to v${text}.${lost}`);
-        });
-      });
+      whenLoaded(`Converting to v${text}`, import("./later.ts"), ({ convertVersion }) =>
+        attempt(said, () => convertVersion(catalog, editor, Number(text))),
+      );
     tools.push(choice("Convert to", versions, String(subject.version), convert));
   }
   const fill = (preset: string): void => {

@@ -3,7 +3,7 @@ import type { Editing, Place } from "kafka-wire/internal/edit";
 import { decodeUtf8, encodeUtf8, fromHex } from "kafka-wire/internal/wire";
 
 /** What typed text stands for. Bytes come with the name of the format that they were typed in. */
-export type TypedValue = { value: string | Uint8Array; format?: string } | { wrong: string };
+export type TypedValue = ({ value: string | Uint8Array } | { wrong: string }) & { format?: string };
 
 /** A field as you type it. */
 export interface TypedField {
@@ -31,12 +31,23 @@ export function typedFieldOf({ node }: Place, { input, text, choices }: Editing)
   const named = input === "choice" ? choices : [];
   const options = named.map(({ value, name }) => ({ value, label: `${value} ${name}` }));
   const field = { text, options, hasOnlyOptions: false, read };
+  // An input drops line breaks.
+  if (/[\n\r]/.test(text)) return { ...field, text: JSON.stringify(text), read: readQuoted };
   if (input !== "bytes") return field;
   const content = decodeUtf8(node.value instanceof Uint8Array ? node.value : new Uint8Array());
   // The parts of a record usually hold text, and the bytes fields of a message don't.
   const isText = text === "" ? node.of.kind !== "field" : !content.broken && !/\p{Cc}/u.test(content.text);
   const shown = isText && text !== "" ? `"${content.text}"` : text;
-  return { ...field, text: shown, read: (typed) => readBytes(typed, isText) };
+  return { ...field, text: shown, read: (typed) => ({ format: "hex", ...readBytes(typed, isText) }) };
+}
+
+/** Reads a string in quotes, with the escapes of JSON. Text without quotes stands for itself. */
+function readQuoted(typed: string): TypedValue {
+  try {
+    return { value: typed.startsWith('"') ? JSON.parse(typed) : typed };
+  } catch {
+    return { wrong: "expected a JSON string" };
+  }
 }
 
 /**

@@ -22,8 +22,7 @@ export function valueControl(name: string, { text, options, hasOnlyOptions, read
   }
   const format = make("small", { className: "soft", ariaLive: "polite" });
   const showFormat = (): void => {
-    const typed = read(control.value);
-    const name = "wrong" in typed ? "hex" : typed.format;
+    const name = read(control.value).format;
     format.textContent = name ? ` as ${name}` : "";
     if (name) control.title = 'Type text in quotes, or hex after 0x: "hello" or 0x68656c6c6f';
   };

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { open, useSite } from "./open-site.ts";
+import { open, PHONE, useSite } from "./open-site.ts";
 import { bytesOf, panel, pasted, RESPONSE, row, started, type } from "./workbench-page.ts";
 
 useSite();
@@ -45,6 +45,46 @@ test("a field with named values takes any other value, and suggests the named on
   await shows(page, ".tree .lit", "q1Sh-9_ISia_zwGINzRvyQ");
   const input = panel(page).locator("form input");
   expect(await input.evaluate(({ list }: HTMLInputElement) => list?.textContent)).toContain("METADATA_TOPIC_ID");
+});
+
+test("a menu has all named values of a field, whatever its input holds", async () => {
+  const page = await started("Produce", "request", "realistic");
+  await row(page, "Acks").click();
+  await page.getByLabel("Named values").selectOption("0");
+  await shows(page, ".changes", "Acks changed");
+  expect(await page.inputValue(".panel form input")).toBe("0");
+});
+
+test("a button works right after typing, unless the text is refused", async () => {
+  const page = await pasted(PAYMENT, PHONE);
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).tap();
+  await row(page, "client_id").tap();
+  await page.getByLabel("Value of client_id").waitFor();
+  await page.waitForLoadState("networkidle");
+  await page.fill(".panel form input", "typed");
+  await press("Send");
+  await expect.poll(() => page.getByLabel("Command").inputValue()).toContain(Buffer.from("typed").toString("hex"));
+  await press("Close");
+  await page.fill(".panel form input", "other");
+  await press("null");
+  await shows(page, ".tree .lit", "= null");
+  await row(page, "TimeoutMs").tap();
+  await page.fill(".panel form input", "soon");
+  await press("Share a link");
+  expect(await page.locator(".panel form input:invalid:focus").count()).toBe(1);
+  expect(await page.locator("dialog.share").count()).toBe(0);
+});
+
+test("a string keeps its line breaks in an input", async () => {
+  // An ApiVersions request v3 whose client ID is "a\nc".
+  const request = "0000001300120003000000010003610a63000278023100";
+  const page = await pasted(request);
+  await row(page, "client_id").dblclick();
+  await page.keyboard.press("Tab");
+  expect(await bytesOf(page)).toBe(request);
+  await page.fill(".panel form input", (await page.inputValue(".panel form input")).replace("c", "d"));
+  await page.keyboard.press("Enter");
+  expect(await bytesOf(page)).toBe(request.replace("610a63", "610a64"));
 });
 
 test("the input of a record's value says whether it reads text or hex", async () => {
@@ -189,7 +229,7 @@ test("a Kafka schema gets the command that takes it", async () => {
 test("a .proto file names its message in use and offers the others, and a reload asks for it again", async () => {
   const page = await pasted(PAYMENT);
   await page.setInputFiles("#file", fileOf("payment.proto", PROTO));
-  await shows(page, "#notice", "its message Money");
+  await shows(page, "#notice", "kwire decodes those values as the Protobuf message Money.");
   await shows(page, "#editor .tree", "currency");
   await page.selectOption(".schema-note select", "Payment");
   await shows(page, "#editor .tree", "payer");

@@ -47,7 +47,7 @@ export class PageSchemas {
     await this.#use([...kept, ...(await Promise.all(read))]);
     dispatchEvent(new Event(SCHEMAS_CHANGED));
     const message = this.payloads.valueMessages?.chosen;
-    const use = message === undefined ? "" : ` They are read as its message ${message}.`;
+    const use = message === undefined ? "" : ` kwire decodes those values as the Protobuf message ${message}.`;
     if (isValueSchema) return `${added[0]!.name} is now the schema for values without an ID.${use}`;
     const advice = hasIds
       ? ""

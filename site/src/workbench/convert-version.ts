@@ -1,0 +1,13 @@
+import type { Catalog } from "kafka-wire/internal/catalog";
+import { atVersion } from "kafka-wire/internal/edit";
+import type { Editor } from "./editor.ts";
+
+const MAX_LISTED = 4;
+
+/** Converts an editor's message to another version, and says which fields that one lacks. */
+export function convertVersion(catalog: Catalog, editor: Editor, version: number): void {
+  const { doc, dropped } = atVersion(catalog, editor.doc, version);
+  const more = dropped.length > MAX_LISTED ? ` and ${dropped.length - MAX_LISTED} more` : "";
+  const lost = dropped.length > 0 ? ` It doesn't have ${dropped.slice(0, MAX_LISTED).join(", ")}${more}.` : "";
+  editor.replace(doc, "version", `Converted to v${version}.${lost}`);
+}
