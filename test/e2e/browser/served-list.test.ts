@@ -66,3 +66,22 @@ test("a reload keeps the filter and the row of a segment", async () => {
   await shows(page, ".filters output", "2 of 3 batches");
   await shows(page, ".entry h2", "Offsets 16 to 23");
 });
+
+test("Forward still leads to an edit after the list was read again", async () => {
+  const page = await served("test/site/data/orders.log");
+  await page.click("text=Edit these bytes");
+  await page.dblclick('#editor .n:has(> .k > b:text-is("producer_id"))');
+  await page.keyboard.type("7654321\n");
+  await shows(page, "#editor .tree .lit", "7654321");
+  await page.goBack();
+  await page.waitForSelector("#listing h1");
+  await page.reload();
+  await page.waitForSelector("#listing h1");
+  await page.goForward();
+  await shows(page, "#editor .tree .lit", "7654321");
+  await page.click("#back");
+  await page.click('#listing button:text-is("New")');
+  await page.reload();
+  await page.waitForSelector("html.started");
+  expect(await page.isVisible("#ask")).toBe(true);
+});

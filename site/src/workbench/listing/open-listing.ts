@@ -8,8 +8,7 @@ import { type ListingEvents, ListingView } from "./listing-view.ts";
 import type { Reply, Request } from "./listing-worker.ts";
 import { workerSearch } from "./search-worker.ts";
 
-export { otherFileVerdict } from "../other-file.ts";
-export { KEY_LOG_VERDICT, takeKeyLogs } from "./key-logs.ts";
+export { sortFiles } from "./sort-files.ts";
 
 /** The page around a listing. */
 export interface ListingHost
