@@ -135,6 +135,15 @@ test("a page shows the names in its finding as code", async () => {
   expect(await page.locator("blockquote code").allTextContents()).toEqual(["receipts", "register"]);
 });
 
+test("a picture that didn't load can be loaded again, and the capture stays", async () => {
+  const page = await open("workbench/");
+  await page.route("**/chart.*.js", (route) => route.abort(), { times: 1 });
+  await page.setInputFiles("#file", "examples/stuck-group.pcap.gz");
+  await page.click('.finding button:text-is("Try again")');
+  await shows(page, ".finding .plot", "Offsets of stuck-json-events-0");
+  expect(await page.textContent(".finding")).not.toContain("didn't load");
+});
+
 test("TLS connections without keys are named, and a key log opens them", async () => {
   const page = await opened(TLS);
   await shows(page, ".tls li", "127.0.0.1:56036 > 127.0.0.1:21412: TLS 1.3, no keys");

@@ -134,7 +134,7 @@ export class FindingsPanel {
   async #draw(picture: Picture, report: DiagnosisReport, place: HTMLElement): Promise<void> {
     try {
       const { Chart } = await withStatus("Loading the picture", import("./chart.ts"));
-      if (!place.isConnected || place.firstChild) return;
+      if (!place.isConnected || place.querySelector("figure")) return;
       const plot = plotOf(this.#links ? picture : withoutExchanges(picture), report);
       const chart = new Chart(plot, ({ fields }, { exchange, value }) =>
         this.#links?.showExchange(exchange, {
@@ -144,9 +144,11 @@ export class FindingsPanel {
         }),
       );
       this.#charts.push(chart);
-      place.append(chart.element);
+      place.replaceChildren(chart.element);
     } catch {
-      place.replaceChildren("The picture couldn't be loaded. Reload the page to try again.");
+      // Some browsers remember a failed import until the next reload.
+      const again = button("Try again", () => void this.#draw(picture, report, place), { className: "link" });
+      place.replaceChildren("The picture didn't load. ", again, ". If that doesn't help, reload the page.");
     }
   }
 
