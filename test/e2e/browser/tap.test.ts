@@ -43,6 +43,8 @@ test("the workbench shows rows, bytes and findings as they come, and can pause",
   await metadata(address);
   await shows(page, "#listing .paste", "4 exchanges");
   expect(await page.textContent("#exchanges .filters > output")).toBe("1 of 4 exchanges");
+  // New traffic may have more records than the last search found.
+  expect(await page.textContent("#records-tab")).not.toMatch(/\d/);
   expect(await axeViolations(page)).toEqual([]);
   await page.fill("#exchanges .filters > input", "");
   await page.click("#entry-1");
@@ -71,6 +73,18 @@ test("the page follows the tap again after requests have failed", async () => {
   await shows(page, "#listing .paste", "2 exchanges");
   await expect.poll(() => page.textContent("#listing"), POLL).not.toContain("has stopped");
   expect(await page.isEnabled("text=Add rule")).toBe(true);
+});
+
+test("one failed request for rows loses none of them", async () => {
+  const { address, link } = await startUi();
+  const page = await open(link);
+  await shows(page, ".nothing", "No traffic yet");
+  const failure = page.waitForEvent("requestfailed");
+  await page.route("**/rows-after/**", (route) => metadata(address).then(() => route.abort()), { times: 1 });
+  await failure;
+  await write(address);
+  await shows(page, "#exchanges .entries", /Metadata.*Produce/);
+  expect(await page.locator(".warnings").count()).toBe(0);
 });
 
 test("a search says that the tap has dropped traffic, and large sizes fit their column", async () => {

@@ -112,6 +112,7 @@ export class RecordsTab implements TabPanel {
   /** Offers to search again, because there is new traffic. */
   markOutdated(): void {
     this.#isOutdated = true;
+    this.#events.counted("");
     this.#again.hidden = false;
   }
 
@@ -146,7 +147,6 @@ export class RecordsTab implements TabPanel {
       if (!isCurrent()) return;
       this.#showResult({ stories: [], isFull: false, unreadCount: 0 }, remarkOnError(error));
       this.#count.textContent = "Not searched";
-      this.#events.counted("");
       this.markOutdated();
     }
   }
