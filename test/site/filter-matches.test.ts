@@ -132,9 +132,13 @@ test.each([
 });
 
 test.each([
-  ["exchanges", "key=k1", "Unknown filter key=."],
-  ["records", "-topik=orders", "Unknown filter topik=."],
-  ["batches", "topic=orders", "Unknown filter topic=. This list knows key=, offset=, since=, until=, producer=."],
+  ["exchanges", "key=k1", 'Unknown filter "key".'],
+  ["records", "-topik=orders", 'Unknown filter "topik".'],
+  [
+    "batches",
+    "topic=orders",
+    'Unknown filter "topic". You can filter batches by key, offset, since, until, producer. To search for topic=orders as text, put it in quotes.',
+  ],
   ["exchanges", "slow=soon", "Expected a duration such as 100 or 2s, got slow=soon."],
 ] as const)("the list of %s refuses %s", (list, text, message) => {
   expect(() => clausesOf(termsIn(text), list)).toThrow(message);

@@ -204,7 +204,7 @@ test("a segment's filter reads what its rows don't show, and names a filter that
   await shows(page, ".filters output", "1 of 3 batches");
   await shows(page, ".entry h2", "Offsets 8 to 15");
   await page.fill(FILTER, "topic=orders");
-  await shows(page, ".list > .remark", "Unknown filter topic=.");
+  await shows(page, ".list > .remark", 'Unknown filter "topic".');
   await page.fill(FILTER, "offset=x");
   await shows(page, ".list > .remark", "Expected an offset");
 });

@@ -1,7 +1,7 @@
 import { fromBase64 } from "kafka-wire/internal/wire";
 import { SITE_ROOT } from "../page.ts";
 
-const STOPPED = "The tap has stopped. The rows stay, but their bytes are gone.";
+const STOPPED = "The tap has stopped, so the bytes of its messages are gone.";
 const RETRY_MS = 300;
 
 /**

@@ -49,13 +49,14 @@ export function termsIn(typed: string): Term[] {
 
 /**
  * Returns the conditions that the terms make: first the wanted filters, then each word and each excluded filter.
- * @throws Error with sentences for the page, if the list doesn't know a filter
+ * @throws Error with sentences for the page, if a filter doesn't apply to the list
  */
 export function clausesOf(terms: readonly Term[], list: keyof typeof NAMES): Clause[] {
   const unknown = terms.find(({ name }) => name !== undefined && !NAMES[list].includes(name));
   if (unknown) {
-    const known = NAMES[list].map((name) => `${name}=`).join(", ");
-    throw new Error(`Unknown filter ${unknown.name}=. This list knows ${known}. To search for text, put it in quotes.`);
+    const known = NAMES[list].join(", ");
+    const advice = `To search for ${unknown.text} as text, put it in quotes.`;
+    throw new Error(`Unknown filter "${unknown.name}". You can filter ${list} by ${known}. ${advice}`);
   }
   const wanted = terms.filter(({ name, isExcluded }) => name !== undefined && !isExcluded);
   const filter = filterOf(wanted);

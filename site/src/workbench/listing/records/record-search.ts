@@ -26,7 +26,8 @@ export function recordQueryOf(text: string, scope: Scope): RecordQuery {
     terms.filter((term) => !words.includes(term)),
     "records",
   );
-  if (clauses.some(({ isExcluded }) => isExcluded)) throw new Error("This list can't exclude a filter with a minus.");
+  if (clauses.some(({ isExcluded }) => isExcluded))
+    throw new Error("A search of records can't exclude a filter with a minus.");
   const query: RecordQuery = { ...clauses[0]?.filter, scope: filterOf(scope) };
   const isAlone = words.length === 1 && !words[0]!.isExcluded;
   const contained = isAlone ? words[0]!.value : words.map((word) => word.text).join(" ");
