@@ -36,7 +36,7 @@ test("the overview has the verdict, which gets outdated, reads the log and start
   await page.click(".tap-verdict [aria-label='Exchange 2']");
   expect(await page.getAttribute("#exchanges .entries [aria-selected=true]", "id")).toBe("entry-2");
   await page.click("#overview-tab");
-  await page.click("button:text-is('New verdict')");
+  await page.click("button:text-is('Start over')");
   await shows(page, TITLE, "No verdict yet");
   await shows(page, ".rules", `0 hits ${RULE}`);
   await shows(page, "#overview-tab", /^Overview $/);

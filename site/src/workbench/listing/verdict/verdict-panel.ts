@@ -5,7 +5,7 @@ import { askTap } from "../tap-client.ts";
 import type { ShownVerdict, VerdictNews } from "./shown-verdict.ts";
 import { verdictLists } from "./verdict-lists.ts";
 
-const WAIT_TEXTS = { wire: "Checking the traffic…", log: "Reading the log…", restart: "Starting a new verdict…" };
+const WAIT_TEXTS = { wire: "Checking the traffic…", log: "Reading the log…", restart: "Starting over…" };
 const WHEN_TO_READ = "Read the log when your clients have finished.";
 
 /** The verdict of a tap. Judging takes time from the traffic, so only you and your tests start it. */
@@ -19,7 +19,7 @@ export class VerdictPanel {
   readonly #details = make("div");
   readonly #buttons = [
     button("Read the log", () => this.#act("log"), { className: "button" }),
-    button("New verdict", () => this.#act("restart"), {
+    button("Start over", () => this.#act("restart"), {
       className: "button",
       title: "Forget the records so far, and start the rules again.",
     }),
