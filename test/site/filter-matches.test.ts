@@ -74,6 +74,12 @@ test.each([
   expect(found.map(({ batch }) => batch!.position)).toEqual(await printedValues(["log", path, ...flags], "position"));
 });
 
+test("the records of Kafka's own topics lack no schema", async () => {
+  const query = { clauses: clausesOf(termsIn("absent"), "batches"), batchCount: 100 };
+  const { hasUndecoded } = await segmentSearch(fileOf(OFFSETS), undefined)(query, () => {}, signal);
+  expect(hasUndecoded).toBeUndefined();
+});
+
 test.each([
   ["trace-id -order-14", [0, 16]],
   ["-key=order-0 -offset=23", [8]],

@@ -24,7 +24,7 @@ export async function pastedFile(file: File): Promise<Pasted> {
 
 /** The input in a line: what it is, and how it starts. */
 export function summaryOf({ input, name, isCut }: Pasted, recognized: Recognized | undefined): [string, string] {
-  const byteCount = recognized?.byteCount ?? (typeof input === "string" ? 0 : input.length);
+  const byteCount = recognized?.byteCount || (typeof input === "string" ? 0 : input.length);
   const size = bytesCount(byteCount);
   const start =
     typeof input === "string" ? input.slice(0, 400).replace(/\s+/g, " ") : spacedHex(input.subarray(0, 120));

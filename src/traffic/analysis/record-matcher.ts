@@ -33,11 +33,11 @@ type Decoder = (record: RecordContent, side: Side) => string | undefined;
 export function recordMatcher(
   { key, contains }: RecordSearch,
   payloads?: PayloadSchemas,
-  onUndecoded?: () => void,
+  onUndecoded?: (record: RecordContent) => void,
 ): Matcher | undefined {
   const decode: Decoder = (record, side) => {
     const { json, schemaId, isGuess } = decodePayload(record, side, payloads) ?? {};
-    if (schemaId !== undefined && (json === undefined || isGuess)) onUndecoded?.();
+    if (schemaId !== undefined && (json === undefined || isGuess)) onUndecoded?.(record);
     return json;
   };
   const hasKey = anyOf(key?.map((text) => keyMatcher(text, decode, payloads !== undefined)));

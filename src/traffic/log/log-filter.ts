@@ -56,8 +56,10 @@ export function logMatcher(
   const isInTime = (filter.since ?? filter.until) === undefined ? undefined : timeMatcher(filter);
   const overlaps = (first: bigint, last: bigint): boolean =>
     !offset || offset.some((range) => first <= range.last && last >= range.first);
-  const isKey = recordMatcher({ key }, payloads, onUndecoded);
-  const hasText = recordMatcher({ contains }, payloads, onUndecoded);
+  // Kafka's own records begin with a zero too, but name no schema.
+  const noteUndecoded = onUndecoded && ((own: object) => decoder.decode(own as AnyRecord) ?? onUndecoded());
+  const isKey = recordMatcher({ key }, payloads, noteUndecoded);
+  const hasText = recordMatcher({ contains }, payloads, noteUndecoded);
   const mayHaveText = createBatchScreen({ contains }, payloads);
   const hasKey = (record: AnyRecord): boolean => {
     if (!record.key || record.control) return false;
