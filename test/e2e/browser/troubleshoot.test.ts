@@ -99,7 +99,7 @@ test("the search and the box explain an error offline", async () => {
   await page.waitForURL("**/troubleshoot/");
   await shows(page, "#explained", "Likely causes");
   expect(await page.inputValue("#error")).toBe(LOG);
-  expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
+  expect(await page.evaluate(() => Object.keys(sessionStorage))).toEqual(["/errors/ filter"]);
 });
 
 test("the first step of a stack trace is on a laptop's first screen, and can be copied", async () => {
