@@ -1,6 +1,6 @@
 import { capital } from "../../../core/text/index.ts";
 import { type BatchField, BODY, HEAD, IN_MESSAGE, IN_RECORD, STAMPS } from "./batch-fields.ts";
-import { type NumberForm, RIGHT, WRONG, withNullAs } from "./number-forms.ts";
+import { type NumberForm, offByOne, RIGHT, WRONG, withNullAs } from "./number-forms.ts";
 
 /** A mistake of a batch encoder. The less likely it is, the higher is its price. */
 export interface BatchMistake {
@@ -15,6 +15,8 @@ export interface BatchMistake {
 export interface BatchWay extends BatchMistake {
   fields: readonly BatchField[];
   form: NumberForm;
+  /** Some records of a batch can have this mistake, and others not. */
+  isOffByOne?: true;
 }
 
 /** The wrong ways of an encoder. If two have the same field, the first one counts. */
@@ -29,6 +31,7 @@ const { length, attributes, timestampDelta, offsetDelta, key, value, headers, he
 const LENGTHS = [key, value, headerKey, headerValue];
 const VARINTS = [length, timestampDelta, offsetDelta, headers, ...LENGTHS];
 const LENGTH_FORMS = [plain, compact, int16, int32];
+const OFF_BY_ONE = new Map([varint, int32].map((right) => [right, [offByOne(right, 1), offByOne(right, -1)]] as const));
 const AFTER_ZEROS: NumberForm = {
   name: "after 4 zeros",
   read: (cursor) => (int32.read(cursor) === 0 ? int64.read(cursor) : NaN),
@@ -47,6 +50,13 @@ export const HEAD_WAYS: readonly BatchWay[] = [
 ];
 
 const BATCH_WAYS: readonly BatchWay[] = [
+  // These lead a tie. Another way would make a neighbour's byte part of a key, a value or a header.
+  ...[...LENGTHS, headers].flatMap((field) => listOffByOne([field])),
+  ...listOffByOne([headerKey, headerValue], "each length in Headers"),
+  ...listOffByOne([key, value], "the length of Key and of Value"),
+  ...listOffByOne(LENGTHS, "the length of each Key and Value"),
+  ...listOffByOne([...LENGTHS, headers], "each length and count inside a record"),
+  ...listOffByOne([length, ...LENGTHS, headers], "the length of a record, like each length and count in it,"),
   ...[...Object.values(BODY), ...STAMPS].flatMap((field) => listWays([field], [missing, int8, int16, int32, int64])),
   ...listWays([BODY.lastOffsetDelta], [varint]),
   ...listWays([BODY.count], [varint, compact, littleEndian]),
@@ -71,6 +81,8 @@ const BATCH_WAYS: readonly BatchWay[] = [
 ];
 
 const MESSAGE_WAYS: readonly BatchWay[] = [
+  ...[IN_MESSAGE.key, IN_MESSAGE.value].flatMap((field) => listOffByOne([field])),
+  ...listOffByOne([IN_MESSAGE.key, IN_MESSAGE.value], "the length of each Key and Value"),
   ...listWays([IN_MESSAGE.attributes], [missing, int16]),
   ...listWays([IN_MESSAGE.timestamp], [missing, int32]),
   {
@@ -107,6 +119,13 @@ function combineWays(ways: readonly BatchWay[], from: number, price: number): Ba
       if (!rest.some((other) => coversWay(way, other))) encoders.push([way, ...rest]);
   }
   return encoders;
+}
+
+function listOffByOne(fields: readonly BatchField[], subject = fields[0]!.name): BatchWay[] {
+  return OFF_BY_ONE.get(fields[0]!.form!)!.map((form) => {
+    const mistake = defineMistake(`${capital(subject)} is ${form.name}.`, "Write the exact number.");
+    return { ...mistake, fields, form, isOffByOne: true };
+  });
 }
 
 function listWays(fields: readonly BatchField[], forms: readonly NumberForm[], subject = fields[0]!.name): BatchWay[] {

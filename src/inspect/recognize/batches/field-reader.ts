@@ -47,12 +47,15 @@ export class BatchFieldReader {
   at: number;
   /** How many bytes the corrected numbers add. */
   growth = 0;
+  /** The wrong ways that apply to the next numbers. */
+  ways: BatchEncoder;
 
   constructor(bytes: Uint8Array, start: number, end: number, trial: BatchTrial) {
     this.bytes = bytes;
     this.at = start;
     this.end = end;
     this.trial = trial;
+    this.ways = trial.encoder;
   }
 
   /** Whether the encoder can have written the bytes so far. */
@@ -68,7 +71,7 @@ export class BatchFieldReader {
   /** Reads a number. Call {@link settle} when you know its right value, for later numbers first. */
   read(field: BatchField): WrittenNumber {
     const { at, trial } = this;
-    const way = trial.encoder.find(({ fields }) => fields.includes(field));
+    const way = this.ways.find(({ fields }) => fields.includes(field));
     const form = way?.form ?? field.form ?? WRONG.missing;
     const value = form === WRONG.missing ? field.madeUp : form.read(this);
     trial.budget.steps -= STEPS_PER_NUMBER;

@@ -56,6 +56,17 @@ export function withNullAs(nullForm: NumberForm): NumberForm {
   };
 }
 
+/** Returns the form of a length or a count that is off by one, unless it's null. */
+export function offByOne(right: NumberForm, excess: 1 | -1): NumberForm {
+  return {
+    name: excess > 0 ? "one too large" : "one too small",
+    read(cursor) {
+      const written = right.read(cursor);
+      return written < 0 ? written : written - excess;
+    },
+  };
+}
+
 function createInteger(size: number): RightForm {
   return {
     name: `an int${8 * size}`,

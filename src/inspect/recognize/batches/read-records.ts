@@ -1,6 +1,6 @@
 import { IN_RECORD } from "./batch-fields.ts";
-import { type BatchMistake, defineMistake, PRICES } from "./batch-ways.ts";
-import type { BatchFieldReader } from "./field-reader.ts";
+import { type BatchEncoder, type BatchMistake, defineMistake, PRICES } from "./batch-ways.ts";
+import { BatchFieldReader, type WrittenNumber } from "./field-reader.ts";
 
 /** What the header of a batch must say about its records. */
 export interface RecordTotals {
@@ -34,8 +34,15 @@ const WRONG_DELTA = defineMistake(
  */
 export function readRecords(reader: BatchFieldReader, mayHaveGaps: boolean): RecordTotals {
   const totals = { count: 0, lastOffsetDelta: -1 };
+  const { encoder } = reader.trial;
+  // Only a right length can show that a record lacks a mistake.
+  const exactWays = encoder.filter(({ isOffByOne, fields }) => !isOffByOne || fields.includes(IN_RECORD.length));
+  reader.ways = exactWays;
   for (; reader.fits && reader.at < reader.end; totals.count++) {
     const length = reader.read(IN_RECORD.length);
+    // A record that fits with and without a length that is off by one is read like the one before it.
+    if (exactWays.length < encoder.length)
+      reader.ways = [reader.ways, exactWays].find((ways) => isWhole(reader, length, ways)) ?? encoder;
     const growthBefore = reader.growth;
     totals.lastOffsetDelta = readFields(reader, totals.lastOffsetDelta + 1, mayHaveGaps);
     const writtenSize = reader.at - length.end;
@@ -45,9 +52,17 @@ export function readRecords(reader: BatchFieldReader, mayHaveGaps: boolean): Rec
     const countsItself = excess > 0 && excess <= length.end - length.at;
     reader.settle(length, size, excess === 0 ? undefined : countsItself ? SELF_COUNT : WRONG_LENGTH);
     // Only the lengths show that a wrong encoder finds the records where they are.
-    reader.require(reader.trial.encoder.length === 0 || !reader.trial.mistakes.has(WRONG_LENGTH));
+    reader.require(encoder.length === 0 || !reader.trial.mistakes.has(WRONG_LENGTH));
   }
   return totals;
+}
+
+/** Whether the fields of the next record, read in these ways, end where its length says. */
+function isWhole({ bytes, at, trial }: BatchFieldReader, { value = 0 }: WrittenNumber, ways: BatchEncoder): boolean {
+  const reader = new BatchFieldReader(bytes, at, at + value, { ...trial, mistakes: new Set(ways), priceLeft: 0 });
+  reader.ways = ways;
+  readFields(reader, 0, true);
+  return reader.fits && reader.at === reader.end;
 }
 
 /** Returns the right offset delta. */

@@ -20,7 +20,7 @@ interface FoundEncoder extends Omit<BodyFit, "changes"> {
 }
 
 const TRIAL_STEPS = 20;
-/** With more ties, the bytes say too little. */
+/** With more ties, the bytes say too little, unless one fix keeps all keys, values and headers. */
 const MAX_TIES = 4;
 /** The last result for each budget, so that a message with many batches needs one search. */
 const lastFound = new WeakMap<StepBudget, FoundEncoder>();
@@ -35,9 +35,10 @@ export function searchBody(body: BatchBodyReader, maxPrice: number, budget: Step
     return showTies(repeated, last);
   const fits = findCheapest(body, maxPrice, budget);
   const [best, ...ties] = fits.filter((fit) => !fits.some((other) => other !== fit && isSpecialCase(fit, other)));
-  if (!best || ties.length > MAX_TIES) return undefined;
+  if (!best) return undefined;
   const { encoder, mistakes, price } = best;
-  const found = { encoder, mistakes, price, magic, tiedTexts: describeTies(best, ties) };
+  if (ties.length > MAX_TIES && !encoder.some(({ isOffByOne }) => isOffByOne)) return undefined;
+  const found = { encoder, mistakes, price, magic, tiedTexts: describeTies(best, ties.slice(0, MAX_TIES)) };
   lastFound.set(budget, found);
   return showTies(best, found);
 }
