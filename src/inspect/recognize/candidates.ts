@@ -8,7 +8,7 @@ import { Meter } from "./meter.ts";
 import { modelOf } from "./model.ts";
 import type { PricedBytes } from "./priced-bytes.ts";
 import { isMember } from "./prices.ts";
-import { type Candidate, type MistakePricer, Ranking } from "./ranking.ts";
+import { type Candidate, type MistakeSearch, Ranking } from "./ranking.ts";
 
 /** Prices in bits of the parts before a body. */
 const FRAMING = { frame: 0.6, "no-size-prefix": 3, body: 3 };
@@ -49,10 +49,10 @@ export function findCandidates(
   isSized: boolean,
   hint: Hint,
   budget: { steps: number },
-  priceMistakes: MistakePricer,
+  search: MistakeSearch,
 ): Candidate[] {
   const model = modelOf(catalog);
-  const ranking = new Ranking(new Meter(model, bytes, budget), bytes, priceMistakes);
+  const ranking = new Ranking(new Meter(model, bytes, budget), bytes, search);
   const all: Candidate[] = [];
   const givenBy = findVersionSource(hint, model.patterns);
   const hasRecords = ({ steps }: Pattern): boolean => steps.some((step) => model.steps[step]!.kind === "records");

@@ -54,9 +54,11 @@ function rankVerdicts(context: AnswerContext): Verdict[] {
   const unexplained = NOT_KAFKA + (isSized ? MARGIN : -1.5 * Math.log2(1 + priced.size)) + priced.rawBits();
   // Guessed messages would use up the steps that the batches need.
   const skipsSearch = !isSized && (hint.isShortened || (!isTold(hint) && priced.batchBits(0, bytes.length) < 0));
-  const candidates = findCandidates(catalog, priced, isSized, hint, budget, (candidate, winningBits) =>
-    skipsSearch ? Infinity : priceMistakes(catalog, candidate, bytes, examine(candidate, hint.scope), winningBits),
-  );
+  const candidates = findCandidates(catalog, priced, isSized, hint, budget, {
+    price: (candidate, winningBits) =>
+      skipsSearch ? Infinity : priceMistakes(catalog, candidate, bytes, examine(candidate, hint.scope), winningBits),
+    report: (candidate) => (skipsSearch ? undefined : examine(candidate, hint.scope).report),
+  });
   const answers = [
     ...messageAnswers(candidates, context),
     ...(isTold(hint) ? [] : otherAnswers(catalog, priced, bytes, budget)),

@@ -1,6 +1,7 @@
 import type { ByteEdit } from "../../core/wire/index.ts";
 import type { PasteFraming } from "../explanation/index.ts";
 import type { VersionSource } from "./encoder/explain-fields.ts";
+import type { MistakeReport } from "./find-mistakes.ts";
 import { possibleFixes, textLength } from "./fixes.ts";
 import { findSizeFault, LARGEST_FRAME, priceSizeFault, type SizeFault } from "./frame-size.ts";
 import type { Pattern } from "./make-patterns.ts";
@@ -36,6 +37,10 @@ const FIELDS_BACK = 48;
 /** Maximum number of candidates that are searched for a fault. */
 const MOST_BROKEN = 200;
 const FEW_BYTES = 1;
+/** The least lead of a version that needs fewer repairs. */
+const LEAD = 1;
+/** In a longer message, a wrong version costs so many bits that the other ones needn't be searched. */
+const MAX_COMPARED_BYTES = 1 << 14;
 
 /** The faults with which a message got its rank. */
 interface CandidateFaults {
@@ -66,11 +71,25 @@ export interface Candidate {
   broken: number;
 }
 
-/** Returns the price of the bytes if a candidate's simplest wrong encoder wrote them. */
-export type MistakePricer = (candidate: Candidate, winningBits: number) => number;
+/** Finds the simplest wrong encoder of a candidate. */
+export interface MistakeSearch {
+  /** Returns the price of the bytes if that encoder wrote them. */
+  price(candidate: Candidate, winningBits: number): number;
+  report(candidate: Candidate): MistakeReport | undefined;
+}
 
 function findBest(candidates: readonly Candidate[]): Candidate {
   return candidates.reduce((a, b) => (b.bits < a.bits ? b : a));
+}
+
+function countRepairs({ mistakes }: MistakeReport): number {
+  return mistakes.reduce((sum, { places }) => sum + places.length, 0);
+}
+
+/** Whether a fix makes fewer repairs than another one, and no more or rarer mistakes are needed for that. */
+function isSimpler(report: MistakeReport | undefined, other: MistakeReport): boolean {
+  if (!report?.fix || report.mistakes.length > other.mistakes.length) return false;
+  return countRepairs(report) < countRepairs(other) && report.mistakeBits! < other.mistakeBits!;
 }
 
 function copyOf({ next, at, bits, left, classes }: State): State {
@@ -83,11 +102,11 @@ export class Ranking {
   readonly #bytes: PricedBytes;
   /** Length of the input according to the size in its first int32. */
   readonly #claimed: number;
-  readonly #priceMistakes: MistakePricer;
+  readonly #search: MistakeSearch;
   #best = Infinity;
 
-  constructor(meter: Meter, bytes: PricedBytes, priceMistakes: MistakePricer) {
-    this.#priceMistakes = priceMistakes;
+  constructor(meter: Meter, bytes: PricedBytes, search: MistakeSearch) {
+    this.#search = search;
     this.#meter = meter;
     this.#bytes = bytes;
     this.#claimed = 4 + bytes.int(0, 4);
@@ -126,18 +145,27 @@ export class Ranking {
     const isExplained = (best.faults.rest ?? Infinity) <= FEW_BYTES && this.#isBelievable(best);
     if (!best.source && !isExplained)
       for (const candidate of failing.slice(0, MOST_SEARCHED)) this.#withMistakes(candidate);
-    this.#readOtherVersions(findBest(all), all);
+    this.#compareVersions(all);
     return all.filter(({ bits }) => bits < this.#best + MARGIN);
   }
 
-  /** A reading is dropped early if its first fields cost most of its bits, as IDs do. But the bytes may be intact in it. */
-  #readOtherVersions(best: Candidate, all: readonly Candidate[]): void {
-    const { name, type } = best.pattern;
-    for (const other of all) {
-      const isSameMessage =
-        other.pattern.name === name && other.pattern.type === type && other.framing === best.framing;
-      if (isSameMessage && other !== best) this.#asIs(other, Infinity);
-    }
+  /** Prices can prefer a wrong version, because it's common or has fewer unusual values. One with fewer repairs wins. */
+  #compareVersions(all: readonly Candidate[]): void {
+    const { pattern, framing } = findBest(all);
+    const versions = all.filter(
+      (other) =>
+        other.pattern.name === pattern.name && other.pattern.type === pattern.type && other.framing === framing,
+    );
+    // A reading is dropped early if its first fields cost most of its bits, as IDs do. But the bytes may be intact in it.
+    for (const other of versions) if (other.pattern !== pattern) this.#asIs(other, Infinity);
+    const best = findBest(versions);
+    const report = best.source || this.#bytes.size > MAX_COMPARED_BYTES ? undefined : this.#search.report(best);
+    if (!report || countRepairs(report) < 2) return;
+    const simpler = versions.filter((other) => isSimpler(this.#search.report(other), report));
+    for (const other of simpler) this.#withMistakes(other);
+    if (simpler.length === 0 || findBest(simpler).bits === Infinity) return;
+    const shift = Math.min(0, best.bits - LEAD - findBest(simpler).bits);
+    for (const other of simpler) this.#keep(other, other.bits + shift, other.faults);
   }
 
   /** Lists the named candidates that need a search for mistakes, after all were read as they are. */
@@ -162,7 +190,7 @@ export class Ranking {
     const bits =
       candidate.start.bits +
       this.#priceDoubt(candidate) +
-      this.#priceMistakes(candidate, this.#best - candidate.start.bits);
+      this.#search.price(candidate, this.#best - candidate.start.bits);
     this.#keep(candidate, bits, candidate.faults);
     return bits < Infinity;
   }
