@@ -4,6 +4,7 @@ import { hasOwnSize } from "../../core/protocol/index.ts";
 import { counted } from "../../core/text/index.ts";
 import { Reader } from "../../core/wire/index.ts";
 import type { DecodedBytes, EncoderMistake, Fix, Reading } from "../explanation/index.ts";
+import { describeAllTopics } from "./all-topics.ts";
 import { correctBatches } from "./batches/correct-batches.ts";
 import { findRestFaults } from "./buffer-rest.ts";
 import { decodeReading, decodingFaults } from "./decode-reading.ts";
@@ -121,7 +122,12 @@ export function findMistakes(
     ...decodingFaults({ ...fixed, error: undefined }),
   ];
   const faults = [...lead, ...mistakes.map(({ text }) => text), ...ties, ...remaining];
-  const fix = markHarmfulFix(createFix(bytes, changes, isSized), answer, { ...decoded, bytes });
+  const correction = createFix(bytes, changes, isSized);
+  const isAsSent = !intended && (!isSized || hasOwnSize(bytes));
+  const allTopics = isAsSent && describeAllTopics(catalog, reading, decoded);
+  const fix = allTopics
+    ? { ...correction, faults: allTopics }
+    : markHarmfulFix(correction, answer, { ...decoded, bytes });
   return { faults, remaining, mistakes, fix, bits, mistakeBits };
 }
 

@@ -10,7 +10,7 @@ import type { FieldsAnswer } from "./encoder/explain-fields.ts";
 const TEXT = /[\p{L}\p{N}]{3}|[^\P{L}A-Za-z]{2}|[ -~]{4}|[\x01-\x03]\p{L}/u;
 const TAG_BUFFER_SIZE = 1;
 
-/** A fix that removes text. It competes with other readings as any fix does, but only its `faults` may be shown. */
+/** A fix that removes text, or changes what a request means. It competes with other readings as any fix does, but only its `faults` may be shown. */
 interface HarmfulFix extends Fix {
   faults: string[];
 }
@@ -58,7 +58,7 @@ export function markHarmfulFix(
   return { ...fix, faults: [doubt, ...ties, `Or, if you didn't mean to write that text: ${texts.join(" ")}`] };
 }
 
-/** Takes a fix that removes text out of an answer, with its mistakes. */
+/** Takes a harmful fix out of an answer, with its mistakes. */
 export function withholdHarmfulFix<Answer extends Pick<Verdict, "faults" | "mistakes" | "fix">>(
   answer: Answer,
 ): Answer {

@@ -12,14 +12,14 @@ export interface MistakeAnswer {
   lines: string[];
   /** It has the corrected bytes, and what is still wrong in them. All of it may be secret. */
   fix: { text: string; bytes: Uint8Array; faults: string[] } | undefined;
-  /** Whether the only fix would remove text. */
+  /** Whether the only fix would remove text, or change what a request means. */
   isFixWithheld?: true;
 }
 
 /** Splits the result of a search into what any command can print, and what may be secret. */
 export function toMistakeAnswer(reading: Reading, bytes: Uint8Array, found: MistakeReport): MistakeAnswer {
   const report = withholdHarmfulFix(found);
-  const headline = [nameReading(reading), countMistakes(found)].filter(Boolean).join(": ");
+  const headline = [nameReading(reading), countMistakes(report)].filter(Boolean).join(": ");
   const { faults, remaining, fix } = report;
   const lines = numberFaults(report).slice(0, fix ? faults.length - remaining.length : undefined);
   const correction = fix && { text: fix.text, bytes: applyFix(bytes, fix), faults: remaining };
