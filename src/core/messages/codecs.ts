@@ -64,7 +64,7 @@ type OtherName = Exclude<MessageName, `${ApiName}${"Request" | "Response"}`>;
  *     message("ConsumerProtocolSubscription", 3).encode({ topics: ["orders"] })   // 0003 00000001 0006 6f7264657273 …
  *
  * `decode` reads every version, because the bytes say which one it is. Fields that aren't in the bytes get their
- * defaults.
+ * defaults. If the message has a `version` field, `decode` returns the version of the bytes in it, and `encode` ignores it.
  * @throws KwireError `unknown-message`, `unknown-version`
  */
 export function message<Name extends OtherName, Version extends VersionOf<Name>, As extends Int64As = "bigint">(

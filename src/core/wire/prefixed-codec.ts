@@ -21,7 +21,7 @@ export interface MessagePrefix {
 
 /**
  * Makes the codec of a message that contains its version. It encodes `version`, and decodes every version that `bodyOf`
- * knows. Fields that aren't in the bytes get their defaults.
+ * knows. Fields that aren't in the bytes get their defaults, and a `version` field has the version of the bytes.
  * @param bodyOf returns the codec of the message without its prefix, at any version
  */
 export function makePrefixedCodec<T>(
@@ -67,7 +67,7 @@ export function makePrefixedCodec<T>(
       const body = bodyOf(at);
       if (!body) throw new WireError(`unknown version ${said}`, { code: "unknown-version", byteOffset: start });
       const read = body.decodeAt(bytes, isInside ? start : reader.position, end, options);
-      const value = at === version ? read.value : own.decode(own.encode(versioned(read.value as Input<T>)), options);
+      const value = at === version ? read.value : own.decode(own.encode(read.value as Input<T>), options);
       // Later versions add their fields at the end.
       return { value, end: at === said ? read.end : end };
     } catch (error) {

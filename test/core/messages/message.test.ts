@@ -105,7 +105,9 @@ describe("bytes of another version", () => {
 
   test("can have the version in their first field", () => {
     const bytes = fromHex(written.get("LeaderChangeMessage v1")!)!;
-    expect(message("LeaderChangeMessage", 0).decode(bytes)).toMatchObject({ version: 0, leaderId: 3 });
+    expect(message("LeaderChangeMessage", 0).decode(bytes)).toMatchObject({ version: 1, leaderId: 3 });
+    const firstVersion = fromHex("0000" + "00000003" + "010100")!;
+    expect(message("LeaderChangeMessage", 1).decode(firstVersion)).toMatchObject({ version: 0, leaderId: 3 });
   });
 });
 
