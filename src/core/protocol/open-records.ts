@@ -15,8 +15,11 @@ import { openControlRecord } from "./embedded/control-records.ts";
 import { openLogRecord } from "./embedded/log-records.ts";
 import { RECORDS } from "./parts.ts";
 
-/** @source Kafka 4.4.0, `Uuid.METADATA_TOPIC_ID` */
-const METADATA_TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
+/**
+ * The fixed topic ID of `__cluster_metadata`.
+ * @source Kafka 4.4.0, `Uuid.METADATA_TOPIC_ID`
+ */
+export const METADATA_TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
 
 /** Limits for opening records. */
 export type RecordLimits = Pick<RecordsOptions, "maxInflatedBytes" | "maxNodes">;

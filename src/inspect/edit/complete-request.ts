@@ -32,29 +32,41 @@ export function completeRequest(layout: MessageLayout, body: StructValue): Unset
   return completeStruct(layout, layout.struct, body, "");
 }
 
-function completeStruct(message: MessageLayout, layout: StructLayout, struct: StructValue, path: string): UnsetField[] {
+function completeStruct(
+  message: MessageLayout,
+  layout: StructLayout,
+  struct: StructValue,
+  path: string,
+  parent: StructValue = {},
+): UnsetField[] {
   return layout.fields.flatMap((field) => {
     const { key, type } = field;
     const fieldPath = joinPath(path, key);
     if (struct[key] === undefined) {
-      const careful = chooseCarefulValue(message, field, struct);
+      const careful = chooseCarefulValue(message, field, struct, parent);
       if (careful === REQUIRED) return listNeeds(message, type, fieldPath);
       if (careful !== undefined) struct[key] = careful;
       else if (type.kind === "struct") struct[key] = {};
       else return listNeedsWithoutDefault(layout, field, path);
     }
-    return completeValue(message, type, struct[key] as Value, fieldPath);
+    return completeValue(message, type, struct[key] as Value, fieldPath, struct);
   });
 }
 
 /** The encoder refuses a value of the wrong type later, with a better message. */
-function completeValue(message: MessageLayout, type: TypeLayout, value: Value, path: string): UnsetField[] {
+function completeValue(
+  message: MessageLayout,
+  type: TypeLayout,
+  value: Value,
+  path: string,
+  parent: StructValue,
+): UnsetField[] {
   if (typeof value !== "object" || value === null) return [];
-  if (type.kind === "struct") return completeStruct(message, type.struct, value as StructValue, path);
+  if (type.kind === "struct") return completeStruct(message, type.struct, value as StructValue, path, parent);
   if (type.kind !== "array" || !Array.isArray(value)) return [];
   return [...value.keys()].flatMap((index) => {
     const elementPath = `${path}[${index}]`;
-    if (value[index] !== undefined) return completeValue(message, type.element, value[index], elementPath);
+    if (value[index] !== undefined) return completeValue(message, type.element, value[index], elementPath, parent);
     // `--set 'partitions[1]=7'` leaves a gap, which mustn't become partition 0.
     value[index] = zeroValue(type.element);
     return listNeeds(message, type.element, elementPath);

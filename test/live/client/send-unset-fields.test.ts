@@ -6,8 +6,13 @@ import { startScripted } from "./brokers.ts";
 
 const API_KEYS = [
   { apiKey: 0, minVersion: 3, maxVersion: 13 },
+  { apiKey: 1, minVersion: 4, maxVersion: 18 },
   { apiKey: 20, minVersion: 1, maxVersion: 6 },
 ];
+const METADATA_LOG = {
+  topicId: "AAAAAAAAAAAAAAAAAAAAAQ",
+  partitions: [{ currentLeaderEpoch: 0, lastFetchedEpoch: 0 }],
+};
 
 /** Only the tests of Produce read single fields. */
 type SentRequest = Message<"ProduceRequest", 12> & { version: number };
@@ -42,6 +47,9 @@ describe("an unset field gets a careful client's value", () => {
     ["OffsetFetch 7 --set groupId=billing", { topics: null }],
     ['OffsetFetch 8 --set groups=[{"groupId":"a","topics":[]},{"groupId":"b"}]', { groups: [{ topics: [] }, { topics: null }] }],
     ["Fetch 12 --set sessionId=7 --set maxWaitMs=0 --set minBytes=0", { topics: [] }],
+    ["Fetch --set topics[0].topic=a --set topics[0].partitions[0].partition=0", { version: 12, topics: [{ partitions: [{ currentLeaderEpoch: -1, lastFetchedEpoch: -1 }] }] }],
+    ["Fetch --set topics[0].topic=__cluster_metadata --set topics[0].partitions[0].partition=0", { version: 18, topics: [METADATA_LOG] }],
+    ["Fetch 13 --set topics[0].topicId=AAAAAAAAAAAAAAAAAAAAAQ --set topics[0].partitions[0].partition=0", { topics: [METADATA_LOG] }],
     ["ListOffsets 7 --set topics[0].name=a --set topics[0].partitions[0].partitionIndex=2", { replicaId: -1, topics: [{ partitions: [{ partitionIndex: 2, timestamp: -1n }] }] }],
     ["CreateTopics 7 --set topics[0].name=a", { timeoutMs: 30_000, topics: [{ numPartitions: -1, replicationFactor: -1 }] }],
     ["CreatePartitions 3 --set topics[0].name=a --set topics[0].count=5", { topics: [{ assignments: null }] }],
@@ -61,6 +69,11 @@ describe("an unset field gets a careful client's value", () => {
     ["-", '{"message": "OffsetFetchRequest", "version": 7, "request": {"groupId": "billing"}}'],
   ])("send %s with the input %s", async (line, input) => {
     expect((await send(line, input)).sent).toMatchObject({ topics: null });
+  });
+
+  test("the metadata log's name in JSON becomes its ID", async () => {
+    const input = '{"topics": [{"topic": "__cluster_metadata", "partitions": [{"partition": 0}]}]}';
+    expect((await send("Fetch", input)).sent).toMatchObject({ version: 18, topics: [METADATA_LOG] });
   });
 });
 

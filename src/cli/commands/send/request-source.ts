@@ -15,10 +15,13 @@ import { encodeWithNames } from "../dropped-names.ts";
 import { extraKeyWarner, startOf, withName } from "../encode.ts";
 import { editOf } from "../set-flag.ts";
 import { completeRecords } from "./complete-records.ts";
+import { identifyLogInAssignment, identifyLogInJson } from "./metadata-log-id.ts";
+
+const FIRST_FETCH_WITH_IDS = 13;
 
 /** The flags of `kwire send` that make the request. */
 export interface RequestFlags {
-  set?: string[];
+  set?: string[] | undefined;
   sample?: boolean;
   preset?: Preset;
   bytes?: string;
@@ -67,13 +70,16 @@ export async function readRequestSource(
   const advice = file ? undefined : "kwire send reads JSON from standard input; use </dev/null to prevent that";
   const documents =
     text.trim() === "" && !file ? undefined : inFile(file ?? "-", () => [...parseDocuments(text)], advice);
+  const isOpenFetch = api.name === "Fetch" && version === undefined;
   const encode = (version: number): WrittenRequests => {
     const named = findNamedMessage(catalog, "send", api.request.name, version);
+    const needsLogId = isOpenFetch && version >= FIRST_FETCH_WITH_IDS;
+    const set = needsLogId ? flags.set?.map(identifyLogInAssignment) : flags.set;
     if (documents)
       return encodeAll(
         catalog,
-        documents.map((json) => withName(catalog, json, named, {})),
-        flags,
+        documents.map((json) => withName(catalog, needsLogId ? identifyLogInJson(json) : json, named, {})),
+        { set },
         clientId,
         extraKeyWarner(terminal),
       );
@@ -86,7 +92,7 @@ export async function readRequestSource(
       sizePrefix: true,
       stored: true,
     };
-    editOf(flags.set, leaveUnset)?.(parts);
+    editOf(set, leaveUnset)?.(parts);
     const unset = completeRequest(layout, body);
     return { bytes: encodeWithNames(catalog, parts), unset: [unset] };
   };
