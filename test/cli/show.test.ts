@@ -70,3 +70,11 @@ test.each([
   expect((await kwire(["show", kind], "", { isTTY: true })).stderr).toContain(`run: ${command}\n`);
   expect((await show(kind)).stderr).toBe("");
 });
+
+test.each([
+  ["LeaderChangeMessage", 0],
+  ["GroupMetadataValue", 3],
+])("%s opens at v%i, which Kafka writes, although a newer version exists", async (name, version) => {
+  expect((await kwire(["show", name])).stdout).toContain(`\n${name} v${version}, `);
+  expect((await kwire(["encode", name, "--sample"])).stderr).toContain(`kwire encode ${name} ${version} --sample`);
+});

@@ -29,7 +29,7 @@ export function linkPages(names: readonly string[]): PageLink[] {
     const format = formats.find(({ slug, title }) => slug === name || title === name);
     if (format) return { text: format.title, href: `formats/${format.slug}/` };
     const subject = subjects.find((other) => [other, ...other.schemas].some((named) => named.name === name));
-    return subject ? { text: name, href: `${subject.name}/v${subject.newest}/` } : (GUIDES[name] ?? []);
+    return subject ? { text: name, href: `${subject.name}/v${subject.defaultVersion}/` } : (GUIDES[name] ?? []);
   });
 }
 

@@ -90,6 +90,6 @@ ${apis.map(({ name, newest }) => link(name, newest)).join("\n")}
 
 ## Other messages
 
-${otherMessages.map(({ name, newest }) => link(name, newest)).join("\n")}
+${otherMessages.map(({ name, defaultVersion }) => link(name, defaultVersion)).join("\n")}
 `;
 }

@@ -40,8 +40,8 @@ function subjectSvg(subject: Subject): string {
 }
 
 function specimenOf(subject: Subject): Specimen {
-  const [, preset] = listOfferedPresets(subject, subject.newest);
-  return fillSpecimen(catalog, specimensOf(subject, subject.newest)[0]!, preset!);
+  const [, preset] = listOfferedPresets(subject, subject.defaultVersion);
+  return fillSpecimen(catalog, specimensOf(subject, subject.defaultVersion)[0]!, preset!);
 }
 
 function traced({ bytes, root, direction }: Specimen): ReturnType<typeof tracedBytes> {

@@ -98,7 +98,7 @@ export const nameEntries: readonly Entry[] = searchEntries
   .map(({ passages, more, stored, ...entry }) => entry);
 
 function subjectEntry(subject: Subject): Entry {
-  const { name, api, about, newest, versions, isLive, rename, schemas } = subject;
+  const { name, api, about, defaultVersion, versions, isLive, rename, schemas } = subject;
   const fate = rename ? `, now ${rename.api.name}` : ", removed";
   const topic = Object.keys(LOG_TOPICS).find((topic) => LOG_TOPICS[topic]!.artifact === catalog.artifactOf(name));
   const type = schemas[0]!.apiKey;
@@ -107,7 +107,7 @@ function subjectEntry(subject: Subject): Entry {
     title: name,
     ...splitAbout(about),
     fact: api ? `key ${api.apiKey}${isLive ? "" : fate}` : schemas[0]!.type,
-    url: `${name}/v${newest}/`,
+    url: `${name}/v${defaultVersion}/`,
     ...(api ? { number: api.apiKey, naming: nameApi(catalog, api) } : {}),
     ...(api && isLive ? { passages: listApiPassages(subject) } : {}),
     ...(api && !isLive ? { isPast: true } : {}),

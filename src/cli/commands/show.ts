@@ -71,7 +71,7 @@ const TABLES: ReadonlyMap<string, string> = new Map([
 ]);
 
 const EXAMPLES = `
-The default is the newest version, request and response, with the smallest valid values.
+The default is the newest version that Kafka writes, request and response, with the smallest valid values.
 --preset recorded shows a successful exchange with a real Kafka, and refused shows one that Kafka refused.
 With --fields, both print their values.
 --preset realistic has made-up values in every field.
@@ -184,7 +184,7 @@ async function showMessage(
 ): Promise<void> {
   const subject = findSubject(catalog, name, options);
   const { api } = subject;
-  const at = version ?? (await findNewestVersion(catalog, messageNames(subject)[0]!, options.preset));
+  const at = version ?? (await chooseVersion(catalog, messageNames(subject)[0]!, options.preset));
   const { specimens, story } = await loadSample(subject, at, options.preset);
   if (options.fields && story) return terminal.print(`${prose(story)}\n\n${renderFieldValues(catalog, specimens)}`);
   if (options.fields) return terminal.print(renderFieldLists(catalog, messageNames(subject), version));
@@ -215,11 +215,11 @@ async function showMessage(
 }
 
 /** The newest version may have no recording, because brokers don't offer it yet. */
-async function findNewestVersion(catalog: Catalog, message: string, preset: PagePreset | undefined): Promise<number> {
-  const newest = catalog.newestVersion(message);
-  if (!isRecordedPreset(preset)) return newest;
+async function chooseVersion(catalog: Catalog, message: string, preset: PagePreset | undefined): Promise<number> {
+  const defaultVersion = catalog.defaultVersion(message);
+  if (!isRecordedPreset(preset)) return defaultVersion;
   const { listRecordedVersions } = await import("../../inspect/samples/index.ts");
-  return listRecordedVersions(catalog, catalog.message(message), preset).at(-1) ?? newest;
+  return listRecordedVersions(catalog, catalog.message(message), preset).at(-1) ?? defaultVersion;
 }
 
 async function loadSample(subject: NamedSubject, version: number, preset: PagePreset = "smallest"): Promise<Sample> {

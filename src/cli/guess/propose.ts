@@ -18,7 +18,7 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
   const [bytes, otherBytes] = ofKind("bytes", "file").filter(({ content }) =>
     [undefined, "frame", "hex"].includes(content),
   );
-  const { message, api, versions, newest, isResponse } = findMessage(values);
+  const { message, api, versions, defaultVersion, isResponse } = findMessage(values);
   const version = versions.slice(0, 1);
   const direction = isResponse ? ["--response"] : [];
   const capture = fileOf("capture", "compressed");
@@ -39,13 +39,13 @@ export function propose({ command, values, flags, tail }: GuessedCall): Proposal
       ? build("send", "--bytes", bytes, "--to", broker)
       : build("send", bytes, "--to", broker)),
   ];
-  const encoding = withJson(build("encode", message, version[0] ?? newest));
+  const encoding = withJson(build("encode", message, version[0] ?? defaultVersion));
   // `decode` looks like a typo of `encode`, which can't read bytes.
   const mayEncode =
     command?.name() !== "decode" || values.some(({ content, isPlainJson }) => isPlainJson || content === "json");
   const encodings = [
     ...(json ? [...encoding, ...withJson(build("encode"))] : ifAsked(encoding)),
-    ...ifAsked(build("encode", message, version[0] ?? newest, fileOf(undefined, "json"))),
+    ...ifAsked(build("encode", message, version[0] ?? defaultVersion, fileOf(undefined, "json"))),
     ...build("encode", fileOf("json")),
   ];
   const expected = message && { ...message, text: [message, ...version].map(({ text }) => text).join(" ") };
@@ -122,12 +122,12 @@ function findMessage(values: readonly Identified[]) {
   const source = values.find(({ meanings }) => meanings?.[0]?.subject);
   if (!source) return { versions: [] };
   const { names, subject } = source.meanings![0]!;
-  const { api, newest } = subject!;
+  const { api, newest, defaultVersion } = subject!;
   return {
     message: { text: names[0]!, source },
     api: api && { text: api.name, source },
     isResponse: names[0] === api?.response.name,
-    newest: String(newest),
+    defaultVersion: String(defaultVersion),
     versions: values
       .filter(({ kind }) => kind === "version")
       .map((version) => ({

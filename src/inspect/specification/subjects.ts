@@ -14,6 +14,8 @@ export interface PageSubject {
   versions: readonly number[];
   /** The newest current version. If all were removed, the newest removed one. */
   newest: number;
+  /** The version that a link without one opens: the newest one that Kafka writes. */
+  defaultVersion: number;
   /** Whether a version is left under this name. */
   isLive: boolean;
   /** The next name of an API, and the release that introduced it. */
@@ -30,6 +32,7 @@ function toSubject(catalog: Catalog, name: string, api: Api | undefined, ...sche
     about: (api && catalog.guideOf(name)?.purpose) ?? about,
     versions: catalog.versions(messageName),
     newest: catalog.newestVersion(messageName),
+    defaultVersion: catalog.defaultVersion(messageName),
     isLive: live !== undefined && !live.validVersions.isEmpty,
     rename: api && renameOfApi(catalog, api),
   };
