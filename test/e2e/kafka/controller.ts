@@ -60,6 +60,10 @@ export class Controller implements AsyncDisposable {
     }
   }
 
+  get hasExited(): boolean {
+    return typeof this.#process?.exitCode === "number";
+  }
+
   /** Waits until the process has ended. SIGTERM is a clean shutdown. */
   async stop(signal: "SIGTERM" | "SIGKILL"): Promise<void> {
     if (this.#process?.kill(signal)) await once(this.#process, "exit");

@@ -3,7 +3,8 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import type { BrokerConnection } from "../../../src/live/client/index.ts";
-import { requests } from "../../../src/public/messages.ts";
+import { message, requests } from "../../../src/public/messages.ts";
+import { encodeBatch } from "../../../src/public/records.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { CLUSTER_ID, Controller, DIRECTORY_IDS, METADATA_TOPIC } from "./controller.ts";
 import { PlayedVoter } from "./played-voter.ts";
@@ -13,6 +14,7 @@ const HOUR_MS = 3_600_000;
 /** The epoch that the controller leads. All of its records have it. */
 const LOG_EPOCH = 2;
 const METADATA_TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
+const LEADER_CHANGE = 2;
 const ZERO_ID = "AAAAAAAAAAAAAAAAAAAAAA";
 const FROM_THIRD = { replicaId: 3, replicaDirectoryId: DIRECTORY_IDS[3] };
 const topicName = METADATA_TOPIC;
@@ -68,6 +70,29 @@ function preVote(epoch: number, changes: Changes = {}): Promise<string> {
   return vote(epoch, { ...changes, preVote: true });
 }
 
+/** Fetches the metadata log from its start, and describes the response: `NONE in 2`. */
+async function fetchLog(currentLeaderEpoch: number, lastFetchedEpoch: number): Promise<string> {
+  const topics = [{ topicId: METADATA_TOPIC_ID, partitions: [{ currentLeaderEpoch, lastFetchedEpoch }] }];
+  const { responses } = await connection.send(requests.Fetch(13), { topics });
+  const { errorCode, currentLeader } = responses[0]!.partitions[0]!;
+  return `${nameError(errorCode)} in ${currentLeader.leaderEpoch}`;
+}
+
+/** As voter 2, responds to the controller's next Fetch with a LeaderChangeMessage. Returns the record's offset. */
+async function replicateLeaderChange(epoch: number, version: 0 | 1): Promise<bigint> {
+  const topics = [{ topicName, partitions: [{ leaderId: 2, leaderEpoch: epoch }] }];
+  await connection.send(requests.BeginQuorumEpoch(1), { voterId: 1, topics });
+  const fetch = await takeRequest(second, "Fetch", epoch);
+  const baseOffset = fetch.partition.fetchOffset as bigint;
+  const voters = [{ voterId: 2 }, { voterId: 3 }];
+  const key = message("ControlRecordTypeSchema", 0).encode({ type: LEADER_CHANGE });
+  const value = message("LeaderChangeMessage", version).encode({ leaderId: 2, voters, grantingVoters: voters });
+  const records = encodeBatch({ baseOffset, partitionLeaderEpoch: epoch, control: true, records: [{ key, value }] });
+  const partition = { highWatermark: -1n, currentLeader: { leaderId: 2, leaderEpoch: epoch }, records };
+  fetch.respond({ responses: [{ topicId: METADATA_TOPIC_ID, partitions: [partition] }] });
+  return baseOffset;
+}
+
 function nameError(errorCode: number): string {
   return defaultCatalog().errors.find(({ code }) => code === errorCode)!.name;
 }
@@ -121,6 +146,22 @@ test("pre-vote-keeps-epoch, vote-response-matches-request, vote-majority: the co
 
 test("pre-vote-refused-with-live-leader: the leader refuses", async () => {
   expect(await preVote(2)).toBe("refused in 2, leader 1");
+});
+
+test("Fetch needs the log's ID, and epochs that aren't negative", async () => {
+  const byName = { topics: [{ topic: topicName, partitions: [{ currentLeaderEpoch: 2, lastFetchedEpoch: 0 }] }] };
+  expect(nameError((await connection.send(requests.Fetch(12), byName)).errorCode)).toBe("INVALID_REQUEST");
+  expect(await fetchLog(2, 0)).toBe("NONE in 2");
+  expect(await fetchLog(0, 0)).toBe("FENCED_LEADER_EPOCH in 2");
+  expect(await fetchLog(-1, 0)).toBe("INVALID_REQUEST in 2");
+  expect(await fetchLog(2, -1)).toBe("INVALID_REQUEST in 2");
+  expect(await fetchLog(2, 3)).toBe("INVALID_REQUEST in 2");
+});
+
+test("FetchSnapshot returns a partition's error as UNKNOWN_SERVER_ERROR", async () => {
+  const topics = [{ name: topicName, partitions: [{ currentLeaderEpoch: 1 }] }];
+  const { errorCode } = await connection.send(requests.FetchSnapshot(1), { topics });
+  expect(nameError(errorCode)).toBe("UNKNOWN_SERVER_ERROR");
 });
 
 test("quorum-cluster-id: another cluster's ID is an error, and null isn't", async () => {
@@ -224,4 +265,14 @@ test("vote-refused-with-leader: a leader that has resigned only grants pre-votes
   await crashAndRestart();
   expect(await preVote(17, { lastOffsetEpoch: 17, lastOffset: 1000n })).toBe("granted in 17, leader 1");
   expect(await vote(17)).toBe("refused in 17, leader 1");
+});
+
+test("a follower stores LeaderChangeMessage v0, and exits after v1", async () => {
+  const offset = await replicateLeaderChange(18, 0);
+  const next = await takeRequest(second, "Fetch", 18);
+  expect(next.partition.fetchOffset).toBe(offset + 1n);
+  next.respond({ errorCode: -1 });
+
+  await replicateLeaderChange(19, 1);
+  await expect.poll(() => controller.hasExited, { timeout: 30_000 }).toBe(true);
 });
