@@ -20,7 +20,7 @@ local seen = {}
 -- The clients that PROXY headers named, by the load balancer's end of the connection.
 local real_clients = {}
 
-function kwire.init() streams, seen, real_clients, topic_names = {}, {}, {}, {} end
+function kwire.init() streams, seen, real_clients, topic_names = {}, {}, {}, known_topic_names() end
 
 local function sender_of(pinfo) return tostring(pinfo.src) .. " " .. pinfo.src_port .. " " .. pinfo.dst_port end
 

@@ -15,10 +15,18 @@ local SIZES = { bool = 1, int8 = 1, int16 = 2, uint16 = 2, int32 = 4, uint32 = 4
 
 local fields, type_of = {}, {}
 
+local function filter_of(name, filter) return "kwire." .. (filter or name:gsub("(%l)(%u)", "%1_%2"):lower()) end
+
+-- The filters that have 64 bits in some message. Narrower integers take that width, so that one filter finds them all.
+local is_wide = {}
+for name, type, rest in LAYOUTS:gmatch(" (%S+) %[?%]?(%w*)([^\n]*)\n") do
+  if FIELD_TYPES[type] == ftypes.INT64 then is_wide[filter_of(name, rest:match(" /(%S+)"))] = true end
+end
+
 -- Makes a field, or finds it. Wireshark needs one type for each filter, so a field of another type gets a longer filter.
 local function field(name, type, filter, values)
-  filter = "kwire." .. (filter or name:gsub("(%l)(%u)", "%1_%2"):lower())
-  local field_type = FIELD_TYPES[type] or ftypes.NONE
+  filter = filter_of(name, filter)
+  local field_type = is_wide[filter] and type:find("^int") and ftypes.INT64 or FIELD_TYPES[type] or ftypes.NONE
   if type_of[filter] and type_of[filter] ~= field_type then filter = filter .. "." .. (SIZES[type] and type or "list") end
   type_of[filter] = field_type
   local key = name .. " " .. filter .. " " .. (values or "")

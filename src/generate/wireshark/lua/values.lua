@@ -17,8 +17,9 @@ local NOTHING = {}
 local path, elements, depth, fields_left = {}, {}, 0, 0
 -- For the packet list: the first error code and the topics of the message.
 local first_error, other_topics, first_topic, topic_count
--- Topic names by ID, learned from every message that has both.
-local topic_names = {}
+-- Topic names by ID, learned from every message that has both. No message names the fixed ID of the metadata log.
+local function known_topic_names() return { [("\0"):rep(15) .. "\1"] = "__cluster_metadata" } end
+local topic_names = known_topic_names()
 
 local TOPIC = field("Topic", "string", "topic")
 local UNKNOWN_TAG = field("UnknownTaggedField", "bytes")
