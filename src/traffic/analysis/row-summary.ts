@@ -68,6 +68,24 @@ const commit: Summarize = (exchange, names) => {
   return places.text(exchange, names);
 };
 
+const vote: Summarize = (exchange) => {
+  const { request, response } = bodiesOf(exchange, "Vote");
+  const asked = request!.topics[0]?.partitions[0];
+  if (!asked) return undefined;
+  const text = `${asked.preVote ? "pre-vote" : "vote"} for node ${asked.replicaId}, epoch ${asked.replicaEpoch}`;
+  const result = response?.topics[0]?.partitions[0];
+  return result && exchange.errors.length === 0 ? `${text}: ${result.voteGranted ? "granted" : "refused"}` : text;
+};
+
+const quorumEpoch: Summarize = (exchange) => {
+  const api = exchange.apiName as "BeginQuorumEpoch" | "EndQuorumEpoch";
+  const { request, response } = bodiesOf(exchange, api);
+  const told = request!.topics[0]?.partitions[0];
+  if (!told) return undefined;
+  const text = `leader ${told.leaderId}, epoch ${told.leaderEpoch}`;
+  return response?.topics[0]?.partitions[0] && exchange.errors.length === 0 ? `${text}: accepted` : text;
+};
+
 const SUMMARIES: Readonly<Record<string, Summarize>> = {
   Produce: produce,
   Fetch: fetch,
@@ -119,6 +137,9 @@ const SUMMARIES: Readonly<Record<string, Summarize>> = {
     return response?.errorCode === 0 ? `producer ${response.producerId}, epoch ${response.producerEpoch}` : undefined;
   },
   EndTxn: (exchange) => (bodiesOf(exchange, "EndTxn").request!.committed ? "commit" : "abort"),
+  Vote: vote,
+  BeginQuorumEpoch: quorumEpoch,
+  EndQuorumEpoch: quorumEpoch,
 };
 
 /**

@@ -25,12 +25,17 @@ const AGAIN = -1;
 
 const VERSIONS = {
   ApiVersions: 2,
+  BeginQuorumEpoch: 1,
+  BrokerHeartbeat: 1,
   ConsumerGroupHeartbeat: 0,
   CreateTopics: 4,
   DeleteTopics: 3,
   DescribeGroups: 3,
+  DescribeQuorum: 2,
+  EndQuorumEpoch: 1,
   EndTxn: 2,
   Fetch: 11,
+  FetchSnapshot: 1,
   FindCoordinator: 2,
   GetTelemetrySubscriptions: 0,
   Heartbeat: 3,
@@ -50,6 +55,7 @@ const VERSIONS = {
   StreamsGroupHeartbeat: 0,
   SyncGroup: 3,
   TxnOffsetCommit: 2,
+  Vote: 2,
 };
 
 /** `[0, 1, …]`. */
