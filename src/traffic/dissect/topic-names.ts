@@ -1,3 +1,6 @@
+/** The topic of the controllers' log. */
+export const METADATA_TOPIC = "__cluster_metadata";
+
 /** Further IDs stay without a name. */
 const MAX_NAMES = 200_000;
 
@@ -9,7 +12,7 @@ export function isTopicName(text: string): boolean {
 /** The names of topic IDs, from messages that have both. */
 export class TopicNames {
   /** @source Kafka 4.4.0, `Uuid.METADATA_TOPIC_ID` */
-  readonly #names = new Map([["AAAAAAAAAAAAAAAAAAAAAQ", "__cluster_metadata"]]);
+  readonly #names = new Map([["AAAAAAAAAAAAAAAAAAAAAQ", METADATA_TOPIC]]);
 
   learn(id: string, name: string): void {
     if (this.#names.size < MAX_NAMES && this.#names.get(id) !== name && isTopicName(name)) this.#names.set(id, name);

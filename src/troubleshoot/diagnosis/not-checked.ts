@@ -54,6 +54,11 @@ function gapsText({ gaps, clients }: Ledger): string {
   return `What happened in the gaps: some messages ${where} are missing or can't be read. A single lost or repeated record can hide there.`;
 }
 
+function lastLeaderText(leaderId: number | undefined): string {
+  if (leaderId === undefined) return "";
+  return ` The last response of a controller names ${leaderId < 0 ? "no leader of the quorum" : `node ${leaderId} as the leader`}.`;
+}
+
 function listSharedIds({ clients, readers, failures }: Ledger): SeenClient[] {
   const sharedReaders = [...readers.all.values()].filter(({ switches }) => switches > 0);
   const twinFailures = [...failures.all.values()].filter(({ twins }) => twins.length > 0);
@@ -67,6 +72,11 @@ function* missingIn(ledger: Ledger, source: TrafficSource): Generator<string> {
   const { start, end, readers, producers, groups, overflows, gaps, cluster, damage } = ledger;
   const advise = (advice: string): string => (source === "capture" ? ` ${advice}` : "");
   const writers = [...producers.writes.all.values()];
+  const { electionApis, leaderId } = ledger.quorum;
+  if (electionApis.size > 0) {
+    const flags = Array.from(electionApis, (api) => `--api ${api}`).join(" ");
+    yield `Elections of the controller quorum: kwire doesn't judge them.${lastLeaderText(leaderId)}${advise(`To list their exchanges, run kwire capture FILE ${flags}.`)}`;
+  }
   if (ledger.probe.exchanges > 0)
     yield `The requests of kwire diagnose in this ${source}. Diagnose their recording on its own.`;
   if (overflows.length > 0)

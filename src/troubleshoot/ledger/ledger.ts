@@ -18,6 +18,7 @@ import { startOf, timeOf } from "./measures/occurrences.ts";
 import { ClusterLayout } from "./partitions/cluster.ts";
 import type { Partition } from "./partitions/partition.ts";
 import { Partitions } from "./partitions/partitions.ts";
+import { SeenQuorum } from "./partitions/quorum.ts";
 import type { ClusterDirectory } from "./probe/cluster-directory.ts";
 import { isProbe } from "./probe/probe-client.ts";
 import { ProbeFacts } from "./probe/probe-facts.ts";
@@ -46,6 +47,7 @@ export class Ledger {
   readonly gaps: Gaps = new Gaps();
   readonly brokers: Brokers = new Brokers();
   readonly cluster: ClusterLayout = new ClusterLayout();
+  readonly quorum: SeenQuorum = new SeenQuorum();
   readonly groups: Groups = new Groups();
   readonly assignments: Assignments;
   readonly failures: Failures;
@@ -186,6 +188,7 @@ export class Ledger {
     this.clients.add(exchange, client);
     this.brokers.add(exchange, client);
     this.failures.add(exchange, client, connection);
+    this.quorum.add(exchange);
     if (exchange.errors.length > 0) this.producers.transactions.addFailure(exchange);
     const isFruitful = this.#addFetch(exchange, client, connection);
     if (exchange.apiName === "Produce") this.#addProduce(exchange, client);

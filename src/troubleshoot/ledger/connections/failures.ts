@@ -9,6 +9,7 @@ import {
   visitEntries,
 } from "../../../traffic/dissect/index.ts";
 import { isTooLate, Occurrences, startOf, timeOf } from "../measures/occurrences.ts";
+import { quorumLeaderIn } from "../partitions/quorum.ts";
 import type { SeenClient } from "./clients.ts";
 import type { OpenConnection } from "./connections.ts";
 import { messagesIn, transactionalIdIn } from "./error-context.ts";
@@ -42,6 +43,10 @@ export interface ClientFailure extends EntryError {
   responses: Occurrences;
   /** How many of them the broker held for seconds, apart from the wait behind earlier requests. */
   delayed: number;
+  /** How many of them say that the controller knows no leader of the quorum. */
+  leaderless: number;
+  /** The latest leader of the quorum that one of them names. */
+  quorumLeader: number | undefined;
   /** How often it came after a success. */
   runs: number;
   /** The errors since the last success. Undefined if the last attempt succeeded. */
@@ -63,6 +68,7 @@ type Circumstances = Pick<
 > & {
   messages: ReadonlyMap<number, string>;
   isDelayed: boolean;
+  leaderId?: number | undefined;
 };
 
 const NO_RESPONSE: EntryError = { code: 0, name: CLOSED, topic: undefined, partition: undefined, group: undefined };
@@ -103,6 +109,7 @@ export class Failures {
       expiredSeconds: expiredSecondsOf(connection, exchange),
       messages: messagesIn(this.#catalog, exchange),
       isDelayed: timeOf(exchange) - Math.max(startOf(exchange), connection.lastEnded) >= DELAYED_SECONDS,
+      leaderId: quorumLeaderIn(exchange),
     };
     for (const error of errors) this.#fail(exchange, error, circumstances);
     connection.isCutOff ||= isCutOff;
@@ -131,7 +138,11 @@ export class Failures {
     this.#fail(acks0, { ...NO_RESPONSE, topic: acks0.topics[0] }, circumstances);
   }
 
-  #fail(exchange: ExchangeRow, error: EntryError, { messages, isDelayed, ...circumstances }: Circumstances): void {
+  #fail(
+    exchange: ExchangeRow,
+    error: EntryError,
+    { messages, isDelayed, leaderId, ...circumstances }: Circumstances,
+  ): void {
     const { client } = circumstances;
     const api = exchange.apiName ?? `API ${exchange.apiKey}`;
     const time = timeOf(exchange);
@@ -154,6 +165,8 @@ export class Failures {
       message,
       responses: new Occurrences(),
       delayed: 0,
+      leaderless: 0,
+      quorumLeader: undefined,
       runs: 0,
       run: undefined,
       longestSeconds: 0,
@@ -164,6 +177,8 @@ export class Failures {
     resumeRun(failure, circumstances.sender);
     if (!failure.run) failure.runs++;
     if (isDelayed) failure.delayed++;
+    if (leaderId === -1) failure.leaderless++;
+    else failure.quorumLeader = leaderId ?? failure.quorumLeader;
     if (!failure.run || time - failure.responses.last > MAX_PAUSE_SECONDS) failure.run = { start: time, count: 0 };
     if (++failure.run.count >= 3) failure.longestSeconds = Math.max(failure.longestSeconds, time - failure.run.start);
     failure.responses.add(exchange);

@@ -14,6 +14,8 @@ export interface Reason extends Pick<Description, "commands" | "situationId"> {
   text?: string;
   /** Without it, the fix is the catalogue's. */
   fix?: string;
+  /** Whether it leaves the cause open, so that the reader still needs the likely ones. */
+  isOpen?: boolean;
 }
 
 /** A version of a request that a broker doesn't take. */

@@ -3,6 +3,7 @@ import { hasTrait } from "../../../../core/error-traits/index.ts";
 import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, listed, named } from "../../../../core/text/index.ts";
 import { isFallback } from "../../../../traffic/analysis/index.ts";
+import { METADATA_TOPIC } from "../../../../traffic/dissect/index.ts";
 import {
   CLIENT_SETTINGS,
   type ClientSettingName,
@@ -31,7 +32,9 @@ export const persistentError: Check<ClientFailure> = {
   id: "persistent-error",
   find: ({ failures }) => [...failures.all.values()].filter((failure) => !isHarmless(failure)),
   // An expired login hits whichever request comes next.
-  keyOf: ({ name, api, expiredSeconds }) => `${name} ${expiredSeconds === undefined ? api : "login"}`,
+  // The metadata log has other causes than a partition.
+  keyOf: ({ name, api, topic, expiredSeconds }) =>
+    expiredSeconds === undefined ? `${name} ${api} ${topic === METADATA_TOPIC}` : `${name} login`,
   describe(all, ledger) {
     const effect = EFFECTS.find((kind) => all.some((failure) => effectOf(failure, ledger) === kind));
     if (!effect) return undefined;
@@ -48,7 +51,8 @@ export const persistentError: Check<ClientFailure> = {
     const situation = causesOfError(name);
     const protocols = protocolsIn(`${api} ${name}`);
     // Without evidence for one cause, the reader gets those that `explain` lists for this error.
-    const causes = situation && !reason && !quote ? likelyCauses(situation, { ...client, protocols }) : [];
+    const isOpen = (!reason || reason.isOpen) && !quote;
+    const causes = situation && isOpen ? likelyCauses(situation, { ...client, protocols }) : [];
     const isCoordinatorDown = code === errorCodes.COORDINATOR_NOT_AVAILABLE;
     const isQuoted = quote && effect === "loses";
     const ownFix =

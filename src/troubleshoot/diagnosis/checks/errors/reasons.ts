@@ -4,13 +4,23 @@ import { adjustServer, command, serverSetting } from "../../../advice/index.ts";
 import { CLOSED, type ClientFailure, type Ledger, mayBe } from "../../../ledger/index.ts";
 import { timestampFix, timestampText } from "../writes/wrong-timestamps.ts";
 import { closingOf, type Reason } from "./closings.ts";
+import { quorumReasonOf } from "./quorum-errors.ts";
 
 /** It's the default of `offsets.topic.replication.factor` and of `transaction.state.log.replication.factor`. */
 const INTERNAL_REPLICAS = 3;
 
+/** The catalogue's usual cause is a new leader, which only Metadata can prove. */
+const NOT_THE_LEADER: Reason = {
+  text: "The broker that responded doesn't lead the partition.",
+  fix: "Refresh metadata, and send the request to the leader that it names. If it names none, start the brokers that have the partition's replicas.",
+  isOpen: true,
+};
+
 /** Explains an error without a known incident from the capture. */
 export function reasonOf(failure: ClientFailure, ledger: Ledger): Reason | undefined {
   if (failure.name === CLOSED) return closingOf(failure, ledger);
+  const quorumReason = quorumReasonOf(failure);
+  if (quorumReason) return quorumReason;
   if (failure.code === errorCodes.NOT_LEADER_OR_FOLLOWER) return leaderOf(failure, ledger);
   if (failure.code === errorCodes.UNKNOWN_MEMBER_ID && failure.lacksMemberId && failure.api === "OffsetCommit")
     return {
@@ -35,19 +45,30 @@ function pointToOffsetsTopic({ api, group, responses }: ClientFailure, { injecte
   };
 }
 
-function leaderOf(failure: ClientFailure, { cluster, injected }: Ledger): Reason | undefined {
-  const { topic = "", partition = -1, broker, responses } = failure;
+function leaderOf(failure: ClientFailure, { cluster, injected, partitions }: Ledger): Reason | undefined {
+  const { topic = "", partition = -1, broker, client, responses } = failure;
   const listed = cluster.topics.get(topic);
-  const leader = listed?.leaders[partition] ?? -1;
+  const leader = listed?.leaders[partition];
+  if (!listed || leader === undefined) return NOT_THE_LEADER;
+  // Older Metadata can't show a leader that has moved since.
+  const isRecent = listed.last >= responses.first;
+  if (leader < 0 && isRecent)
+    return {
+      text: `Metadata names no leader for partition ${partition}.`,
+      fix: "Start the brokers that have the partition's replicas. This command lists them.",
+      commands: [command("describeTopic", { ...client, topic: partitions.nameOf(topic) })],
+      situationId: "offline-partition",
+    };
+  if (leader < 0) return NOT_THE_LEADER;
+  const formerLeaders = [...(listed.formerLeaders?.get(partition) ?? [])];
+  if (formerLeaders.some((id) => id !== leader)) return undefined;
   // Behind NAT, a proxy or the tap, an address in the capture doesn't tell which broker it leads to.
   const [node, ...others] = [...cluster.nodes].flatMap(([id, address]) => (mayBe(address, broker) ? id : []));
-  const hasMoved = listed?.formerLeaders?.has(partition) ?? false;
   const isInjected = responses.evidence.some((exchange) => injected.has(exchange));
-  if (leader < 0 || node === undefined || others.length > 0 || hasMoved || isInjected) return undefined;
+  if (node === undefined || others.length > 0 || formerLeaders.length > 0 || isInjected) return NOT_THE_LEADER;
   if (node !== leader)
     return { text: `The client sent the request to ${broker}, but Metadata names broker ${leader} as the leader.` };
-  // Older Metadata can't show a leader that has moved since.
-  if (listed!.last < responses.first) return undefined;
+  if (!isRecent) return NOT_THE_LEADER;
   return {
     text: `Metadata names broker ${leader} at ${broker} as the leader, but the broker there disagrees.`,
     fix: `The address in ${serverSetting("advertised.listeners")} of broker ${leader} may lead to another broker, or the broker may have lost touch with the controller. This command checks which broker responds there.`,

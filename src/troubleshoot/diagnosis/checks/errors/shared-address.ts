@@ -1,5 +1,6 @@
 import { hasTrait } from "../../../../core/error-traits/index.ts";
 import { listed, quoted } from "../../../../core/text/index.ts";
+import { METADATA_TOPIC } from "../../../../traffic/dissect/index.ts";
 import { serverSetting } from "../../../advice/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
@@ -10,8 +11,8 @@ import { spanOf } from "./failure-span.ts";
 /** Several brokers advertise one address, so requests reach the wrong broker. */
 export const sharedAddress: Cause<ClientFailure> = {
   id: "shared-address",
-  fits: ({ code, api }, { cluster }) =>
-    cluster.shared !== undefined && hasTrait(code, "wrongBroker") && api !== "Metadata",
+  fits: ({ code, api, topic }, { cluster }) =>
+    cluster.shared !== undefined && hasTrait(code, "wrongBroker") && api !== "Metadata" && topic !== METADATA_TOPIC,
   keyOf: () => "all",
   describe(failures, ledger) {
     const { cluster } = ledger;
