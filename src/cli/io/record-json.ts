@@ -29,6 +29,8 @@ export interface RecordOptions {
   topic?: string | undefined;
   /** Returns what takes the place of a key and value. */
   decode?: (record: AnyRecord) => object | undefined;
+  /** Returns the record to search and to write in place of one that is read. */
+  show?: (record: AnyRecord, topic: string | undefined) => AnyRecord;
   isWanted?: ((record: AnyRecord, topic?: string) => boolean) | undefined;
 }
 
@@ -109,7 +111,8 @@ export function writeRecords(
 ): string | undefined {
   let comma = "";
   out.ascii("[");
-  const error = readRecords(catalog, bytes, (record) => {
+  const error = readRecords(catalog, bytes, (stored) => {
+    const record = options.show?.(stored, options.topic) ?? stored;
     if (options.isWanted?.(record, options.topic) === false) return;
     out.ascii(comma);
     writeRecord(out, record, options);

@@ -21,7 +21,7 @@ export {
 } from "./frame.ts";
 export { isTime, labelOf, namesOf } from "./labels.ts";
 export { decodeParts, encodeJson, encodeParts, isBatchJson, type MessageParts, messageToJson } from "./message-json.ts";
-export { decodeRecords, METADATA_TOPIC_ID, type PayloadOptions, traceRecords } from "./open-records.ts";
+export { decodeRecords, METADATA_TOPIC, METADATA_TOPIC_ID, type PayloadOptions, traceRecords } from "./open-records.ts";
 export {
   CONTROL_KEY_VERSION,
   CONTROL_TYPE,

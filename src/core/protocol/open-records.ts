@@ -15,6 +15,9 @@ import { openControlRecord } from "./embedded/control-records.ts";
 import { openLogRecord } from "./embedded/log-records.ts";
 import { RECORDS } from "./parts.ts";
 
+/** Its records have SCRAM keys and the passwords in configurations. */
+export const METADATA_TOPIC = "__cluster_metadata";
+
 /**
  * The fixed topic ID of `__cluster_metadata`.
  * @source Kafka 4.4.0, `Uuid.METADATA_TOPIC_ID`
@@ -89,7 +92,7 @@ function topicOf(structs: readonly StructValue[]): string | undefined {
   for (const struct of structs.toReversed()) {
     for (const key of ["topic", "name", "topicName"])
       if (typeof struct[key] === "string" && struct[key] !== "") return struct[key];
-    if (struct.topicId === METADATA_TOPIC_ID) return "__cluster_metadata";
+    if (struct.topicId === METADATA_TOPIC_ID) return METADATA_TOPIC;
   }
   return undefined;
 }

@@ -1,8 +1,8 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import type { KwireError } from "../../core/error/index.ts";
-import { readRecords } from "../../core/protocol/index.ts";
+import { METADATA_TOPIC, readRecords } from "../../core/protocol/index.ts";
 import { damageAt } from "./log-file.ts";
-import { METADATA_TOPIC, type RecordDecoder } from "./record-decoder.ts";
+import type { RecordDecoder } from "./record-decoder.ts";
 import type { SegmentBatch } from "./segment-batch.ts";
 
 /** Decodes the records of a batch, and compares their offsets and timestamps with its header. Returns the first fault. */

@@ -7,6 +7,6 @@ export { isFiltering, type LogFilter, type LogMatcher, logMatcher } from "./log-
 export { readFile, readFolder } from "./read-folder.ts";
 export { type LogBatch, readLog } from "./read-log.ts";
 export { type LogOptions, readPartition } from "./read-partition.ts";
-export { METADATA_TOPIC, RecordDecoder } from "./record-decoder.ts";
+export { RecordDecoder } from "./record-decoder.ts";
 export { isDamaged, markerOf, PROBLEM_NAMES, type SegmentBatch } from "./segment-batch.ts";
 export type { SegmentTotals } from "./segment-totals.ts";

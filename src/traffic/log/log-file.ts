@@ -1,7 +1,7 @@
 import { KwireError } from "../../core/error/index.ts";
+import { METADATA_TOPIC } from "../../core/protocol/index.ts";
 import { joinBytes } from "../../core/wire/index.ts";
 import type { CaptureFile } from "../dissect/index.ts";
-import { METADATA_TOPIC } from "./record-decoder.ts";
 
 /** The files of a broker. {@link KINDS} has their names. */
 type LogKind =

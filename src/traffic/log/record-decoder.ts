@@ -7,11 +7,9 @@ import {
   LOG_TOPICS,
   type LogRecordJson,
   logRecordJson,
+  METADATA_TOPIC,
   secretsIn,
 } from "../../core/protocol/index.ts";
-
-/** Its records have SCRAM keys and the passwords in configurations. */
-export const METADATA_TOPIC = "__cluster_metadata";
 
 /** What is shown in place of a record's key and value. */
 interface DecodedRecord {

@@ -1,10 +1,11 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import type { KwireError } from "../../core/error/index.ts";
-import { type AnyRecord, readRecords } from "../../core/protocol/index.ts";
+import { type AnyRecord, METADATA_TOPIC, readRecords } from "../../core/protocol/index.ts";
 import { BATCH } from "../../core/records/index.ts";
 import { crc32c } from "../../core/wire/index.ts";
 import type { BatchScreen } from "../../traffic/analysis/index.ts";
 import { type BatchHead, batchHeadAt, isOldFormatAt } from "../ledger/index.ts";
+import type { MetadataView } from "./metadata-view.ts";
 
 /** The number of batches without a match that are remembered, in each of two generations. */
 const MAX_MISSES = 100_000;
@@ -33,6 +34,7 @@ export class BatchScanner {
   /** How many batches couldn't be read to their end. */
   unreadCount = 0;
   readonly #catalog: Catalog;
+  readonly #metadata: MetadataView;
   readonly #matches: ((record: AnyRecord, topic: string) => boolean) | undefined;
   readonly #screen: BatchScreen | undefined;
   /** The sum of a batch's size and timestamp, by its CRC. */
@@ -41,10 +43,12 @@ export class BatchScanner {
 
   constructor(
     catalog: Catalog,
+    metadata: MetadataView,
     matches: ((record: AnyRecord, topic: string) => boolean) | undefined,
     screen?: BatchScreen,
   ) {
     this.#catalog = catalog;
+    this.#metadata = metadata;
     this.#matches = matches;
     this.#screen = screen;
   }
@@ -58,17 +62,20 @@ export class BatchScanner {
     topic: string,
     found: (record: AnyRecord, index: number) => void,
   ): KwireError | undefined {
-    if (head?.isControl) return undefined;
+    // The metadata log's control records aren't markers, and its bytes aren't the text that is searched.
+    const isMetadata = topic === METADATA_TOPIC;
+    if (head?.isControl && !isMetadata) return undefined;
     // The CRC is computed, because a damaged copy of a batch still stores that of the sound one.
     const crc = head ? crc32c(bytes.subarray(BATCH.attributes.at)) >> 1 : 0;
     const check = head ? (head.baseTimestamp + head.size) % 2 ** 30 : 0;
     if (crc !== 0 && (this.#misses.get(crc) ?? this.#olderMisses.get(crc)) === check) return undefined;
-    if (head && this.#screen?.(bytes) === false) return void this.#addMiss(crc, check);
+    if (head && !isMetadata && this.#screen?.(bytes) === false) return void this.#addMiss(crc, check);
     const matches = this.#matches;
     let index = 0;
     let hasMatch = false;
-    const error = readRecords(this.#catalog, bytes, (record) => {
-      if (!record.control && (!matches || matches(record, topic))) {
+    const error = readRecords(this.#catalog, bytes, (stored) => {
+      const record = this.#metadata.show(stored, topic);
+      if ((isMetadata || !record.control) && (!matches || matches(record, topic))) {
         hasMatch = true;
         found(record, index);
       }

@@ -69,11 +69,6 @@ function acquiredIn(exchange: Exchange): CarriedRecords[] | undefined {
   return all;
 }
 
-/** Whether the records of a topic can have credentials, as the cluster's metadata does. */
-export function isSecretTopic(topic: string): boolean {
-  return topic === "__cluster_metadata";
-}
-
 /** Returns the name of a topic, or its ID if no name is known. */
 export function topicOf({ topic: { name, topic, topicId = "" } }: CarriedRecords, names: TopicNames): string {
   return name ?? topic ?? names.find(topicId) ?? topicId;

@@ -5,6 +5,7 @@ import type { BatchScreen } from "../../traffic/analysis/index.ts";
 import type { Exchange, TopicNames } from "../../traffic/dissect/index.ts";
 import { BatchScanner, batchesIn } from "./batch-scanner.ts";
 import { carriedRecordsOf, topicOf } from "./carried-records.ts";
+import type { MetadataView } from "./metadata-view.ts";
 
 /**
  * Returns a function that says whether an exchange has a record that matches. It needs the bytes of the exchange.
@@ -13,12 +14,14 @@ import { carriedRecordsOf, topicOf } from "./carried-records.ts";
 export function carrierMatcher(
   catalog: Catalog,
   names: TopicNames,
+  metadata: MetadataView,
   matches: (record: RecordContent, topic: string) => boolean,
   screen?: BatchScreen,
   onDamage?: (exchange: Exchange, reason: string) => void,
 ): (exchange: Exchange) => boolean {
-  const scanner = new BatchScanner(catalog, matches, screen);
+  const scanner = new BatchScanner(catalog, metadata, matches, screen);
   return (exchange) => {
+    metadata.noteSnapshot(exchange);
     let isFound = false;
     let firstError: KwireError | undefined;
     for (const carried of carriedRecordsOf(exchange) ?? [])

@@ -15,7 +15,7 @@ export interface ListedRecord {
 }
 
 /**
- * Passes the records of a partition to a function, without markers. Call `loadCodecs` first.
+ * Passes the records of a partition to a function. Call `loadCodecs` first.
  * @returns why some of them can't be read
  */
 export function listRecords(
@@ -30,7 +30,7 @@ export function listRecords(
     const isAborted = head !== undefined && isInAborted?.(head) === true;
     const error = readRecords(catalog, bytes, (record) => {
       const offset = isSent ? (next === undefined ? undefined : next++) : Number(record.offset);
-      if (!record.control) found({ record, offset, isAborted });
+      found({ record, offset, isAborted });
     });
     if (error) return error;
   }

@@ -1,5 +1,6 @@
 import type { Catalog } from "../../core/catalog/index.ts";
 import type { PayloadSchemas } from "../../core/payload/index.ts";
+import { METADATA_TOPIC, METADATA_TOPIC_ID } from "../../core/protocol/index.ts";
 import {
   type CommandFilter,
   createBatchScreen,
@@ -18,9 +19,10 @@ import {
 } from "../../traffic/dissect/index.ts";
 import { Ledger, type Partition } from "../ledger/index.ts";
 import { BatchScanner } from "./batch-scanner.ts";
-import { carriedRecordsOf, isSecretTopic } from "./carried-records.ts";
+import { carriedRecordsOf } from "./carried-records.ts";
 import { CommitLog } from "./commit-log.ts";
 import { FetchWatcher } from "./fetch-watcher.ts";
+import { MetadataView } from "./metadata-view.ts";
 import { addSends, type Watch } from "./produce-watcher.ts";
 import { ReadTeller } from "./read-steps.ts";
 import { SearchLimits, type Unsearched } from "./search-limits.ts";
@@ -48,7 +50,7 @@ export interface FinderOptions {
   limit?: number | undefined;
   /** About how much memory they may take: 32 MiB by default. */
   maxBytes?: number | undefined;
-  /** Whether to search the records of the cluster's metadata too. */
+  /** Whether to show and search the secrets in the metadata log too. */
   showSecrets?: boolean | undefined;
 }
 
@@ -59,7 +61,7 @@ export class RecordFinder {
   readonly #query: RecordQuery;
   /** The query and its scope. */
   readonly #filters: readonly CommandFilter[];
-  readonly #showSecrets: boolean;
+  readonly #metadata: MetadataView;
   readonly #isWanted: (row: ExchangeRow) => boolean;
   readonly #places: PlaceMatcher;
   readonly #scopePlaces: PlaceMatcher;
@@ -67,15 +69,17 @@ export class RecordFinder {
   readonly #fetched: FetchWatcher;
   readonly #limits: SearchLimits;
   #unreadMessages = 0;
+  /** Whether records of the metadata log were left out with the rest of the replication. */
+  #skipsMetadata = false;
 
   /** @throws KwireError if a filter can't be read */
   constructor(catalog: Catalog, names: TopicNames, query: RecordQuery, options: FinderOptions = {}) {
-    const { payloads, limit = 10_000, maxBytes = 32 << 20, showSecrets = false } = options;
+    const { payloads, limit = 10_000, maxBytes = 32 << 20, showSecrets } = options;
     const ledger = new Ledger(catalog, names, { skipsActivities: true, skipsDamage: true });
     const commits = new CommitLog();
     ledger.commits.onAccept = (entry, client) => commits.add(entry, client);
     this.#query = query;
-    this.#showSecrets = showSecrets;
+    this.#metadata = new MetadataView(catalog, showSecrets);
     this.#filters = query.scope ? [query, query.scope] : [query];
     const rowTests = this.#filters.map((own) => matcherOf({ ...own, topic: undefined, group: undefined }, catalog));
     this.#isWanted = (row) => rowTests.every((test) => test(row));
@@ -86,7 +90,7 @@ export class RecordFinder {
     const matches = recordMatcher(query, payloads, () => {
       this.hasUndecoded = true;
     });
-    const scanner = new BatchScanner(catalog, matches, createBatchScreen(query, payloads));
+    const scanner = new BatchScanner(catalog, this.#metadata, matches, createBatchScreen(query, payloads));
     this.#watch = { ledger, commits, scanner, sightings: new Sightings(limit, maxBytes, this.#places.hasOffset) };
     this.#fetched = new FetchWatcher(this.#watch);
   }
@@ -116,6 +120,14 @@ export class RecordFinder {
     return this.#limits.unsearchedIn(this.#watch.ledger);
   }
 
+  /** Sentences about the parts of the metadata log that may have the query's text, but weren't searched. */
+  get metadataGaps(): string[] {
+    if (!this.#query.contains?.length) return [];
+    return this.#skipsMetadata
+      ? ["The metadata log is left out. To search it, show replication."]
+      : this.#metadata.gaps;
+  }
+
   add(event: TrafficEvent): void {
     this.#watch.ledger.add(event);
     if (event.kind === "exchange") this.#addExchange(event.exchange);
@@ -143,28 +155,31 @@ export class RecordFinder {
 
   #addExchange(exchange: Exchange): void {
     this.#limits.add(exchange);
+    if (this.#has({ topic: METADATA_TOPIC, topicId: METADATA_TOPIC_ID, index: 0 }))
+      this.#metadata.noteSnapshot(exchange);
     const all = carriedRecordsOf(exchange);
     // Nobody got the records of a response that a peer hung up on.
     const isHangUp = exchange.apiName !== "Produce" && exchange.outcome.startsWith("closed-by-");
     if (!all && !isHangUp) this.#unreadMessages++;
     this.#fetched.addAcknowledgements(exchange);
     if (!all?.length) return;
-    const isSelected = this.#isWanted(exchange) && !(this.#query.hidesReplication && followerIdOf(exchange) >= 0);
+    const isHidden = this.#query.hidesReplication === true && followerIdOf(exchange) >= 0;
+    const isSelected = this.#isWanted(exchange) && !isHidden;
     const { partitions, producers } = this.#watch.ledger;
     for (const [i, carried] of all.entries()) {
       // The ledger has a try for each of the records of a request, in the same order.
       const write = carried.isSent && producers.lastEnded[i];
       const partition = write?.partition ?? partitions.at(carried.topic, carried.partition);
       if (!this.#has(partition)) continue;
+      this.#skipsMetadata ||= isHidden && partition.topic === METADATA_TOPIC;
       if (write) addSends(this.#watch, write, carried.bytes, isSelected);
       else if (carried.isSent) this.#unreadMessages++;
       else this.#fetched.add(carried, partition, exchange, isSelected);
     }
   }
 
-  #has({ topic, topicId, index }: Partition): boolean {
+  #has({ topic, topicId, index }: Pick<Partition, "topic" | "topicId" | "index">): boolean {
     if (!this.#places.hasPartition(index) || !this.#scopePlaces.hasPartition(index)) return false;
-    if (isSecretTopic(topic) && !this.#showSecrets) return false;
     return this.#filters.every(
       ({ topic: names }) => !names?.length || names.includes(topic) || names.includes(topicId),
     );

@@ -3,6 +3,7 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { BATCH, encodeBatch } from "../../../src/core/records/index.ts";
 import { createBatchScreen, recordMatcher } from "../../../src/traffic/analysis/index.ts";
 import { BatchScanner, batchesIn } from "../../../src/troubleshoot/story/batch-scanner.ts";
+import { MetadataView } from "../../../src/troubleshoot/story/index.ts";
 
 const batchWith = (key: string | null): Uint8Array =>
   encodeBatch({
@@ -11,7 +12,12 @@ const batchWith = (key: string | null): Uint8Array =>
 
 function search(key: string, batches: Uint8Array[]): { found: number[]; unread: number } {
   const query = { key: [key] };
-  const scanner = new BatchScanner(defaultCatalog(), recordMatcher(query), createBatchScreen(query));
+  const scanner = new BatchScanner(
+    defaultCatalog(),
+    new MetadataView(defaultCatalog()),
+    recordMatcher(query),
+    createBatchScreen(query),
+  );
   const found: number[] = [];
   for (const batch of batches.flatMap(batchesIn)) scanner.scan(batch, "orders", (_, index) => found.push(index));
   return { found, unread: scanner.unreadCount };

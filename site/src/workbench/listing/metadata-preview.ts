@@ -1,6 +1,6 @@
 import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { METADATA_TOPIC, RecordDecoder } from "kafka-wire/internal/log";
-import type { AnyRecord } from "kafka-wire/internal/protocol";
+import { RecordDecoder } from "kafka-wire/internal/log";
+import { type AnyRecord, METADATA_TOPIC } from "kafka-wire/internal/protocol";
 import { escapeHidden } from "kafka-wire/internal/text";
 
 /** ConfigRecord's resource type for a topic. */

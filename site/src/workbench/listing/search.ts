@@ -14,6 +14,8 @@ export interface SearchGaps {
   unreadCount: number;
   /** Whether keys or values name a schema, but only their bytes could be searched. */
   hasUndecoded?: boolean;
+  /** Sentences about the parts of the metadata log that were left out. */
+  metadataGaps?: string[];
   /** How many exchanges the tap no longer has. */
   droppedCount?: number;
 }
@@ -29,8 +31,9 @@ export type Search<Query, Found> = (
 export type SearchReply<Found> = SearchProgress | { found: Found } | { error: string };
 
 /** Returns a sentence for each gap. */
-export function remarksOnGaps({ unreadCount, hasUndecoded, droppedCount }: SearchGaps, unit: string): string[] {
-  const remarks: string[] = [];
+export function remarksOnGaps(gaps: SearchGaps, unit: string): string[] {
+  const { unreadCount, hasUndecoded, metadataGaps = [], droppedCount } = gaps;
+  const remarks = [...metadataGaps];
   if (droppedCount)
     remarks.push(
       `Older traffic wasn't searched: the tap has dropped ${amountOf(droppedCount, "exchange")}. To keep everything, record with --write.`,

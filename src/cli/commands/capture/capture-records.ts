@@ -1,14 +1,15 @@
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { inTopic, type PayloadSchemas, type RecordContent } from "../../../core/payload/index.ts";
-import { counted, grouped } from "../../../core/text/index.ts";
+import { METADATA_TOPIC } from "../../../core/protocol/index.ts";
+import { grouped } from "../../../core/text/index.ts";
 import { formatTime, type PlaceFilter, type PlaceMatcher, placeMatcher } from "../../../traffic/analysis/index.ts";
 import { type Exchange, followerIdOf, type TopicNames } from "../../../traffic/dissect/index.ts";
 import {
   type CarriedRecords,
   carriedRecordsOf,
-  isSecretTopic,
   type ListedRecord,
   listRecords,
+  type MetadataView,
   takenIn,
   topicOf,
 } from "../../../troubleshoot/story/index.ts";
@@ -24,11 +25,11 @@ export interface RecordListOptions {
   catalog: Catalog;
   names: TopicNames;
   schemas: PayloadSchemas;
+  metadata: MetadataView;
   onDamage: OnDamage;
   /** An exchange can have records of other topics, partitions and offsets too. */
   filter: PlaceFilter;
   matches?: ((record: RecordContent) => boolean) | undefined;
-  showSecrets?: boolean | undefined;
 }
 
 /** Prints each record that is produced or fetched, as soon as its exchange is complete. */
@@ -40,7 +41,6 @@ export class RecordsOutput implements CaptureOutput {
   readonly #places: PlaceMatcher;
   #exchangeCount = 0;
   #recordCount = 0;
-  #hiddenCount = 0;
 
   constructor(terminal: Terminal, options: RecordListOptions) {
     this.#terminal = terminal;
@@ -50,19 +50,21 @@ export class RecordsOutput implements CaptureOutput {
   }
 
   add(exchange: Exchange): void {
-    const { catalog, names, filter, matches, showSecrets, schemas, onDamage } = this.#options;
+    const { catalog, names, filter, matches, metadata, schemas, onDamage } = this.#options;
     const { topic: topics } = filter;
     const { columns } = this.#terminal;
     this.#exchangeCount++;
+    metadata.noteSnapshot(exchange);
     for (const carried of carriedRecordsOf(exchange) ?? []) {
       const topic = topicOf(carried, names);
       if (topics && !topics.includes(topic) && !topics.includes(carried.topic.topicId!)) continue;
       if (!this.#places.hasPartition(carried.partition)) continue;
       const isTaken = takenIn(carried, exchange);
       const error = listRecords(catalog, carried, (listed) => {
-        const record = inTopic(listed.record, topic);
-        if (!this.#places.hasOffset(listed.offset) || matches?.(record) === false) return;
-        if (isSecretTopic(topic) && !showSecrets) return void this.#hiddenCount++;
+        const isMarker = listed.record.control && topic !== METADATA_TOPIC;
+        if (isMarker || !this.#places.hasOffset(listed.offset)) return;
+        const record = inTopic(metadata.show(listed.record, topic), topic);
+        if (matches?.(record) === false) return;
         this.#recordCount++;
         const title = titleOf(exchange, carried, topic, listed);
         if (listed.offset !== undefined && !isTaken(listed.offset)) title.push(style("yellow", "not asked for"));
@@ -79,11 +81,7 @@ export class RecordsOutput implements CaptureOutput {
 
   end(): void {
     this.flush();
-    if (this.#hiddenCount > 0)
-      this.#terminal.note(
-        `${counted(this.#hiddenCount, "record")} of the cluster's metadata may have secrets. Add --show-secrets to see them.`,
-      );
-    else if (this.#recordCount === 0 && this.#exchangeCount > 0)
+    if (this.#recordCount === 0 && this.#exchangeCount > 0)
       this.#terminal.note(
         (this.#options.matches ?? this.#options.filter.offset)
           ? "No record matches."

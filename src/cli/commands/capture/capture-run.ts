@@ -13,6 +13,7 @@ import {
   recordMatcher,
 } from "../../../traffic/analysis/index.ts";
 import { type Exchange, TopicNames } from "../../../traffic/dissect/index.ts";
+import type { MetadataView } from "../../../troubleshoot/story/index.ts";
 import { readChunks } from "../../io/read-chunks.ts";
 import { readUntilQuiet } from "../../io/read-live.ts";
 import { BAD_INPUT, report } from "../../io/report.ts";
@@ -35,10 +36,12 @@ export async function runCapture(
   const names = new TopicNames();
   const payloads = await openPayloads(terminal, "capture", options, names);
   const onDamage: OnDamage = (row, reason) => traffic.coverage.addDamage(row, reason);
-  const search = await searchOf(catalog, names, options, payloads, onDamage);
+  const showsRecords = (options.key ?? options.contains) !== undefined || options.records || tellsStories(options);
+  const story = showsRecords ? await import("../../../troubleshoot/story/index.ts") : undefined;
+  const metadata = story && new story.MetadataView(catalog, options.showSecrets);
+  const search = metadata && (await searchOf(catalog, names, metadata, options, payloads, onDamage));
   if (options.records || options.parquet !== undefined || search || options.offset) await loadCodecs();
-  const showsRecords = search !== undefined || options.records || tellsStories(options);
-  const damage = showsRecords ? new (await import("../../../troubleshoot/story/index.ts")).DamageCount() : undefined;
+  const damage = story && new story.DamageCount();
   // The number of an exchange doesn't depend on the filters.
   const filter = options.tree === undefined ? options : {};
   const isWanted = matcherOf(filter, catalog, (exchange: Exchange) => placesOf(catalog, names, exchange));
@@ -48,6 +51,7 @@ export async function runCapture(
     catalog,
     names,
     payloads,
+    metadata,
     matches: search?.matches,
     onDamage,
   });
@@ -121,6 +125,8 @@ export async function runCapture(
     terminal.note(["No exchange matches the filters.", ...nearNames.questions()].join(" "));
   else if (hasMatch && !hasFound)
     terminal.note(search!.hasUndecoded ? `No record matches. ${UNDECODED_NOTE}` : "No record matches.");
+  // Metadata has no keys.
+  if (options.key === undefined) for (const gap of metadata?.gaps ?? []) terminal.note(gap);
   const damageText = damage?.describe();
   if (damageText) terminal.warn(damageText);
   terminal.note(coverage.sum(traffic.dissection));
@@ -142,6 +148,7 @@ interface Search {
 async function searchOf(
   catalog: Catalog,
   names: TopicNames,
+  metadata: MetadataView,
   options: RecordSearch,
   { named }: Payloads,
   onDamage: OnDamage,
@@ -151,7 +158,7 @@ async function searchOf(
   const matches = recordMatcher(options, named, () => {
     search.hasUndecoded = true;
   })!;
-  const isCarrier = carrierMatcher(catalog, names, matches, createBatchScreen(options, named), onDamage);
+  const isCarrier = carrierMatcher(catalog, names, metadata, matches, createBatchScreen(options, named), onDamage);
   const search: Search = { matches, isCarrier, hasUndecoded: false };
   return search;
 }

@@ -41,13 +41,13 @@ export class StoryOutput implements CaptureOutput {
 
   end(notRead: readonly Blindspot[]): void {
     const terminal = this.#terminal;
-    const { isFull, unreadCount, hasUndecoded, unsearched } = this.#finder;
+    const { isFull, unreadCount, hasUndecoded, unsearched, metadataGaps } = this.#finder;
     const { place, reasons, span } = unsearched;
     const stories = this.#finder.stories();
     const out = terminal.buffered();
     const isWhole =
       unreadCount === 0 && !notRead.some(({ isFault, kind }) => isFault || kind === "tls" || kind === "stand-ins");
-    const isComplete = isWhole && !isFull && !hasUndecoded && reasons.length === 0;
+    const isComplete = isWhole && !isFull && !hasUndecoded && reasons.length === 0 && metadataGaps.length === 0;
     if (this.#isJson) writeJson(out, stories, this.#schemas, isComplete);
     else for (const [i, story] of stories.entries()) out.text((i > 0 ? "\n" : "") + this.#textOf(story));
     out.flush();
@@ -56,6 +56,7 @@ export class StoryOutput implements CaptureOutput {
       ? `Showing only the first ${grouped(stories.length)} matches. Add --topic or --since, or list all with --records.`
       : `${foundText(stories.length, place)}${isWhole ? "" : readable}.`;
     terminal.note([result, ...reasons, ...(stories.length === 0 && span ? [span] : [])].map(oneLine).join(" "));
+    for (const gap of metadataGaps) terminal.note(gap);
     if (hasUndecoded) terminal.note(UNDECODED_NOTE);
     if (unreadCount > 0) terminal.note(`Couldn't search ${counted(unreadCount, "truncated or damaged message")}.`);
     // Other unread messages are faults of the capture already, or its normal edges.

@@ -4,7 +4,7 @@ import { inVersion } from "../../../core/conversation/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { mistakeText } from "../../../core/mistakes/index.ts";
 import type { PayloadSchemas } from "../../../core/payload/index.ts";
-import { HIDDEN, traceRequestHeader } from "../../../core/protocol/index.ts";
+import { HIDDEN, METADATA_TOPIC, traceRequestHeader } from "../../../core/protocol/index.ts";
 import { blankSecrets, openDoc, restoreFaults } from "../../../inspect/edit/index.ts";
 import { nameMistakes, toMalformed } from "../../../inspect/malformed/index.ts";
 import { renderTree } from "../../../inspect/render/index.ts";
@@ -16,7 +16,6 @@ import {
   messagesOf,
   subjectOf,
 } from "../../../traffic/dissect/index.ts";
-import { isSecretTopic } from "../../../troubleshoot/story/index.ts";
 import { limitHeapFor } from "../../io/limit-heap.ts";
 import { formatMistakes, formatMistakesWithFix } from "../../io/mistakes-text.ts";
 import { printTree } from "../../io/print-pieces.ts";
@@ -131,5 +130,5 @@ function isWhole({ flaws }: Exchange, direction: CapturedMessage["direction"]): 
 /** Whether a message is one whose only possible secrets are the records of applications. */
 function hasUserRecords({ apiName, topics }: Exchange, direction: CapturedMessage["direction"]): boolean {
   const carriers = direction === "request" ? ["Produce"] : ["Fetch", "ShareFetch"];
-  return carriers.includes(apiName!) && !topics.some(isSecretTopic);
+  return carriers.includes(apiName!) && !topics.includes(METADATA_TOPIC);
 }

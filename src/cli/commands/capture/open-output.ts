@@ -3,6 +3,7 @@ import { loadCodecs } from "../../../core/compression/index.ts";
 import type { RecordContent } from "../../../core/payload/index.ts";
 import type { CommandFilter, RecordSearch } from "../../../traffic/analysis/index.ts";
 import type { TopicNames } from "../../../traffic/dissect/index.ts";
+import type { MetadataView } from "../../../troubleshoot/story/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import type { CatalogFlags } from "../arguments.ts";
 import type { PayloadFlags, Payloads } from "../payloads/payload-options.ts";
@@ -31,6 +32,8 @@ interface OutputContext {
   catalog: Catalog;
   names: TopicNames;
   payloads: Payloads;
+  /** Set if the options show or search records. */
+  metadata: MetadataView | undefined;
   /** The test of `--key` and `--contains`. */
   matches: ((record: RecordContent) => boolean) | undefined;
   onDamage: OnDamage;
@@ -59,10 +62,11 @@ export async function openOutput(
   options: CaptureCommandOptions,
   context: OutputContext,
 ): Promise<CaptureOutput> {
-  const { terminal, catalog, names, payloads, matches, onDamage } = context;
+  const { terminal, catalog, names, payloads, metadata, matches, onDamage } = context;
   const { tree, ndjson, parquet, upgradeTo, summary, showSecrets } = options;
   const { schemas } = payloads;
-  const messages = { ...options, records: options.records ? { schemas, isWanted: matches } : undefined };
+  const records = options.records ? { schemas, show: metadata!.show, isWanted: matches } : undefined;
+  const messages = { ...options, records };
   if (tree !== undefined) {
     const { TreeOutput } = await import("./capture-tree.ts");
     return new TreeOutput(terminal, catalog, tree, {
@@ -95,7 +99,7 @@ export async function openOutput(
   }
   if (options.records) {
     const { RecordsOutput } = await import("./capture-records.ts");
-    return new RecordsOutput(terminal, { ...context, schemas, filter: options, showSecrets });
+    return new RecordsOutput(terminal, { ...context, schemas, metadata: metadata!, filter: options });
   }
   if (tellsStories(options)) {
     const [{ StoryOutput }, { RecordFinder }] = await Promise.all([

@@ -3,7 +3,7 @@ import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import type { PayloadSchemas } from "../../../core/payload/index.ts";
-import { decodeRecords } from "../../../core/protocol/index.ts";
+import { decodeRecords, METADATA_TOPIC } from "../../../core/protocol/index.ts";
 import { counted } from "../../../core/text/index.ts";
 import { faultsIn } from "../../../core/trace/index.ts";
 import { treeTextLines } from "../../../inspect/render/index.ts";
@@ -13,7 +13,6 @@ import {
   type LogEvent,
   type LogFilter,
   type LogNote,
-  METADATA_TOPIC,
   noteText,
   type LogOptions as ReadOptions,
   RecordDecoder,

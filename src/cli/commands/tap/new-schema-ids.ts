@@ -10,6 +10,7 @@ export function newSchemaIdsIn(exchange: Exchange, names: TopicNames, registry: 
   for (const carried of carriedRecordsOf(exchange) ?? []) {
     const topic = topicOf(carried, names);
     listRecords(defaultCatalog(), carried, (listed) => {
+      if (listed.record.control) return;
       const record = inTopic(listed.record, topic);
       for (const key of [schemaKeyOf(record, "key"), schemaKeyOf(record, "value")])
         if (key && !registry.knows(key)) keys.set(keyText(key), key);

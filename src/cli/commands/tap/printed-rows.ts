@@ -1,7 +1,7 @@
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import { matcherOf, placesOf, recordMatcher } from "../../../traffic/analysis/index.ts";
 import type { Exchange, TopicNames } from "../../../traffic/dissect/index.ts";
-import { carrierMatcher } from "../../../troubleshoot/story/index.ts";
+import { carrierMatcher, MetadataView } from "../../../troubleshoot/story/index.ts";
 import type { QueuedOutput } from "../../io/queued-output.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { NdjsonOutput } from "../capture/capture-ndjson.ts";
@@ -37,26 +37,27 @@ function outputOf(
   if (!ndjson && !records) return rowsOutput(terminal, names, describe);
   const catalog = defaultCatalog();
   const onDamage = damageWarning(terminal);
+  const metadata = new MetadataView(catalog, showSecrets);
   const matches = recordMatcher(flags, named);
   const output = ndjson
     ? new NdjsonOutput(
         terminal.buffered(),
         catalog,
-        { showSecrets, records: records ? { schemas, isWanted: matches } : undefined },
+        { showSecrets, records: records ? { schemas, show: metadata.show, isWanted: matches } : undefined },
         onDamage,
       )
-    : new RecordsOutput(terminal, { catalog, names, schemas, onDamage, filter: flags, showSecrets, matches });
-  const searched = ndjson && matches ? onlyWith(carrierMatcher(catalog, names, matches), output) : output;
-  return (records || matches) && registry ? new WaitingRows(searched, names, registry) : searched;
-}
-
-/** Passes only some exchanges on. A search may need their schemas, so it comes after the wait for those. */
-function onlyWith(isWanted: (exchange: Exchange) => boolean, output: CaptureOutput): CaptureOutput {
-  return {
-    add: (exchange) => void (isWanted(exchange) && output.add(exchange)),
+    : new RecordsOutput(terminal, { catalog, names, schemas, onDamage, filter: flags, metadata, matches });
+  const isWanted = ndjson && matches ? carrierMatcher(catalog, names, metadata, matches) : undefined;
+  const searched: CaptureOutput = {
+    // A search may need the schemas of an exchange, so it comes after the wait for those.
+    add: (exchange) => void (isWanted?.(exchange) !== false && output.add(exchange)),
     flush: () => output.flush?.(),
-    end: (notRead) => output.end(notRead),
+    async end(notRead) {
+      await output.end(notRead);
+      if (flags.key === undefined) for (const gap of metadata.gaps) terminal.note(gap);
+    },
   };
+  return (records || matches) && registry ? new WaitingRows(searched, names, registry) : searched;
 }
 
 /** A consumer fetches a damaged batch again and again, so only the first one gets a line. */

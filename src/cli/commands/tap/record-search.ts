@@ -47,8 +47,8 @@ export async function* searchLines(
     yield lineOf({ story });
     if (performance.now() >= sliceEnd) await pause();
   }
-  const { isFull, unreadCount, hasUndecoded } = finder;
-  yield lineOf({ isFull, unreadCount, hasUndecoded, droppedCount });
+  const { isFull, unreadCount, hasUndecoded, metadataGaps } = finder;
+  yield lineOf({ isFull, unreadCount, hasUndecoded, metadataGaps, droppedCount });
 }
 
 function lineOf(value: object): string {

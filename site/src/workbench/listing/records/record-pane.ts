@@ -1,4 +1,5 @@
 import { type Side, schemaIdOf } from "kafka-wire/internal/payload";
+import { METADATA_TOPIC } from "kafka-wire/internal/protocol";
 import type { RecordStory, StoryStep } from "kafka-wire/internal/story";
 import { amountOf, delay } from "kafka-wire/internal/text";
 import { headerLine, payloadLine, type ValueLine } from "kafka-wire/internal/values";
@@ -39,7 +40,8 @@ export class RecordPane {
       this.#storyOf(story),
       make("div", {}, note ?? ""),
       values.element,
-      dump.element,
+      // The story has a metadata record as text. Its bytes are in its exchange.
+      story.topic === METADATA_TOPIC ? "" : dump.element,
     );
     dump.show({ ...lines.at(-1)!.target, end: 0 }, "Click a field to mark its bytes.");
   }

@@ -19,7 +19,7 @@ export function fileSearch(
   return async (query, onProgress, signal) => {
     const catalog = defaultCatalog();
     const names = new TopicNames();
-    const finder = new RecordFinder(catalog, names, query, { payloads, showSecrets: true });
+    const finder = new RecordFinder(catalog, names, query, { payloads });
     async function* chunks(start: number): AsyncGenerator<Uint8Array> {
       for (let at = start; at < file.size; at += CHUNK_BYTES) {
         onProgress({ share: at / file.size, matchCount: finder.matchCount });
@@ -38,7 +38,7 @@ export function fileSearch(
       onEvent: (event) => finder.add(event),
     });
     for await (const _ of traffic.read()) if (signal.aborted) break;
-    const { isFull, unreadCount, hasUndecoded, unsearched } = finder;
-    return { stories: finder.stories(), isFull, unreadCount, hasUndecoded, unsearched };
+    const { isFull, unreadCount, hasUndecoded, unsearched, metadataGaps } = finder;
+    return { stories: finder.stories(), isFull, unreadCount, hasUndecoded, unsearched, metadataGaps };
   };
 }

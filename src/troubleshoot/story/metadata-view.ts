@@ -1,0 +1,42 @@
+import type { Catalog } from "../../core/catalog/index.ts";
+import { formatJson } from "../../core/codec/index.ts";
+import { type AnyRecord, METADATA_TOPIC } from "../../core/protocol/index.ts";
+import { encodeUtf8 } from "../../core/wire/index.ts";
+import type { ExchangeRow } from "../../traffic/dissect/index.ts";
+import { RecordDecoder } from "../../traffic/log/index.ts";
+
+const HIDDEN_NOTE =
+  "Values in the metadata log that may be secrets are hidden, and aren't searched. To include them, run kwire with --show-secrets.";
+const SNAPSHOT_NOTE = "Records in snapshots of the metadata log are left out. To read a snapshot, use kwire log.";
+
+/**
+ * Turns the records of the metadata log into the text that `kwire log` prints. Lists and searches only get that text,
+ * so a search can't confirm a guessed password.
+ */
+export class MetadataView {
+  readonly #decoder: RecordDecoder;
+  #hasSnapshot = false;
+
+  constructor(catalog: Catalog, showSecrets = false) {
+    this.#decoder = new RecordDecoder(catalog, METADATA_TOPIC, showSecrets);
+  }
+
+  /** Sentences about what has been left out so far. */
+  get gaps(): string[] {
+    return [this.#decoder.hasHidden && HIDDEN_NOTE, this.#hasSnapshot && SNAPSHOT_NOTE].filter((gap) => gap !== false);
+  }
+
+  /** Notes a snapshot. Its pieces can end inside a batch, and its records have no offsets in the log. */
+  noteSnapshot({ apiName }: ExchangeRow): void {
+    this.#hasSnapshot ||= apiName === "FetchSnapshot";
+  }
+
+  /** The value of a metadata record becomes JSON, and the key of a control record its type. Other topics stay as they are. */
+  readonly show = (record: AnyRecord, topic: string | undefined): AnyRecord => {
+    if (topic !== METADATA_TOPIC) return record;
+    const { control } = record;
+    const decoded = control ?? this.#decoder.decode(record);
+    if (!decoded) return record;
+    return { ...record, key: control ? encodeUtf8(control.type) : null, value: encodeUtf8(formatJson(decoded.value)) };
+  };
+}
