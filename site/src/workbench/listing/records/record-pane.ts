@@ -32,7 +32,10 @@ export class RecordPane {
         start,
         end,
       }));
-    const lines = [sideLine("key"), ...headerLines(story), sideLine("value")];
+    // The story has a metadata record as text. Its bytes are in its exchange.
+    const isMetadata = story.topic === METADATA_TOPIC;
+    const valueLine = isMetadata ? { ...sideLine("value"), remark: "Kafka's own format" } : sideLine("value");
+    const lines = [sideLine("key"), ...headerLines(story), valueLine];
     const values = new ValueTree("Key, headers and value", lines, { select: (marked) => dump.show(marked) });
     const note = pageSchemas.noteOn([schemaIdOf(story, "value"), schemaIdOf(story, "key")]);
     this.element.replaceChildren(
@@ -40,8 +43,7 @@ export class RecordPane {
       this.#storyOf(story),
       make("div", {}, note ?? ""),
       values.element,
-      // The story has a metadata record as text. Its bytes are in its exchange.
-      story.topic === METADATA_TOPIC ? "" : dump.element,
+      isMetadata ? "" : dump.element,
     );
     dump.show({ ...lines.at(-1)!.target, end: 0 }, "Click a field to mark its bytes.");
   }
