@@ -39,7 +39,7 @@ function outputOf(
   const onDamage = damageWarning(terminal);
   const metadata = new MetadataView(catalog, showSecrets);
   const matches = recordMatcher(flags, named);
-  const output = ndjson
+  const output: CaptureOutput = ndjson
     ? new NdjsonOutput(
         terminal.buffered(),
         catalog,
