@@ -118,6 +118,7 @@ const LAYERS: Record<string, readonly string[]> = {
     "situations",
     "compression",
     "catalog",
+    "protocol",
     "messages",
     "dissect",
     "analysis",

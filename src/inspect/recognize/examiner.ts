@@ -10,7 +10,7 @@ import { applyFix, withOwnSize } from "./fix.ts";
 import { Meter } from "./meter.ts";
 import { modelOf } from "./model.ts";
 import { PricedBytes } from "./priced-bytes.ts";
-import type { Candidate } from "./ranking.ts";
+import type { Candidate, FixSize } from "./ranking.ts";
 
 /** The work that is left for an explanation: nodes of trees, steps of ranking messages, and steps of finding mistakes. */
 export interface Budget extends NodeBudget, StepBudget {
@@ -79,6 +79,13 @@ export function priceMistakes(
     end: corrected.size,
   });
   return Math.min(isRead ? state.bits : Infinity, isGiven ? report.bits : Infinity);
+}
+
+/** Returns undefined if the fields of a candidate have no fix. */
+export function measureFix({ report }: Examination): FixSize | undefined {
+  if (!report?.fix || report.mistakeBits === undefined) return undefined;
+  const repairCount = report.mistakes.reduce((sum, { places }) => sum + places.length, 0);
+  return { mistakeCount: report.mistakes.length, repairCount, bits: report.mistakeBits };
 }
 
 /** Returns the reading of a candidate in its likeliest version. */

@@ -3,7 +3,7 @@ import { hasOwnSize } from "../../core/protocol/index.ts";
 import { explainFewBytes, type Verdict } from "../explanation/index.ts";
 import { findCandidates, type Hint } from "./candidates.ts";
 import type { SearchScope } from "./encoder/search.ts";
-import { type Budget, createExaminer, priceMistakes } from "./examiner.ts";
+import { type Budget, createExaminer, measureFix, priceMistakes } from "./examiner.ts";
 import { describeFallback, isApiVersionsFallback } from "./expectation.ts";
 import { foreignVerdict, unknownBytes } from "./foreign.ts";
 import { settleFraming } from "./framing.ts";
@@ -57,7 +57,7 @@ function rankVerdicts(context: AnswerContext): Verdict[] {
   const candidates = findCandidates(catalog, priced, isSized, hint, budget, {
     price: (candidate, winningBits) =>
       skipsSearch ? Infinity : priceMistakes(catalog, candidate, bytes, examine(candidate, hint.scope), winningBits),
-    report: (candidate) => (skipsSearch ? undefined : examine(candidate, hint.scope).report),
+    measureFix: (candidate) => (skipsSearch ? undefined : measureFix(examine(candidate, hint.scope))),
   });
   const answers = [
     ...messageAnswers(candidates, context),

@@ -1,7 +1,6 @@
 import type { ByteEdit } from "../../core/wire/index.ts";
 import type { PasteFraming } from "../explanation/index.ts";
 import type { VersionSource } from "./encoder/explain-fields.ts";
-import type { MistakeReport } from "./find-mistakes.ts";
 import { possibleFixes, textLength } from "./fixes.ts";
 import { findSizeFault, LARGEST_FRAME, priceSizeFault, type SizeFault } from "./frame-size.ts";
 import type { Pattern } from "./make-patterns.ts";
@@ -75,21 +74,26 @@ export interface Candidate {
 export interface MistakeSearch {
   /** Returns the price of the bytes if that encoder wrote them. */
   price(candidate: Candidate, winningBits: number): number;
-  report(candidate: Candidate): MistakeReport | undefined;
+  /** Returns undefined if there is no fix. */
+  measureFix(candidate: Candidate): FixSize | undefined;
+}
+
+/** How much a fix corrects. A mistake needs a repair in each place that has it. */
+export interface FixSize {
+  mistakeCount: number;
+  repairCount: number;
+  /** The price of the mistakes. */
+  bits: number;
 }
 
 function findBest(candidates: readonly Candidate[]): Candidate {
   return candidates.reduce((a, b) => (b.bits < a.bits ? b : a));
 }
 
-function countRepairs({ mistakes }: MistakeReport): number {
-  return mistakes.reduce((sum, { places }) => sum + places.length, 0);
-}
-
-/** Whether a fix makes fewer repairs than another one, and no more or rarer mistakes are needed for that. */
-function isSimpler(report: MistakeReport | undefined, other: MistakeReport): boolean {
-  if (!report?.fix || report.mistakes.length > other.mistakes.length) return false;
-  return countRepairs(report) < countRepairs(other) && report.mistakeBits! < other.mistakeBits!;
+/** Whether a fix makes fewer repairs than another one, without more or rarer mistakes. */
+function isSimpler(fix: FixSize | undefined, other: FixSize): boolean {
+  if (!fix) return false;
+  return fix.repairCount < other.repairCount && fix.mistakeCount <= other.mistakeCount && fix.bits < other.bits;
 }
 
 function copyOf({ next, at, bits, left, classes }: State): State {
@@ -159,9 +163,10 @@ export class Ranking {
     // A reading is dropped early if its first fields cost most of its bits, as IDs do. But the bytes may be intact in it.
     for (const other of versions) if (other.pattern !== pattern) this.#asIs(other, Infinity);
     const best = findBest(versions);
-    const report = best.source || this.#bytes.size > MAX_COMPARED_BYTES ? undefined : this.#search.report(best);
-    if (!report || countRepairs(report) < 2) return;
-    const simpler = versions.filter((other) => isSimpler(this.#search.report(other), report));
+    if (best.source || this.#bytes.size > MAX_COMPARED_BYTES) return;
+    const fix = this.#search.measureFix(best);
+    if (!fix || fix.repairCount < 2) return;
+    const simpler = versions.filter((other) => isSimpler(this.#search.measureFix(other), fix));
     for (const other of simpler) this.#withMistakes(other);
     if (simpler.length === 0 || findBest(simpler).bits === Infinity) return;
     const shift = Math.min(0, best.bits - LEAD - findBest(simpler).bits);

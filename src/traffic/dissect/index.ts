@@ -47,4 +47,4 @@ export { MessageDecoder } from "./message-decoder.ts";
 export type { ProbeNote, RecordForms } from "./probe-note.ts";
 export { countRecords, offsetsIn } from "./record-count.ts";
 export type { StrayBytes } from "./stray-bytes.ts";
-export { METADATA_TOPIC, TopicNames } from "./topic-names.ts";
+export { TopicNames } from "./topic-names.ts";

@@ -1,5 +1,4 @@
-/** The topic of the controllers' log. */
-export const METADATA_TOPIC = "__cluster_metadata";
+import { METADATA_TOPIC, METADATA_TOPIC_ID } from "../../core/protocol/index.ts";
 
 /** Further IDs stay without a name. */
 const MAX_NAMES = 200_000;
@@ -11,8 +10,7 @@ export function isTopicName(text: string): boolean {
 
 /** The names of topic IDs, from messages that have both. */
 export class TopicNames {
-  /** @source Kafka 4.4.0, `Uuid.METADATA_TOPIC_ID` */
-  readonly #names = new Map([["AAAAAAAAAAAAAAAAAAAAAQ", METADATA_TOPIC]]);
+  readonly #names = new Map([[METADATA_TOPIC_ID, METADATA_TOPIC]]);
 
   learn(id: string, name: string): void {
     if (this.#names.size < MAX_NAMES && this.#names.get(id) !== name && isTopicName(name)) this.#names.set(id, name);

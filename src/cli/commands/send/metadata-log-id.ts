@@ -1,7 +1,6 @@
 // A controller only accepts its log's ID in Fetch. With the name, `send` would choose v12, which it refuses.
 import { isObject, type JsonObject, type JsonValue } from "../../../core/codec/index.ts";
-import { METADATA_TOPIC_ID } from "../../../core/protocol/index.ts";
-import { METADATA_TOPIC } from "../../../traffic/log/index.ts";
+import { METADATA_TOPIC, METADATA_TOPIC_ID } from "../../../core/protocol/index.ts";
 
 /** Replaces the metadata log's name with its ID, anywhere in the JSON of a Fetch request. */
 export function identifyLogInJson(json: JsonObject): JsonObject {

@@ -1,4 +1,5 @@
-import { bodiesOf, type Exchange, METADATA_TOPIC } from "../../../traffic/dissect/index.ts";
+import { METADATA_TOPIC } from "../../../core/protocol/index.ts";
+import { bodiesOf, type Exchange } from "../../../traffic/dissect/index.ts";
 
 const ELECTION_APIS = ["Vote", "BeginQuorumEpoch", "EndQuorumEpoch"] as const;
 

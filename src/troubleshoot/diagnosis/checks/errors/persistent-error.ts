@@ -1,9 +1,9 @@
 import type { Some } from "../../../../core/collections/index.ts";
 import { hasTrait } from "../../../../core/error-traits/index.ts";
 import { errorCodes } from "../../../../core/messages/index.ts";
+import { METADATA_TOPIC } from "../../../../core/protocol/index.ts";
 import { capital, listed, named } from "../../../../core/text/index.ts";
 import { isFallback } from "../../../../traffic/analysis/index.ts";
-import { METADATA_TOPIC } from "../../../../traffic/dissect/index.ts";
 import {
   CLIENT_SETTINGS,
   type ClientSettingName,

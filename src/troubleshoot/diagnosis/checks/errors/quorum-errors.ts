@@ -1,8 +1,8 @@
 // What an error of a controller says about the quorum's leader.
 import { hasTrait } from "../../../../core/error-traits/index.ts";
 import { errorCodes } from "../../../../core/messages/index.ts";
+import { METADATA_TOPIC } from "../../../../core/protocol/index.ts";
 import { amount, capital } from "../../../../core/text/index.ts";
-import { METADATA_TOPIC } from "../../../../traffic/dissect/index.ts";
 import { command } from "../../../advice/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
 import type { Reason } from "./closings.ts";

@@ -1,6 +1,6 @@
 import { hasTrait } from "../../../../core/error-traits/index.ts";
+import { METADATA_TOPIC } from "../../../../core/protocol/index.ts";
 import { listed, quoted } from "../../../../core/text/index.ts";
-import { METADATA_TOPIC } from "../../../../traffic/dissect/index.ts";
 import { serverSetting } from "../../../advice/index.ts";
 import type { ClientFailure } from "../../../ledger/index.ts";
 import type { Cause } from "../../check.ts";
