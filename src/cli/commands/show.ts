@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import type { Catalog } from "../../core/catalog/index.ts";
+import { type Catalog, defaultVersionOf } from "../../core/catalog/index.ts";
 import { formatJson } from "../../core/codec/index.ts";
 import type { Specimen } from "../../core/protocol/index.ts";
 import { listApiRules } from "../../core/rules/index.ts";
@@ -216,7 +216,7 @@ async function showMessage(
 
 /** The newest version may have no recording, because brokers don't offer it yet. */
 async function chooseVersion(catalog: Catalog, message: string, preset: PagePreset | undefined): Promise<number> {
-  const defaultVersion = catalog.defaultVersion(message);
+  const defaultVersion = defaultVersionOf(catalog, message);
   if (!isRecordedPreset(preset)) return defaultVersion;
   const { listRecordedVersions } = await import("../../inspect/samples/index.ts");
   return listRecordedVersions(catalog, catalog.message(message), preset).at(-1) ?? defaultVersion;

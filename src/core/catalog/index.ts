@@ -6,6 +6,7 @@ export { type Api, Catalog, type Direction, formatVersions, headerVersionOf } fr
 export { closestNames } from "./closest-names.ts";
 export { findCopiedApi, findCopiedError, nameApi, nameError, resolveApi, resolveMessageName } from "./copied-names.ts";
 export { defaultCatalog, extendCatalog, provideWords, releaseCatalog } from "./default-catalog.ts";
+export { defaultVersionOf } from "./default-version.ts";
 export type { ErrorCodeFact } from "./error-code-fact.ts";
 export { checkFixedHeaders } from "./fixed-headers.ts";
 export { requestHeaderVersion, responseHeaderVersion } from "./header-version.ts";

@@ -1,4 +1,4 @@
-import type { Api, Catalog } from "../../core/catalog/index.ts";
+import { type Api, type Catalog, defaultVersionOf } from "../../core/catalog/index.ts";
 import type { MessageSchema } from "../../core/schema/index.ts";
 import { renameOfApi } from "../render/index.ts";
 
@@ -32,7 +32,7 @@ function toSubject(catalog: Catalog, name: string, api: Api | undefined, ...sche
     about: (api && catalog.guideOf(name)?.purpose) ?? about,
     versions: catalog.versions(messageName),
     newest: catalog.newestVersion(messageName),
-    defaultVersion: catalog.defaultVersion(messageName),
+    defaultVersion: defaultVersionOf(catalog, messageName),
     isLive: live !== undefined && !live.validVersions.isEmpty,
     rename: api && renameOfApi(catalog, api),
   };
