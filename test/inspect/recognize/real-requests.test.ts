@@ -24,7 +24,7 @@ async function listAcceptedRequests(): Promise<Uint8Array[]> {
     requests.set(`${apiName} ${apiVersion} ${clientId} ${hash("sha1", bytes.subarray(bodyStart))}`, bytes);
   };
   for (const file of globSync("{examples,site/src,test}/**/*.pcap{,ng}{,.gz}", { cwd: ROOT })) {
-    const options = { catalog, bytes: "owned", onError: () => {}, onEvent } as const;
+    const options = { catalog, bytes: "owned", findsNames: false, onError: () => {}, onEvent } as const;
     for await (const _ of new CoveredFiles([await openSource(ROOT + file)], options).read());
   }
   return [...requests.values()];
