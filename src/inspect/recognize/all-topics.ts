@@ -34,6 +34,6 @@ export function describeAllTopics(
   const ignored = counted(bytes.length - error.byteOffset!, "byte");
   return [
     `Kafka reads Topics as null, ${meaning}, and ignores ${ignored} at the end. librdkafka sends this request.`,
-    "If your encoder wrote it to ask for no topics, write the count as 01 instead of 00 00 00 00.",
+    "The count takes 4 bytes instead of 1, so Kafka reads zeros for the fields after it. In your own encoder, write a single 00 for all topics, or 01 to ask for no topics.",
   ];
 }

@@ -1,7 +1,7 @@
 import { crc32 } from "node:zlib";
 import { expect, test } from "vitest";
 import { crc32c } from "../../../src/core/wire/index.ts";
-import { int, writeProduce, zigzag } from "./batch-writer.ts";
+import { int, writeProduce, writeBatch as writeSimpleBatch, zigzag } from "./batch-writer.ts";
 import { explainAndFix } from "./wrong-frames.ts";
 
 type Content = [key: string | null, value: string | null, ...headers: [string, string][]];
@@ -39,8 +39,10 @@ test.each<[string, Content[], Excess]>([
   ["The length of Value is one too large.*Or, about as likely: The count of Headers", PLAIN, offBy(1, "value")],
   ["The length of Key is one too large", PLAIN, offBy(1, "key")],
   ["The length of Value is one too small", PLAIN, offBy(-1, "value")],
-  ["Key and Value is one too large", [["user-7", null]], offBy(1, "key")],
-  ["is one too large", [[null, "x".repeat(63)]], offBy(1, "value")],
+  ["The length of Key is one too large", [["user-7", null]], offBy(1, "key")],
+  ["The length of Key is one too large", [["k0", ""]], offBy(1, "key")],
+  ["The length of a header's key is one too large", [["k0", "v", ["trace", ""]]], offBy(1, "headerKey")],
+  ["The length of Value is one too large", [[null, "x".repeat(63)]], offBy(1, "value")],
   ["The count of Headers is one too large", WITH_HEADERS, offBy(1, "count")],
   ["The length of a header's key is one too small", WITH_HEADERS, offBy(-1, "headerKey")],
   ["The length of a header's value is one too large", WITH_HEADERS, offBy(1, "headerValue", 1)],
@@ -65,6 +67,12 @@ test("a record that also fits as it is gets the same fix as the one before it", 
     ["key\x04", "b"],
   ];
   expect(explainAndFix(writeBatch(contents, offBy(-1, "key"))).fixed).toBe(writeBatch(contents, exact));
+});
+
+test("an extra zero after a record doesn't become part of its value", () => {
+  const { faults, fixed } = explainAndFix(writeSimpleBatch(1, { headers: int(2) }));
+  expect(faults.join()).toMatch(/^The count of Headers is an int16/);
+  expect(fixed).toBe(writeSimpleBatch(1));
 });
 
 test("an old message's length can be off by one too", () => {

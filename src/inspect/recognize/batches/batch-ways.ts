@@ -31,7 +31,6 @@ const { length, attributes, timestampDelta, offsetDelta, key, value, headers, he
 const LENGTHS = [key, value, headerKey, headerValue];
 const VARINTS = [length, timestampDelta, offsetDelta, headers, ...LENGTHS];
 const LENGTH_FORMS = [plain, compact, int16, int32];
-const OFF_BY_ONE = new Map([varint, int32].map((right) => [right, [offByOne(right, 1), offByOne(right, -1)]] as const));
 const AFTER_ZEROS: NumberForm = {
   name: "after 4 zeros",
   read: (cursor) => (int32.read(cursor) === 0 ? int64.read(cursor) : NaN),
@@ -50,13 +49,8 @@ export const HEAD_WAYS: readonly BatchWay[] = [
 ];
 
 const BATCH_WAYS: readonly BatchWay[] = [
-  // These lead a tie. Another way would make a neighbour's byte part of a key, a value or a header.
-  ...[...LENGTHS, headers].flatMap((field) => listOffByOne([field])),
-  ...listOffByOne([headerKey, headerValue], "each length in Headers"),
-  ...listOffByOne([key, value], "the length of Key and of Value"),
-  ...listOffByOne(LENGTHS, "the length of each Key and Value"),
-  ...listOffByOne([...LENGTHS, headers], "each length and count inside a record"),
-  ...listOffByOne([length, ...LENGTHS, headers], "the length of a record, like each length and count in it,"),
+  // These lead a tie, because another way would make the next byte part of a key, a value or a header.
+  ...listRecordWaysOffBy(1),
   ...[...Object.values(BODY), ...STAMPS].flatMap((field) => listWays([field], [missing, int8, int16, int32, int64])),
   ...listWays([BODY.lastOffsetDelta], [varint]),
   ...listWays([BODY.count], [varint, compact, littleEndian]),
@@ -78,11 +72,12 @@ const BATCH_WAYS: readonly BatchWay[] = [
     fields: VARINTS,
     form: plain,
   },
+  // These lose a tie, because they take that byte themselves.
+  ...listRecordWaysOffBy(-1),
 ];
 
 const MESSAGE_WAYS: readonly BatchWay[] = [
-  ...[IN_MESSAGE.key, IN_MESSAGE.value].flatMap((field) => listOffByOne([field])),
-  ...listOffByOne([IN_MESSAGE.key, IN_MESSAGE.value], "the length of each Key and Value"),
+  ...listMessageWaysOffBy(1),
   ...listWays([IN_MESSAGE.attributes], [missing, int16]),
   ...listWays([IN_MESSAGE.timestamp], [missing, int32]),
   {
@@ -92,6 +87,7 @@ const MESSAGE_WAYS: readonly BatchWay[] = [
   },
   ...listWays([IN_MESSAGE.key], [missing, int16]),
   ...listWays([IN_MESSAGE.key, IN_MESSAGE.value], [varint, compact, int16], "the length of each Key and Value"),
+  ...listMessageWaysOffBy(-1),
 ];
 
 /** Returns a mistake with its text. */
@@ -109,6 +105,11 @@ export function coversWay(way: BatchWay, other: BatchWay): boolean {
   return other.fields.every((field) => way.fields.includes(field));
 }
 
+/** Whether an encoder with a way can't have a later one too. Nobody is off by one in both directions. */
+function excludes(way: BatchWay, later: BatchWay): boolean {
+  return coversWay(way, later) || Boolean(way.isOffByOne && later.isOffByOne && way.form !== later.form);
+}
+
 function combineWays(ways: readonly BatchWay[], from: number, price: number): BatchEncoder[] {
   if (price === 0) return [[]];
   const encoders: BatchEncoder[] = [];
@@ -116,16 +117,35 @@ function combineWays(ways: readonly BatchWay[], from: number, price: number): Ba
     const way = ways[index]!;
     if (way.price > price) continue;
     for (const rest of combineWays(ways, index + 1, price - way.price))
-      if (!rest.some((other) => coversWay(way, other))) encoders.push([way, ...rest]);
+      if (!rest.some((other) => excludes(way, other))) encoders.push([way, ...rest]);
   }
   return encoders;
 }
 
-function listOffByOne(fields: readonly BatchField[], subject = fields[0]!.name): BatchWay[] {
-  return OFF_BY_ONE.get(fields[0]!.form!)!.map((form) => {
-    const mistake = defineMistake(`${capital(subject)} is ${form.name}.`, "Write the exact number.");
-    return { ...mistake, fields, form, isOffByOne: true };
-  });
+function listRecordWaysOffBy(excess: 1 | -1): BatchWay[] {
+  const form = offByOne(varint, excess);
+  return [
+    ...[...LENGTHS, headers].map((field) => defineOffByOne([field], form)),
+    defineOffByOne([headerKey, headerValue], form, "each length in Headers"),
+    defineOffByOne([key, value], form, "the length of Key and of Value"),
+    defineOffByOne(LENGTHS, form, "the length of each Key and Value"),
+    defineOffByOne([...LENGTHS, headers], form, "each length and count inside a record"),
+    defineOffByOne([length, ...LENGTHS, headers], form, "the length of a record, like each length and count in it,"),
+  ];
+}
+
+function listMessageWaysOffBy(excess: 1 | -1): BatchWay[] {
+  const form = offByOne(int32, excess);
+  return [
+    defineOffByOne([IN_MESSAGE.key], form),
+    defineOffByOne([IN_MESSAGE.value], form),
+    defineOffByOne([IN_MESSAGE.key, IN_MESSAGE.value], form, "the length of Key and of Value"),
+  ];
+}
+
+function defineOffByOne(fields: readonly BatchField[], form: NumberForm, subject = fields[0]!.name): BatchWay {
+  const mistake = defineMistake(`${capital(subject)} is ${form.name}.`, "Write the exact number.");
+  return { ...mistake, fields, form, isOffByOne: true };
 }
 
 function listWays(fields: readonly BatchField[], forms: readonly NumberForm[], subject = fields[0]!.name): BatchWay[] {

@@ -40,9 +40,7 @@ export function readRecords(reader: BatchFieldReader, mayHaveGaps: boolean): Rec
   reader.ways = exactWays;
   for (; reader.fits && reader.at < reader.end; totals.count++) {
     const length = reader.read(IN_RECORD.length);
-    // A record that fits with and without a length that is off by one is read like the one before it.
-    if (exactWays.length < encoder.length)
-      reader.ways = [reader.ways, exactWays].find((ways) => isWhole(reader, length, ways)) ?? encoder;
+    if (exactWays.length < encoder.length) reader.ways = chooseWays(reader, length, exactWays);
     const growthBefore = reader.growth;
     totals.lastOffsetDelta = readFields(reader, totals.lastOffsetDelta + 1, mayHaveGaps);
     const writtenSize = reader.at - length.end;
@@ -55,6 +53,12 @@ export function readRecords(reader: BatchFieldReader, mayHaveGaps: boolean): Rec
     reader.require(encoder.length === 0 || !reader.trial.mistakes.has(WRONG_LENGTH));
   }
   return totals;
+}
+
+/** A record that fits both with and without a length that is off by one is read like the one before it. */
+function chooseWays(reader: BatchFieldReader, length: WrittenNumber, exactWays: BatchEncoder): BatchEncoder {
+  if (!isWhole(reader, length, exactWays)) return reader.trial.encoder;
+  return reader.ways !== exactWays && isWhole(reader, length, reader.ways) ? reader.ways : exactWays;
 }
 
 /** Whether the fields of the next record, read in these ways, end where its length says. */

@@ -1,6 +1,6 @@
 import type { ByteChange } from "../encoder/change.ts";
 import type { StepBudget } from "../encoder/skimmer.ts";
-import { type BatchEncoder, type BatchMistake, coversWay, listEncoders } from "./batch-ways.ts";
+import { type BatchEncoder, type BatchMistake, type BatchWay, coversWay, listEncoders } from "./batch-ways.ts";
 import type { BatchBodyReader } from "./body-reader.ts";
 import { startTrial } from "./field-reader.ts";
 
@@ -34,7 +34,7 @@ export function searchBody(body: BatchBodyReader, maxPrice: number, budget: Step
   if (repeated && [...repeated.mistakes].every((mistake) => last.mistakes.has(mistake)))
     return showTies(repeated, last);
   const fits = findCheapest(body, maxPrice, budget);
-  const [best, ...ties] = fits.filter((fit) => !fits.some((other) => other !== fit && isSpecialCase(fit, other)));
+  const [best, ...ties] = fits.filter((fit) => !fits.some((other) => other !== fit && isReplacedBy(fit, other)));
   if (!best) return undefined;
   const { encoder, mistakes, price } = best;
   if (ties.length > MAX_TIES && !encoder.some(({ isOffByOne }) => isOffByOne)) return undefined;
@@ -69,11 +69,16 @@ function tryEncoder(
   return changes && { encoder, mistakes: trial.mistakes, price: maxPrice - trial.priceLeft, changes };
 }
 
-/** Whether another fit says the same about more fields. */
-function isSpecialCase({ encoder }: BodyFit, other: BodyFit): boolean {
+/**
+ * Whether another fit says the same about more fields. For a length that is off by one, fewer fields win,
+ * because a way with more would take an empty one for null.
+ */
+function isReplacedBy({ encoder }: BodyFit, other: BodyFit): boolean {
+  const replaces = (rival: BatchWay, way: BatchWay): boolean =>
+    rival.form === way.form && (way.isOffByOne ? coversWay(way, rival) : coversWay(rival, way));
   return (
     encoder.length === other.encoder.length &&
-    encoder.every((way) => other.encoder.some((wider) => wider.form === way.form && coversWay(wider, way)))
+    encoder.every((way) => other.encoder.some((rival) => replaces(rival, way)))
   );
 }
 
