@@ -90,9 +90,12 @@ describe("capture", () => {
     expect(JSON.parse((await capture(`${line} --json`)).stdout)).toMatchObject({ isComplete });
   });
 
-  test.each(["--contains orders", "--contains orders --ndjson", "--records"])("%s names a snapshot", async (line) => {
-    expect((await capture(line, captureOf(SNAPSHOT, snapshotOf(LOG)))).stderr).toContain("snapshots");
-  });
+  test.each(["--contains orders", "--contains orders --ndjson", "--records", "--key k"])(
+    "%s names a snapshot",
+    async (line) => {
+      expect((await capture(line, captureOf(SNAPSHOT, snapshotOf(LOG)))).stderr).toContain("snapshots");
+    },
+  );
 
   test("--ndjson --records hides the secrets in a snapshot", async () => {
     const { stdout } = await capture("--records --ndjson", captureOf(SNAPSHOT, snapshotOf(LOG)));

@@ -78,3 +78,8 @@ test.each([
   expect((await kwire(["show", name])).stdout).toContain(`\n${name} v${version}, `);
   expect((await kwire(["encode", name, "--sample"])).stderr).toContain(`kwire encode ${name} ${version} --sample`);
 });
+
+test("a made-up control record has its own version", async () => {
+  const { stdout } = await kwire(["show", "LeaderChangeMessage", "0", "--preset", "realistic"]);
+  expect(stdout).toContain("Version int16 = 0 ");
+});

@@ -1,4 +1,5 @@
 import type { Catalog } from "../../core/catalog/index.ts";
+import { withOwnVersion } from "../../core/protocol/index.ts";
 import type { Doc, Subject } from "./doc.ts";
 import { bytesOf, messageName } from "./new-doc.ts";
 import type { Preset } from "./preset.ts";
@@ -12,7 +13,8 @@ import { presetValue } from "./presets.ts";
 export function presetDoc(catalog: Catalog, subject: Subject, preset: Preset): Doc {
   if (subject.kind === "records") return { subject, bytes: presetBatch(preset), locks: [] };
   const name = messageName(catalog, subject);
-  const value = presetValue(catalog, catalog.layout(name, subject.version), preset);
+  const layout = catalog.layout(name, subject.version);
+  const value = withOwnVersion(layout, presetValue(catalog, layout, preset));
   const header =
     preset === "realistic" || preset === "everything"
       ? { correlationId: 42, clientId: "my-client" }

@@ -75,7 +75,7 @@ function* missingIn(ledger: Ledger, source: TrafficSource): Generator<string> {
   const { electionApis, leaderId } = ledger.quorum;
   if (electionApis.size > 0) {
     const flags = Array.from(electionApis, (api) => `--api ${api}`).join(" ");
-    yield `Elections of the controller quorum: kwire doesn't judge them.${lastLeaderText(leaderId)}${advise(`To list their exchanges, run kwire capture FILE ${flags}.`)}`;
+    yield `Elections of the controller quorum: kwire doesn't judge them.${lastLeaderText(leaderId)}${advise(`To list their exchanges, run kwire capture FILE ${flags} --describe.`)}`;
   }
   if (ledger.probe.exchanges > 0)
     yield `The requests of kwire diagnose in this ${source}. Diagnose their recording on its own.`;

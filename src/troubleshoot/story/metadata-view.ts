@@ -2,6 +2,7 @@ import type { Catalog } from "../../core/catalog/index.ts";
 import { formatJson } from "../../core/codec/index.ts";
 import { type AnyRecord, METADATA_TOPIC } from "../../core/protocol/index.ts";
 import { encodeUtf8 } from "../../core/wire/index.ts";
+import type { RecordSearch } from "../../traffic/analysis/index.ts";
 import type { ExchangeRow } from "../../traffic/dissect/index.ts";
 import { RecordDecoder } from "../../traffic/log/index.ts";
 
@@ -21,9 +22,10 @@ export class MetadataView {
     this.#decoder = new RecordDecoder(catalog, METADATA_TOPIC, showSecrets);
   }
 
-  /** Sentences about what has been left out so far. */
-  get gaps(): string[] {
-    return [this.#decoder.hasHidden && HIDDEN_NOTE, this.#hasSnapshot && SNAPSHOT_NOTE].filter((gap) => gap !== false);
+  /** Returns sentences about what has been left out so far. A search by key alone misses nothing in hidden values. */
+  describeGaps({ key, contains }: RecordSearch): string[] {
+    const missesValues = this.#decoder.hasHidden && !(key?.length && !contains?.length);
+    return [missesValues && HIDDEN_NOTE, this.#hasSnapshot && SNAPSHOT_NOTE].filter((gap) => gap !== false);
   }
 
   /** Notes a snapshot. Its pieces can end inside a batch, and its records have no offsets in the log. */

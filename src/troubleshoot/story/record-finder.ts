@@ -122,10 +122,12 @@ export class RecordFinder {
 
   /** Sentences about the parts of the metadata log that may have the query's text, but weren't searched. */
   get metadataGaps(): string[] {
-    if (!this.#query.contains?.length) return [];
-    return this.#skipsMetadata
+    const { contains, key } = this.#query;
+    if (!contains?.length && !key?.length) return [];
+    // Only its control records have keys.
+    return this.#skipsMetadata && contains?.length
       ? ["The metadata log is left out. To search it, show replication."]
-      : this.#metadata.gaps;
+      : this.#metadata.describeGaps(this.#query);
   }
 
   add(event: TrafficEvent): void {

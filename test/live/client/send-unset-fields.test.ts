@@ -72,7 +72,7 @@ describe("an unset field gets a careful client's value", () => {
   });
 
   test("the metadata log's name in JSON becomes its ID", async () => {
-    const input = '{"topics": [{"topic": "__cluster_metadata", "partitions": [{"partition": 0}]}]}';
+    const input = '{"topics": [{"topic": "__cluster_metadata", "partitions": [{}]}]}';
     expect((await send("Fetch", input)).sent).toMatchObject({ version: 18, topics: [METADATA_LOG] });
   });
 });
@@ -99,6 +99,7 @@ describe("without a safe value, nothing is sent", () => {
     ["DeleteRecords 2 --set topics[0].name=a", ["topics[0].partitions[0].partitionIndex=NUMBER", "topics[0].partitions[0].offset=NUMBER"]],
     ["Fetch 12", ["topics[0].topic=TEXT", "topics[0].partitions[0].partition=NUMBER"]],
     ["Fetch 13", ["topics[0].topicId=UUID", "topics[0].partitions[0].partition=NUMBER"]],
+    ["Fetch 13 --set topics[0].topicId=AAAAAAAAAAAAAAAAAAAAAQ --set topics[0].partitions[0].fetchOffset=9", ["topics[0].partitions[0].lastFetchedEpoch=NUMBER"]],
     ["OffsetFetch 1 --set groupId=g", ["topics[0].name=TEXT", "topics[0].partitionIndexes[0]=NUMBER"]],
     ["DescribeProducers 0 --set topics[0].name=a --set topics[0].partitionIndexes[1]=7", ["topics[0].partitionIndexes[0]=NUMBER"]],
     ["CreateTopics 7", ["topics[0].name=TEXT"]],

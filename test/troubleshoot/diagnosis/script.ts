@@ -32,6 +32,7 @@ const VERSIONS = {
   DeleteTopics: 3,
   DescribeGroups: 3,
   DescribeQuorum: 2,
+  ElectLeaders: 2,
   EndQuorumEpoch: 1,
   EndTxn: 2,
   Fetch: 11,

@@ -125,8 +125,7 @@ export async function runCapture(
     terminal.note(["No exchange matches the filters.", ...nearNames.questions()].join(" "));
   else if (hasMatch && !hasFound)
     terminal.note(search!.hasUndecoded ? `No record matches. ${UNDECODED_NOTE}` : "No record matches.");
-  // Metadata has no keys.
-  if (options.key === undefined) for (const gap of metadata?.gaps ?? []) terminal.note(gap);
+  for (const gap of metadata?.describeGaps(options) ?? []) terminal.note(gap);
   const damageText = damage?.describe();
   if (damageText) terminal.warn(damageText);
   terminal.note(coverage.sum(traffic.dissection));

@@ -54,7 +54,7 @@ function outputOf(
     flush: () => output.flush?.(),
     async end(notRead) {
       await output.end(notRead);
-      if (flags.key === undefined) for (const gap of metadata.gaps) terminal.note(gap);
+      for (const gap of metadata.describeGaps(flags)) terminal.note(gap);
     },
   };
   return (records || matches) && registry ? new WaitingRows(searched, names, registry) : searched;

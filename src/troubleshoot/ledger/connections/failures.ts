@@ -45,7 +45,7 @@ export interface ClientFailure extends EntryError {
   delayed: number;
   /** How many of them say that the controller knows no leader of the quorum. */
   leaderless: number;
-  /** The latest leader of the quorum that one of them names. */
+  /** The leader of the quorum in the latest one that has that field, or -1. */
   quorumLeader: number | undefined;
   /** How often it came after a success. */
   runs: number;
@@ -178,7 +178,7 @@ export class Failures {
     if (!failure.run) failure.runs++;
     if (isDelayed) failure.delayed++;
     if (leaderId === -1) failure.leaderless++;
-    else failure.quorumLeader = leaderId ?? failure.quorumLeader;
+    failure.quorumLeader = leaderId ?? failure.quorumLeader;
     if (!failure.run || time - failure.responses.last > MAX_PAUSE_SECONDS) failure.run = { start: time, count: 0 };
     if (++failure.run.count >= 3) failure.longestSeconds = Math.max(failure.longestSeconds, time - failure.run.start);
     failure.responses.add(exchange);

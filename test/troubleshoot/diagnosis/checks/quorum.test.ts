@@ -62,7 +62,8 @@ const UNKNOWN = "The error doesn't say whether the quorum has a leader.";
 
 test.each<[string, string, boolean, Play]>([
   ["Fetch from a follower", "names node 0 as the leader", false, (app, at) => fetch(app, at, 6, 0)],
-  ["Fetch until an election ends", "in 4 of the 5 responses", true, (app, at) => fetch(app, at, 6, at < 12 ? -1 : 2)],
+  ["Fetch until an election ends", "Before it, 4 of the 5", false, (app, at) => fetch(app, at, 6, at < 12 ? -1 : 2)],
+  ["Fetch until the leader is lost", "names no leader", true, (app, at) => fetch(app, at, 6, at < 12 ? 2 : -1)],
   ["Fetch with an old epoch", "older than the controller's", false, (app, at) => fetch(app, at, 74, 2)],
   ["Fetch with a new epoch", "newer than the controller's", true, (app, at) => fetch(app, at, 75, -1)],
   [
@@ -84,6 +85,13 @@ test.each<[string, string, boolean, Play]>([
   expect(details[1]).toContain(text);
   expect([...details, fix].join()).not.toMatch(/new leader|Refresh metadata|Likely causes/);
   expect(page).toBe(`troubleshoot/${isDegraded ? "quorum-degraded" : "persistent-error"}/`);
+});
+
+test("NOT_CONTROLLER from a broker says nothing about a quorum", async () => {
+  const script = repeat((app, at) => app.ask(at, "ElectLeaders", {}, { errorCode: 41 }));
+  const { details, fix } = await script.finding();
+  expect(details.join()).toContain("KRaft brokers don't return this");
+  expect(fix).not.toContain("quorum's leader");
 });
 
 test.each<[number[], string]>([
