@@ -34,7 +34,9 @@ export function searchBody(body: BatchBodyReader, maxPrice: number, budget: Step
   if (repeated && [...repeated.mistakes].every((mistake) => last.mistakes.has(mistake)))
     return showTies(repeated, last);
   const fits = findCheapest(body, maxPrice, budget);
-  const [best, ...ties] = fits.filter((fit) => !fits.some((other) => other !== fit && isReplacedBy(fit, other)));
+  const [best, ...ties] = fits.filter(
+    (fit) => !fits.some((other) => other !== fit && isReplacedBy(fit.encoder, other)),
+  );
   if (!best) return undefined;
   const { encoder, mistakes, price } = best;
   if (ties.length > MAX_TIES && !encoder.some(({ isOffByOne }) => isOffByOne)) return undefined;
@@ -48,6 +50,7 @@ function findCheapest(body: BatchBodyReader, maxPrice: number, budget: StepBudge
   let limit = maxPrice;
   for (let price = 0; price <= limit; price++)
     for (const encoder of listEncoders(body.outline.magic, price)) {
+      if (limit === price && fits.some((other) => isReplacedBy(encoder, other))) continue;
       const fit = tryEncoder(body, encoder, limit, budget);
       if (budget.steps <= 0) return [];
       if (!fit) continue;
@@ -73,7 +76,7 @@ function tryEncoder(
  * Whether another fit says the same about more fields. For a length that is off by one, fewer fields win,
  * because a way with more would take an empty one for null.
  */
-function isReplacedBy({ encoder }: BodyFit, other: BodyFit): boolean {
+function isReplacedBy(encoder: BatchEncoder, other: BodyFit): boolean {
   const replaces = (rival: BatchWay, way: BatchWay): boolean =>
     rival.form === way.form && (way.isOffByOne ? coversWay(way, rival) : coversWay(rival, way));
   return (
