@@ -5,7 +5,7 @@ import { listChecks } from "../../src/conformance/broker/run/list-checks.ts";
 import { USE_CHECKS } from "../../src/conformance/broker/uses/uses.ts";
 import { compilePatterns } from "../../src/conformance/shared/index.ts";
 import { targetOf } from "../../src/live/client/index.ts";
-import { UNSCRIPTED_CHECKS } from "../../test/conformance/cluster/unscripted-checks.ts";
+import { UNSCRIPTED_CHECKS, UNSCRIPTED_USES } from "../../test/conformance/cluster/unscripted-checks.ts";
 import { Switchboard } from "../mutants/switchboard.ts";
 import { plantHandlerMutants } from "./handlers.ts";
 
@@ -23,7 +23,8 @@ export interface Outcome {
   series: string[];
 }
 
-const TIMEOUT_MS = 2000;
+/** With 2 s, the check of many writes with acks=0 fails without a mutant. */
+const TIMEOUT_MS = 5000;
 /** The checks mostly wait. Each series gets its own cluster. */
 const SERIES_AT_ONCE = 8;
 /** Ends an endless loop. */
@@ -36,7 +37,7 @@ const fixedAtImport = switchboard.turnOn([]);
 const { createCluster, serveCluster } = await import("./cluster.ts");
 switchboard.turnOn([]);
 const expectations = await recordedExpectations();
-const isUnscripted = compilePatterns(UNSCRIPTED_CHECKS);
+const isUnscripted = compilePatterns([...UNSCRIPTED_CHECKS, ...UNSCRIPTED_USES]);
 
 process.on("message", async (job: Job) => process.send!(await run(job)));
 process.send!([...fixedAtImport]);
