@@ -18,7 +18,10 @@ interface WriteOptions extends CommandFilter {
 /** These filters give what a capture on one host, or of a shorter time, would have. */
 const SCOPE: readonly string[] = ["address", "since", "until"];
 
-/** Writes the exchanges into a new capture that can be handed over. */
+/**
+ * Writes the exchanges into a new capture that can be handed over. CRCs stay valid, and topic IDs keep their names.
+ * A compressed batch can be larger in the copy, and a filtered copy may lack the start of a fetch session.
+ */
 export class WriteOutput implements CaptureOutput {
   readonly needsBytes = true;
   readonly #terminal: Terminal;
