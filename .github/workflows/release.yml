@@ -37,7 +37,7 @@ jobs:
       - name: Check that package.json has both addresses
         run: |
           if ! jq -e '.repository and .homepage' package.json; then
-            echo "::error::expected repository and homepage in package.json. See CONTRIBUTING.md."
+            echo "::error::expected repository and homepage in package.json. See PUBLISHING.md."
             exit 1
           fi
       - run: npm run package

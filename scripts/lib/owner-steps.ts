@@ -2,7 +2,7 @@ import { parseAddresses } from "../../src/core/text/index.ts";
 import { askGit } from "./git.ts";
 import type { ReleasePlan } from "./plan-release.ts";
 
-/** Writes the steps of a release that need the owner's logins. CONTRIBUTING.md gives the reasons. */
+/** Writes the steps of a release that need the owner's logins. PUBLISHING.md gives the reasons. */
 export function formatOwnerSteps({ checkout, version, tag, repository, isLaunch }: ReleasePlan): string {
   const origin = askGit(checkout, "config", "remote.origin.url");
   const isOtherOrigin = origin !== undefined && parseAddresses({ repository: origin }).repository !== repository;
@@ -12,7 +12,7 @@ export function formatOwnerSteps({ checkout, version, tag, repository, isLaunch 
     return `${version} is ready, and isn't published yet.
 
 1. If the release workflow has never published, add it as a trusted publisher
-   now. See "Publish a release" in CONTRIBUTING.md.
+   now. See "Publish a release" in PUBLISHING.md.
 2. Push. The workflow then tests and publishes the release.
      ${push}
 

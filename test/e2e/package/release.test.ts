@@ -71,7 +71,7 @@ test("a launch ends with a tagged commit, and a second release only needs its ve
     "git remote add origin https://github.com/OWNER/NAME.git",
     "git push --atomic origin main v1.0.0",
   ]);
-  expect(commands.filter((command) => !readReal("CONTRIBUTING.md").includes(command))).toEqual([]);
+  expect(commands.filter((command) => !readReal("PUBLISHING.md").includes(command))).toEqual([]);
 
   const head = git("rev-parse HEAD");
   expect([await release("1.0.0"), git("rev-parse HEAD")]).toEqual([steps, head]);
