@@ -115,14 +115,13 @@ test("send really names the values that it lacks", async () => {
   expect(await kwire(args)).toEqual({ code: 2, stdout: "", stderr: shown });
 });
 
-test("a run without consent really begins with what it left out", async () => {
-  using broker = await startExample();
-  const [shown] = blocks("text", read("docs/broker-checks.md"));
-  expect(elided((await runOnBroker(TEST_COMMANDS.broker, broker)).stdout, shown!)).toBe(shown);
+test("the table of clients is that of the real report for the mock broker", () => {
+  const shown = `…\n${blocks("text", read("docs/broker-checks.md"))[0]}`;
+  expect(elided(read("site/src/testing/broker.txt"), shown)).toBe(shown);
 });
 
 posixTest("a durability check really tells its story", async () => {
-  const shown = `…\n${blocks("text", read("docs/durability.md"))[0]}`;
+  const shown = `…\n${blocks("text", read("docs/broker-checks.md"))[4]}`;
   const port = await freePort();
   const broker = [
     `${ROOT}test/conformance/broker/durability/serve.ts`,

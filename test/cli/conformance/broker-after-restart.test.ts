@@ -69,7 +69,7 @@ test("cells that only fail after a restart are one thing to fix, and its command
 test("the manual shows a real entry", async () => {
   const keepOldId: FaultMaker = (broker) =>
     edit("FindCoordinator", (response) => broker.hasRestartedWithin(Infinity) && set({ nodeId: 99 })(response));
-  const [, shown] = /```text\n( 1\. After a restart[^`]*)```/.exec(readText("docs/durability.md"))!;
+  const [, shown] = /```text\n( 1\. After a restart[^`]*)```/.exec(readText("docs/broker-checks.md"))!;
   const { stdout } = await run("--only durability/uses/librdkafka/transaction -- broker", keepOldId);
   expect(flatten(stdout)).toContain(flatten(shown!));
 });

@@ -8,7 +8,6 @@ import { makeApplicationBroker } from "../../conformance/broker/applications/app
 import { StoredBroker } from "../../conformance/broker/durability/stored-broker.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { readText } from "../../source-file.ts";
 import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
 
 const { file } = temporaryFiles();
@@ -97,10 +96,14 @@ test("a hang is one thing to fix, with the last requests and no advice to skip",
   `);
 });
 
-test("the manual shows a real entry", async () => {
-  const [, shown] = /```text\n( 1\. The broker stopped[^`]*)```/.exec(readText("docs/durability.md"))!;
+test("the entry for a hang names the requests that led to it", async () => {
+  const entry = ` 1. The broker stopped responding. The first request without a response was SyncGroup v5, in
+    behaviour/odd-group-id/sync. Before it came Metadata v12, FindCoordinator v6 and JoinGroup v3.
+    Metadata v12 had worked, but now timed out on 3 new connections to 127.0.0.1:1.
+    Fails manners/stays-up
+`;
   const { stdout } = await run(SERIES, hang(atApi("SyncGroup")));
-  expect(flatten(stdout)).toContain(flatten(shown!.replace(":9092", ":1")));
+  expect(flatten(stdout)).toContain(flatten(entry));
 });
 
 // biome-ignore format: a table

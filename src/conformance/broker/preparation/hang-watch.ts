@@ -19,7 +19,12 @@ interface ProbeOptions {
   allTraces: Traces[];
 }
 
-/** After a missing response, it repeats plain requests that have worked, to find out whether the broker hangs. */
+/**
+ * After a missing response, it repeats plain requests that have worked, to find out whether the broker hangs.
+ * These are Metadata, CreateTopics, FindCoordinator, and the API on which an imitated client has timed out. The broker
+ * hangs if one of them gets no response in any attempt, each on a new connection.
+ * It never repeats JoinGroup and SyncGroup, because a correct broker may delay them until the other members are ready.
+ */
 export class HangWatch {
   hang: BrokerHang | undefined;
   readonly #links: Links;
