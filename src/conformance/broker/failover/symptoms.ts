@@ -21,7 +21,18 @@ export function skipColumn(gaps: ColumnGaps, column: FailoverColumn, reason: str
 /** What a client of the load does. */
 export type LoadActivity = "writes" | "reads" | "transactions" | "commits";
 
-/** What can go wrong. */
+/**
+ * What can go wrong. These symptoms cover the following anomalies of Jepsen's Kafka workload:
+ * - `lost-write` and `unseen`: `lost`, `torn` and `hidden`.
+ * - `inconsistent-offsets`: `moved` and `lost`.
+ * - `duplicate`: `duplicated`.
+ * - `G1a`, and a `precommitted-read` whose transaction aborts: `leaked`.
+ * - `poll-skip` and `int-poll-skip`: `skipped`.
+ *
+ * None covers `nonmonotonic-poll`, because the consumers drop the records before their position, and don't rebalance.
+ * None covers `nonmonotonic-send`, because kwire doesn't compare the order of a producer's records. None covers
+ * `int-send-skip`, `G0` or `G1c`, because Kafka lets transactions interleave their writes, and the load's don't read.
+ */
 export type FailoverSymptom =
   | "lost"
   | "moved"
@@ -37,6 +48,7 @@ export type FailoverSymptom =
   | "hidden"
   | "rewound"
   | "stale"
+  // An exit after a pause doesn't count: a node may exit on purpose if the cluster has gone on without it.
   | "crash"
   | "lagging"
   | `${LoadActivity}-stop`;

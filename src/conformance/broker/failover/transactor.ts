@@ -42,7 +42,10 @@ export interface TransactorPlan {
   onRetry(problem: UseProblem): void;
 }
 
-/** Runs the transactions of one ID, and lets a producer that it has replaced try to go on. */
+/**
+ * Runs the transactions of one ID, and lets a producer that it has replaced try to go on.
+ * It doesn't repeat an EndTxn that got a response, because `kwire test broker` checks that.
+ */
 export class Transactor {
   readonly #scene: ActorScene;
   readonly #plan: TransactorPlan;
