@@ -17,7 +17,11 @@ import type { RequestSender } from "./sender.ts";
 import { SequenceGuard } from "./sequence-guard.ts";
 import { type Chooser, splitEntries } from "./split-entries.ts";
 
-/** How far into a record `stop after` aims. It's less than half, because finding the program's processes delays the signal. */
+/**
+ * How far into a record `stop after` aims. It's less than half, because finding the program's processes delays the signal.
+ * The time between a write's response and the next write counts as the work on one record. After that next write's
+ * response, the tap waits for this share of the time.
+ */
 const STOP_SHARE = 0.25;
 
 /** A rule that selects a request. */
