@@ -14,6 +14,7 @@ export interface ListedRow extends ExchangeRow {
   lacksNames?: boolean;
 }
 
+/** A row keeps the details of this many partitions. With more, the filters `partition=` and `offset=` may match it by mistake. */
 const MAX_PLACES = 24;
 const NONE: readonly ExchangePlace[] = [];
 

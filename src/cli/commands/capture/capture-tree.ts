@@ -30,7 +30,10 @@ interface TreeOptions {
   showSecrets?: boolean | undefined;
 }
 
-/** Prints every byte of one exchange. */
+/**
+ * Prints every byte of one exchange. It reports damage in records even if it hides them. Corrected bytes may contain
+ * secrets, so it only prints them if nothing is hidden. It accepts a file that is truncated after the exchange.
+ */
 export class TreeOutput implements CaptureOutput {
   readonly needsBytes = true;
   readonly needsNames = (): boolean => !this.isDone;
