@@ -15,7 +15,7 @@ beforeEach(() => process.chdir(mkdtempSync(`${folder}/`)));
 afterEach(() => process.chdir(ROOT));
 
 test.each([
-  ...readFileSync(join(ROOT, "docs/log-files.md"), "utf8").match(/(?<=^kwire )log .*/gm)!,
+  ...readFileSync(join(ROOT, "docs/log-files.md"), "utf8").match(/(?<=^(?:\$ )?kwire )log .*/gm)!,
   "capture ./examples/orders.pcap.gz",
   "explain 000000000404020008cd3f1a075ac3bc72696368 --registry examples/schemas",
 ])("kwire %s works in an empty folder, and says what it reads", async (command) => {
