@@ -97,7 +97,10 @@ export function readHexAmongWords(text: string): Spelled | undefined {
   return withSlip(text, rows, bad, more) ?? inLines(text, rows);
 }
 
-/** Reads hex among words that is too short or too unlike a frame for {@link readHexAmongWords}. */
+/**
+ * Reads hex among words that is too short or too unlike a frame for {@link readHexAmongWords}. It needs at least 4 bytes
+ * without spaces. So that a hex ID doesn't pass for a body, fewer than 48 bytes must start or end with `00`, or contain `0000`.
+ */
 export function readBodyAmongWords(text: string): Spelled | undefined {
   return text.search(BODY_RUN) >= 0 ? inLines(text, [...rowsOf(text)], findBodyRun) : undefined;
 }
