@@ -50,7 +50,10 @@ interface OutputSizes {
 /** A Buffer, like the results of the public functions. */
 let output: Uint8Array | undefined;
 
-/** A context of Node's zlib that is used again and again. It leaves all errors to the public functions. */
+/**
+ * A context of Node's zlib that is used again and again. It leaves all errors to the public functions. The library keeps
+ * three. The one that reads zstd holds up to 8 MiB, and the one that writes zstd about 35 MiB at the highest levels.
+ */
 export class ZlibContext {
   readonly #factory: Factory;
   readonly #options: object | undefined;

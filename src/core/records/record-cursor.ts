@@ -31,6 +31,9 @@ const NO_HEADERS: readonly RecordHeader[] = /* @__PURE__ */ Object.freeze([]);
  * Moves over records by the rules of {@link readPartition}, without making an object for each. Reuse a cursor for one
  * partition after another. Each running loop needs its own: loops that share one get each other's records, without an error.
  * Its `bytes` are only valid until you call `next` or `open` again. You can keep all else.
+ *
+ * Between calls, a cursor keeps at most 2 MiB of decompressed records, and the positions of 4,096 records. A larger batch gets
+ * new memory. An ASCII string of up to 256 bytes from `valueText` keeps 2 KiB alive, which it shares with its neighbours.
  */
 export class RecordCursor {
   readonly #checksCrc: boolean;
