@@ -204,7 +204,7 @@ test("the manual's case with calls gives an adapter the calls of the contract", 
 });
 
 test("the manual has no other blocks", () => {
-  expect(blocks("text")).toHaveLength(16);
+  expect(blocks("text")).toHaveLength(15);
   expect(blocks("json")).toHaveLength(3);
   expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
     new Set(["console", "java", "json", "properties", "sh", "shell", "text", "ts"]),

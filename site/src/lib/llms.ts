@@ -2,7 +2,7 @@
 import { allGotchas } from "kafka-wire/internal/gotchas";
 import { FAULTS_NOTE, findBestRemedy, type KnownLibrary, listKnownLibraries } from "kafka-wire/internal/known-problems";
 import { listRuleAreas } from "kafka-wire/internal/rules";
-import { BACKGROUND, PARTS, type PageLink } from "../manual/contents.ts";
+import { PARTS, type PageLink } from "../manual/contents.ts";
 import { apis, otherMessages } from "./catalog.ts";
 import { releases } from "./compat.ts";
 import { formats } from "./formats.ts";
@@ -73,8 +73,6 @@ ${PARTS.map(({ title, groups }) =>
     groups.flatMap(({ pages }) => pages),
   ),
 ).join("\n\n")}
-
-${renderManualPart("Background", BACKGROUND)}
 - [Troubleshoot](troubleshoot/): A page for each known problem, with its causes and fixes.
 
 ## The library, a page for each module with every export, signature and docstring

@@ -35,8 +35,7 @@ export const GROUPS: readonly Group[] = [
     about: "See what each byte means.",
     guides: [],
     reference: [
-      listPage("look-up-decode-encode", "Looking up, decoding and encoding", "What `show`, `explain`, `decode`, `encode` and `diff` take and find."),
-      listPage("schemas", "Forks and custom schemas", "Use your own messages with `--add-schemas` or `--schemas`."),
+      listPage("look-up-decode-encode", "Looking up, decoding and encoding", "Use `show`, `explain`, `decode`, `encode` and `diff`, also with your own schemas."),
     ],
   },
   {
@@ -61,8 +60,7 @@ export const GROUPS: readonly Group[] = [
       listPage("write", "Write a client or a broker", "What to read, build and check in each step."),
     ],
     reference: [
-      listPage("broker-checks", "Broker checks", "Results, time limits, and what isn't checked."),
-      listPage("durability", "Restarts and crashes", "What a broker must keep after SIGTERM and SIGKILL."),
+      listPage("broker-checks", "Broker checks", "Results, restarts and crashes, and what isn't checked."),
       listPage("failover", "Failover checks", "What a cluster must keep when one node fails."),
       listPage("codecs-reference", "Codec checks", "A codec adapter's replies, and the format of test vectors."),
       listPage("clients-reference", "Client checks", "Results, random faults with `--explore`, and limits."),
@@ -76,8 +74,7 @@ export const GROUPS: readonly Group[] = [
     about: "Start from an error, a cluster or a capture, or run your application under faults.",
     guides: [
       listPage("errors", "Explain an error", "Get the cause of a pasted error or a whole log with `kwire explain`."),
-      listPage("cluster", "Diagnose a cluster", "Find out why you can't connect, or why a group lags."),
-      listPage("diagnose", "Diagnose a capture", "Find what is wrong, who causes it, and how to fix it."),
+      listPage("diagnose", "Diagnose a cluster or a capture", "Find out why you can't connect, why a group lags, or who causes a problem."),
       listPage("captures", "Read a capture", "Find errors and slow requests with `kwire capture`."),
       listPage("records", "Follow a record", "Find a record by its key, and decode JSON, Avro and Protobuf."),
       listPage("tls", "Read TLS traffic", "Decrypt TLS with a key log."),
@@ -88,8 +85,7 @@ export const GROUPS: readonly Group[] = [
     reference: [
       listPage("client-problems", "Defaults and known problems of client libraries", "How a library loses records, and how to avoid it."),
       listPage("tap-verdicts", "Verdicts of the tap", "Expectations, and when a verdict is unknown."),
-      listPage("scenarios", "Scenarios", "Choose the failures: outages, rebalances, crashes or many at once."),
-      listPage("tap", "Inject faults", "Watch traffic with `kwire tap`, and inject errors, latency or outages."),
+      listPage("tap", "Inject faults", "Watch traffic with `kwire tap`, and choose its failures with rules and scenarios."),
       listPage("client-faults", "What clients do", "Four producers under ten faults, measured.", "bench/client-faults.md"),
     ],
   },
@@ -112,6 +108,7 @@ export const GROUPS: readonly Group[] = [
       listPage("output-formats", "Output formats", "The keys of `--json`, and the columns of `--ndjson` and `--parquet`."),
       listPage("security", "Security", "What kwire sends, what it hides, and its limits.", "SECURITY.md"),
       listPage("performance", "Benchmarks", "Figures for performance and accuracy, with their methods.", "bench/README.md"),
+      listPage("changelog", "Changelog", "What stays stable, and what you must change for a new release.", "CHANGELOG.md"),
     ],
   },
 ];
@@ -145,79 +142,5 @@ function listGroups(kind: "guides" | "reference"): Part["groups"] {
   return GROUPS.map((group) => ({ title: group.title, pages: group[kind] })).filter(({ pages }) => pages.length > 0);
 }
 
-/** Readers reach these pages through links and the search. */
-export const BACKGROUND: readonly ListedPage[] = [
-  listPage(
-    "writes",
-    "How kwire follows a write",
-    "One batch through a timeout, a retry and a truncation.",
-    "src/troubleshoot/ledger/writes/README.md",
-  ),
-  listPage(
-    "diagnosis",
-    "How a diagnosis is made",
-    "What a capture covers, and how profiles are estimated.",
-    "src/troubleshoot/diagnosis/README.md",
-  ),
-  listPage(
-    "judging",
-    "How the tap judges",
-    "The rules for duplicates, groups and transactions.",
-    "src/troubleshoot/verdict/README.md",
-  ),
-  listPage(
-    "proxy",
-    "What the tap changes",
-    "Addresses, connections, hits and recordings.",
-    "src/troubleshoot/tap/README.md",
-  ),
-  listPage(
-    "config",
-    "How settings are read",
-    "The formats of Java and kcat, and config providers.",
-    "src/live/client/config/README.md",
-  ),
-  listPage(
-    "use-waits",
-    "How long a use waits",
-    "The waits, tolerances and recorded outcomes behind a broker's table.",
-    "src/conformance/broker/uses/README.md",
-  ),
-  listPage(
-    "going-on",
-    "Detours and skips",
-    "What a broker's checks do after a fault.",
-    "src/conformance/broker/series/README.md",
-  ),
-  listPage(
-    "causes",
-    "From failures to things to fix",
-    "How a broker's failures are grouped and ranked.",
-    "src/conformance/broker/causes/README.md",
-  ),
-  listPage(
-    "restart-limits",
-    "What a restart is blamed for",
-    "The rules for crashes, and all time limits.",
-    "src/conformance/broker/durability/README.md",
-  ),
-  listPage(
-    "stop-order",
-    "The order of SIGTERM",
-    "How kwire stops wrappers and pipelines.",
-    "src/live/process/README.md",
-  ),
-  listPage(
-    "client-blame",
-    "Stalls, flaws and calls",
-    "What the checks and cases of a library blame, and why.",
-    "src/conformance/client/README.md",
-  ),
-  listPage("changelog", "Changelog", "What stays stable, and what you must change for a new release.", "CHANGELOG.md"),
-];
-
 /** Every page of the manual that has a Markdown file. */
-export const PAGES: readonly ListedPage[] = [
-  ...GROUPS.flatMap(({ guides, reference }) => [...guides, ...reference]),
-  ...BACKGROUND,
-];
+export const PAGES: readonly ListedPage[] = GROUPS.flatMap(({ guides, reference }) => [...guides, ...reference]);

@@ -17,7 +17,7 @@ test.each(
       ["docs/commands/", "dark", 390],
       ["docs/commands/tap/", "light", 320],
       ["docs/output-formats/", "dark", 390],
-      ["docs/writes/", "light", 320],
+      ["docs/tap-verdicts/", "light", 320],
       ["docs/tap/", "light", 390],
       ["wireshark/", "dark", 390],
     ] as const,
