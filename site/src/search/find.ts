@@ -112,8 +112,9 @@ export async function createFind(entries: readonly Entry[]): Promise<Find> {
     for (const tried of new Set([text, words.join(" "), names.join(" ")])) {
       const exact = byName(tried);
       const found = unique([...exact, ...byText(withoutNoise(tried))]);
-      // A page of the manual can have a question's filler words by chance, as a chapter can.
-      const isByChance = found[0]?.kind === "Manual" && exact.length === 0 && tried !== words.join(" ");
+      // A page of the manual or a command's help can have a question's filler words by chance, as a chapter can.
+      const isLongText = found[0]?.kind === "Manual" || found[0]?.kind === "Commands";
+      const isByChance = isLongText && exact.length === 0 && tried !== words.join(" ");
       if (found[0] && !isChapter(found[0]) && !isByChance) return { found, isExact: exact.length > 0 };
       if (tried === words.join(" ")) chapters = found;
     }
