@@ -8,7 +8,7 @@ import { ROOT } from "./lib/repository.mjs";
 const [version, address, ...otherArgs] = process.argv.slice(2);
 if (version === undefined || version.startsWith("-") || otherArgs.length > 0) {
   console.error("Usage: npm run release -- VERSION [OWNER/NAME]\n");
-  console.error('The first release needs the repository on GitHub. See PUBLISHING.md.');
+  console.error("The first release needs the repository on GitHub. See PUBLISHING.md.");
   process.exit(2);
 }
 try {
