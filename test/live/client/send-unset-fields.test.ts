@@ -18,12 +18,11 @@ const METADATA_LOG = {
 type SentRequest = Message<"ProduceRequest", 12> & { version: number };
 
 /** Runs `kwire send`, and also returns the request that the broker got. */
-async function send(line: string, input?: string) {
+async function send(line: string, input?: string, apiKeys = API_KEYS) {
   let sent: SentRequest | undefined;
   using broker = await startScripted((request) => {
     const { api, apiVersion } = request;
-    if (api === "ApiVersions")
-      return responses.ApiVersions(apiVersion as 4).encodeFrame(request, { apiKeys: API_KEYS });
+    if (api === "ApiVersions") return responses.ApiVersions(apiVersion as 4).encodeFrame(request, { apiKeys });
     sent = { version: apiVersion, ...(request.decode() as Message<"ProduceRequest", 12>) };
     return responses[api as "Produce"](apiVersion as 12).encodeFrame(request, {});
   });
@@ -75,6 +74,17 @@ describe("an unset field gets a careful client's value", () => {
     const input = '{"topics": [{"topic": "__cluster_metadata", "partitions": [{}]}]}';
     expect((await send("Fetch", input)).sent).toMatchObject({ version: 18, topics: [METADATA_LOG] });
   });
+
+  test("the metadata log keeps its name if the broker has no Fetch with IDs", async () => {
+    const apiKeys = [{ apiKey: 1, minVersion: 4, maxVersion: 12 }];
+    const line = "Fetch --set topics[0].topic=__cluster_metadata --set topics[0].partitions[0].partition=0";
+    const run = await send(line, undefined, apiKeys);
+    expect(run).toMatchObject({ stderr: "", sent: { version: 12, topics: [{ topic: "__cluster_metadata" }] } });
+  });
+});
+
+test.each(["--json", "--kafka-json", "--hex"])("--binary with %s sends nothing", async (flag) => {
+  expect(await send(`Metadata 12 --binary ${flag}`)).toMatchObject({ code: 2, sent: undefined });
 });
 
 test.each([

@@ -87,6 +87,17 @@ test.each<[string, string, boolean, Play]>([
   expect(page).toBe(`troubleshoot/${isDegraded ? "quorum-degraded" : "persistent-error"}/`);
 });
 
+test.each([[[]], [[{ name: "__cluster_metadata", partitions: [] }]]])(
+  "a FetchSnapshot response with the topics %j names no leader",
+  async (topics) => {
+    const request = { topics: [{ name: "__cluster_metadata", partitions: [{}] }] };
+    const script = repeat((app, at) => app.ask(at, "FetchSnapshot", request, { errorCode: 104, topics }));
+    const { summary, details } = await script.finding();
+    expect(summary).toContain("INCONSISTENT_CLUSTER_ID");
+    expect(details.join()).not.toContain("as the leader");
+  },
+);
+
 test("NOT_CONTROLLER from a broker says nothing about a quorum", async () => {
   const script = repeat((app, at) => app.ask(at, "ElectLeaders", {}, { errorCode: 41 }));
   const { details, fix } = await script.finding();
