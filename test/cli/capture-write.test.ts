@@ -124,8 +124,17 @@ describe("a filtered copy", () => {
     ["healthy-recreated-topic-kafkajs", ["--client-id", "checker"]],
   ])("of %s with %j doesn't take what it lacks for a problem", async (name, filter) => {
     const { stdout } = await printed("diagnose", await copyOf(`${INCIDENTS}/${name}.pcap.gz`, ...filter));
-    expect(stdout).toMatch(/^No problems found .*, in a filtered copy\n/);
+    const result = filter[0] === "--client-id" ? "No problems found" : "No problem proven";
+    expect(stdout).toMatch(new RegExp(`^${result} .*, in a filtered copy\n`));
     expect(stdout).not.toContain("Note:");
+  });
+
+  test.each([
+    [["--group", "dispatch"], "No problem proven", 1],
+    [["--client-id", "dispatch-2"], "1 problem", 3],
+  ])("of a rebalance storm with %j doesn't pass", async (filter, result, code) => {
+    const diagnosis = await printed("diagnose", await copyOf("examples/rebalances.pcap.gz", ...filter));
+    expect([diagnosis.stdout.split(" in ")[0], diagnosis.code]).toEqual([result, code]);
   });
 
   test("stays one if you copy it again", async () => {

@@ -16,8 +16,8 @@ import { duplicates } from "./checks/writes/duplicates.ts";
 /** What can be checked in a file from which `kwire capture --write` has left out traffic. */
 export interface CopyLimits {
   allows(kind: FindingKind): boolean;
-  /** Whether records can be counted. */
-  hasFlows: boolean;
+  /** Whether single exchanges are missing. Then records can't be counted, and most checks can't run. */
+  lacksExchanges: boolean;
   notChecked: string;
 }
 
@@ -45,14 +45,14 @@ export function copyLimitsOf(notRead: readonly Blindspot[]): CopyLimits | undefi
   if (notRead.some(({ kind }) => kind === "some-exchanges"))
     return {
       allows: (kind) => SELF_EVIDENT.includes(kind),
-      hasFlows: false,
+      lacksExchanges: true,
       notChecked:
         "Most checks need whole connections. To run those checks, copy with --client-id, --address, --since or --until, and no other filter.",
     };
   if (!notRead.some(({ kind }) => kind === "some-clients")) return undefined;
   return {
     allows: (kind) => !COMPARING.includes(kind),
-    hasFlows: true,
+    lacksExchanges: false,
     notChecked: "Hot partitions and repeated records: they depend on the other clients.",
   };
 }
