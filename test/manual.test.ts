@@ -51,10 +51,12 @@ test("the site has every page of docs/", () => {
 });
 
 test("docs/README.md has the groups of the manual, with their pages", () => {
-  const link = (pages: readonly ListedPage[]) =>
-    pages.map(({ name, file }) => `[${name}](${posix.relative("docs", file)})`).join(", ");
-  const rows = GROUPS.map(({ title, guides, reference }) => `| ${title} | ${link(guides)} | ${link(reference)} |`);
-  expect(read("docs/README.md")).toContain(rows.join("\n"));
+  const describe = ({ name, file, about }: ListedPage) => `- [${name}](${posix.relative("docs", file)}): ${about}`;
+  const lines = GROUPS.flatMap(({ title, guides, reference }) => [
+    `## ${title}`,
+    ...[...guides, ...reference].map(describe),
+  ]);
+  expect(read("docs/README.md").match(/^(?:##|-) .*/gm)).toEqual(lines);
 });
 
 test("the README and the command's help start with the groups of the manual", async () => {
