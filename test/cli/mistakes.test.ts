@@ -115,12 +115,15 @@ test("send names the mistakes of a request that gets a response", async () => {
   expect(await textOf(["send", "--allow-changes", "--to", broker.to], WRONG_REQUEST)).toMatch(NO_PLUS_ONE);
 });
 
-test("send doesn't quote a password that the fix removes", async () => {
+test.each([
+  ["a password, which gets no fix", "00616c00707731", "7 bytes with text are left over", /70 77 31|pw1/],
+  ["a binary token, which the fix removes", "c1f793e8a5fe82", "For the fix, pass the request to", /a5 ?fe ?82/],
+])("send doesn't quote %s", async (_, secret, answer, quote) => {
   using broker = await startWrongBroker();
-  const request = frameOf("0024 0001 00000007 0004 73686f70 00000000 00616c00707731");
+  const request = frameOf(`0024 0001 00000007 0004 73686f70 00000000 ${secret}`);
   const text = await textOf(["send", "--allow-changes", "--to", broker.to], request);
-  expect(text).toContain("likely mistake");
-  expect(text).not.toContain("70 77 31");
+  expect(text).toContain(answer);
+  expect(text).not.toMatch(quote);
 });
 
 test("diagnose begins with malformed messages, and its evidence names the mistake", async () => {

@@ -75,7 +75,7 @@ export const GROUPS: readonly Group[] = [
     guides: [
       listPage("errors", "Explain an error", "Get the cause of a pasted error or a whole log with `kwire explain`."),
       listPage("diagnose", "Diagnose a cluster or a capture", "Find out why you can't connect, why a group lags, or who causes a problem."),
-      listPage("captures", "Read a capture", "Find errors, slow requests, and the clients that an upgrade would break."),
+      listPage("captures", "Read a capture", "Find errors and slow requests with `kwire capture`, and check clients before an upgrade."),
       listPage("records", "Follow a record", "Find a record by its key, and decode JSON, Avro and Protobuf."),
       listPage("tls", "Read TLS traffic", "Decrypt TLS with a key log."),
       listPage("log-files", "Read a broker's files", "Check segments and indexes with `kwire log`."),
