@@ -4,7 +4,6 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { NODE } from "../scripts/lib/repository.mjs";
 import { installPackage, outputOf, ROOT } from "../test/e2e/package/packed.ts";
 import { cpuTime } from "./cpu-time.ts";
 import { median } from "./data-path/table.ts";
@@ -66,9 +65,8 @@ const imports = writePrograms(folder, PROGRAMS);
 await outputOf("npx", ["--no-install", "kwire", "generate", "runtime", "--out", "kwire"], { cwd: folder });
 const runtimes = writePrograms(folder, RUNTIME_PROGRAMS);
 const otherImports = values.package ? writePrograms(await install(values.package), PROGRAMS) : [];
-// `./kwire` always takes the checkout's own Node, so the installed command gets it too.
 const commands: Row[] = [
-  { title: "installed", command: [NODE, join(folder, "node_modules/.bin/kwire"), ...SHOW], seconds: [] },
+  { title: "installed", command: [process.execPath, join(folder, "node_modules/.bin/kwire"), ...SHOW], seconds: [] },
   { title: "./kwire", command: [join(ROOT, "kwire"), ...SHOW], seconds: [] },
 ];
 

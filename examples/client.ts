@@ -1,5 +1,5 @@
 // A client: choose versions, find the leader of a partition, write records and read them back.
-// Run with Node 22.18 or later: node client.ts [ADDRESS] [TOPIC]
+// Run: node client.ts [ADDRESS] [TOPIC]
 import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import {

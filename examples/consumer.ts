@@ -1,5 +1,5 @@
 // A consumer without a group: read the committed records of a topic, and wait for more.
-// Run with Node 22.18 or later: node consumer.ts [ADDRESS] [TOPIC]
+// Run: node consumer.ts [ADDRESS] [TOPIC]
 // It stops at the first error. A complete consumer finds the leader again, and retries.
 import { realpathSync } from "node:fs";
 import { connect } from "node:net";

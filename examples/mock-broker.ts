@@ -1,5 +1,5 @@
 // A broker in memory for tests. Producers, consumers and consumer groups of real clients work with it.
-// Run with Node 22.18 or later: node mock-broker.ts [PORT]
+// Run: node mock-broker.ts [PORT]
 // Check it: kwire test broker localhost:9092 --allow-changes
 import { createServer, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -1,5 +1,5 @@
 // A proxy that logs each request and response, and keeps clients connected to itself.
-// Run with Node 22.18 or later: node proxy.ts [PORT] [BROKER]
+// Run: node proxy.ts [PORT] [BROKER]
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
 import { createFrameReader, responses } from "kafka-wire/messages";

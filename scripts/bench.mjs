@@ -1,8 +1,8 @@
 // `npm run bench [-- NAME ARGUMENTS]`: installs what is missing, builds, and runs `bench/NAME.ts`, or the main comparisons.
-// Runs on Node 20 with nothing installed.
+// Runs with nothing installed.
 import { existsSync } from "node:fs";
 import { ensureInstalled } from "./lib/install.mjs";
-import { NODE, ROOT } from "./lib/repository.mjs";
+import { ROOT } from "./lib/repository.mjs";
 import { run } from "./lib/run.mjs";
 
 const [wanted, ...options] = process.argv.slice(2);
@@ -15,6 +15,6 @@ const names = wanted === undefined ? ["data-path", "captures", "peers"] : [wante
 // Mutants only need the source.
 const builds = wanted?.endsWith("mutants") ? [] : [["scripts/build.ts"]];
 for (const args of [...builds, ...names.map((name) => [`bench/${name}.ts`, ...options])]) {
-  const { code } = await run(NODE, args);
+  const { code } = await run(process.execPath, args);
   if (code !== 0) process.exit(code);
 }

@@ -1,4 +1,4 @@
-// Stops `npm publish` and `npm pack` from making another package than `npm run package`. Runs on Node 20 with nothing installed.
+// Stops `npm publish` and `npm pack` from making another package than `npm run package`. Runs with nothing installed.
 import { readFileSync } from "node:fs";
 
 const { name, version, repository } = JSON.parse(readFileSync("package.json", "utf8"));

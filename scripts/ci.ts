@@ -3,7 +3,6 @@ import { cpus } from "node:os";
 import { runJob } from "./lib/ci-jobs.ts";
 import { planStages, type Stage } from "./lib/ci-stages.ts";
 import { measureCpuSince } from "./lib/cpu-time.ts";
-import { NODE } from "./lib/repository.mjs";
 import { isInterrupted, run } from "./lib/run.mjs";
 import { formatTally, sumTallies, type Tally, tallyStep } from "./lib/tally.ts";
 
@@ -15,7 +14,7 @@ const parts = process.argv.slice(2);
 async function runInBackground(job: string): Promise<Tally> {
   console.log(`Starting ${job} in the background.`);
   let tally: Tally | undefined;
-  const { code, output, isLate } = await run(NODE, ["scripts/lib/ci-background.ts", job, ...parts], {
+  const { code, output, isLate } = await run(process.execPath, ["scripts/lib/ci-background.ts", job, ...parts], {
     capture: true,
     // With a limit, the process also gets a session of its own.
     limitMs: BACKGROUND_LIMIT_MS,

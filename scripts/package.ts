@@ -1,8 +1,8 @@
 // `npm run package`: builds the tarball of a release, and prints its path. The release workflow runs this too.
 import { packRelease } from "./lib/pack-release.ts";
-import { NODE, ROOT } from "./lib/repository.mjs";
+import { ROOT } from "./lib/repository.mjs";
 import { run } from "./lib/run.mjs";
 
-const { code } = await run(NODE, ["scripts/prepack.mjs"]);
+const { code } = await run(process.execPath, ["scripts/prepack.mjs"]);
 if (code === 0) console.log(await packRelease(ROOT, ROOT));
 process.exitCode = code;

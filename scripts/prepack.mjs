@@ -1,10 +1,9 @@
-// Installs what is missing, and builds everything that the tarball has. Runs on Node 20 with nothing installed.
+// Installs what is missing, and builds everything that the tarball has. Runs with nothing installed.
 import { ensureInstalled } from "./lib/install.mjs";
-import { NODE } from "./lib/repository.mjs";
 import { run } from "./lib/run.mjs";
 
 await ensureInstalled();
-const { code } = await run(NODE, ["scripts/build.ts"], {
+const { code } = await run(process.execPath, ["scripts/build.ts"], {
   // `kwire serve` has the site at its root, with kwire's own schemas.
   env: { KWIRE_URL: undefined, KWIRE_SCHEMAS: undefined, KWIRE_ADD_SCHEMAS: undefined },
   // Standard output is for the tarball's name.

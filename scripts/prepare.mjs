@@ -1,5 +1,5 @@
 // Builds the package if npm installs it from a git URL or a folder: npm then runs `prepare`, but not `prepack`. It also runs
-// `prepare` after installing the checkout's own dependencies, which needs no build. Runs on Node 20 with nothing installed.
+// `prepare` after installing the checkout's own dependencies, which needs no build. Runs with nothing installed.
 import { existsSync, realpathSync } from "node:fs";
 import { ROOT, SITE_ARCHIVE } from "./lib/repository.mjs";
 

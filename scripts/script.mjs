@@ -1,8 +1,7 @@
-// `npm run script -- NAME [ARGUMENTS]`: installs and generates what is missing, and runs `scripts/NAME.ts` on the
-// repository's own Node. Runs on Node 20 with nothing installed.
+// `npm run script -- NAME [ARGUMENTS]`: installs and generates what is missing, and runs `scripts/NAME.ts`.
 import { readdirSync } from "node:fs";
 import { ensureInstalled } from "./lib/install.mjs";
-import { NODE, ROOT } from "./lib/repository.mjs";
+import { ROOT } from "./lib/repository.mjs";
 import { run } from "./lib/run.mjs";
 
 const [name = "", ...args] = process.argv.slice(2);
@@ -18,5 +17,5 @@ if (!names.includes(name)) {
 }
 await ensureInstalled();
 await import("./refresh.mjs");
-const { code } = await run(NODE, [`scripts/${name}.ts`, ...args]);
+const { code } = await run(process.execPath, [`scripts/${name}.ts`, ...args]);
 process.exit(code);

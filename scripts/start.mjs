@@ -1,13 +1,12 @@
 // `npm start [-- --port N] [--no-open] [--schemas PATH | --add-schemas PATH]`: installs what is missing, builds, and serves the site.
-// Runs on Node 20 with nothing installed.
+// Runs with nothing installed.
 import { parseArgs } from "node:util";
 import { ensureInstalled } from "./lib/install.mjs";
-import { NODE } from "./lib/repository.mjs";
 import { run } from "./lib/run.mjs";
 
 checkArguments();
 await ensureInstalled("essentials");
-const { code } = await run(NODE, ["scripts/build-and-serve.ts", ...process.argv.slice(2)]);
+const { code } = await run(process.execPath, ["scripts/build-and-serve.ts", ...process.argv.slice(2)]);
 process.exit(code);
 
 /** Reports a wrong flag before the installation starts. */

@@ -20,17 +20,30 @@ jobs:
         part: [fast, check, slow, kafka, oracle, troubleshoot, clients, limits, tools, browser, package]
     # .ci/run installs Debian's packages. Tests that kill processes need an init process to collect them.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      # Debian 12's Go is too old.
+      # Debian 12's toolchains are too old.
       - uses: actions/setup-go@v6
         with:
-          go-version: stable
+          go-version: "1.27"
           cache: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+      - uses: dtolnay/rust-toolchain@stable
+        with:
+          components: rustfmt
       - name: Give the checkout and the home folder to the container's user, as git and Wine require
         run: chown -R root "$GITHUB_WORKSPACE" "$HOME"
       - run: .ci/run ${{ matrix.part }}

@@ -14,28 +14,25 @@ concurrency:
 
 jobs:
   test:
-    name: ${{ matrix.os }}, Node ${{ matrix.node }}
+    name: ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 40
     strategy:
       fail-fast: false
       matrix:
-        # all-tests.yml runs everything on Linux. The tests run on the Node in package-lock.json, whichever Node starts them.
-        include:
-          - { os: ubuntu-latest, node: 20, script: test }
-          - { os: macos-latest, node: 24, script: "test:all" }
-          - { os: windows-latest, node: 24, script: "test:all" }
+        # all-tests.yml runs everything on Linux.
+        os: [macos-latest, windows-latest]
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
-      - run: npm run ${{ matrix.script }}
+      - run: npm run test:all
       - name: Install from a git URL, and open the site in Chrome
-        if: ${{ !cancelled() && runner.os != 'Linux' }}
+        if: ${{ !cancelled() }}
         run: npm run build -- --package && npm test -- test/e2e/package/git-install.test.ts
         env:
           BROWSER_CHANNEL: chrome

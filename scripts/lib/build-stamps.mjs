@@ -1,5 +1,5 @@
 // Records the state of the files that a build read and wrote, so that `./kwire` can tell whether any has changed since.
-// Plain JavaScript without dependencies: it runs on Node 20, before anything is installed.
+// Plain JavaScript without dependencies: it runs before anything is installed, and on a Node that is too old.
 import { createRequire } from "node:module";
 import { dirname, posix } from "node:path";
 import { ROOT } from "./repository.mjs";
@@ -55,7 +55,7 @@ function describeBuild(sources, bundle) {
 function hashCommand() {
   /** @type {typeof import("node:crypto")} */
   const { createHash } = require("node:crypto");
-  /** @type {typeof import("../../src/core/text/macos-files.ts")} Only the checkout's own Node gets here, and it loads TypeScript. */
+  /** @type {typeof import("../../src/core/text/macos-files.ts")} */
   const { isAddedByMacos } = require("../../src/core/text/macos-files.ts");
   const hash = createHash("sha256");
   const queue = [...COMMAND_SOURCES, "dist/bin"];

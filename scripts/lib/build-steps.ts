@@ -2,7 +2,7 @@ import type { ChildProcess } from "node:child_process";
 import { rmSync } from "node:fs";
 import astro from "astro/package.json" with { type: "json" };
 import { generateAndStamp } from "./build-stamps.mjs";
-import { NODE, ROOT, SITE_ARCHIVE } from "./repository.mjs";
+import { ROOT, SITE_ARCHIVE } from "./repository.mjs";
 import { runStep } from "./step.ts";
 
 /** Lets `./kwire` run the bundle. Only a build that starts with the catalogue knows that the bundle is up to date. */
@@ -11,7 +11,7 @@ let stampCommand: (() => void) | undefined;
 /** Writes the catalogue module `src/core/catalog/catalog-data.ts` from `catalog/`. */
 export async function bundleCatalog(): Promise<boolean> {
   stampCommand = await generateAndStamp(() =>
-    runStep("catalogue", { command: NODE, args: ["scripts/bundle-catalog.ts"] }),
+    runStep("catalogue", { command: process.execPath, args: ["scripts/bundle-catalog.ts"] }),
   );
   return stampCommand !== undefined;
 }
@@ -21,17 +21,17 @@ const ASTRO = `${ROOT}node_modules/astro/${astro.bin.astro}`;
 
 type Step = readonly [title: string, command: string, ...args: string[]];
 
-const LIBRARY: Step = ["library", NODE, "scripts/bundle-library.ts"];
-const COMMAND: Step = ["command", NODE, "scripts/bundle-command.ts"];
+const LIBRARY: Step = ["library", "scripts/bundle-library.ts"];
+const COMMAND: Step = ["command", "scripts/bundle-command.ts"];
 const PACKAGE_STEPS: readonly Step[] = [
   LIBRARY,
   // `npm run check` checks the types.
   ["declarations", "tsc", "-p", "tsconfig.build.json", "--noCheck"],
-  ["declarations, copied", NODE, "scripts/write-types.ts"],
-  ["codecs", NODE, "scripts/write-codecs.ts"],
+  ["declarations, copied", "scripts/write-types.ts"],
+  ["codecs", "scripts/write-codecs.ts"],
   ["codecs, compiled", "tsc", "-p", ".cache/codecs"],
-  ["package, trimmed", NODE, "scripts/trim-package.ts"],
-  ["runtime", NODE, "scripts/bundle-runtime.ts"],
+  ["package, trimmed", "scripts/trim-package.ts"],
+  ["runtime", "scripts/bundle-runtime.ts"],
   COMMAND,
 ];
 
@@ -70,11 +70,11 @@ export async function buildSite(
     return pages === 0 ? "" : `${pages} page${pages === 1 ? "" : "s"}`;
   };
   const runScript = (title: string, script: string): Promise<boolean> =>
-    runStep(title, { command: NODE, args: [script], cwd, env });
+    runStep(title, { command: process.execPath, args: [script], cwd, env });
   // The service worker goes first, so that a half-deleted site doesn't look complete.
   for (const path of [SITE_ARCHIVE, `${cwd}/dist/sw.js`, `${cwd}/dist`]) rmSync(path, { recursive: true, force: true });
   const results = await Promise.all([
-    runStep("site", { command: NODE, args: [ASTRO, "build"], cwd, env, progress, onStart }),
+    runStep("site", { command: process.execPath, args: [ASTRO, "build"], cwd, env, progress, onStart }),
     library.then((isBuilt) => isBuilt && runScript("site, other files", "scripts/write-files.ts")),
   ]);
   return results.every(Boolean) && runScript("site, finished", "scripts/post-build.ts");
@@ -82,5 +82,5 @@ export async function buildSite(
 
 /** Packs the built site into the package. */
 export function packBuiltSite(): Promise<boolean> {
-  return runStep("site, packed", { command: NODE, args: ["scripts/pack-site.ts"] });
+  return runStep("site, packed", { command: process.execPath, args: ["scripts/pack-site.ts"] });
 }

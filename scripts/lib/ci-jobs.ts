@@ -2,7 +2,6 @@
 import { RELEASES } from "../../test/e2e/oracle/client.ts";
 import type { Tier } from "../../test/tiers.ts";
 import { buildPackage, buildSite, packBuiltSite } from "./build-steps.ts";
-import { NODE } from "./repository.mjs";
 import { OTHER_CHECKS, runStaticChecks } from "./static-checks.ts";
 import { runStep } from "./step.ts";
 import { sumTallies, type Tally, tallyStep } from "./tally.ts";
@@ -52,7 +51,7 @@ export const FOLDERS: Record<string, Preparation[]> = {
 /** Calls a test's own installer, so that two tests never install the same packages at once. */
 function install(title: string, module: string, installer: string): Promise<boolean> {
   const code = `await (await import("./test/e2e/${module}")).${installer}()`;
-  return runStep(title, { command: NODE, args: ["--input-type=module", "--eval", code] });
+  return runStep(title, { command: process.execPath, args: ["--input-type=module", "--eval", code] });
 }
 
 function listNeeds(parts: readonly string[]): string[] {

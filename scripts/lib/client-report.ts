@@ -74,7 +74,7 @@ function formatCommands({ name }: KnownLibrary, { commands, page }: KnownProblem
   )!;
   const { homepage, isPublished } = parseAddresses(manifest);
   const install = isPublished
-    ? `Install Node 22.12 or later for [kwire](${homepage})`
+    ? `Install Node 26 or later for [kwire](${homepage})`
     : "Install kwire from the attached tarball with `npm install --global`";
   // Without --yes, npx would ask its question into the file of a redirected command.
   const program = isPublished ? `npx --yes kafka-wire@${manifest.version}` : "kwire";

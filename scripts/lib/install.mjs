@@ -1,11 +1,13 @@
-// Plain JavaScript without dependencies: it runs on Node 20, before anything is installed.
-import { existsSync, lstatSync, readFileSync, statSync } from "node:fs";
+// Plain JavaScript without dependencies: it runs before anything is installed, and on a Node that is too old.
+import { lstatSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { startProgress } from "./progress.mjs";
-import { NODE, ROOT } from "./repository.mjs";
+import { ROOT } from "./repository.mjs";
 import { run } from "./run.mjs";
-import { requireSupportedSystem } from "./system-support.mjs";
+
+/** The major version in `engines` of package.json. */
+const OLDEST_NODE = 26;
 
 /** npm passes its options on to scripts. These are about kwire's package, not about the tools that build it. */
 const OUTER_OPTIONS = ["global", "location", "install_links", "dry_run", "omit", "allow_scripts"];
@@ -27,7 +29,7 @@ const INSTALLED_LIST = "node_modules/.package-lock.json";
  */
 function isInstalled(packages) {
   const installed = modifiedMs(INSTALLED_LIST);
-  if (installed === undefined || !existsSync(NODE) || installed < (modifiedMs("package-lock.json") ?? 0)) return false;
+  if (installed === undefined || installed < (modifiedMs("package-lock.json") ?? 0)) return false;
   return packages === "essentials" || readFileSync(ROOT + INSTALLED_LIST, "utf8").includes('"dev": true');
 }
 
@@ -38,7 +40,7 @@ function isInstalled(packages) {
  * @param {readonly number[]} [limitsMs]
  */
 export async function ensureInstalled(packages = "all", limitsMs = LIMITS_MS) {
-  requireSupportedSystem();
+  requireNode();
   if (isInstalled(packages)) return;
   if (lstatSync(`${ROOT}node_modules`, { throwIfNoEntry: false })?.isSymbolicLink()) {
     console.error(
@@ -57,7 +59,7 @@ export async function ensureInstalled(packages = "all", limitsMs = LIMITS_MS) {
   const { code, output, isLate } = await install(args, process.platform === "win32" ? undefined : lock.fd, limitsMs);
   lock.close();
   const seconds = finish();
-  if (code === 0 && existsSync(NODE)) {
+  if (code === 0) {
     console.error(`Installed in ${seconds}.`);
     return;
   }
@@ -66,15 +68,18 @@ export async function ensureInstalled(packages = "all", limitsMs = LIMITS_MS) {
     console.error(
       `kwire: npm ${args[0]} didn't finish in ${seconds}. Run \`npm ci --loglevel=http\` to see where it waits.`,
     );
-  } else if (code === 0) {
-    console.error(
-      "kwire: the package `node` came without its program: is `ignore-scripts` set, or its download barred?",
-    );
   } else {
     console.error(
       `kwire: npm ${args[0]} failed with exit code ${code}, see above. It needs the network the first time.`,
     );
   }
+  process.exit(1);
+}
+
+/** Ends the process on a Node that is too old, which would otherwise fail with an error about some syntax. */
+function requireNode() {
+  if (Number.parseInt(process.versions.node, 10) >= OLDEST_NODE) return;
+  console.error(`kwire: expected Node ${OLDEST_NODE} or later, got ${process.versions.node}.`);
   process.exit(1);
 }
 

@@ -1,4 +1,4 @@
-// Plain JavaScript without dependencies: it runs on Node 20, before anything is installed.
+// Plain JavaScript without dependencies: it runs before anything is installed, and on a Node that is too old.
 
 const BEAT_MS = 10_000;
 

@@ -1,8 +1,8 @@
-// Plain JavaScript: it runs on Node 20, and can start npm before anything is installed.
+// Plain JavaScript: it can start npm before anything is installed, and loads on a Node that is too old.
 import { spawn } from "node:child_process";
 import { constants } from "node:os";
-import { delimiter, dirname, join } from "node:path";
-import { NODE, ROOT } from "./repository.mjs";
+import { delimiter, join } from "node:path";
+import { ROOT } from "./repository.mjs";
 
 /** @type {NodeJS.Signals | undefined} */
 let receivedSignal;
@@ -13,8 +13,8 @@ export function isInterrupted() {
 }
 
 /**
- * Runs a program to its end, in the checkout, with the installed commands (and so the repository's own Node) first on
- * the path. A signal that would end this process is passed on, and the program's end awaited. After that, no other
+ * Runs a program to its end, in the checkout, with the installed commands first on the path.
+ * A signal that would end this process is passed on, and the program's end awaited. After that, no other
  * program starts.
  * @param {string} command
  * @param {readonly string[]} args
@@ -30,11 +30,9 @@ export async function run(
   { cwd = ROOT, env = {}, capture = false, onOutput, lock, limitMs, onStart } = {},
 ) {
   if (receivedSignal) return { code: 128 + constants.signals[receivedSignal], output: "", isLate: false };
-  // npm replaces node_modules, so it can't run on the Node in there.
-  const own = command === "npm" ? [] : [dirname(NODE), join(ROOT, "node_modules/.bin")];
-  const path = [...own, process.env.PATH ?? ""].join(delimiter);
-  // On Windows, installed commands are `.cmd` files. Only scripts on the repository's own Node start them.
-  const start = command === "npm" ? spawnNpm : command === NODE ? spawn : (await import("cross-spawn")).spawn;
+  const path = [join(ROOT, "node_modules/.bin"), process.env.PATH ?? ""].join(delimiter);
+  // On Windows, installed commands are `.cmd` files. npm and Node must also start before cross-spawn is installed.
+  const start = command === "npm" ? spawnNpm : command === process.execPath ? spawn : (await import("cross-spawn")).spawn;
   /** @type {import("node:child_process").StdioOptions} */
   const stdio = capture ? ["ignore", "pipe", "pipe", onStart ? "ipc" : (lock ?? "ignore")] : "inherit";
   const isGroup = limitMs !== undefined && process.platform !== "win32";

@@ -1,19 +1,19 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect } from "vitest";
-import { isWorkingLoader } from "../../scripts/lib/system-support.mjs";
+import manifest from "../../package.json" with { type: "json" };
 import { posixTest } from "../posix.ts";
 
 const parent = mkdtempSync(join(tmpdir(), "kwire-install-"));
 afterAll(() => rmSync(parent, { recursive: true, force: true }));
 
-const FINISH = `mkdir -p node_modules/node/bin && touch node_modules/node/bin/node node_modules/.package-lock.json
+const FINISH = `mkdir -p node_modules && touch node_modules/.package-lock.json
 case "$*" in *--include=dev*) echo '"dev": true' > node_modules/.package-lock.json; esac
 echo end >> npm.log`;
 
@@ -78,57 +78,31 @@ posixTest("an npm that always hangs ends the installation with an error", async 
   expect(exit).toEqual([1, null]);
 });
 
-const WINDOWS_ON_ARM = { platform: "win32", arch: "arm64" };
-/** This machine has no loader for another processor. */
-const WITHOUT_GLIBC = { platform: "linux", arch: process.arch === "x64" ? "arm64" : "x64" };
+const OLDEST_NODE = Number(manifest.engines.node.replace(">=", ""));
 
-/** Runs a shell command in a checkout, where Node reports another system. The checkout's own Node is a shell script. */
-function runOnSystem(system: object, command: string, ownNode?: string) {
+/** Runs a shell command in a checkout, where Node reports another version. */
+function runOnNode(version: string, command: string) {
   const { directory, log, env } = checkout(FINISH);
   for (const file of ["kwire", ".gitignore"]) cpSync(new URL(`../../${file}`, import.meta.url), join(directory, file));
-  const preload = `for (const [key, value] of Object.entries(${JSON.stringify(system)})) Object.defineProperty(process, key, { value });`;
-  writeFileSync(join(directory, "system.cjs"), preload);
-  if (ownNode) {
-    mkdirSync(join(directory, "node_modules/node/bin"), { recursive: true });
-    writeFileSync(join(directory, "node_modules/node/bin/node"), ownNode, { mode: 0o755 });
-    writeFileSync(join(directory, "node_modules/.package-lock.json"), "{}");
-  }
+  const preload = `Object.defineProperty(process.versions, "node", { value: "${version}" });`;
+  writeFileSync(join(directory, "version.cjs"), preload);
   const { status, stderr } = spawnSync("sh", ["-c", command], {
     cwd: directory,
-    env: { ...env, NODE_OPTIONS: "--require ./system.cjs" },
+    env: { ...env, NODE_OPTIONS: "--require ./version.cjs" },
     encoding: "utf8",
   });
   return { status, stderr, hasRunNpm: existsSync(log) };
 }
 
-posixTest.each([
-  ["node scripts/start.mjs", "Windows on Arm", WINDOWS_ON_ARM],
-  ["node scripts/refresh.mjs", "Windows on Arm", WINDOWS_ON_ARM],
-  ["node scripts/test.mjs", "Linux without glibc", WITHOUT_GLIBC],
-  ["./kwire", "Linux without glibc", WITHOUT_GLIBC],
-])("`%s` names the tarball on %s, and installs nothing", (command, name, system) => {
-  const { status, stderr, hasRunNpm } = runOnSystem(system, command);
-  expect(stderr).toMatch(new RegExp(`^kwire: .* isn't available for ${name}.*\\nInstall the tarball instead`));
-  expect([status, hasRunNpm]).toEqual([1, false]);
-});
+posixTest.each(["node scripts/start.mjs", "node scripts/test.mjs", "./kwire"])(
+  "`%s` refuses a Node that is too old, and installs nothing",
+  (command) => {
+    const version = `${OLDEST_NODE - 1}.9.0`;
+    const stderr = `kwire: expected Node ${OLDEST_NODE} or later, got ${version}.\n`;
+    expect(runOnNode(version, command)).toEqual({ status: 1, stderr, hasRunNpm: false });
+  },
+);
 
-posixTest("./kwire prints only that error if its installed Node can't start", () => {
-  const { status, stderr } = runOnSystem(WITHOUT_GLIBC, "./kwire", "#!/no/such/loader\n");
-  expect(stderr).toMatch(/^kwire: a checkout needs its own copy of Node/);
-  expect(status).toBe(1);
-});
-
-posixTest("a checkout whose Node starts isn't refused", () => {
-  const run = runOnSystem(WITHOUT_GLIBC, "node install.mjs essentials", "#!/bin/sh\n");
-  expect(run).toEqual({ status: 0, stderr: "", hasRunNpm: false });
-});
-
-posixTest.each([
-  ["abc-glibc-2.42", true],
-  ["abc-stub-ld-x86_64-unknown-linux-musl", false],
-])("a link to %s is a working loader: %s", (name, isWorking) => {
-  const folder = mkdtempSync(join(parent, "store-"));
-  writeFileSync(join(folder, name), "");
-  symlinkSync(name, join(folder, "ld.so"));
-  expect(isWorkingLoader(join(folder, "ld.so"))).toBe(isWorking);
+posixTest("the oldest Node of package.json isn't refused", () => {
+  expect(runOnNode(`${OLDEST_NODE}.0.0`, "node install.mjs essentials")).toMatchObject({ status: 0, hasRunNpm: true });
 });

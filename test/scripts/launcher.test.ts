@@ -26,7 +26,7 @@ const FAKE_FILES = {
   "src/suffix.ts": "",
   "node_modules/.package-lock.json": "{}",
   "node_modules/astro/package.json": '{ "bin": {} }',
-  "node_modules/node/bin/node": `#!/bin/sh
+  "bin/node": `#!/bin/sh
 case $1 in
   *bundle-catalog.ts) data=$(cat catalog/word src/suffix.ts)
     [ "$data" = "$(cat src/data.ts)" ] || { printf %s "$data" > src/new && mv src/new src/data.ts; } && eval "$IN_CATALOG" ;;
@@ -39,7 +39,7 @@ esac`,
 process.exitCode = 3;`,
   "scripts/lib/install.mjs": "export function ensureInstalled() {}",
   "scripts/lib/run.mjs": `import { spawnSync } from "node:child_process";
-export const run = (command, args) => ({ code: spawnSync(command, args).status });`,
+export const run = (command, args) => ({ code: spawnSync("bin/node", args).status });`,
   "scripts/lib/step.ts": `import { run } from "./run.mjs";
 export const runStep = async (title, { command, args }) => run(command, args).code === 0;`,
   "build.mjs": `import { buildPrograms, bundleCatalog } from "./scripts/lib/build-steps.ts";
@@ -60,7 +60,7 @@ function buildCheckout(hooks: { IN_CATALOG?: string; IN_COMMAND?: string } = {})
 }
 
 const launchAfter = (change: string, cwd: string): string =>
-  spawnSync("sh", ["-c", `${change} && ./kwire`], { cwd, encoding: "utf8" }).stdout;
+  spawnSync("sh", ["-c", `${change} && PATH=bin:$PATH ./kwire`], { cwd, encoding: "utf8" }).stdout;
 
 const editKeepingTime = (path: string): string => `printf new > copy && touch -r ${path} copy && cp -p copy ${path}`;
 
@@ -125,14 +125,14 @@ posixTest.each([
   ["echo >> dist/bin/kwire.cjs", /^sources, old catalogue$/, 0],
   ["rm -r dist .cache", /^sources, old catalogue$/, 0],
 ])("in a read-only copy, ./kwire runs what is up to date after `%s`", (change, output, code) => {
-  const env = { ...process.env, NODE_OPTIONS: WITHOUT_ROOT };
+  const env = { ...process.env, PATH: `bin:${process.env.PATH}`, NODE_OPTIONS: WITHOUT_ROOT };
   const { stdout, stderr, status } = spawnSync("sh", ["kwire"], { cwd: copyReadOnly(change), env, encoding: "utf8" });
   expect([stdout, status], stderr).toEqual([expect.stringMatching(output), code]);
 });
 
 posixTest("in a read-only copy, ./kwire fails instead of running an outdated catalogue", () => {
   const cwd = copyReadOnly("printf new > catalog/word");
-  const env = { ...process.env, NODE_OPTIONS: WITHOUT_ROOT };
+  const env = { ...process.env, PATH: `bin:${process.env.PATH}`, NODE_OPTIONS: WITHOUT_ROOT };
   const { stdout, status } = spawnSync("sh", ["kwire"], { cwd, env, encoding: "utf8" });
   expect([stdout, status === 0]).toEqual(["", false]);
 });

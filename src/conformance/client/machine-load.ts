@@ -60,7 +60,7 @@ function readIdleTimes(readFile: SystemFileReader): number[] {
   return [...stat.matchAll(/^cpu\d+ \d+ \d+ \d+ (\d+)/gm)].map(([, ticks]) => Number(ticks) * TICK_MS);
 }
 
-/** Returns a container's quota in cores, which `availableParallelism` ignores in Node 20. */
+/** Returns a container's quota in cores, which can be a fraction, unlike `availableParallelism`. */
 function readCpuQuota(readFile: SystemFileReader): number {
   const [quota, period] = ["cpu.max", "cpu/cpu.cfs_quota_us", "cpu/cpu.cfs_period_us"].flatMap(
     (name) => readFile(`/sys/fs/cgroup/${name}`).match(/\S+/g) ?? [],

@@ -1,14 +1,9 @@
 /** A list that isn't empty. */
 export type Some<Item> = [Item, ...Item[]];
 
-/** Groups items by a key. `Map.groupBy` needs Node 21. */
+/** Groups items by a key. Unlike with `Map.groupBy`, the type says that no group is empty. */
 export function groupsByKey<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Some<Item>> {
-  const groups = new Map<Key, Some<Item>>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
-  }
-  return groups;
+  return Map.groupBy(items, (item) => keyOf(item)) as Map<Key, Some<Item>>;
 }
 
 /** Like `groupsByKey`, without the keys. */

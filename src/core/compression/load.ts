@@ -28,10 +28,10 @@ const loaded = new Map<CompressionType, CompressionCodec>([
 
 /**
  * Loads compression types, all by default. After that, reading and writing compressed records is synchronous. Every type can be
- * read everywhere. zstd can only compress in Node 22.15 and later, Bun and Deno.
+ * read everywhere. zstd can only compress in Node, Bun and Deno.
  *
  * All calls share memory that stays in use: at most 4.3 MiB for batches and CRCs, 4.1 MiB each for snappy and lz4, and
- * 2 MiB for gzip and zstd. On Node 20, 22, 24 and 26, they also reuse three compressors and decompressors of zlib.
+ * 2 MiB for gzip and zstd. On Node 26, they also reuse three compressors and decompressors of zlib.
  * @throws WireError `invalid-value` for an unknown type
  * @throws whatever the platform throws where a module cannot be fetched
  */

@@ -1,6 +1,6 @@
 import { plainBytes } from "../wire/index.ts";
 
-/** The functions of Node's zlib that we use. zstd is available from Node 22.15. */
+/** The functions of Node's zlib that we use. Other runtimes may lack zstd. */
 interface NodeZlib {
   gzipSync(bytes: Uint8Array, options: { chunkSize: number; level: number }): Uint8Array;
   gunzipSync: InflateSync;

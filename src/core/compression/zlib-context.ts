@@ -12,7 +12,7 @@ import { allocateText, plainBytes } from "../wire/index.ts";
 import { nodeZlib } from "./node-zlib.ts";
 
 /** Only add a release together with its row in `test/e2e/package/runtimes.test.ts`. */
-export const TESTED_NODE_MAJORS: readonly number[] = [20, 22, 24, 26];
+export const TESTED_NODE_MAJORS: readonly number[] = [26];
 /** The flag that ends a stream, by the function that creates it: `Z_FINISH` and `ZSTD_e_end`. */
 const FINISH = { createGunzip: 4, createZstdCompress: 2, createZstdDecompress: 2 };
 const CAPACITY = 1 << 21;

@@ -41,7 +41,7 @@ export const zstd: CompressionCodec = completeCodec({
       nodeZlib()?.zstdCompressSync?.(bytes, { chunkSize, params });
     if (compressed) return compressed;
     if (level === undefined) return writeStored(bytes);
-    throw new WireError("this platform can't compress zstd: leave out the level, or use Node 22.15 or later", {
+    throw new WireError("this platform can't compress zstd: leave out the level, or use Node", {
       code: "invalid-value",
     });
   },

@@ -37,9 +37,7 @@ const owners = /* @__PURE__ */ new WeakMap<ArrayBuffer, { buffer: ArrayBuffer }>
  */
 function reclaim(block: Uint8Array): Uint8Array {
   const buffer = block.buffer as ArrayBuffer;
-  // Node 20 lacks `transfer`, and some test environments lack both.
-  const moved = buffer.transfer?.() ?? globalThis.structuredClone?.(buffer, { transfer: [buffer] });
-  if (!moved) return new Uint8Array(block.length);
+  const moved = buffer.transfer();
   const owner = owners.get(buffer) ?? { buffer };
   owner.buffer = moved;
   owners.set(buffer, owner).set(moved, owner);

@@ -4,7 +4,7 @@ import { decodeUtf8 } from "./utf8.ts";
 
 const fromCode = String.fromCharCode;
 const { min } = Math;
-/** Looked up once, because Node 20 is slow at finding the methods of typed arrays. */
+/** Looked up once, instead of for each text. */
 const { utf8Slice } = allocateText(0);
 
 /** Up to this length, creating characters here is faster than calling the platform's decoder. */

@@ -3,7 +3,7 @@ const SMALLEST_FREED = 1 << 14;
 
 /** Whether the bytes are large enough to free, and fill their whole buffer. */
 export function canFree({ buffer, length }: Uint8Array): boolean {
-  // Node 20 has no `transfer`.
+  // A SharedArrayBuffer has no `transfer`.
   return length >= SMALLEST_FREED && length === buffer.byteLength && "transfer" in buffer;
 }
 

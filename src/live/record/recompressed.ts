@@ -79,7 +79,7 @@ function zstd(bytes: Uint8Array): Stretchable {
   };
 }
 
-/** Begins a frame with blocks that are raw or repeat an x, because Node 20 can't compress zstd. */
+/** Begins a frame with blocks that are raw or repeat an x. That can be smaller, because it needs no second frame. */
 function zstdRuns(bytes: Uint8Array): Uint8Array {
   const writer = new Writer();
   const addBlocks = (start: number, end: number, isRun: boolean): void => {

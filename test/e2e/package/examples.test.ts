@@ -30,7 +30,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-const NODE = join(ROOT, "node_modules/.bin/node");
+const NODE = process.execPath;
 const expectedOf = (program: string): string => readFileSync(join(FOLDER, program.replace(/ts$/, "out")), "utf8");
 
 test.each(programs.filter((program) => !CONNECTED.includes(program)))(

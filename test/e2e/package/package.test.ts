@@ -32,7 +32,7 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 test("the examples compile", async () => {
   const tsc = join(ROOT, "node_modules/typescript/bin/tsc");
-  await outputOf(join(ROOT, "node_modules/.bin/node"), [tsc, "-p", "examples"], { cwd: ROOT });
+  await outputOf(process.execPath, [tsc, "-p", "examples"], { cwd: ROOT });
 });
 
 describe("the packed package", () => {
@@ -92,12 +92,12 @@ describe("the packed package", () => {
       "--types",
       "",
     ];
-    const node = join(ROOT, "node_modules/.bin/node");
+    const node = process.execPath;
     await outputOf(node, [join(ROOT, "node_modules/typescript/bin/tsc"), ...flags, "types.mts"], { cwd: consumer });
   });
 
   describe("writes TypeScript for every message, which", () => {
-    const node = join(ROOT, "node_modules/.bin/node");
+    const node = process.execPath;
     const flags = [
       "strict",
       "exactOptionalPropertyTypes",
@@ -185,10 +185,9 @@ describe("the packed package", () => {
 
 describe.each([
   // The oldest that `engines` allows.
-  { name: "Node 20.19", major: 20, find: () => installNode("20.19.0") },
-  { name: "Node 22.12", major: 22, find: () => installNode("22.12.0") },
-  { name: "Node 24", major: 24, find: async () => join(ROOT, "node_modules/node/bin") },
-])("on $name", ({ major, find }: { major: number; find: () => Promise<string> }) => {
+  { release: "26.0.0", find: () => installNode("26.0.0") },
+  { release: process.versions.node, find: async () => dirname(process.execPath) },
+])("on Node $release", ({ release, find }: { release: string; find: () => Promise<string> }) => {
   let bin: string;
   const kwire = (args: string[], stdin = ""): Promise<string> =>
     outputOf("npx", ["--no-install", "kwire", ...args], { cwd: consumer, bin, stdin });
@@ -199,7 +198,7 @@ describe.each([
 
   test("it is the Node that is meant", async () => {
     const output = await outputOf("node", ["--version"], { cwd: consumer, bin });
-    expect(output).toMatch(`v${major}.`);
+    expect(output.trim()).toBe(`v${release}`);
   });
 
   test("`kwire` tells its version", async () => {

@@ -47,7 +47,7 @@ export interface RunOptions {
   stdin?: string;
 }
 
-/** Returns the variables of a user's shell, without the checkout's own Node and commands. */
+/** Returns the variables of a user's shell, without the checkout's commands. */
 export function createUserEnvironment(bin?: string): NodeJS.ProcessEnv {
   const paths = (process.env.PATH ?? "").split(delimiter).filter((path) => !path.includes("node_modules"));
   const env: NodeJS.ProcessEnv = { PATH: [...(bin === undefined ? [] : [bin]), ...paths].join(delimiter) };
@@ -65,7 +65,7 @@ export function createUserEnvironment(bin?: string): NodeJS.ProcessEnv {
 }
 
 /**
- * Runs a program to its end, away from the checkout's own Node and commands.
+ * Runs a program to its end, away from the checkout's commands.
  * @returns its stdout
  * @throws Error with its stderr where it fails
  */

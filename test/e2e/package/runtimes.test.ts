@@ -12,8 +12,7 @@ import { installRuntime } from "./install-runtime.ts";
 import { copyInstalledProject } from "./installed-project.ts";
 import { outputOf } from "./packed.ts";
 
-/** zstd came in 22.15. */
-const NODES = ["20.19.0", "22.24.0", process.versions.node, "26.15.1"];
+const NODES = ["26.0.0", process.versions.node];
 const texts = ["", "order-1", "\ufeffZoë 🚀", "plain ".repeat(20), "order-2", "é".repeat(40), "long € ".repeat(90)];
 await loadCodecs();
 const readHex = (hex: string) => readObjects({ records: Buffer.from(hex, "hex") }, 0n).rows;
@@ -46,7 +45,7 @@ function checkResult({ written, read }: { written: string[]; read: unknown[] }):
 }
 
 test("zlib's private properties are only used on the releases of Node that run here", () => {
-  expect(NODES.map((release) => Number.parseInt(release, 10))).toEqual(TESTED_NODE_MAJORS);
+  expect(new Set(NODES.map((release) => Number.parseInt(release, 10)))).toEqual(new Set(TESTED_NODE_MAJORS));
 });
 
 test.each(NODES)(

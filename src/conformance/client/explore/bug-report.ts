@@ -101,7 +101,7 @@ function explainRepeat(
 
 function explainInstall(addresses: ProjectAddresses): string[] {
   const { repository, isPublished } = addresses;
-  const needs = `${repository ? `[kwire](${repository})` : "kwire"} needs Node 22.12 or later.`;
+  const needs = `${repository ? `[kwire](${repository})` : "kwire"} needs Node 26 or later.`;
   return [
     isPublished
       ? `${needs} Its package is \`kafka-wire\`:`

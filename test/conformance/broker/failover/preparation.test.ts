@@ -222,7 +222,6 @@ describe("a fault", () => {
 test("any number of clients can listen to the run's signal, without a warning of Node", async () => {
   const { settings, nodes } = (await startNodes()).context;
   const { signal } = new AbortController();
-  // That is the default of Node 20.
   setMaxListeners(10, signal);
   expect(getMaxListeners(new FailoverContext(settings, nodes, signal).signal)).toBe(0);
 });

@@ -4,7 +4,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { outputOf } from "../packed.ts";
 
-/** Node 24 crashes at its start under Wine 8. */
+/** kwire needs Node 26, but that crashes at its start under Debian's Wine 8, and so does Node 24. */
 export const WINDOWS_NODE = "22.12.0";
 
 /** Debian's package wine64 puts nothing on the PATH. */
