@@ -81,7 +81,7 @@ function* segment({ recordsEach }: Shape): Generator<Uint8Array[]> {
 /** Repeats the JSON records of `data-path.ts`. */
 function* jsonSegment(set: string, compression: CompressionType): Generator<Uint8Array[]> {
   const batches = makeBatches(set);
-  for (let offset = 0; ; )
+  for (let offset = 0; ;)
     for (const records of batches) {
       yield [encodeBatch({ baseOffset: BigInt(offset), records, compression })];
       offset += records.length;
@@ -105,7 +105,7 @@ function* capture({ recordsEach, segmentBytes, isOld, partitions = 1, clients = 
       requests.Metadata(13).encodeFrame(header, {}),
       responses.Metadata(13).encodeFrame(header, { topics: [TOPIC] }),
     );
-  for (let count = 0; ; ) {
+  for (let count = 0; ;) {
     const batches = Array.from({ length: 1024 / recordsEach }, () => {
       const [index, baseOffset] = [count % partitions, Math.floor(count / partitions) * recordsEach];
       return { index, baseOffset, records: batchAt(baseOffset, recordsEach), correlationId: ++count };

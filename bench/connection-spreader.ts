@@ -19,7 +19,7 @@ class Stream {
 
   add(data: Buffer): void {
     this.next = (this.next + data.length) | 0;
-    for (let at = 0; at < data.length; ) {
+    for (let at = 0; at < data.length;) {
       const count = Math.min(this.#missing, data.length - at);
       this.#missing -= count;
       at += count;

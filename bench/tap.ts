@@ -42,7 +42,7 @@ function framed(socket: Socket): Socket {
   const head = Buffer.alloc(12);
   let seen = 0;
   return socket.setNoDelay().on("data", (chunk: Buffer) => {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       const count = seen < 12 ? chunk.copy(head, seen, at) : Math.min(head.readInt32BE() + 4 - seen, chunk.length - at);
       at += count;
       seen += count;

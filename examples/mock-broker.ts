@@ -304,7 +304,7 @@ async function respond(frame: RequestFrame): Promise<Uint8Array | undefined> {
       const size = found.reduce((sum, { records }) => sum + records.length, 0);
       return size >= minBytes || found.some((one) => "errorCode" in one);
     };
-    for (const end = Date.now() + maxWaitMs; !isReady() && Date.now() < end; )
+    for (const end = Date.now() + maxWaitMs; !isReady() && Date.now() < end;)
       await sleep(10);
     return responses.Fetch(frame.apiVersion).encodeFrame(frame, { responses: read() });
   }

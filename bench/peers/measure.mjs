@@ -15,7 +15,7 @@ const bytesOf = (name) => readFileSync(`data/${name}.bin`);
 const run = await checked(codecs[id], bytesOf(id), workloads[id].count);
 if (pollutes) await runOthers();
 const isAsync = run() instanceof Promise;
-for (const end = now() + 300e6; now() < end; ) for (let i = 0; i < 10; i++) isAsync ? await run() : run();
+for (const end = now() + 300e6; now() < end;) for (let i = 0; i < 10; i++) isAsync ? await run() : run();
 const { avg } = await measure(isAsync ? async () => keep(await run()) : () => keep(run()), {
   min_cpu_time: 500e6,
   now,
@@ -41,7 +41,7 @@ async function runOthers() {
     if (other === id) continue;
     const bytes = bytesOf(other);
     const value = codec.encode && (await (codec.input ?? codec.decode)(bytes));
-    for (const end = now() + 40e6; now() < end; ) {
+    for (const end = now() + 40e6; now() < end;) {
       await codec.decode?.(bytes);
       await codec.encode?.(value);
     }

@@ -60,7 +60,7 @@ function prepareRead({ set, compression, form }: Workload): Task {
   const positions = batches.map((_, partition) => ({ partition, fetchOffset: 0n, partitionMaxBytes }));
   return async () => {
     let sum = 0;
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true; hasMore;) {
       const frame = await send([
         build.requests.Fetch(17).encodeFrame(HEADER, { topics: [{ topicId, partitions: positions }] }),
       ]);

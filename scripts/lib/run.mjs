@@ -32,7 +32,8 @@ export async function run(
   if (receivedSignal) return { code: 128 + constants.signals[receivedSignal], output: "", isLate: false };
   const path = [join(ROOT, "node_modules/.bin"), process.env.PATH ?? ""].join(delimiter);
   // On Windows, installed commands are `.cmd` files. npm and Node must also start before cross-spawn is installed.
-  const start = command === "npm" ? spawnNpm : command === process.execPath ? spawn : (await import("cross-spawn")).spawn;
+  const start =
+    command === "npm" ? spawnNpm : command === process.execPath ? spawn : (await import("cross-spawn")).spawn;
   /** @type {import("node:child_process").StdioOptions} */
   const stdio = capture ? ["ignore", "pipe", "pipe", onStart ? "ipc" : (lock ?? "ignore")] : "inherit";
   const isGroup = limitMs !== undefined && process.platform !== "win32";

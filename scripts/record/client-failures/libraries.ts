@@ -6,14 +6,7 @@ import { ROOT } from "../../lib/repository.mjs";
 
 /** The name of a library's log file. */
 export type LibraryId =
-  | "java"
-  | "librdkafka"
-  | "kafka-python"
-  | "aiokafka"
-  | "kafkajs"
-  | "sarama"
-  | "kafka-go"
-  | "franz-go";
+  "java" | "librdkafka" | "kafka-python" | "aiokafka" | "kafkajs" | "sarama" | "kafka-go" | "franz-go";
 
 /** A client library: how to run its program, and how to read its output. */
 export interface Library {

@@ -15,7 +15,7 @@ export class ResponsiveClock {
   }
 
   async wait(durationMs: number): Promise<void> {
-    for (const end = this.nowMs + durationMs; this.nowMs < end && !this.#isStopped; ) await sleep(BEAT_MS / 4);
+    for (const end = this.nowMs + durationMs; this.nowMs < end && !this.#isStopped;) await sleep(BEAT_MS / 4);
   }
 
   stop(): Promise<void> {

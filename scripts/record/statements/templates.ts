@@ -38,7 +38,7 @@ export function templateAt(source: string, start: number): string {
 function argumentsOf(call: string): string[] {
   const found = [""];
   let code = "";
-  for (let at = 0, depth = 0; at < call.length && depth >= 0; ) {
+  for (let at = 0, depth = 0; at < call.length && depth >= 0;) {
     const comment = matchAt(COMMENT, call, at);
     const literal = matchAt(STRING, call, at);
     const char = call[at]!;

@@ -175,7 +175,7 @@ function readWithUnit(node: Node, parent: Node | undefined): FieldReading {
 function halfRuns(leaf: RegionLeaf, from: number, to: number): Run[] {
   const runs: Run[] = [];
   const last = Math.min(leaf.node.end, to);
-  for (let start = Math.max(leaf.node.start, from); start < last; ) {
+  for (let start = Math.max(leaf.node.start, from); start < last;) {
     const end = Math.min(last, (start >> 3) * HALF + HALF);
     runs.push({ leaf, start, end, reading: undefined });
     start = end;

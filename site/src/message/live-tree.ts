@@ -88,9 +88,9 @@ export function liveTreeHtml(root: Node, options: LiveTreeOptions): string {
   const partsHtml = (parent: Node, key: string, from: number, to: number, around: Around): string => {
     const { children } = parent;
     let size = 1;
-    if (to - from > GROUP + 20) for (size = GROUP; (to - from) / size > GROUP; ) size *= GROUP;
+    if (to - from > GROUP + 20) for (size = GROUP; (to - from) / size > GROUP;) size *= GROUP;
     let html = "";
-    for (let i = from; i < to; ) {
+    for (let i = from; i < to;) {
       const node = children[i]!;
       // What isn't an element, such as the length before the first one, isn't in a group.
       const isElement = node.index >= 0;

@@ -26,7 +26,7 @@ const MAX_NAME_WORDS = 8;
 /** Finds out what arguments are. Neighbours can be one name, or one run of bytes. It never uses the network. */
 export function identify(catalog: Catalog, args: readonly string[]): Identified[] {
   const found: Identified[] = [];
-  for (let start = 0; start < args.length; ) {
+  for (let start = 0; start < args.length;) {
     const rest = args.slice(start);
     const [next, count] = takeSeveral(catalog, rest) ?? [identifyOne(catalog, rest[0]!), 1];
     // After a name, a number is a version. Elsewhere, it's an API key or an error code.

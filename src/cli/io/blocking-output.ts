@@ -11,7 +11,7 @@ export function blockingOutput(file: number, onError: (error: NodeJS.ErrnoExcept
     write(content, done) {
       const bytes = typeof content === "string" ? Buffer.from(content) : content;
       try {
-        for (let at = 0; at < bytes.length; ) at += writeSome(file, bytes, at);
+        for (let at = 0; at < bytes.length;) at += writeSome(file, bytes, at);
       } catch (error) {
         onError(error as NodeJS.ErrnoException);
       }

@@ -65,7 +65,7 @@ export class LargeOutput {
 
   *#readChunks(): Iterable<Uint8Array> {
     const buffer = Buffer.allocUnsafe(Math.min(BUFFER_BYTES, this.#storedBytes));
-    for (let position = 0; position < this.#storedBytes; ) {
+    for (let position = 0; position < this.#storedBytes;) {
       const count = readSync(this.#unnamed!, buffer, 0, buffer.length, position);
       position += count;
       yield buffer.subarray(0, count);

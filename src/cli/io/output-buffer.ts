@@ -134,7 +134,7 @@ export class OutputBuffer implements JsonSink {
     if (value.length < LONG_VALUE && this.#plain(value)) return;
     if (!isUtf8(value)) return this.#base64(Buffer.from(value.buffer, value.byteOffset, value.length));
     this.ascii('"');
-    for (let at = 0; at < value.length; ) {
+    for (let at = 0; at < value.length;) {
       const end = Math.min(at + PART, value.length);
       if (end - at >= LONG_VALUE && this.#allCommon(value.length <= PART ? value : value.subarray(at, end))) at = end;
       while (at < end) {

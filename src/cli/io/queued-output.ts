@@ -49,7 +49,7 @@ export class QueuedOutput implements OutputStream {
 
   /** Waits as long as the reader takes bytes. Returns false if it stopped early: a blocked write then keeps the process alive. */
   async isRead(): Promise<boolean> {
-    for (let before = Number.POSITIVE_INFINITY; this.writableLength > 0 && this.writableLength < before; ) {
+    for (let before = Number.POSITIVE_INFINITY; this.writableLength > 0 && this.writableLength < before;) {
       before = this.writableLength;
       const ms = PATIENCE_MS + before / BYTES_PER_MS;
       await Promise.race([this.#writing, new Promise((resolve) => setTimeout(resolve, ms).unref())]);
@@ -61,7 +61,7 @@ export class QueuedOutput implements OutputStream {
     try {
       do {
         const bytes = this.#nextBatch();
-        for (let at = 0; at < bytes.length; ) {
+        for (let at = 0; at < bytes.length;) {
           const count = await this.#writeSome(bytes.subarray(at));
           at += count;
           this.writableLength -= count;

@@ -73,7 +73,7 @@ export class ZlibContext {
     output ??= allocateText(CAPACITY);
     const bytes = plainBytes(input);
     let unread = bytes.length;
-    for (let size = 0; size + chunkSize <= CAPACITY; ) {
+    for (let size = 0; size + chunkSize <= CAPACITY;) {
       stream._handle.writeSync(FINISH[this.#factory], bytes, bytes.length - unread, unread, output, size, chunkSize);
       size += chunkSize - state[0]!;
       unread = state[1]!;

@@ -124,7 +124,7 @@ function measureFrame(
   { end, hasChecksum, window }: ZstdFrameHeader,
 ): { end: number; largestOutput: number } {
   let largestOutput = 0;
-  for (let at = end; at + 3 <= bytes.length; ) {
+  for (let at = end; at + 3 <= bytes.length;) {
     const blockHeader = bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16);
     const repeatsOneByte = (blockHeader & 6) === 2;
     const isCompressed = (blockHeader & 6) === 4;

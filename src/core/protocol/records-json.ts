@@ -65,7 +65,7 @@ export function recordsAsJson({
 /** Splits records into batches by their lengths. Everything after an invalid length is one piece. */
 export function* splitBatches(records: Uint8Array): Iterable<Uint8Array> {
   const view = new DataView(records.buffer, records.byteOffset, records.length);
-  for (let start = 0; start < records.length; ) {
+  for (let start = 0; start < records.length;) {
     const own = start + LOG_OVERHEAD <= records.length ? batchEnd(view, start) : 0;
     const end = own > start + LOG_OVERHEAD ? Math.min(own, records.length) : records.length;
     yield records.subarray(start, end);

@@ -27,7 +27,7 @@ export function textFlawOf(bytes: Uint8Array, start = 0): TextFlaw | undefined {
   const mostOdd = isJson ? size / 2 : size < LONG_TEXT ? 1 + size / 10 : size / 4;
   let first: number | undefined;
   let oddCount = 0;
-  for (let at = start; at < bytes.length; ) {
+  for (let at = start; at < bytes.length;) {
     const length = characterLength(bytes, at);
     if (length === 0) {
       if ((!isJson && bytes[at]! < 0x80) || ++oddCount > mostOdd) return undefined;
@@ -52,7 +52,7 @@ export function escapedText(bytes: Uint8Array, convert: (text: string) => string
   let runStart = 0;
   const endRun = (end: number): string =>
     end > runStart ? convert(decodeUtf8(bytes.subarray(runStart, end)).text) : "";
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = characterLength(bytes, at);
     if (length === 0) {
       text += `${endRun(at)}\\x${bytes[at]!.toString(16).padStart(2, "0")}`;

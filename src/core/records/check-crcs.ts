@@ -28,7 +28,7 @@ export function checkCrcs({ bytes, buffer, byteOffset, view }: BatchSource, star
   memory.bytes.set(new Uint8Array(buffer, first, size));
   copy ??= new DataView(memory.bytes.buffer, memory.bytes.byteOffset);
   let register = 0;
-  for (let at = 0; at < size; ) {
+  for (let at = 0; at < size;) {
     const next = batchEnd(copy, at);
     copy.setInt32(at, register, true);
     register = ~copy.getInt32(at + BATCH.crc.at);

@@ -3,8 +3,7 @@ import type { JsonNode } from "./json-node.ts";
 
 /** The value of a JSON node that should be text, a number or a boolean, or the reason why it isn't. */
 export type ValueReading<T> =
-  | { value: T | undefined; doubt?: string; fault?: never }
-  | { value?: never; fault: string };
+  { value: T | undefined; doubt?: string; fault?: never } | { value?: never; fault: string };
 
 /**
  * Limits texts, because they are repeated: a name in every path below it, a description on every line of a page that

@@ -3,13 +3,7 @@ import type { VersionRange } from "./version-range.ts";
 
 /** The message types in Kafka's schemas: the property `type`. */
 export type MessageType =
-  | "request"
-  | "response"
-  | "header"
-  | "data"
-  | "metadata"
-  | "coordinator-key"
-  | "coordinator-value";
+  "request" | "response" | "header" | "data" | "metadata" | "coordinator-key" | "coordinator-value";
 
 /** A half-open range of UTF-16 code units in the schema's text. */
 export interface TextRange {

@@ -31,7 +31,7 @@ export function pathOf(above: readonly Node[], node: Node): string {
 export function nodesAt(root: Node, byteOffset: number): Node[] {
   if (byteOffset < root.start || byteOffset >= root.end) return [];
   const chain = [root];
-  for (let node: Node | undefined = root; node; ) {
+  for (let node: Node | undefined = root; node;) {
     node = node.children.find((child) => byteOffset >= child.start && byteOffset < child.end);
     if (node) chain.push(node);
   }

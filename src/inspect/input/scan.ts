@@ -27,7 +27,7 @@ const MAX_TOKENS = 5_000_000;
 /** Cuts a text into pieces, without comments. */
 export function scan(text: string): Token[] {
   const tokens: Token[] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     if (tokens.length > MAX_TOKENS) throw new KwireError("too many words for a list of bytes", { code: "limit" });
     SPACE_OR_COMMENT.lastIndex = at;
     if (SPACE_OR_COMMENT.test(text)) {
@@ -52,7 +52,7 @@ function tokenAt(text: string, at: number, before: Token | undefined): Token {
   const sign = SIGN.exec(text);
   const kind = !sign ? "word" : sign[1] ? "open" : sign[2] ? "close" : sign[3] ? "cut" : "mark";
   let end = at + (sign?.[0].length ?? 1);
-  if (!sign) for (WORD.lastIndex = at; WORD.test(text); ) end = WORD.lastIndex;
+  if (!sign) for (WORD.lastIndex = at; WORD.test(text);) end = WORD.lastIndex;
   return { kind, text: text.slice(at, end), at, end };
 }
 

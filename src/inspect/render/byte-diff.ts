@@ -153,7 +153,7 @@ export interface FoldedRows {
 /** Returns the rows, with each run of identical rows folded into one. */
 export function foldRows(rows: readonly ByteRow[]): (ByteRow | FoldedRows)[] {
   const folded: (ByteRow | FoldedRows)[] = [];
-  for (let start = 0; start < rows.length; ) {
+  for (let start = 0; start < rows.length;) {
     let end = start;
     while (rows[end]?.kind === "same") end++;
     if (end - start > 1) folded.push({ kind: "fold", rows: rows.slice(start, end) });

@@ -32,7 +32,7 @@ function* rowsIn(bytes: Uint8Array, leaves: readonly RegionLeaf[], from: number,
   for (let start = from; start < to; start += TEXT_WIDTH) {
     const runs: GridRun[] = [];
     const end = Math.min(start + TEXT_WIDTH, bytes.length);
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       while (next < leaves.length && leaves[next]!.node.end <= at) next++;
       const leaf = leaves[next];
       const covers = leaf !== undefined && leaf.node.start <= at;

@@ -48,7 +48,7 @@ function joinMoved(rows: readonly Aligned<FieldLayout>[]): FieldPair[] {
  */
 function joinRenamed(pairs: readonly FieldPair[], structs: StructPair): FieldPair[] {
   const joined: FieldPair[] = [];
-  for (let start = 0; start < pairs.length; ) {
+  for (let start = 0; start < pairs.length;) {
     if (!isHalf(pairs[start])) {
       joined.push(pairs[start++]!);
       continue;

@@ -49,7 +49,7 @@ export function requestName({ apiKey, apiVersion, bytes, frame }: Outgoing): str
 /** Splits bytes where a broker would. Bytes that aren't a whole frame are the last request. */
 export function splitRequests(bytes: Uint8Array, catalog: Catalog = defaultCatalog()): Outgoing[] {
   const found: Outgoing[] = [];
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const size = bytes.length - start < 4 ? -1 : new Reader(bytes, start).int32();
     const end = size < 0 ? bytes.length : start + 4 + size;
     found.push(outgoingOf(bytes.subarray(start, end), catalog));

@@ -29,7 +29,7 @@ export class BatchBlanker {
     const bytes = Buffer.from(records);
     const parts: Uint8Array[] = [];
     if (!isInner) this.#inflatedBudget += MAX_RATIO * bytes.length;
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const rest = bytes.subarray(at);
       const size = sizeAt(rest);
       if (size === undefined || size > rest.length) {

@@ -49,7 +49,7 @@ export class Registry {
    */
   find(key: SchemaKey): SchemaSource | undefined {
     const lookup = this.#lookUp(key);
-    for (let step = lookup.next(); !step.done; ) step = lookup.next(this.#http.getNow(step.value));
+    for (let step = lookup.next(); !step.done;) step = lookup.next(this.#http.getNow(step.value));
     const found = this.#found.get(keyText(key));
     if (found instanceof KwireError) throw found;
     if (this.#found.has(keyText(key)) || !this.#hasGivenUp(key)) return found;
@@ -60,7 +60,7 @@ export class Registry {
   /** Gets a schema for {@link find} without blocking. */
   async load(key: SchemaKey): Promise<void> {
     const lookup = this.#lookUp(key);
-    for (let step = lookup.next(); !step.done; ) step = lookup.next(await this.#http.get(step.value));
+    for (let step = lookup.next(); !step.done;) step = lookup.next(await this.#http.get(step.value));
   }
 
   get #name(): string {

@@ -74,7 +74,7 @@ function compileSearch(text: string): (view: DataView, start: number, end: numbe
   const skips = new Int32Array(256).fill(bytes.length);
   for (let i = 0; i < last; i++) skips[bytes[i]!] = last - i;
   return (view, start, end) => {
-    for (let at = start + last; at < end; ) {
+    for (let at = start + last; at < end;) {
       const byte = view.getUint8(at);
       if (byte === lastByte && hasBytesAt(view, at - last, bytes)) return true;
       // For a short text, waiting for the table takes longer than the skip saves.

@@ -47,7 +47,7 @@ function segmentOf(packet: Uint8Array): Segment | undefined {
   const view = new DataView(bytes.buffer);
   let addressSize = 4;
   let portType = 0;
-  for (let at = 4; at <= packet.length; ) {
+  for (let at = 4; at <= packet.length;) {
     const tag = tags.getUint16(at - 4);
     const size = tags.getUint16(at - 2);
     const value = packet.subarray(at, at + size);

@@ -59,7 +59,7 @@ function findInPktap(view: DataView, start: number, end: number): number {
 }
 
 function findInNflog(view: DataView, start: number, end: number): number {
-  for (let at = start + 4; at + 4 <= end; ) {
+  for (let at = start + 4; at + 4 <= end;) {
     // Attributes have the byte order of their host. The first one shows it, because its type is below 256.
     const isLittleEndian = view.getUint8(start + 6) !== 0;
     if (view.getUint16(at + 2, isLittleEndian) === NFLOG_PAYLOAD) return at + 4;

@@ -140,7 +140,7 @@ function readInterface(view: DataView, at: number, end: number, little: boolean)
     ticksPerSecond: 1_000_000n,
     offsetSeconds: 0,
   };
-  for (let option = at + 8; option + 4 <= end; ) {
+  for (let option = at + 8; option + 4 <= end;) {
     const code = view.getUint16(option, little);
     const size = view.getUint16(option + 2, little);
     const value = option + 4;

@@ -47,13 +47,7 @@ export interface ClientConnection {
  * - `no-response`: none came in time, or none could be read.
  */
 export type Outcome =
-  | "response"
-  | "acks-0"
-  | "waiting"
-  | "closed-by-broker"
-  | "closed-by-client"
-  | "not-captured"
-  | "no-response";
+  "response" | "acks-0" | "waiting" | "closed-by-broker" | "closed-by-client" | "not-captured" | "no-response";
 
 /** An error code in a response, and the entry that has it. */
 export interface EntryError {

@@ -11,7 +11,7 @@ export function countRecords(records: Uint8Array | null): number {
   const view = wholeView(records.buffer);
   const end = records.byteOffset + records.length;
   let count = 0;
-  for (let at = records.byteOffset; at + BATCH.magic.at < end; ) {
+  for (let at = records.byteOffset; at + BATCH.magic.at < end;) {
     const next = batchEnd(view, at);
     if (next > end) break;
     if (view.getUint8(at + BATCH.magic.at) !== 2 || next < at + BATCH_HEADER_SIZE) return Number.NaN;

@@ -67,7 +67,7 @@ export function* readIndex(
 export function lookUp(bytes: Uint8Array, relativeOffset: bigint): number {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   let found = 0;
-  for (let low = 0, high = bytes.length >> 3; low < high; ) {
+  for (let low = 0, high = bytes.length >> 3; low < high;) {
     const middle = (low + high) >> 1;
     const position = view.getInt32(8 * middle + 4);
     if (position <= 0 || view.getInt32(8 * middle) > relativeOffset) high = middle;
@@ -103,7 +103,7 @@ function* readFixed(
   const fields = Object.entries(sizes);
   const entrySize = fields.reduce((sum, [, size]) => sum + size, 0);
   const rest = (bytes.length - start) % entrySize;
-  for (let at = start; at < Math.min(end, bytes.length - rest); ) {
+  for (let at = start; at < Math.min(end, bytes.length - rest);) {
     const entry: IndexEntry = {};
     for (const [name, size] of fields) {
       entry[name] = size === 8 ? view.getBigInt64(at) : BigInt(size === 4 ? view.getInt32(at) : view.getInt16(at));

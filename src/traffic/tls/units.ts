@@ -32,7 +32,7 @@ export class Units {
 
   /** Each unit is valid until the next one. */
   *push(bytes: Uint8Array): Generator<Uint8Array> {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const size = this.#filled === 0 ? this.#sizeAt(bytes, at, bytes.length) : Number.POSITIVE_INFINITY;
       if (at + size <= bytes.length) {
         yield bytes.subarray(at, at + size);

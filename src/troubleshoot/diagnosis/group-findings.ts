@@ -75,7 +75,7 @@ function rootsOf(
 ): Map<Described, Described> {
   const rootOf = (one: Described): Described => {
     const seen = new Set<Described>();
-    for (let root = one; !seen.has(root); ) {
+    for (let root = one; !seen.has(root);) {
       const cause = root.kind.role === "harm" ? undefined : causes.get(root);
       if (!cause) return root;
       seen.add(root);

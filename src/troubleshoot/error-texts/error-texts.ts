@@ -95,7 +95,7 @@ export function errorFinder(catalog: Catalog, clients: ClientErrors = JSON.parse
 
   return (words) => {
     const mentions: PlacedMention[] = [];
-    for (let at = 0; at < words.count; ) {
+    for (let at = 0; at < words.count;) {
       const sentence = sentenceAt(words, at);
       const code = sentence?.code ?? codeNamed(words, at);
       if (code) {

@@ -118,7 +118,7 @@ async function watch(sampler: Sampler, seconds: number, { signal, onProgress }: 
     (1000 * seconds) / MAX_SAMPLES,
     MS_PER_PARTITION * sampler.partitions.length,
   );
-  for (let isLast = false; !isLast && sampler.hasGroups && !signal?.aborted; ) {
+  for (let isLast = false; !isLast && sampler.hasGroups && !signal?.aborted;) {
     const now = performance.now();
     const next = Math.max(sampler.began + interval, now + MIN_PAUSE_MS);
     isLast = next + interval / 2 > end;

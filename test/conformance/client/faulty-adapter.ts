@@ -44,7 +44,7 @@ async function produce() {
 }
 
 async function consume() {
-  for (let fetchOffset = 0n; ; ) {
+  for (let fetchOffset = 0n; ;) {
     const topics = [{ topic: "a", partitions: [{ fetchOffset, partitionMaxBytes: 1 << 20 }] }];
     const { responses } = await connection.send(requests.Fetch(12), { maxWaitMs: 100, isolationLevel: 1, topics });
     for (const batch of readBatches(responses[0]!.partitions[0]!.records!).batches) {

@@ -22,7 +22,7 @@ test("bytes leave as they arrived, in pieces of any size, and earlier pieces sta
   const all = Uint8Array.from({ length: 50_000 }, (_, i) => i * 7);
   const queue = new ByteQueue();
   const pieces: Uint8Array[] = [];
-  for (let at = 0; at < all.length; ) {
+  for (let at = 0; at < all.length;) {
     const end = Math.min(all.length, at + Math.floor(random() * 300));
     queue.push(all.subarray(at, end));
     at = end;

@@ -66,7 +66,7 @@ describe("the frames of real clients", () => {
         const smaller = chunks.flatMap(([direction, chunk]): Chunk[] => {
           if (typeof chunk === "number") return [[direction, chunk]];
           const parts: Chunk[] = [];
-          for (let at = 0; at < chunk.length; ) {
+          for (let at = 0; at < chunk.length;) {
             const end = at + 1 + Math.floor(random() * largest);
             parts.push([direction, chunk.subarray(at, end)]);
             at = end;

@@ -56,7 +56,7 @@ describe("a server's reader", () => {
     for (const largest of [1, 7, 100, 5_000, 1_000_000]) {
       const reader = createFrameReader("server");
       const bodies: string[] = [];
-      for (let at = 0; at < stream.length; ) {
+      for (let at = 0; at < stream.length;) {
         const end = at + 1 + Math.floor(random() * largest);
         bodies.push(...bodiesOf([...reader.push(stream.slice(at, end))]));
         at = end;

@@ -12,7 +12,7 @@ test("frames stay valid until the next push, also after a break and with one rea
   const stream = Buffer.concat(frames);
   const reader = createFrameReader("server", { reuseMemory: true });
   const chunk = Buffer.alloc(5000);
-  for (let at = 0, count = 0; count < frames.length; ) {
+  for (let at = 0, count = 0; count < frames.length;) {
     const size = stream.copy(chunk.fill(0), 0, at, at + Math.ceil(5000 ** random()));
     at += size;
     const received = [];

@@ -27,7 +27,7 @@ export function readByCursor(partition: Partition, fetchOffset: bigint, cursor =
     size === -1 ? null : toHex(cursor.bytes.subarray(start, start + size));
   const rows = [];
   try {
-    for (cursor.open(partition, fetchOffset); cursor.next(); )
+    for (cursor.open(partition, fetchOffset); cursor.next();)
       rows.push([
         ...[cursor.offset, cursor.timestamp],
         ...[readRange(cursor.keyStart, cursor.keySize), readRange(cursor.valueStart, cursor.valueSize)],

@@ -165,7 +165,7 @@ describe("the cursor's headers", () => {
     const records = Buffer.concat(batches);
     const cursor = new RecordCursor();
     const kept = [];
-    for (cursor.open({ records }, 0n); cursor.next(); ) kept.push(cursor.headers()[0]!);
+    for (cursor.open({ records }, 0n); cursor.next();) kept.push(cursor.headers()[0]!);
     records.fill(0);
     expect(kept.map(({ value }) => Buffer.from(value!).toString())).toEqual(values);
   });
@@ -189,7 +189,7 @@ describe("the cursor's headers", () => {
     });
     const cursor = new RecordCursor();
     const texts = [];
-    for (cursor.open({ records }, 0n); cursor.next(); ) texts.push(cursor.headerTexts());
+    for (cursor.open({ records }, 0n); cursor.next();) texts.push(cursor.headerTexts());
     expect(texts).toEqual([[null, "", "Zoë 🚀", "a\ufffd"].map((value) => ({ key: "id", value })), []]);
     expect(() => cursor.headerTexts()).toThrow("the cursor isn't on a record");
   });

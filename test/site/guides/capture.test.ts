@@ -22,7 +22,7 @@ function packetsOf(capture: Uint8Array): Packet[] {
   const view = new DataView(capture.buffer, capture.byteOffset, capture.length);
   expect([view.getUint32(0), view.getUint32(20)]).toEqual([0xa1b2c3d4, 1]);
   const packets: Packet[] = [];
-  for (let at = 24; at < capture.length; ) {
+  for (let at = 24; at < capture.length;) {
     const frame = capture.subarray(at + 16, at + 16 + view.getUint32(at + 8));
     const ip = frame.subarray(14);
     const tcp = ip.subarray(20);

@@ -92,7 +92,7 @@ const hasBatches = (name: string): boolean => /\.(?:log|checkpoint)$/.test(name)
 function startsIn(name: string, bytes: Buffer): number[] {
   const size = { index: 8, timeindex: 12, txnindex: 34, snapshot: 46 }[basename(name).split(".")[1]!];
   const starts = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     starts.push(at);
     if (hasBatches(name)) at += at + 12 <= bytes.length ? 12 + bytes.readUInt32BE(at + 8) : 12;
     else at = size ? at + size : bytes.indexOf("\n", at) + 1 || bytes.length;

@@ -35,7 +35,7 @@ test.each([1, 3, 5, 7, 9, 11])("chunks are freed, but only after their last fram
     Array.from({ length: 30 }, (_, i) => produce(i, [batch(-1, 0, Math.floor(random() ** 3 * 200_000))])),
   );
   const chunks: Buffer[] = [];
-  for (let at = 0; at < sent.length; ) {
+  for (let at = 0; at < sent.length;) {
     const chunk = Buffer.from(new Uint8Array(sent.subarray(at, at + 1 + Math.floor(random() * 65_536))).buffer);
     at += chunk.length;
     if (chunk.length > 20_000) chunks.push(chunk);

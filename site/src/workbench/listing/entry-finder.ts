@@ -112,7 +112,7 @@ export class EntryFinder {
   #withText(text: string, among: Chosen, before?: string, found: Chosen = new Uint8Array(among.length)): Chosen {
     const [all, ends] = [this.#text, this.#ends];
     let index = 0;
-    for (let at = all.indexOf(text); at >= 0; ) {
+    for (let at = all.indexOf(text); at >= 0;) {
       while (ends[index]! <= at) index++;
       const isMatch = before?.includes(all[at - 1]!) ?? true;
       if (isMatch && among[index]) found[index] = 1;

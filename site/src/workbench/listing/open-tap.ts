@@ -114,7 +114,7 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
   };
   // A tap that can't be reached looks like one that has stopped, so the page never gives up.
   const follow = async (): Promise<void> => {
-    for (let shown: string | undefined; ; ) {
+    for (let shown: string | undefined; ;) {
       await new Promise((resolve) => setTimeout(resolve, shown === undefined ? POLL_MS : STOPPED_POLL_MS));
       const failure = await poll().then(
         () => undefined,

@@ -73,7 +73,7 @@ export async function readLog(scene: ClientScene, partition: PartitionAddress, i
   const deadline = Date.now() + limitMs;
   let lastProgressTime = Date.now();
   let firstEnd: number | undefined;
-  for (let recordCount = 0; recordCount < MAX_RECORDS && Date.now() < deadline; ) {
+  for (let recordCount = 0; recordCount < MAX_RECORDS && Date.now() < deadline;) {
     const { records, nextOffset, visibleEnd, isHeldBack } = await fetchNames(
       client,
       partition,

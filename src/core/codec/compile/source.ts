@@ -133,7 +133,7 @@ export function runsOf(
   fits: (type: TypeLayout) => boolean,
 ): ReadonlyMap<FieldLayout, RunPlace> {
   const places = new Map<FieldLayout, RunPlace>();
-  for (let from = 0; from < fields.length; ) {
+  for (let from = 0; from < fields.length;) {
     let to = from;
     while (to < fields.length && fits(fields[to]!.type)) to++;
     const run = fields.slice(from, to);

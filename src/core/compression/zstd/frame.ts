@@ -23,7 +23,7 @@ export function readFrame(input: ZstdInput, header: ZstdFrameHeader, output: Out
   const maxBlock = Math.min(window, MAX_BLOCK);
   const state: FrameState = { input, output, start, maxBlock, huffman, described, tables: [], offsets: [1, 4, 8] };
   let at = header.end;
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     expectBytes(input, at, 3);
     const word = input.view.getUint32(at, true) & 0xff_ffff;
     isLast = (word & 1) === 1;

@@ -52,7 +52,7 @@ function readWeights(input: ZstdInput, start: number, end: number): number {
   if (left < 0) throw corrupt("zstd: truncated Huffman table", from);
   let state = bitsAt(input, from, left + log, log);
   let other = bitsAt(input, from, left, log);
-  for (let count = 0; count < MAX_SYMBOLS - 2; ) {
+  for (let count = 0; count < MAX_SYMBOLS - 2;) {
     weights[count++] = cells[2 * state + 1]!;
     const step = cells[2 * state]!;
     left -= step >> 16;

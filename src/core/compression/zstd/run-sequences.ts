@@ -78,7 +78,7 @@ function decodeSequences(state: FrameState, bitCount: number, count: number, sta
   left -= matchTable.log;
   let matchState = bitsAt(left, matchTable.log) << 1;
   let size = 0;
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const width = offsetCells[offsetState | 1]!;
     left = (left - width) | 0;
     const low = width <= 25 ? bitsAt(left, width) : bitsAt(left, 16) | (bitsAt(left + 16, width - 16) << 16);

@@ -49,7 +49,7 @@ export function readAvroContainer(bytes: Uint8Array, onMissingCodec: () => void)
   const framing = new ItemReader(bytes, MAGIC.length).run((reader) => {
     header = readHeader(reader, onMissingCodec);
     addMark(root, "header", reader.position);
-    for (let room = maxInflatedSize(bytes.length); reader.position < reader.limit; ) {
+    for (let room = maxInflatedSize(bytes.length); reader.position < reader.limit;) {
       if (blocks.length === MAX_BLOCKS) reader.fail(`expected at most ${counted(MAX_BLOCKS, "block")}, got more`);
       blocks.push(readBlock(reader, header, room));
       room -= blocks.at(-1)!.content.length;

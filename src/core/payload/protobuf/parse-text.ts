@@ -184,7 +184,7 @@ class TextParser {
   #skipBrackets(opening: string, closing: string): void {
     const tokens = this.#tokens;
     tokens.expect(opening);
-    for (let depth = 1; depth > 0; ) {
+    for (let depth = 1; depth > 0;) {
       if (tokens.current === "") tokens.unexpected(`"${closing}"`);
       const token = tokens.take();
       depth += Number(token === opening) - Number(token === closing);

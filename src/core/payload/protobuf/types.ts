@@ -3,12 +3,7 @@ export const WIRE = { varint: 0, i64: 1, len: 2, startGroup: 3, endGroup: 4, i32
 
 /** The name of a scalar type. */
 export type ScalarName =
-  | `${"int" | "uint" | "sint" | "fixed" | "sfixed"}${32 | 64}`
-  | "double"
-  | "float"
-  | "bool"
-  | "string"
-  | "bytes";
+  `${"int" | "uint" | "sint" | "fixed" | "sfixed"}${32 | 64}` | "double" | "float" | "bool" | "string" | "bytes";
 
 /** The wire type of each scalar type. */
 export const SCALAR_WIRE_TYPES: Readonly<Record<ScalarName, number>> = {
@@ -50,10 +45,7 @@ export interface ProtoEnum {
 
 /** The type of a field, ready for reading. `label` is its name in trees. It's unknown if its import is missing. */
 export type ProtoType =
-  | { kind: "scalar"; label: ScalarName }
-  | { kind: "unknown"; label: string }
-  | ProtoEnum
-  | ProtoMessage;
+  { kind: "scalar"; label: ScalarName } | { kind: "unknown"; label: string } | ProtoEnum | ProtoMessage;
 
 /** A field of a message. */
 export interface ProtoField {

@@ -139,7 +139,7 @@ function createCharacterCountWay(type: TypeWithLength, price: NumberPrice): WayO
       const count = bytes.length(at, LENGTH_SIZES[type.length]);
       if (count <= 0 || count > MAX_COUNTED_CHARACTERS) return undefined;
       let end = start;
-      for (let left = count; left > 0; ) {
+      for (let left = count; left > 0;) {
         const size = measureCharacter(bytes, end);
         if (size === undefined) return undefined;
         end += size;
@@ -196,7 +196,7 @@ function priceText(bytes: PricedBytes, start: number, end: number): number {
   const bits = bytes.textBits(start, end);
   const ceiling = OTHER_SCRIPT + bytes.rawBits(start, end);
   if (bits <= ceiling) return bits;
-  for (let at = start; at < Math.min(end, bytes.size, start + CHECKED_CHARACTERS); ) {
+  for (let at = start; at < Math.min(end, bytes.size, start + CHECKED_CHARACTERS);) {
     const size = measureCharacter(bytes, at);
     if (size === undefined) return bits;
     at += size;

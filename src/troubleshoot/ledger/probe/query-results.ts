@@ -6,10 +6,7 @@ import { BROKER_RESOURCE } from "./asked-brokers.ts";
 
 /** An API. If the probe has several uses for it, the use follows, except for the main one. */
 export type Query =
-  | ApiName
-  | `ListOffsets ${"stable" | "start"}`
-  | `${"Metadata" | "DescribeConfigs"} broker`
-  | "Metadata related";
+  ApiName | `ListOffsets ${"stable" | "start"}` | `${"Metadata" | "DescribeConfigs"} broker` | "Metadata related";
 
 /** How a request of the probe ended. */
 export interface QueryResult extends Sighting, Pick<Exchange, "outcome" | "throttleMs"> {

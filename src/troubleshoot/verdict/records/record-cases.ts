@@ -18,15 +18,7 @@ import { fateOf, offsetOf, type WatchedRecord, type WatchedTry } from "./watched
  * - `keyless`: the application sent it again after later ones, but it has no key, so its order may or may not matter.
  */
 export type RecordCase =
-  | Harm
-  | "overtaken"
-  | "keyless"
-  | "unconfirmed"
-  | "unanswered"
-  | "ambiguous"
-  | "aborted"
-  | "torn"
-  | "unopened";
+  Harm | "overtaken" | "keyless" | "unconfirmed" | "unanswered" | "ambiguous" | "aborted" | "torn" | "unopened";
 
 /** Returns a try for each copy of a record in the log. A broker stores a sequence number once. */
 export function copiesOf(record: WatchedRecord): WatchedTry[] {

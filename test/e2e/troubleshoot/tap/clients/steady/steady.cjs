@@ -65,7 +65,7 @@ async function produce() {
   const tries = settings["app.resend"] ? setting("app.tries") : 1;
   const startMs = Date.now();
   const inFlight = new Set();
-  for (let first = 0; first < setting("app.count"); ) {
+  for (let first = 0; first < setting("app.count");) {
     await sleep(setting("app.partitions") * setting("app.pause.ms"));
     const end = Math.min(setting("app.count"), Math.ceil((Date.now() - startMs) / setting("app.pause.ms")));
     const numbers = range(first, end);
