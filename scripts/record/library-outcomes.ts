@@ -1,5 +1,5 @@
 // Writes `src/core/library-outcomes/recorded.json`: what four real libraries do when one field of Kafka's responses is
-// null, empty or negative. It needs Java 17, Maven, Go and Python, and takes about 40 minutes.
+// null, empty or negative. It needs Java 25, Maven, Go and Python, and takes about 40 minutes.
 //
 //   npm run script -- record/library-outcomes                  runs the trials that aren't in the journal yet
 //   npm run script -- record/library-outcomes --only PATTERN   runs the trials that match again, and keeps the others
@@ -12,9 +12,10 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { USE_CHECKS, type UseCheck } from "../../src/conformance/broker/uses/uses.ts";
+import type { RealClient } from "../../test/e2e/clients/uses/real-clients.ts";
 import { NEWEST_RELEASE } from "../catalog/releases.ts";
 import { Journal } from "./library-outcomes/journal.ts";
-import { type ClientPair, prepareClientPair } from "./library-outcomes/launchers.ts";
+import { prepareLimitedClient } from "./library-outcomes/limited-client.ts";
 import { collectKafkaSends, planTrials } from "./library-outcomes/plan-trials.ts";
 import { findEarlierOutcome, INSTALLED_LIBRARIES, writeRecording } from "./library-outcomes/recording.ts";
 import { runTrial, type TrialResult } from "./library-outcomes/run-trial.ts";
@@ -40,8 +41,8 @@ const results = new Journal<TrialResult>(join(cache, "trials.jsonl"));
 // Kafka and the libraries are ended on exit, which a signal would skip.
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
 
-const clients = new Map<string, ClientPair>();
-for (const library of Object.keys(INSTALLED_LIBRARIES)) clients.set(library, await prepareClientPair(library));
+const clients = new Map<string, RealClient>();
+for (const library of Object.keys(INSTALLED_LIBRARIES)) clients.set(library, await prepareLimitedClient(library));
 const surveys = await surveyKafka(KAFKA);
 const kafkaSends = collectKafkaSends([...surveys, ...(await surveyKafka(OLDER_KAFKA))]);
 // A second member gets the same fields as the first. It only adds to the values that Kafka sends.
@@ -54,8 +55,6 @@ for (const { id } of trials) {
   const result = results.get(id);
   if (result && !result.outcome) console.log(`Left out ${id}: ${result.runs.map(({ ending }) => ending).join(", ")}`);
 }
-// The shared JVMs would keep this process alive.
-process.exit();
 
 async function surveyKafka(release: string): Promise<[UseCheck, Survey][]> {
   const journal = new Journal<Survey>(join(cache, `surveys-${release}.jsonl`));

@@ -3,7 +3,6 @@ import { randomUUID } from "node:crypto";
 import type { LibraryOutcome } from "../../../src/core/library-outcomes/index.ts";
 import { type ChangeScope, OddValueEdit } from "../../../test/e2e/clients/uses/odd-value-edit.ts";
 import type { RealClient } from "../../../test/e2e/clients/uses/real-clients.ts";
-import type { ClientPair } from "./launchers.ts";
 import type { Trial } from "./plan-trials.ts";
 import type { UseRunner } from "./use-runner.ts";
 
@@ -21,20 +20,20 @@ export interface TrialResult {
   runs: TrialRun[];
 }
 
-export async function runTrial(runner: UseRunner, clients: ClientPair, trial: Trial): Promise<TrialResult> {
-  const result = await runAndConfirm(runner, clients, trial);
+export async function runTrial(runner: UseRunner, client: RealClient, trial: Trial): Promise<TrialResult> {
+  const result = await runAndConfirm(runner, client, trial);
   if (result.outcome !== "stops") return result;
   if (trial.scope === "swap") return { ...result, outcome: "stopsAtOne" };
   if (!trial.change.includes(".configs.")) return result;
-  const atOne = await runAndConfirm(runner, clients, { ...trial, scope: "one" });
+  const atOne = await runAndConfirm(runner, client, { ...trial, scope: "one" });
   return { outcome: atOne.outcome === "stops" ? "stopsAtOne" : "stops", runs: [...result.runs, ...atOne.runs] };
 }
 
-async function runAndConfirm(runner: UseRunner, clients: ClientPair, trial: Trial): Promise<TrialResult> {
-  const first = await runOnce(runner, clients[0], trial);
+async function runAndConfirm(runner: UseRunner, client: RealClient, trial: Trial): Promise<TrialResult> {
+  const first = await runOnce(runner, client, trial);
   if (first.ending === "void") return { outcome: undefined, runs: [first] };
   if (first.ending === "finishes") return { outcome: "finishes", runs: [first] };
-  const second = await runOnce(runner, clients[1], trial);
+  const second = await runOnce(runner, client, trial);
   return { outcome: second.ending === first.ending ? first.ending : undefined, runs: [first, second] };
 }
 

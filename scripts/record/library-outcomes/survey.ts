@@ -5,8 +5,8 @@ import type { UseCheck } from "../../../src/conformance/broker/uses/uses.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import type { DecodedFrame } from "../../../src/core/protocol/index.ts";
 import { OddValueEdit } from "../../../test/e2e/clients/uses/odd-value-edit.ts";
+import type { RealClient } from "../../../test/e2e/clients/uses/real-clients.ts";
 import { hideOtherRuns, isNumeric, listResponseFields } from "../../../test/e2e/clients/uses/response-fields.ts";
-import type { ClientPair } from "./launchers.ts";
 import type { UseRunner } from "./use-runner.ts";
 
 /** What one library gets in one use. Each entry is a path and an oddity: `Metadata.brokers.rack null`. */
@@ -23,13 +23,13 @@ export interface Survey {
  */
 export async function surveyUse(
   runner: UseRunner,
-  clients: ClientPair,
+  client: RealClient,
   check: UseCheck,
   highestMetadata = Infinity,
 ): Promise<Survey> {
   const sent = new Set<string>();
   const isPossible = new Map<string, boolean>();
-  for (const client of clients) {
+  for (let run = 0; run < 2; run++) {
     const name = randomUUID();
     const responses: DecodedFrame[] = [];
     const { isFinished, errors } = await runner.play(client, check, name, (response) => {

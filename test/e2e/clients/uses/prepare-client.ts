@@ -29,7 +29,7 @@ export async function prepareRealClient(name: string): Promise<RealClient> {
 }
 
 /** Compiles a file, and returns its command. It gets the options and the class path of the command `base`. */
-export async function compileJava(file: string, mainClass: string, base: string[]): Promise<string[]> {
+async function compileJava(file: string, mainClass: string, base: string[]): Promise<string[]> {
   const cwd = copyAdapter(file);
   // With the adapter's class path in front, the program can use the adapter's archive of loaded classes.
   const classPath = ["-cp", [base[base.indexOf("-cp") + 1], cwd].join(delimiter)];
