@@ -29,7 +29,7 @@ class ErrorCodes {
 
 /**
  * Reads the error codes from the classes of a kafka-clients jar.
- * @throws Error if there is no Java 11 or newer
+ * @throws Error if there is no Java
  */
 export function readErrorCodes(clientsJar: string): ErrorCode[] {
   return printErrors(clientsJar).map(([code, name, retriable]) => ({

@@ -6,7 +6,7 @@ import { stripVTControlCharacters } from "node:util";
 /** Folder for jars and the programs that read them. */
 export const JAR_DIRECTORY: string = fileURLToPath(new URL("../../.cache/jars/", import.meta.url));
 
-const PLUGIN = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1";
+const PLUGIN = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0";
 
 /** Maven coordinates of a jar. */
 export interface Jar {
