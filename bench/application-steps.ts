@@ -1,7 +1,7 @@
 // `npm run bench -- application-steps [STEP...]`: proves the applications that a failed cell names. For each step of
 // `APPLICATION_STEPS`, a proxy before Kafka 4.4 gets only that step wrong. kwire must blame the step, and each of its
 // applications must fail. The control, `none`, runs them all through a proxy without a fault.
-// You need Java 17 and Maven. It takes about 20 minutes.
+// You need Java 25 and Maven. It takes about 20 minutes.
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 // `npm run bench -- applications 127.0.0.1:PORT`: runs real applications against a broker, and prints which ones work.
 // They are Kafka Streams, Connect, Flink and Kafka's tools. Each run checks its records or its output.
-// You need Java 17 and Maven. Use a broker whose data you can delete, because the runs leave topics and groups.
+// You need Java 25 and Maven. Use a broker whose data you can delete, because the runs leave topics and groups.
 //
 //   --only NAMES   Runs or their first words, such as `streams,flink-timestamp`. applications/runs.ts lists them.
 //   --seconds N    The time limit of each run. The default is 90. Raise it on a busy machine.

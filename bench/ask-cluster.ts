@@ -1,5 +1,5 @@
 // Compares `kwire diagnose --to` with kafka-consumer-groups.sh, on three brokers with 5,000 partitions and 500 groups.
-// Needs Java 17, Maven and GNU time. Build the package first.
+// Needs Java 25, Maven and GNU time. Build the package first.
 // Run: node bench/ask-cluster.ts [--groups 500] [--pairs 5]
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";

@@ -1,5 +1,5 @@
 // Confirms on real Kafka each way in which a library's default settings lose records. A small program runs under a
-// fault, without and with the remedy from `catalog/clients/defaults/`. Needs Java 17, Maven, Python 3 and Go.
+// fault, without and with the remedy from `catalog/clients/defaults/`. Needs Java 25, Maven, Python and Go.
 // Run: node bench/client-defaults.ts [LIBRARY...]
 //
 // It writes the counts to `catalog/clients/default-trials.json`, and fails if a loss doesn't show or a remedy loses records.

@@ -1,5 +1,5 @@
 // Repeats on real Kafka the lost and duplicated records that the client checks find. A shipped adapter gets a job
-// through the tap, and its results are compared with the log. Needs Java 17, Maven, Python 3 and Go.
+// through the tap, and its results are compared with the log. Needs Java 25, Maven, Python and Go.
 // Run: node bench/client-losses.ts [--measure [--release RELEASE]...] [NAME...]
 //
 // `--measure` counts the failures of each release and remedy, and writes them to `catalog/clients/trials/`.

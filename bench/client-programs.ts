@@ -1,5 +1,5 @@
 // Runs the programs of `examples/losses/` on real Kafka, with several releases of their libraries and with remedies.
-// Writes the counts to `catalog/clients/trials/`. Needs Java 17, Maven and Python 3, and for wrappers Go and Rust.
+// Writes the counts to `catalog/clients/trials/`. Needs Java 25, Maven and Python, and for wrappers Go and Rust.
 // Run: node bench/client-programs.ts [--release VERSION] [--broker HOST:PORT] [FILE...]
 import { parse } from "node:path";
 import { parseArgs } from "node:util";

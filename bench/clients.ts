@@ -1,5 +1,5 @@
 // Runs `kwire test client` on the libraries with a shipped adapter, and writes the data of the site's pages.
-// Needs Java 17, Maven, Python 3 and Go. With names or --only, the other libraries and checks keep their results.
+// Needs Java 25, Maven, Python and Go. With names or --only, the other libraries and checks keep their results.
 // Run: node bench/clients.ts [--only ID]... [LIBRARY...]
 //
 // Each failure and timeout needs its cause in `catalog/clients/confirmations.json`, or the site doesn't build. Write a

@@ -1,5 +1,5 @@
 // Runs `kwire test codec` on nine libraries, and says whether it finds their known bugs.
-// Needs `npm run build -- --package`, GNU time, Python 3.11, Go and Rust.
+// Needs `npm run build -- --package`, GNU time, Python, Go and Rust.
 // Run: node bench/codecs.ts [LIBRARY...] [--baseline COMMAND]
 // With --baseline, kwire and that command take five turns each, and you get the ratio of their median times.
 //

@@ -1,4 +1,4 @@
-// Counts the false alarms of `kwire test broker` on real Kafka, and times it. Needs Java 17 and Maven.
+// Counts the false alarms of `kwire test broker` on real Kafka, and times it. Needs Java 25 and Maven.
 // Each release gets a new cluster of one node, and one of three. Every second run goes through `kwire tap`,
 // and every third has 8 jobs.
 // Run: node bench/conformance.ts [RELEASES=3.9.2,NEWEST] [NODES=1,3] [RUNS=5]

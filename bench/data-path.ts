@@ -1,5 +1,5 @@
 // Records in Produce and Fetch, end to end: kwire next to Java, franz-go and @platformatic/kafka.
-// `README.md` has the figures. You need the built package, Java 17, Maven and Go.
+// `README.md` has the figures. You need the built package, Java 25, Maven and Go.
 // `--rows REGEX` and `--columns REGEX` choose a part of the table. `--package FOLDER` adds a column for another build of kwire.
 //
 // The column "simple" uses `encodeBatch` and `iterateRecords`. "fast" uses `encodeBatchInto`, `reuseMemory` and

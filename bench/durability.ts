@@ -1,4 +1,4 @@
-// `npm run bench -- durability MODE`: the durability checks on real Kafka. You need Java 17 and Maven.
+// `npm run bench -- durability MODE`: the durability checks on real Kafka. You need Java 25 and Maven.
 //   runs VERSIONS COUNT [--busy]   COUNT whole runs on each version, such as 3.9.2,4.4.0. --busy adds two busy threads per core.
 //   alone VERSION [SHARD/COUNT]    each check in a run of its own. 1/4 takes every fourth check, from the first.
 //

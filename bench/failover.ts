@@ -1,5 +1,5 @@
 // `npm run bench -- failover VERSION COUNT [--busy] [--controller] [--short-sessions] [-- FLAGS]`: `kwire test cluster` on three nodes of real Kafka.
-// You need Java 17 and Maven. --busy adds two busy threads per core. FLAGS go to kwire, such as `--acks 1 --only alone`.
+// You need Java 25 and Maven. --busy adds two busy threads per core. FLAGS go to kwire, such as `--acks 1 --only alone`.
 // --controller runs the controller as a fourth process. --short-sessions also makes it drop a broker within a second.
 // Without FLAGS, any failure is a false alarm.
 

@@ -1,6 +1,6 @@
 // `npm run bench -- kafkajs-adapter [ROUNDS]`: the CPU time per record of kafkajs with the adapter of
 // `docs/existing-client.md`, as a share of the original's. It runs that guide's program against Kafka 4.4, in a new
-// process for each turn. You need the built package, Java 17 and Maven.
+// process for each turn. You need the built package, Java 25 and Maven.
 import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Cluster } from "../test/e2e/kafka/cluster.ts";

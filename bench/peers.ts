@@ -1,5 +1,5 @@
 // `node bench/peers.ts`: how many times as fast kwire is as Java's own code, kafkajs and @platformatic/kafka, on the same
-// bytes in one run. Kafka's code writes those bytes. Needs the built package, Java 17 and Maven.
+// bytes in one run. Kafka's code writes those bytes. Needs the built package, Java 25 and Maven.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 // `node bench/real-sockets.ts [ROUNDS]`: Java and kwire write and read records through loopback sockets, against Kafka 4.4.
-// You need the built package, Java 17, Maven and 2 GB of disk. The columns and workloads are those of `data-path.ts`.
+// You need the built package, Java 25, Maven and 2 GB of disk. The columns and workloads are those of `data-path.ts`.
 //
 // Each client has one connection, and one request in flight. Java uses Kafka's classes for messages, records and
 // sockets, without KafkaProducer and KafkaConsumer. The clients warm up in memory, and then for three rounds.

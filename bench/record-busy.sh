@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # `bench/record-busy.sh FILE`: records a cluster of three brokers under the load of `busy-clients.py`, with the traffic between the brokers.
-# You need root, tcpdump, Java, Maven and Python 3. Everything runs on 127.0.0.1, on ports 24010 to 24033.
+# You need root, tcpdump, Java, Maven and Python. Everything runs on 127.0.0.1, on ports 24010 to 24033.
 set -euo pipefail
 
 here=$(cd "$(dirname "$0")" && pwd)

@@ -1,5 +1,5 @@
 // `npm run bench -- uses-on-brokers [BROKERS=kfake-2026,librdkafka,noida-db]`: compares the table of uses with the real
-// libraries, on other implementations of a broker. You need Java 17, Maven, Python and Go.
+// libraries, on other implementations of a broker. You need Java 25, Maven, Python and Go.
 // For other brokers, add `--start COMMAND`. The shell runs it with NAME, PORT and an empty folder DIR in its environment.
 //
 // Use an idle machine, because a slow library counts as stopped.

@@ -1,6 +1,6 @@
 // `npm run bench -- uses [--only PATTERN]`: checks that the table of uses has the recorded outcomes of the real libraries.
 // A proxy before Kafka 4.4 repeats each recorded change for kwire's imitations. A cell can still differ, because its
-// script judges the response too. `--only` keeps the changes that match a regular expression. You need Java 17 and Maven.
+// script judges the response too. `--only` keeps the changes that match a regular expression. You need Java 25 and Maven.
 import { parseArgs } from "node:util";
 import { USE_CHECKS } from "../src/conformance/broker/uses/uses.ts";
 import { findLibraryOutcome, isSentByKafka, type Oddity } from "../src/core/library-outcomes/index.ts";

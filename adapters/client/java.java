@@ -1,4 +1,4 @@
-// kwire's adapter for Kafka's Java client. Save it as adapter.java. It needs Java 17, kafka-clients 4.4.0 and
+// kwire's adapter for Kafka's Java client. Save it as adapter.java. It needs Java 25, kafka-clients 4.4.0 and
 // jackson-databind. Kafka's download has both libraries:
 //
 //   javac -cp "$KAFKA_HOME/libs/*" adapter.java

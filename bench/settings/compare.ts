@@ -1,6 +1,6 @@
 /**
  * Gives generated files to kwire, and to Spring Boot, the JDK's JAAS reader, librdkafka and Compose. It needs no broker,
- * but Java 17, Maven, Python's confluent-kafka and docker-compose.
+ * but Java 25, Maven, Python's confluent-kafka and docker-compose.
  *
  *     node bench/settings/compare.ts [--seed 1] [--count 200] [--save] [spring] [jaas] [librdkafka] [compose]
  *

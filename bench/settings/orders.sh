@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks which of two sources wins in Spring Boot and in SmallRye Config. Needs Java 17 and Maven.
+# Checks which of two sources wins in Spring Boot and in SmallRye Config. Needs Java 25 and Maven.
 set -euo pipefail
 cd "$(dirname "$0")"
 work=$(mktemp -d)

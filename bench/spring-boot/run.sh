@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs a Spring Boot application over SASL_SSL with each profile of its file, then gives that file to kwire.
-# Needs Java 17 and Maven.
+# Needs Java 25 and Maven.
 set -euo pipefail
 cd "$(dirname "$0")"
 broker=../../test/e2e/kafka/broker.sh

@@ -1,6 +1,6 @@
 // Writes `src/conformance/broker/census/census.json`: the versions and shapes of the requests that five libraries and
 // Kafka's tools send to a real broker. Each of them gets its own tap, so the sender of each request is certain.
-// It needs Java 17, Maven, Go and Python. Batching depends on timing, so two runs can differ in a few shapes.
+// It needs Java 25, Maven, Go and Python. Batching depends on timing, so two runs can differ in a few shapes.
 import { writeFileSync } from "node:fs";
 import { listShapes } from "../../src/conformance/broker/census/shapes.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";

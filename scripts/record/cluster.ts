@@ -1,4 +1,4 @@
-// Records `kwire diagnose --write` on three real brokers, for a test and an example. Needs Java 17, Maven and OpenSSL.
+// Records `kwire diagnose --write` on three real brokers, for a test and an example. Needs Java 25, Maven and OpenSSL.
 // Run: npm run script -- record/cluster
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";

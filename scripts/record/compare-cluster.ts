@@ -1,6 +1,6 @@
 // Sends the same requests to a broker and to the scripted cluster, and prints where their responses differ.
 // Run: npm run script -- record/compare-cluster [HOST:PORT] [--record | --seed FIRST]
-// Without an address, it starts three nodes of Kafka, which needs Java 17 and Maven. Only name a cluster that you can
+// Without an address, it starts three nodes of Kafka, which needs Java 25 and Maven. Only name a cluster that you can
 // throw away, because about 1,000 topics stay there. `--record` saves the responses for the tests.
 // `--seed` runs only the random sequences, with other seeds.
 import { parseArgs } from "node:util";

@@ -1,4 +1,4 @@
-// Records the responses of real Kafka brokers that `kwire test broker` expects. Needs Java 17 and Maven.
+// Records the responses of real Kafka brokers that `kwire test broker` expects. Needs Java 25 and Maven.
 // Run: npm run script -- record/conformance [--only ID] [--to HOST:PORT --release 4.4]
 // With --only, the other checks keep their recordings. With --to, it records a running broker, but no logins.
 
