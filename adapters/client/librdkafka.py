@@ -2,6 +2,8 @@
 #
 #   pip install confluent-kafka==2.16.1
 #   kwire test client -- python3 adapter.py
+#
+# That release has no wheel for Python 3.15, so use Python 3.14.
 import json
 import sys
 import time

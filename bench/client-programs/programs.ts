@@ -18,6 +18,7 @@ export interface Program {
   remedies: Readonly<Record<string, readonly Edit[]>>;
 }
 
+/** The oldest releases have no wheels for today's Python, so run this benchmark with Python 3.11. */
 const CONFLUENT_RELEASES = ["2.16.2", "2.16.1", "2.10.1", "2.6.1", "2.3.0"];
 
 export const PROGRAMS: readonly Program[] = [

@@ -66,6 +66,8 @@ function project(name: string, options: object) {
         // pip compiles nothing, because the tests import few of its files. Python caches their bytecode here.
         PYTHONPYCACHEPREFIX: `${ROOT}.cache/python`,
         PYTHONDONTWRITEBYTECODE: "",
+        // pyenv reads `.python-version` here, also when a test runs Python in a temporary folder.
+        PYENV_DIR: ROOT,
         // Expected texts link to `kwire serve`, whether or not package.json has a home page.
         KWIRE_URL: "",
       },
