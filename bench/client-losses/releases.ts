@@ -36,6 +36,7 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
     build: buildWithMaven,
   },
   librdkafka: {
+    // The oldest releases have no wheels for today's Python, so run this benchmark with Python 3.11.
     releases: ["2.16.2", "2.16.1", "2.6.1", "2.3.0"],
     extension: "py",
     build: (folder, release) => buildWithPip(folder, "confluent-kafka", release),
@@ -121,7 +122,7 @@ async function buildWithNpm(folder: string, name: string, release: string): Prom
 }
 
 async function buildWithGo(cwd: string, release: string): Promise<string[]> {
-  writeFileSync(join(cwd, "go.mod"), `module adapter\n\ngo 1.26.0\n\nrequire github.com/twmb/franz-go v${release}\n`);
+  writeFileSync(join(cwd, "go.mod"), `module adapter\n\ngo 1.27.0\n\nrequire github.com/twmb/franz-go v${release}\n`);
   await run("go", ["build", "-mod=mod", "-buildvcs=false", "-o", "adapter"], { cwd });
   return [join(cwd, "adapter")];
 }

@@ -52,8 +52,7 @@ func send() {
 	}
 	queueValues(producer)
 	err = producer.Close()
-	var failures sarama.ProducerErrors
-	if hasRemedy && errors.As(err, &failures) {
+	if failures, ok := errors.AsType[sarama.ProducerErrors](err); ok && hasRemedy {
 		for _, failure := range failures {
 			fmt.Println("failed", failure.Msg.Value)
 		}
