@@ -39,7 +39,7 @@ def avro_order():
     return {
         **common_fields(),
         "amount": decimal.Decimal(rng.randrange(10**7)).scaleb(-2),
-        "at": datetime.datetime.fromtimestamp(1_772_000_000 + rng.randrange(10**7), datetime.timezone.utc),
+        "at": datetime.datetime.fromtimestamp(1_772_000_000 + rng.randrange(10**7), datetime.UTC),
         "parts": [{"delta": rng.randint(-5000, 5000), "labels": labels()} for _ in range(rng.randint(1, 5))],
     }
 

@@ -53,7 +53,7 @@ const go: Toolchain = {
 const rust: Toolchain = {
   async install(packageName, release, folder) {
     const dependency = `${packageName} = { version = "=${release}", default-features = false }`;
-    const manifest = ["[package]", 'name = "program"', 'edition = "2021"', "[dependencies]", dependency, "[workspace]"];
+    const manifest = ["[package]", 'name = "program"', 'edition = "2024"', "[dependencies]", dependency, "[workspace]"];
     writeFileSync(join(folder, "Cargo.toml"), manifest.join("\n"));
     mkdirSync(join(folder, "src"), { recursive: true });
   },

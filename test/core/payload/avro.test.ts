@@ -28,6 +28,8 @@ test.each<[unknown, string, string]>([
   [{ type: "long", logicalType: "timestamp-millis" }, "feffffffffffffffff01", "9223372036854775807"],
   [{ type: "int", logicalType: "time-millis" }, "01", "-1"],
   [{ type: "int", logicalType: "timestamp-millis" }, "02", "1"],
+  [record("R", { a: { type: "fixed", name: "F", size: 0 }, b: "long" }), "02", '{"a":"","b":1}'],
+  [{ type: "array", items: { type: "fixed", name: "F", size: 0 } }, "06 00", '["","",""]'],
   [fixed(12, "duration"), "01000000 02000000 bc0b0000", '"P1M2DT3.004S"'],
   [fixed(16, "uuid"), "00112233445566778899aabbccddeeff", '"00112233-4455-6677-8899-aabbccddeeff"'],
   [{ type: "bytes", logicalType: "big-decimal" }, "06 02fb 06", '"-0.005"'],

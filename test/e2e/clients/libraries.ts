@@ -24,7 +24,7 @@ export interface ClientLibrary {
   prepare(): Promise<string[]>;
 }
 
-const PYTHON_CODECS = ["cramjam==2.15.1", "lz4==4.4.5", "python-snappy==0.7.3", "xxhash==4.1.0", "zstandard==0.26.0"];
+const PYTHON_CODECS = ["cramjam==2.16.0", "lz4==4.4.5", "python-snappy==0.7.3", "xxhash==4.1.0", "zstandard==0.26.0"];
 const CLIENT_JARS = /^(kafka-clients|jackson-(core|databind|annotations)|slf4j-api|lz4-java|snappy-java|zstd-jni)-/;
 const QUICK_JVM = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xlog:disable"];
 

@@ -32,18 +32,18 @@ test.each(globSync(["adapters/*/*.go", "bench/codecs/kafka-go.go"], { cwd: ROOT 
 test("actionlint accepts each workflow", () => {
   expectNoFindings("go", [
     "run",
-    "github.com/rhysd/actionlint/cmd/actionlint@v1.7.7",
+    "github.com/rhysd/actionlint/cmd/actionlint@v1.7.12",
     ...globSync(".github/workflows/*.yml", { cwd: ROOT }),
   ]);
 });
 
 test("Ruff accepts each Python file", async () => {
-  const ruff = join(await installWithPip("ruff", ["ruff==0.17.8"]), "bin/ruff");
-  expectNoFindings(ruff, ["check", "--quiet", "--isolated", "--no-cache", "--select=E4,E7,E9,F", ...listSources("py")]);
+  const ruff = join(await installWithPip("ruff", ["ruff==0.17.9"]), "bin/ruff");
+  const rules = ["--target-version=py314", "--select=E4,E7,E9,F"];
+  expectNoFindings(ruff, ["check", "--quiet", "--isolated", "--no-cache", ...rules, ...listSources("py")]);
 });
 
 test("rustfmt changes no Rust file", () => {
-  // Debian 12's rustfmt lacks edition 2024, which sorts imports differently.
-  const style = "max_width=120,use_small_heuristics=Max,reorder_imports=false";
-  expectNoFindings("rustfmt", ["--check", "--edition=2021", "--config", style, ...listSources("rs")]);
+  const style = "max_width=120,use_small_heuristics=Max";
+  expectNoFindings("rustfmt", ["--check", "--edition=2024", "--config", style, ...listSources("rs")]);
 });

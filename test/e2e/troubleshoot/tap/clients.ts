@@ -52,7 +52,7 @@ export interface Clients extends Disposable {
 export async function installLibraries(): Promise<void> {
   if (existsSync(INSTALLED)) return;
   const partial = `${INSTALLED}.${process.pid}`;
-  const packages = [`confluent-kafka==${VERSIONS.librdkafka}`, "pytest==8.4.2"];
+  const packages = [`confluent-kafka==${VERSIONS.librdkafka}`, "pytest==9.2.0"];
   mkdirSync(partial, { recursive: true });
   await Promise.all([
     execute("npm", ["install", "--no-audit", "--prefix", partial, `kafkajs@${VERSIONS.kafkajs}`]),

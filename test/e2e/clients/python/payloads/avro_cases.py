@@ -24,7 +24,7 @@ def moment(rng, unit):
 
 
 def utc(time):
-    return time.replace(tzinfo=datetime.timezone.utc)
+    return time.replace(tzinfo=datetime.UTC)
 
 
 def logical(base, name, make):
@@ -113,7 +113,8 @@ class Generator:
 
     def fixed(self, depth, namespace):
         names, full_name, _ = self.name(namespace)
-        size = self.rng.choice([0, 1, 16])
+        # fastavro refuses the size 0, so test/core/payload/avro.test.ts has that case.
+        size = self.rng.choice([1, 2, 16])
         return self.define(full_name, {"type": "fixed", **names, "size": size}, lambda rng: rng.randbytes(size))
 
     def array(self, depth, namespace):

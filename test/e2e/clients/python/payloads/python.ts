@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { installPackages } from "../pip.ts";
 
 const PACKAGES = [
-  "fastavro==1.14.0",
+  "fastavro==1.16.0",
   "protobuf==7.37.1",
-  "grpcio-tools==1.86.0",
+  "grpcio-tools==1.86.1",
   "confluent-kafka[avro,json,protobuf]==2.16.2",
 ];
 const VERSIONS = PACKAGES.map((name) => /[\d.]+$/.exec(name)![0]);
