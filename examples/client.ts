@@ -22,7 +22,7 @@ class Connection {
 
   constructor(host: string, port: number) {
     this.#socket = connect(port, host);
-    this.#socket.on("data", (chunk) => this.#read(chunk));
+    this.#socket.on("data", (chunk: Buffer) => this.#read(chunk));
     this.#socket.on("error", (error) => this.#fail(error));
     this.#socket.on("close", () =>
       this.#fail(new Error("the broker closed the connection")),

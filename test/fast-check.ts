@@ -1,5 +1,5 @@
 // Tests import fast-check from here. Without a seed, it would try other values in each run.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { SEED } from "./random.ts";
 
 fc.configureGlobal({ seed: SEED });

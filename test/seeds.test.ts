@@ -7,9 +7,9 @@ import { filesBelow, readText } from "./source-file.ts";
 const SEEDED_FAST_CHECK = "test/fast-check.ts";
 const UNSEEDED = /(?:from |import\()"fast-check"|Math\.random\b/;
 
-test("fast-check uses the tests' seed", () => {
-  expect(fc.check(fc.property(fc.nat(), () => true)).seed).toBe(SEED);
-  expect(fc.sample(fc.nat())).toEqual(fc.sample(fc.nat(), { seed: SEED }));
+test("fast-check uses the tests' seed", async () => {
+  await expect(fc.assert(fc.property(fc.nat(), () => false))).rejects.toThrow(`seed: ${SEED},`);
+  expect(await fc.sample(fc.nat())).toEqual(await fc.sample(fc.nat(), { seed: SEED }));
 });
 
 test(`tests get random values from ${SEEDED_FAST_CHECK} or test/random.ts`, () => {

@@ -21,17 +21,17 @@ const ASTRO = `${ROOT}node_modules/astro/${astro.bin.astro}`;
 
 type Step = readonly [title: string, command: string, ...args: string[]];
 
-const LIBRARY: Step = ["library", "scripts/bundle-library.ts"];
-const COMMAND: Step = ["command", "scripts/bundle-command.ts"];
+const LIBRARY: Step = ["library", process.execPath, "scripts/bundle-library.ts"];
+const COMMAND: Step = ["command", process.execPath, "scripts/bundle-command.ts"];
 const PACKAGE_STEPS: readonly Step[] = [
   LIBRARY,
   // `npm run check` checks the types.
   ["declarations", "tsc", "-p", "tsconfig.build.json", "--noCheck"],
-  ["declarations, copied", "scripts/write-types.ts"],
-  ["codecs", "scripts/write-codecs.ts"],
+  ["declarations, copied", process.execPath, "scripts/write-types.ts"],
+  ["codecs", process.execPath, "scripts/write-codecs.ts"],
   ["codecs, compiled", "tsc", "-p", ".cache/codecs"],
-  ["package, trimmed", "scripts/trim-package.ts"],
-  ["runtime", "scripts/bundle-runtime.ts"],
+  ["package, trimmed", process.execPath, "scripts/trim-package.ts"],
+  ["runtime", process.execPath, "scripts/bundle-runtime.ts"],
   COMMAND,
 ];
 

@@ -9,7 +9,8 @@ export function renderOnRequest(): AstroIntegration {
   const wrap = (prerenderer: AstroPrerenderer): AstroPrerenderer => ({
     ...prerenderer,
     async getStaticPaths() {
-      const paths = await prerenderer.getStaticPaths();
+      const result = await prerenderer.getStaticPaths();
+      const paths = "paths" in result ? result.paths : result;
       const pathsByName = new Map(paths.map((path) => [toFileName(path), path]));
       process.on("message", async (name: string) => {
         const path = pathsByName.get(name);
@@ -19,7 +20,7 @@ export function renderOnRequest(): AstroIntegration {
       });
       // The scripts, styles and fonts are complete, and no page is written yet.
       await send({ files: readSiteFolder(`${ROOT}site/dist`) });
-      return paths;
+      return result;
     },
     async teardown() {
       process.removeAllListeners("message");

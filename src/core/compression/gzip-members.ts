@@ -12,9 +12,9 @@ const CHUNK_SIZE = 0x4000;
 
 /**
  * Reads gzip as Kafka does: it parses each header and trailer itself, and leaves the data between them to zlib.
- * Bytes after a member are ignored, unless they begin with a valid header and are long enough for a member.
+ * Bytes after a member are ignored, unless they begin with a valid header.
  * @throws WireError `malformed` or `limit`
- * @source Java 17, `GZIPInputStream`
+ * @source Java 25, `GZIPInputStream`. Java 17 also ignores a valid header if at most 8 bytes follow it.
  */
 export function readMembers(bytes: Uint8Array, output: Output): void {
   let dataStart = readHeader(bytes, 0);
@@ -27,7 +27,7 @@ export function readMembers(bytes: Uint8Array, output: Output): void {
     const outputStart = output.length;
     const end: number = readDeflate(stream, dataStart, output) + TRAILER_SIZE;
     checkTrailer(bytes, end, output.bytes.subarray(outputStart, output.length));
-    dataStart = bytes.length - end > FIXED_HEADER_SIZE + TRAILER_SIZE ? readHeader(bytes, end) : undefined;
+    dataStart = readHeader(bytes, end);
   }
 }
 

@@ -117,11 +117,7 @@ class Reader {
   }
 
   #string(token: Token): string {
-    const written = this.#textOf(token);
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
-    const control = written.search(/[\0-\x1f]/);
-    if (control >= 0) throw controlFault(token.loc.start.offset + control, STRING_CONTROL);
-    return JSON.parse(written);
+    return JSON.parse(this.#textOf(token));
   }
 
   #textOf(token: Token): string {
@@ -183,7 +179,16 @@ function allTokens(text: string): Token[] {
     const offset = (error as { offset?: unknown }).offset;
     if (typeof offset !== "number") throw error;
     const start = Math.max(0, Math.min(offset, text.length));
+    if (text.charCodeAt(start) < 0x20 && endsInString(text.slice(0, start))) throw controlFault(start, STRING_CONTROL);
     throw new SyntaxStop({ start, end: start + 1 }, lexicalFault(text, start));
+  }
+}
+
+function endsInString(text: string): boolean {
+  try {
+    return tokenize(`${text}"`, { mode: "jsonc" }).at(-1)?.type === "String";
+  } catch {
+    return false;
   }
 }
 

@@ -171,7 +171,7 @@ describe("an archive that is hostile or broken", () => {
 
   test("that lies about a size gives no more than it says", () => {
     const jar = putZip("liar.jar", { "message/A.json": bomb }, (zip) => {
-      const directoryAt = Buffer.from(zip.buffer).lastIndexOf("PK\x01\x02", undefined, "latin1");
+      const directoryAt = Buffer.from(zip.buffer).lastIndexOf("PK\x01\x02", "latin1");
       new DataView(zip.buffer).setUint32(directoryAt + 24, 40, true);
     });
     expect(errorAt(jar)).toBeInstanceOf(SchemaError);

@@ -54,8 +54,8 @@ describe("compiled codecs", () => {
     }
   });
 
-  test("equal the reference on random values", { timeout: 120_000 }, () => {
-    fc.assert(
+  test("equal the reference on random values", { timeout: 120_000 }, async () => {
+    await fc.assert(
       fc.property(messages, ({ layout, value }) => {
         const { codec } = codecOf(layout);
         const bytes = encode(layout, value as StructValue);

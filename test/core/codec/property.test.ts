@@ -5,8 +5,8 @@ import { fc } from "../../fast-check.ts";
 import { tilingProblems } from "../../trace.ts";
 import { messages } from "./arbitrary.ts";
 
-test("decode gives back what encode wrote, and the trace tiles it", { timeout: 60_000 }, () => {
-  fc.assert(
+test("decode gives back what encode wrote, and the trace tiles it", { timeout: 60_000 }, async () => {
+  await fc.assert(
     fc.property(messages, ({ layout, value }) => {
       const bytes = encode(layout, value as never);
       const decoded = decode(layout, bytes);
@@ -20,9 +20,9 @@ test("decode gives back what encode wrote, and the trace tiles it", { timeout: 6
   );
 });
 
-test("a failure names the message, its version and the value", () => {
+test("a failure names the message, its version and the value", async () => {
   const property = fc.property(messages, ({ layout }) => layout.name !== "SaslHandshakeRequest");
-  expect(() => fc.assert(property, { numRuns: 100_000 })).toThrow(
+  await expect(fc.assert(property, { numRuns: 100_000 })).rejects.toThrow(
     /^Counterexample: \[SaslHandshakeRequest v\d \{"mechanism":""\}\]$/m,
   );
 });

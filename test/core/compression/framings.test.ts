@@ -32,9 +32,11 @@ test.each(COMPRESSION_CASES.filter(({ type }) => type === "gzip"))(
   },
 );
 
-// @source Java 17, `GZIPInputStream.readTrailer`, which only looks for another member if more than 18 bytes follow
+// @source Java 25, `GZIPInputStream.readTrailer`, which reads another member if a whole header follows
 test.each([
-  [18, undefined],
+  [9, undefined],
+  [10, "malformed"],
+  [18, "malformed"],
   [19, "malformed"],
 ])("a gzip member that is followed by %i bytes of another gives the error %s", (length, code) => {
   const member = gzipSync("The first member of this data is whole.");

@@ -13,7 +13,7 @@ const anyRecord = fc.record({
   headers: fc.array(fc.record({ key: fc.string({ unit: "binary" }), value: anyBytes }), { maxLength: 3 }),
 });
 
-test("a batch takes exactly the records that fit, and both readers return them", () => {
+test("a batch takes exactly the records that fit, and both readers return them", async () => {
   const property = fc.property(
     fc.array(anyRecord, { minLength: 1 }),
     fc.nat(3000),
@@ -40,7 +40,7 @@ test("a batch takes exactly the records that fit, and both readers return them",
       expect([...iterateRecords(bytes)]).toMatchObject(expected);
     },
   );
-  fc.assert(property, { numRuns: chooseByTier({ all: 200, fast: 20 }) });
+  await fc.assert(property, { numRuns: chooseByTier({ all: 200, fast: 20 }) });
 });
 
 test("a bad record changes nothing, and a batch can be built again", () => {

@@ -122,13 +122,13 @@ describe("whatever the text, there is a schema or a located problem", () => {
     }
   }
 
-  test("any text", () => {
-    fc.assert(fc.property(fc.string({ unit: "binary" }), expectResult));
+  test("any text", async () => {
+    await fc.assert(fc.property(fc.string({ unit: "binary" }), expectResult));
   });
 
-  test("a schema with characters changed", () => {
+  test("a schema with characters changed", async () => {
     const edit = fc.tuple(fc.nat(base.length), fc.nat(3), fc.constantFrom(...'{}[]",:/*\\ 0+-x\n\u0000'));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 4 }), (edits) => {
         let text = base;
         for (const [at, length, inserted] of edits) text = text.slice(0, at) + inserted + text.slice(at + length);
@@ -138,7 +138,7 @@ describe("whatever the text, there is a schema or a located problem", () => {
     );
   });
 
-  test("any JSON value in place of a property", () => {
+  test("any JSON value in place of a property", async () => {
     const schema = JSON.parse(base);
     const paths = fc.constantFrom(...Object.keys(schema));
     const fieldPaths = fc.constantFrom(
@@ -151,7 +151,7 @@ describe("whatever the text, there is a schema or a located problem", () => {
       "default",
       "mapKey",
     );
-    fc.assert(
+    await fc.assert(
       fc.property(paths, fieldPaths, fc.jsonValue(), (property, ofField, value) => {
         expectResult(JSON.stringify({ ...schema, [property]: value }));
         expectResult(JSON.stringify({ ...schema, fields: [{ ...schema.fields[0], [ofField]: value }] }));

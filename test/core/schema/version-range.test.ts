@@ -50,12 +50,12 @@ describe("ranges are sets of versions", () => {
   );
   const probe = fc.nat(14);
 
-  test("a range that is written reads as itself", () => {
-    fc.assert(fc.property(range, (a) => VersionRange.parse(String(a))!.equals(a)));
+  test("a range that is written reads as itself", async () => {
+    await fc.assert(fc.property(range, (a) => VersionRange.parse(String(a))!.equals(a)));
   });
 
-  test("an intersection has what both have", () => {
-    fc.assert(
+  test("an intersection has what both have", async () => {
+    await fc.assert(
       fc.property(range, range, probe, (a, b, v) => {
         expect(a.intersect(b).contains(v)).toBe(a.contains(v) && b.contains(v));
       }),

@@ -12,7 +12,7 @@ afterAll(() => Promise.all([decoder.close(), partitioner.close()]));
 test("choosePartition agrees with Java's producer", async () => {
   const keys = fc.uint8Array({ maxLength: 100, size: "max" });
   const counts = fc.oneof(fc.integer({ min: 1, max: 64 }), fc.integer({ min: 1 }));
-  const cases = fc.sample(fc.tuple(keys, counts), { numRuns: 2000 });
+  const cases = await fc.sample(fc.tuple(keys, counts), { numRuns: 2000 });
   const java = cases.map(([key, partitionCount]) => partitioner.ask({ hex: toHex(key), partitionCount }));
   expect(cases.map(([key, partitionCount]) => choosePartition(key, partitionCount))).toEqual(await Promise.all(java));
 });

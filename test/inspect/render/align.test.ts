@@ -29,9 +29,9 @@ function common([a, ...older]: string[], newer: string[]): number {
   return at < 0 ? without : Math.max(without, 1 + common(older, newer.slice(at + 1)));
 }
 
-test("as many rows as possible have both, and each side keeps its order", () => {
+test("as many rows as possible have both, and each side keeps its order", async () => {
   const keys = fc.uniqueArray(fc.constantFrom(..."abcdefgh"), { maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(keys, keys, (older, newer) => {
       const rows = align(older, newer, (key) => key);
       expect(rows.flatMap((row) => row.older ?? [])).toEqual(older);

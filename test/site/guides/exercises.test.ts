@@ -157,10 +157,10 @@ function isRight(bytes: Uint8Array): boolean {
   );
 }
 
-test("accepts exactly the responses that kwire reads as right", () => {
+test("accepts exactly the responses that kwire reads as right", async () => {
   const api = fc.record({ apiKey: fc.nat(90), minVersion: fc.nat(3), maxVersion: fc.integer({ min: 3, max: 20 }) });
   const apis = fc.array(api, { maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(apis, fc.nat(200), fc.option(fc.nat(255)), (others, at, byte) => {
       const apiKeys = [...others, { apiKey: 18, minVersion: 0, maxVersion: 4 }];
       const frame = { api: ApiVersions, direction: "response", version: 4 } as const;

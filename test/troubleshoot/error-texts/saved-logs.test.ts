@@ -55,7 +55,7 @@ describe.each(sample(FORMS, { fast: 2, slow: FORMS.length / 2 }))("%s", (_name, 
 
   test("recorded logs give the answer of the plain log, in pieces of any length", () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.constantFrom(...LOGS), { minLength: 1, maxLength: 3 }),
         fc.integer({ min: 1, max: 5_000 }),
         async (logs, pieceLength) => {
@@ -114,7 +114,7 @@ describe("newest first", () => {
 
   test("recorded logs with traces give the same answer upside down", () =>
     fc.assert(
-      fc.asyncProperty(fc.constantFrom(...LOGS), async (log) => {
+      fc.property(fc.constantFrom(...LOGS), async (log) => {
         const lines = [...TRACE, ...log];
         const plain = await streamed(lines.join("\n"));
         expect(answerOf(await streamed(lines.toReversed().join("\n")))).toEqual(answerOf(plain));

@@ -108,10 +108,10 @@ describe("a planted secret isn't shown", () => {
   const pair = fc.tuple(pick(...PAIRS), pick(...NAMES), value).map(([write, name, own]) => write(name, own));
   const sentence = fc.tuple(pick(...SENTENCES), value).map(([write, own]) => write(own));
 
-  test("after a word or in a place that marks it, however it's escaped and saved", () => {
+  test("after a word or in a place that marks it, however it's escaped and saved", async () => {
     // An unknown name marks nothing, so its value can count as an address or as bytes.
     const marked = fc.oneof(pair, sentence).filter((text) => !/clave="qzx[.A]/.test(text));
-    fc.assert(
+    await fc.assert(
       fc.property(marked, escapes, place, (message, own, put) => {
         expect(shown(put(own.reduce((text, write) => write(text), message)))).not.toContain("qzx");
       }),
@@ -132,12 +132,12 @@ describe("a planted secret isn't shown", () => {
     ["rejected xwgfjnrfbwvhiycv", "xwgfj"],
   ])("in %s", (message, secret) => expect(shown(traceOf(message).join("\n"))).not.toContain(secret));
 
-  test("if it only looks random", () => {
+  test("if it only looks random", async () => {
     const key = fc
       .tuple(fc.noBias(fc.uint8Array({ minLength: 24, maxLength: 48 })), pick("base64", "base64url", "hex" as const))
       .map(([bytes, encoding]) => Buffer.from(bytes).toString(encoding));
     const lead = pick("rejected ", "got 'ghp_", "Basic ", "https://hooks.example/services/", '{"x":"');
-    fc.assert(
+    await fc.assert(
       fc.property(key, lead, pick(...PLACES.slice(4)), (own, before, put) => {
         expect(shown(put(`${before}${own}`))).not.toContain(own.slice(4, 12));
       }),

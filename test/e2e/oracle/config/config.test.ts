@@ -35,7 +35,7 @@ function readWithKwire(configFile: string): string[] | "refused" {
 test("200 seeded files give the same login as in Java, and the same ones are refused", async () => {
   vi.stubEnv("KWIRE_SECRET", "from env");
   const variables = [`\${env:KWIRE_SECRET}`, `\${file:${file("key : grö\\u00dfe")}:key}`];
-  const paths = javaFiles(SEED, 200, variables).map((bytes) => file(bytes));
+  const paths = (await javaFiles(SEED, 200, variables)).map((bytes) => file(bytes));
   const decoded = (line: string): string[] => line.split(",").map((part) => Buffer.from(part, "base64").toString());
   const expected = (await askJava("read", paths)).map((line) =>
     line === "refused" ? line : [...decoded(line), "PLAIN"],
@@ -59,7 +59,7 @@ test("Java has the trust and the user that the tests of kwire expect", async () 
 
 test("100 seeded files give the same login as in kcat", async () => {
   const keys = ["metadata.broker.list", "client.id", "sasl.username", "sasl.password", "sasl.mechanisms"];
-  for (const text of kcatFiles(SEED, 100)) {
+  for (const text of await kcatFiles(SEED, 100)) {
     const path = file(text);
     const lines = (await run("kcat", ["-F", path, "-X", "dump"])).stdout.split("\n");
     const expected = keys.map((key) => lines.find((line) => line.startsWith(`${key} = `))?.slice(key.length + 3));

@@ -50,7 +50,7 @@ function unicodeEscape(character: string): string {
  * Returns files for Java, with a few that it refuses.
  * @param variables `${…}` that have a value
  */
-export function javaFiles(seed: number, count: number, variables: string[]): Buffer[] {
+export function javaFiles(seed: number, count: number, variables: string[]): Promise<Buffer[]> {
   const content = textOf([
     ..."abXY09 =:;#!/*$-_.,üé€",
     "\\\\",
@@ -91,11 +91,11 @@ export function javaFiles(seed: number, count: number, variables: string[]): Buf
   const bytes = fc
     .tuple(text, oneOf<BufferEncoding>("utf8", "latin1"))
     .map(([all, encoding]) => Buffer.from(all, encoding));
-  return fc.sample(bytes, { seed, numRuns: count, unbiased: true });
+  return fc.sample(bytes, { seed, numRuns: count, plugins: [fc.unbiased()] });
 }
 
 /** Returns files for kcat. */
-export function kcatFiles(seed: number, count: number): string[] {
+export function kcatFiles(seed: number, count: number): Promise<string[]> {
   const value = joined(oneOf("", " "), oneOf("a"), textOf([..."ab09 =:#!\\\"'ü€", "\\n", "\\:", "\\=", UNDECLARED]));
   const line = (key: string, text: fc.Arbitrary<string>) =>
     joined(oneOf("", "\n", "# für \\\n", "  "), oneOf(`${key}=`), text, oneOf("\n", "\r\n", " \n"));
@@ -110,5 +110,5 @@ export function kcatFiles(seed: number, count: number): string[] {
     line("sasl.password", value),
   );
   const text = lines.chain((all) => fc.shuffledSubarray(all, { minLength: all.length })).map((all) => all.join(""));
-  return fc.sample(text, { seed, numRuns: count, unbiased: true });
+  return fc.sample(text, { seed, numRuns: count, plugins: [fc.unbiased()] });
 }
