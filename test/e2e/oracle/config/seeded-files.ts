@@ -91,7 +91,7 @@ export function javaFiles(seed: number, count: number, variables: string[]): Pro
   const bytes = fc
     .tuple(text, oneOf<BufferEncoding>("utf8", "latin1"))
     .map(([all, encoding]) => Buffer.from(all, encoding));
-  return fc.sample(bytes, { seed, numRuns: count, plugins: [fc.unbiased()] });
+  return fc.sample<Buffer>(bytes, { seed, numRuns: count, plugins: [fc.unbiased()] });
 }
 
 /** Returns files for kcat. */
@@ -110,5 +110,5 @@ export function kcatFiles(seed: number, count: number): Promise<string[]> {
     line("sasl.password", value),
   );
   const text = lines.chain((all) => fc.shuffledSubarray(all, { minLength: all.length })).map((all) => all.join(""));
-  return fc.sample(text, { seed, numRuns: count, plugins: [fc.unbiased()] });
+  return fc.sample<string>(text, { seed, numRuns: count, plugins: [fc.unbiased()] });
 }
