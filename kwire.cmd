@@ -2,6 +2,6 @@
 rem Runs the kwire command of this checkout on Windows: the bundle if it's up to date, or else the sources.
 setlocal
 set "KWIRE_MAIN=src\cli\main.ts"
-call node "%~dp0scripts\check-bundle.mjs" <nul && set "KWIRE_MAIN=dist\bin\kwire.cjs"
+call node "%~dp0scripts\check-bundle.mjs" <nul 2>nul && set "KWIRE_MAIN=dist\bin\kwire.cjs"
 if "%KWIRE_MAIN%"=="src\cli\main.ts" call node "%~dp0scripts\refresh.mjs" <nul || exit /b 1
-call node "%~dp0%KWIRE_MAIN%" %*
+node "%~dp0%KWIRE_MAIN%" %*

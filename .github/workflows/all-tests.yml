@@ -38,9 +38,10 @@ jobs:
       - uses: stCarolas/setup-maven@v5
         with:
           maven-version: 3.10.3
-      - uses: actions/setup-python@v6
-        with:
-          python-version-file: .python-version
+      # setup-python's builds need a newer glibc than this container has.
+      - uses: astral-sh/setup-uv@v7
+      - name: Install the Python of .python-version
+        run: uv venv --seed "$HOME/python" && echo "$HOME/python/bin" >> "$GITHUB_PATH"
       - uses: dtolnay/rust-toolchain@stable
         with:
           components: rustfmt

@@ -3,11 +3,8 @@ import { lstatSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { startProgress } from "./progress.mjs";
-import { ROOT } from "./repository.mjs";
+import { ROOT, requireNode } from "./repository.mjs";
 import { run } from "./run.mjs";
-
-/** The major version in `engines` of package.json. */
-const OLDEST_NODE = 26;
 
 /** npm passes its options on to scripts. These are about kwire's package, not about the tools that build it. */
 const OUTER_OPTIONS = ["global", "location", "install_links", "dry_run", "omit", "allow_scripts"];
@@ -73,13 +70,6 @@ export async function ensureInstalled(packages = "all", limitsMs = LIMITS_MS) {
       `kwire: npm ${args[0]} failed with exit code ${code}, see above. It needs the network the first time.`,
     );
   }
-  process.exit(1);
-}
-
-/** Ends the process on a Node that is too old, which would otherwise fail with an error about some syntax. */
-function requireNode() {
-  if (Number.parseInt(process.versions.node, 10) >= OLDEST_NODE) return;
-  console.error(`kwire: expected Node ${OLDEST_NODE} or later, got ${process.versions.node}.`);
   process.exit(1);
 }
 

@@ -1,5 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { expect, test } from "vitest";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
 import { FOLDERS } from "../../scripts/lib/ci-jobs.ts";
 import { planStages } from "../../scripts/lib/ci-stages.ts";
 import { measureCpuSince } from "../../scripts/lib/cpu-time.ts";
@@ -56,4 +59,12 @@ test("the kernel's time is shared between the foreground and the background", ()
 test.runIf(process.platform === "linux")("an unknown part gets the list of parts, and nothing runs", () => {
   const { status, stdout, stderr } = spawnSync(`${ROOT}.ci/run`, ["fast", "kafak"], { encoding: "utf8" });
   expect([status, stdout, stderr]).toEqual([2, "", expect.stringMatching(/one of fast .* kafka .*, got kafak\n$/)]);
+});
+
+test.runIf(process.platform === "linux")("a missing toolchain is named, and nothing runs", () => {
+  const bin = mkdtempSync(join(tmpdir(), "kwire-ci-"));
+  onTestFinished(() => rmSync(bin, { recursive: true }));
+  const script = 'ln -s $(which bash dirname readlink) "$1" && PATH=$1 exec "$0" tools';
+  const { status, stdout } = spawnSync("sh", ["-c", script, `${ROOT}.ci/run`, bin], { encoding: "utf8" });
+  expect([status, stdout]).toEqual([1, expect.stringMatching(/^The part tools needs javac\..*\n.* 1 failed, .*\n$/)]);
 });

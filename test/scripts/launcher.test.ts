@@ -88,6 +88,12 @@ posixTest.each([
   expect(launchAfter(change, buildCheckout())).toBe("sources, old catalogue");
 });
 
+posixTest("./kwire doesn't run the bundle on a Node that is too old", () => {
+  const preload = `Object.defineProperty(process.versions, "node", { value: "24.0.0" })`;
+  const change = `echo '${preload}' > old.cjs && export NODE_OPTIONS='--require ./old.cjs'`;
+  expect(launchAfter(change, buildCheckout())).toBe("sources, old catalogue");
+});
+
 posixTest("./kwire generates the catalogue again after a change that keeps the size and the mtime", () => {
   expect(launchAfter(editKeepingTime("catalog/word"), buildCheckout())).toBe("sources, new catalogue");
 });

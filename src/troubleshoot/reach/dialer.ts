@@ -1,4 +1,3 @@
-import { setMaxListeners } from "node:events";
 import { KwireError } from "../../core/error/index.ts";
 import { duration } from "../../core/text/index.ts";
 import type { ApiVersionsBody, BrokerOptions, Channel, LoginParts } from "../../live/client/index.ts";
@@ -50,7 +49,6 @@ export class Dialer {
     this.#logins = login && new Logins(login, timeoutMs);
     // Each try listens to it, and Node warns about more than 10 listeners.
     this.#signal = AbortSignal.any(signal ? [signal] : []);
-    setMaxListeners(0, this.#signal);
   }
 
   /** The user that logs in, as far as it is known: the SASL user, the token's subject, or the client certificate's. */

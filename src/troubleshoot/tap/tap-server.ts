@@ -1,5 +1,4 @@
 /// <reference lib="esnext.disposable" preserve="true" />
-import { setMaxListeners } from "node:events";
 import { isIP, type Socket } from "node:net";
 import { KwireError } from "../../core/error/index.ts";
 import { counted } from "../../core/text/index.ts";
@@ -93,7 +92,6 @@ export class TapServer {
       nodeIdsOf: (name) => this.#targetsOf(name).map((to) => this.#nodeIdAt(name, to)),
       onOutage: (time) => observer?.outage?.(time),
     });
-    setMaxListeners(0, this.#stop.signal);
   }
 
   get seed(): number {

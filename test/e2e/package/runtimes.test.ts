@@ -12,7 +12,7 @@ import { installRuntime } from "./install-runtime.ts";
 import { copyInstalledProject } from "./installed-project.ts";
 import { outputOf } from "./packed.ts";
 
-const NODES = ["26.0.0", process.versions.node];
+const NODES = ["26.0.0", "26.15.1"];
 const texts = ["", "order-1", "\ufeffZoë 🚀", "plain ".repeat(20), "order-2", "é".repeat(40), "long € ".repeat(90)];
 await loadCodecs();
 const readHex = (hex: string) => readObjects({ records: Buffer.from(hex, "hex") }, 0n).rows;

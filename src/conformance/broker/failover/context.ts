@@ -1,4 +1,3 @@
-import { setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { KwireError } from "../../../core/error/index.ts";
 import type { ApiName } from "../../../core/messages/index.ts";
@@ -44,7 +43,6 @@ export class FailoverContext {
     this.settings = settings;
     this.nodes = nodes;
     this.signal = signal;
-    setMaxListeners(0, signal);
     const { target, proxy } = settings;
     this.links = new Links({ ...target, endpoint: proxy ?? target.endpoint, bootstrap: [] });
     this.guard = new ClusterGuard(this.links);

@@ -1,4 +1,3 @@
-import { setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { PartitionAddress } from "../durability/client.ts";
 import { PAUSE_MS } from "../imitation/clock.ts";
@@ -50,7 +49,6 @@ export class FailoverLoad {
   constructor(context: FailoverContext, plan: LoadPlan) {
     this.#context = context;
     this.#plan = plan;
-    setMaxListeners(0, this.#stopper.signal);
   }
 
   /** Some bugs only show if a consumer waits for the first record. */

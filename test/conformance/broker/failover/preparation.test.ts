@@ -1,8 +1,6 @@
 // Before a fault, the nodes form a cluster, the load gets its topics, and kwire chooses a node.
-import { getMaxListeners, setMaxListeners } from "node:events";
 import { describe, expect, test } from "vitest";
 import { aimFault } from "../../../../src/conformance/broker/failover/aim.ts";
-import { FailoverContext } from "../../../../src/conformance/broker/failover/context.ts";
 import { awaitFormation } from "../../../../src/conformance/broker/failover/formation.ts";
 import {
   findAbsentColumns,
@@ -217,11 +215,4 @@ describe("a fault", () => {
       expect(gaps).toEqual({ [column]: skipped(`kwire couldn't read ${subject} back`) });
     }
   });
-});
-
-test("any number of clients can listen to the run's signal, without a warning of Node", async () => {
-  const { settings, nodes } = (await startNodes()).context;
-  const { signal } = new AbortController();
-  setMaxListeners(10, signal);
-  expect(getMaxListeners(new FailoverContext(settings, nodes, signal).signal)).toBe(0);
 });
