@@ -67,6 +67,8 @@ export class ZlibContext {
 
   /** Converts the whole input, and returns a view of shared memory; undefined if you must use the public function. */
   run(input: Uint8Array, { expected, maxBytes, chunkSize }: OutputSizes): Uint8Array | undefined {
+    // After a finished frame, Node writes nothing for an empty input.
+    if (input.length === 0) return undefined;
     const stream = this.#isAllowed && expected <= Math.min(maxBytes, CAPACITY - chunkSize) ? this.#open() : undefined;
     const state = stream?._writeState;
     if (!state || !stream._handle?.writeSync || !Number.isInteger(chunkSize)) return undefined;

@@ -75,3 +75,10 @@ test.each([
   expect(codecOf("zstd")!.inflate(frame, { maxBytes: 1 << 24 }).bytes.length).toBe(size);
   expect(spies.map(({ mock }) => mock.calls.length)).toEqual([calls, 0]);
 });
+
+test("zstd writes a whole frame for no bytes, also after another frame", () => {
+  const codec = codecOf("zstd")!;
+  codec.deflate(Uint8Array.of(1, 2, 3));
+  // RFC 8878: the magic number, a header with the content size 0, and an empty last block.
+  expect(Buffer.from(codec.deflate(new Uint8Array())).toString("hex")).toBe("28b52ffd2000010000");
+});
