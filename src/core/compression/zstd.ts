@@ -98,13 +98,15 @@ function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined):
       at = header.end;
       continue;
     }
-    const rest = bytes.subarray(at);
-    const isWorthIt = frame < MAX_CALLS && (header.window < LARGE_WINDOW || rest.length > FEW_BYTES);
-    if (!zlib || !isWorthIt || output.left === 0 || measureFrame(bytes, header).end > bytes.length) {
+    const isWorthIt = frame < MAX_CALLS && (header.window < LARGE_WINDOW || bytes.length - at > FEW_BYTES);
+    const end = zlib && isWorthIt && output.left > 0 ? measureFrame(bytes, header).end : Infinity;
+    if (!zlib || end > bytes.length) {
       at = readByOurs(header);
       continue;
     }
-    const inflated = tryInflate(zlib, rest, output.left, header.contentSize ?? rest.length * USUAL_RATIO);
+    // zlib would go on with the next frame, and ignore the start of a truncated one.
+    const oneFrame = bytes.subarray(at, end);
+    const inflated = tryInflate(zlib, oneFrame, output.left, header.contentSize ?? oneFrame.length * USUAL_RATIO);
     if (!inflated) {
       // This is final. Our decoder only finds the place of the error and the output before it, which zlib doesn't return.
       at = readByOurs(header);
@@ -117,7 +119,6 @@ function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined):
 
 /**
  * Follows the headers of a frame's blocks. If the frame is truncated, `end` is greater than `bytes.length`.
- * Some releases of Node, such as 24.18, decompress a truncated frame without an error.
  */
 function measureFrame(
   bytes: Uint8Array,

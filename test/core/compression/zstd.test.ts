@@ -60,6 +60,12 @@ describe("a frame by hand, with Node's zlib and without", () => {
   });
 });
 
+test("the first byte of another frame after a long one is an error", () => {
+  const frame = zstdCompressSync(Uint8Array.from({ length: 400_000 }, (_, i) => (i * i) >> 11));
+  const { node, browser } = inflateOnBoth(zstd, Buffer.concat([frame, frame.subarray(0, 1)]), { maxBytes: 1 << 20 });
+  expect([node.error?.code, browser.error?.code]).toEqual(["malformed", "malformed"]);
+});
+
 describe("what came before a fault is kept, block by block", () => {
   const content = Uint8Array.from({ length: 400_000 }, (_, i) => (i * i) >> 11);
   const frame = zstdCompressSync(content, { params: { [constants.ZSTD_c_contentSizeFlag]: 0 } });
