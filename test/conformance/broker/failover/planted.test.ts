@@ -14,9 +14,10 @@ vi.setConfig({ maxConcurrency: 2 });
 const SHORT_LIMIT = "--failover-limit 8";
 
 // A response can arrive just after the kill. The story then has "But" instead of "Now".
+// A record that is acknowledged just before a pause can be the first one that the followers lack.
 // biome-ignore format: a table
 const PLANTED_BUGS = [
-  ["a leader acknowledges without its followers", "alone/records", "lost", /acknowledged .* after kwire paused nodes \d and \d\. Then kwire killed/],
+  ["a leader acknowledges without its followers", "alone/records", "lost", /acknowledged .*(?: after kwire paused nodes \d and \d\. Then kwire|\. Then kwire paused nodes \d and \d,) killed/],
   ["a node that returns overwrites an old record", "kill/records", "lost", /at offset 4 .* Then kwire killed node (\d), and started node \1\. Now Fetch doesn't return it\.$/],
   ["a node that returns keeps what only it has", "returned/records", "lost", /started node (\d), and saw node \1 lead again\. Now Fetch returns another record at that offset\.$/],
   ["the successor refuses a valid offset at first", "kill/records", "out-of-range", /^Node \d returned OFFSET_OUT_OF_RANGE for offset \d+ of \S+, .* after kwire killed node \d\. But the consumer had read up to that offset\.$/],
