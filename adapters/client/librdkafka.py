@@ -3,7 +3,7 @@
 #   pip install confluent-kafka==2.16.1
 #   kwire test client -- python3 adapter.py
 #
-# That release has no wheel for Python 3.15, so use Python 3.14.
+# Use Python 3.14, because confluent-kafka 2.16.1 has no wheel for 3.15.
 import json
 import sys
 import time

@@ -4,7 +4,7 @@
 # This creates topics and groups, so use a test broker that creates topics automatically:
 #   pip install confluent-kafka==2.16.1
 #   python3 librdkafka-close-skips.py localhost:9092
-# That release has no wheel for Python 3.15, so use Python 3.14.
+# Use Python 3.14, because confluent-kafka 2.16.1 has no wheel for 3.15.
 #
 # A consumer takes the first of ten records and closes, so the next one should start at offset 1.
 # Expect "Reproduced", and the exit code 1. It depends on a race, so the program tries up to five times.

@@ -5,7 +5,7 @@
 # It creates a topic and a group, so use a test broker that creates topics automatically:
 #   pip install confluent-kafka==2.16.1
 #   python3 librdkafka-late-timer.py localhost:9092
-# That release has no wheel for Python 3.15, so use Python 3.14.
+# Use Python 3.14, because confluent-kafka 2.16.1 has no wheel for 3.15.
 #
 # A consumer reads a topic that is being written, so each offset should follow the one before.
 # Expect "Reproduced", and the exit code 1. It depends on timing, so it may need several runs.

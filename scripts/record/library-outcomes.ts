@@ -1,5 +1,5 @@
 // Writes `src/core/library-outcomes/recorded.json`: what four real libraries do when one field of Kafka's responses is
-// null, empty or negative. It needs Java 25, Maven, Go and Python, and takes about 40 minutes.
+// null, empty or negative. It needs Java 25, Maven, Go and Python.
 //
 //   npm run script -- record/library-outcomes                  runs the trials that aren't in the journal yet
 //   npm run script -- record/library-outcomes --only PATTERN   runs the trials that match again, and keeps the others

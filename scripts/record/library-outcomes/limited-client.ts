@@ -4,7 +4,7 @@ import { prepareRealClient, type RealClient } from "../../../test/e2e/clients/us
 /** An unchanged run needs a few seconds at most. */
 const CPU_LIMIT_SECONDS = 10;
 
-/** Installs a library. Each of its programs is ended if it spins, or when this process ends. */
+/** Installs a library. Its programs end when they reach the CPU limit, or when this process ends. */
 export async function prepareLimitedClient(library: string): Promise<RealClient> {
   return { ...(await prepareRealClient(library)), launch: launchWithCpuLimit };
 }

@@ -104,7 +104,7 @@ function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined):
       at = readByOurs(header);
       continue;
     }
-    // zlib would go on with the next frame, and ignore the start of a truncated one.
+    // With more input, zlib would also read the next frame, and report no error if only its first bytes are there.
     const oneFrame = bytes.subarray(at, end);
     const inflated = tryInflate(zlib, oneFrame, output.left, header.contentSize ?? oneFrame.length * USUAL_RATIO);
     if (!inflated) {
@@ -117,9 +117,7 @@ function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined):
   }
 }
 
-/**
- * Follows the headers of a frame's blocks. If the frame is truncated, `end` is greater than `bytes.length`.
- */
+/** Follows the headers of a frame's blocks. If the frame is truncated, `end` is greater than `bytes.length`. */
 function measureFrame(
   bytes: Uint8Array,
   { end, hasChecksum, window }: ZstdFrameHeader,

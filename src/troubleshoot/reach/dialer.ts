@@ -47,8 +47,7 @@ export class Dialer {
     const { tls, mechanism, login, timeoutMs } = this.#setup;
     this.isSecured = tls !== undefined || mechanism !== undefined;
     this.#logins = login && new Logins(login, timeoutMs);
-    // Each try listens to it, and Node warns about more than 10 listeners.
-    this.#signal = AbortSignal.any(signal ? [signal] : []);
+    this.#signal = signal ?? new AbortController().signal;
   }
 
   /** The user that logs in, as far as it is known: the SASL user, the token's subject, or the client certificate's. */
