@@ -1,6 +1,6 @@
 // Groups a library's failures by their cause, and orders them by what they do to an application.
-import { groupsByKey } from "kafka-wire/internal/collections";
-import type { KnownLibrary } from "kafka-wire/internal/known-problems";
+import { groupsByKey } from "../../../src/core/collections/index.ts";
+import type { KnownLibrary } from "../../../src/troubleshoot/known-problems/index.ts";
 import type { Confirmation, Harm, Outcome, TestedCheck } from "./results.ts";
 import { listOutcomes } from "./table.ts";
 

@@ -1,7 +1,7 @@
 // The recorded data, and the pages that the site makes of it.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { findKnownLibrary, type KnownLibrary } from "kafka-wire/internal/known-problems";
+import { findKnownLibrary, type KnownLibrary } from "../../../src/troubleshoot/known-problems/index.ts";
 import { ROOT } from "../lib/library/module.ts";
 import { type ClientProblem, listProblemSections, listProgramProblems, type ProblemSection } from "./problems.ts";
 import { type ClientResults, type Confirmations, listConfirmations, type TestedLibrary } from "./results.ts";

@@ -1,5 +1,5 @@
 // Says in a few lines what the checks found in a library, and which protections it lacks.
-import { groupsByKey } from "kafka-wire/internal/collections";
+import { groupsByKey } from "../../../src/core/collections/index.ts";
 import type { ProblemSection } from "./problems.ts";
 import type { TestedCheck } from "./results.ts";
 import { listOutcomes } from "./table.ts";

@@ -1,4 +1,4 @@
-import { joinBytes } from "kafka-wire/internal/wire";
+import { joinBytes } from "../../../src/core/wire/index.ts";
 import type { Message } from "./message.ts";
 import { midnight } from "./orders.ts";
 

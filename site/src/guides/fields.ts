@@ -1,4 +1,4 @@
-import type { RegionLeaf } from "kafka-wire/internal/render";
+import type { RegionLeaf } from "../../../src/inspect/render/index.ts";
 import type { Traced } from "../message/traced.ts";
 
 /**

@@ -1,4 +1,4 @@
-import type { Region } from "kafka-wire/internal/render";
+import type { Region } from "../../../src/inspect/render/index.ts";
 import type { Exercise } from "./exercise/exercise.ts";
 import type { Message } from "./message.ts";
 import type { Recording } from "./recording.ts";

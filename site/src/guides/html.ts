@@ -1,4 +1,4 @@
-import { REGIONS, type Region, type RegionLeaf } from "kafka-wire/internal/render";
+import { REGIONS, type Region, type RegionLeaf } from "../../../src/inspect/render/index.ts";
 import { toWorkbenchFragment } from "../lib/bytes-fragment.ts";
 import { escapeHtml } from "../lib/html.ts";
 import { byteLayoutHtml, regionsIn } from "../message/byte-layout.ts";

@@ -1,5 +1,5 @@
-import { readingOf } from "kafka-wire/internal/render";
-import { toHex } from "kafka-wire/internal/wire";
+import { toHex } from "../../../src/core/wire/index.ts";
+import { readingOf } from "../../../src/inspect/render/index.ts";
 import { fence, joinParagraphs, markdownTable } from "../lib/markdown.ts";
 import type { Exercise } from "./exercise/exercise.ts";
 import { spaced } from "./exercise/numbers.ts";

@@ -1,7 +1,6 @@
-import { type Direction, defaultCatalog } from "kafka-wire/internal/catalog";
-import { openDoc, type Subject } from "kafka-wire/internal/edit";
-import type { StructValue } from "kafka-wire/internal/layout";
-import { encodeFrame } from "kafka-wire/internal/protocol";
+import { type Direction, defaultCatalog } from "../../../src/core/catalog/index.ts";
+import type { StructValue } from "../../../src/core/layout/index.ts";
+import { encodeFrame } from "../../../src/core/protocol/index.ts";
 import {
   CONTENT,
   createNode,
@@ -13,8 +12,9 @@ import {
   nodesAt,
   shiftNodes,
   walk,
-} from "kafka-wire/internal/trace";
-import { fromHex, joinBytes } from "kafka-wire/internal/wire";
+} from "../../../src/core/trace/index.ts";
+import { fromHex, joinBytes } from "../../../src/core/wire/index.ts";
+import { openDoc, type Subject } from "../../../src/inspect/edit/index.ts";
 import { type Traced, tracedBytes } from "../message/traced.ts";
 
 /** Guides are about Kafka's own messages, also on a site that is made from other schemas. */

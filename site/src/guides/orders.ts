@@ -1,5 +1,5 @@
-import type { NewRecord } from "kafka-wire/internal/records";
-import { encodeUtf8 } from "kafka-wire/internal/wire";
+import type { NewRecord } from "../../../src/core/records/index.ts";
+import { encodeUtf8 } from "../../../src/core/wire/index.ts";
 
 // What all guides have in common, so that a reader meets the same bytes again.
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { dissectCapture, type Exchange } from "kafka-wire/internal/dissect";
+import { dissectCapture, type Exchange } from "../../../src/traffic/dissect/index.ts";
 import { ROOT } from "../lib/library/module.ts";
 import { catalog, frameOf, type Message } from "./message.ts";
 

@@ -1,8 +1,8 @@
 // The home page's request with two wrong lengths. The build draws it first, and the browser draws it after each change.
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { decodeFrame, encodeFrame } from "kafka-wire/internal/protocol";
-import type { RegionLeaf } from "kafka-wire/internal/render";
-import { toHex } from "kafka-wire/internal/wire";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { decodeFrame, encodeFrame } from "../../../src/core/protocol/index.ts";
+import { toHex } from "../../../src/core/wire/index.ts";
+import type { RegionLeaf } from "../../../src/inspect/render/index.ts";
 import { toWorkbenchFragment } from "../lib/bytes-fragment.ts";
 import { digitsHtml } from "../message/digits.ts";
 import { type Glossed, glossHtml } from "../message/gloss.ts";

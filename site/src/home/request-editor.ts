@@ -1,5 +1,5 @@
 // Lets the visitor change the home page's request. It needs the schemas, so the page only loads it on first use.
-import { editedBytes } from "kafka-wire/internal/wire";
+import { editedBytes } from "../../../src/core/wire/index.ts";
 import { messagesOf } from "../scripts/fields.ts";
 import type { Opinion } from "../workbench/recognition.ts";
 import { Recognizer } from "../workbench/recognizer.ts";

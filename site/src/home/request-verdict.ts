@@ -1,4 +1,4 @@
-import { countMistakes, numberFaults } from "kafka-wire/internal/recognize";
+import { countMistakes, numberFaults } from "../../../src/inspect/recognize/index.ts";
 import { prose } from "../lib/html.ts";
 import { splitSentences } from "../search/sentences.ts";
 import type { Opinion } from "../workbench/recognition.ts";

@@ -1,6 +1,6 @@
-import { type Catalog, defaultCatalog } from "kafka-wire/internal/catalog";
-import { type Doc, idOf, openDoc, placesIn, rootOf } from "kafka-wire/internal/edit";
-import { KwireError } from "kafka-wire/internal/error";
+import { type Catalog, defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { KwireError } from "../../../src/core/error/index.ts";
+import { type Doc, idOf, openDoc, placesIn, rootOf } from "../../../src/inspect/edit/index.ts";
 
 /** Whether the browser finds the same fields in a message as the site's catalog. It only has Kafka's schemas, also on a fork's site. */
 export function isReadableInBrowser(catalog: Catalog, doc: Doc): boolean {

@@ -1,4 +1,4 @@
-import { type Subject, shareFragment } from "kafka-wire/internal/edit";
+import { type Subject, shareFragment } from "../../../src/inspect/edit/index.ts";
 
 /** Returns the part of a workbench link after the `#`, for bytes without locks or a selected field. */
 export function toWorkbenchFragment(subject: Subject, bytes: Uint8Array): string {

@@ -1,6 +1,6 @@
-import { type Catalog, defaultCatalog } from "kafka-wire/internal/catalog";
-import { readCatalog, readExtendedCatalog } from "kafka-wire/internal/files";
-import { listSubjects, type PageSubject } from "kafka-wire/internal/specification";
+import { readCatalog, readExtendedCatalog } from "../../../src/cli/io/schemas-path.ts";
+import { type Catalog, defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { listSubjects, type PageSubject } from "../../../src/inspect/specification/index.ts";
 
 /** The messages that the site is about. `KWIRE_SCHEMAS` replaces the shipped ones, and `KWIRE_ADD_SCHEMAS` adds to them. */
 export const catalog: Catalog = open();

@@ -1,4 +1,4 @@
-import { apiHistory, BROKERS, defaultCatalog, type MatrixRow, releaseMatrix } from "kafka-wire/internal/catalog";
+import { apiHistory, BROKERS, defaultCatalog, type MatrixRow, releaseMatrix } from "../../../src/core/catalog/index.ts";
 import { apiGroups } from "./api-groups.ts";
 
 /** Kafka's releases. A catalogue of one's own schemas has none, so this is always the shipped one. */

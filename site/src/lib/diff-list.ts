@@ -1,3 +1,4 @@
+import type { Node } from "../../../src/core/trace/index.ts";
 import {
   type ByteRow,
   type DiffLeaf,
@@ -6,8 +7,7 @@ import {
   type Region,
   readingOf,
   valuePaths,
-} from "kafka-wire/internal/render";
-import type { Node } from "kafka-wire/internal/trace";
+} from "../../../src/inspect/render/index.ts";
 import { digitsHtml } from "../message/digits.ts";
 import { tracedBytes } from "../message/traced.ts";
 import { ARROW, escapeHtml } from "./html.ts";

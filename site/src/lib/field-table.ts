@@ -1,6 +1,6 @@
 // The rows of an API's table of fields by version.
-import { formatVersions } from "kafka-wire/internal/catalog";
-import type { FieldLayout } from "kafka-wire/internal/layout";
+import { formatVersions } from "../../../src/core/catalog/index.ts";
+import type { FieldLayout } from "../../../src/core/layout/index.ts";
 import {
   describeDefault,
   type FieldHistory,
@@ -8,7 +8,7 @@ import {
   isNullable,
   linkFields,
   listFieldHistories,
-} from "kafka-wire/internal/render";
+} from "../../../src/inspect/render/index.ts";
 import { catalog } from "./catalog.ts";
 
 /** A field in all versions. */

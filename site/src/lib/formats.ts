@@ -1,7 +1,12 @@
-import { type BytesContent, findBytesContent, listContentsIn, listFormats } from "kafka-wire/internal/formats";
-import type { MessageLayout } from "kafka-wire/internal/layout";
-import { gridTitle, regionLeaves, renderHexGrid, renderTree } from "kafka-wire/internal/render";
-import type { Node } from "kafka-wire/internal/trace";
+import type { MessageLayout } from "../../../src/core/layout/index.ts";
+import type { Node } from "../../../src/core/trace/index.ts";
+import {
+  type BytesContent,
+  findBytesContent,
+  listContentsIn,
+  listFormats,
+} from "../../../src/inspect/formats/index.ts";
+import { gridTitle, regionLeaves, renderHexGrid, renderTree } from "../../../src/inspect/render/index.ts";
 import { subjects } from "./catalog.ts";
 import { escapeHtml, prose } from "./html.ts";
 import { fence, joinParagraphs, markdownTable } from "./markdown.ts";

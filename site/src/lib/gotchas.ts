@@ -1,5 +1,5 @@
-import { types } from "kafka-wire/internal/encodings";
-import { allGotchas, type Gotcha } from "kafka-wire/internal/gotchas";
+import { types } from "../../../src/inspect/encodings/index.ts";
+import { allGotchas, type Gotcha } from "../../../src/inspect/gotchas/index.ts";
 import { subjects } from "./catalog.ts";
 
 /** How many a page tells at most; of the others it has the titles. */

@@ -1,4 +1,4 @@
-import { describeReleases } from "kafka-wire/internal/render";
+import { describeReleases } from "../../../src/inspect/render/index.ts";
 import { catalog, type Subject } from "./catalog.ts";
 
 /** Returns the releases that have a version as HTML; empty if they aren't known. Their pages only list APIs. */

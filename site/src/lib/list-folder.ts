@@ -1,5 +1,5 @@
 import { type Dirent, readdirSync } from "node:fs";
-import { isAddedByMacos } from "kafka-wire/internal/text";
+import { isAddedByMacos } from "../../../src/core/text/index.ts";
 
 /** Lists a folder for the site's build, without the files that macOS adds. */
 export function listFolderEntries(folder: string | URL): Dirent[] {

@@ -1,7 +1,13 @@
 // The site's index for language models, llms.txt.
-import { allGotchas } from "kafka-wire/internal/gotchas";
-import { FAULTS_NOTE, findBestRemedy, type KnownLibrary, listKnownLibraries } from "kafka-wire/internal/known-problems";
-import { listRuleAreas } from "kafka-wire/internal/rules";
+
+import { listRuleAreas } from "../../../src/core/rules/index.ts";
+import { allGotchas } from "../../../src/inspect/gotchas/index.ts";
+import {
+  FAULTS_NOTE,
+  findBestRemedy,
+  type KnownLibrary,
+  listKnownLibraries,
+} from "../../../src/troubleshoot/known-problems/index.ts";
 import { PARTS, type PageLink } from "../manual/contents.ts";
 import { apis, otherMessages } from "./catalog.ts";
 import { releases } from "./compat.ts";

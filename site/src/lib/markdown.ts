@@ -1,4 +1,4 @@
-import { escapeHidden } from "kafka-wire/internal/text";
+import { escapeHidden } from "../../../src/core/text/index.ts";
 
 /** Code in single backticks, or a character that could start HTML, a link, other code or a block. */
 const MARKUP = /((?<!`)`[^`]+`(?!`))|[\\`<]|\](?=[(:])|^[#~>*+-]/g;

@@ -1,9 +1,9 @@
-import { listContentsIn } from "kafka-wire/internal/formats";
-import type { Specimen } from "kafka-wire/internal/protocol";
-import { caption, errorCodesOf, listAbsentFields, type Region } from "kafka-wire/internal/render";
-import { subjectOf } from "kafka-wire/internal/samples";
-import { kindOf, type Node } from "kafka-wire/internal/trace";
-import { toHex } from "kafka-wire/internal/wire";
+import type { Specimen } from "../../../src/core/protocol/index.ts";
+import { kindOf, type Node } from "../../../src/core/trace/index.ts";
+import { toHex } from "../../../src/core/wire/index.ts";
+import { listContentsIn } from "../../../src/inspect/formats/index.ts";
+import { caption, errorCodesOf, listAbsentFields, type Region } from "../../../src/inspect/render/index.ts";
+import { subjectOf } from "../../../src/inspect/samples/index.ts";
 import { absentFieldsHtml } from "../message/absent-fields.ts";
 import { regionsIn } from "../message/byte-layout.ts";
 import { renderSplit, type SplitHtml } from "../message/split.ts";

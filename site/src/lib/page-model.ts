@@ -1,7 +1,8 @@
-import type { ApiError, ApiGuide } from "kafka-wire/internal/catalog";
-import { isRecordedPreset, type PagePreset } from "kafka-wire/internal/edit";
-import { type Gotcha, gotchasOf } from "kafka-wire/internal/gotchas";
-import { frameSpecimen, messageSpecimen, type Specimen } from "kafka-wire/internal/protocol";
+import type { ApiError, ApiGuide } from "../../../src/core/catalog/index.ts";
+import { frameSpecimen, messageSpecimen, type Specimen } from "../../../src/core/protocol/index.ts";
+import { listApiRules, type ProtocolRule } from "../../../src/core/rules/index.ts";
+import { isRecordedPreset, type PagePreset } from "../../../src/inspect/edit/index.ts";
+import { type Gotcha, gotchasOf } from "../../../src/inspect/gotchas/index.ts";
 import {
   apiFacts,
   type Fact,
@@ -9,9 +10,8 @@ import {
   openingParagraph,
   renameText,
   type VersionStep,
-} from "kafka-wire/internal/render";
-import { listApiRules, type ProtocolRule } from "kafka-wire/internal/rules";
-import { describeExchange, fillSpecimen, findExchange, requireExchange } from "kafka-wire/internal/samples";
+} from "../../../src/inspect/render/index.ts";
+import { describeExchange, fillSpecimen, findExchange, requireExchange } from "../../../src/inspect/samples/index.ts";
 import type { WorkingRequest } from "../send/sample-notes.ts";
 import { catalog, type Subject } from "./catalog.ts";
 import { historyOf } from "./history.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type ProjectAddresses, parseAddresses } from "kafka-wire/internal/text";
+import { type ProjectAddresses, parseAddresses } from "../../../src/core/text/index.ts";
 import { ROOT } from "./library/module.ts";
 
 /** Where people find kwire, according to package.json. */

@@ -1,9 +1,9 @@
 // The record structures of `kwire show`, as pages among the formats.
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { RECORD_PAGES, type RecordPage, traceRecordPage } from "kafka-wire/internal/encodings";
-import { CONTROL_MESSAGES } from "kafka-wire/internal/protocol";
-import { listRuleAreas } from "kafka-wire/internal/rules";
-import { kindOf, type Node } from "kafka-wire/internal/trace";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { CONTROL_MESSAGES } from "../../../src/core/protocol/index.ts";
+import { listRuleAreas } from "../../../src/core/rules/index.ts";
+import { kindOf, type Node } from "../../../src/core/trace/index.ts";
+import { RECORD_PAGES, type RecordPage, traceRecordPage } from "../../../src/inspect/encodings/index.ts";
 import { toWorkbenchFragment } from "./bytes-fragment.ts";
 import type { ShownFormat, ShownSection } from "./shown-format.ts";
 

@@ -1,8 +1,9 @@
 // The Markdown of the reference pages that are lists of facts. It has the lines of llms-full.txt for that page.
-import { types } from "kafka-wire/internal/encodings";
-import { renderFieldLists } from "kafka-wire/internal/render";
-import { listRuleAreas } from "kafka-wire/internal/rules";
-import { listStatements, type Statement } from "kafka-wire/internal/specification";
+
+import { listRuleAreas } from "../../../src/core/rules/index.ts";
+import { types } from "../../../src/inspect/encodings/index.ts";
+import { renderFieldLists } from "../../../src/inspect/render/index.ts";
+import { listStatements, type Statement } from "../../../src/inspect/specification/index.ts";
 import { apis, apisByKey, catalog, subjects } from "./catalog.ts";
 import { escapeMarkdown, fence, joinParagraphs } from "./markdown.ts";
 

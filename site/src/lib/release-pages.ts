@@ -1,5 +1,5 @@
 // The page of each Kafka release: what changed since the release before it.
-import { groupsOf } from "kafka-wire/internal/collections";
+import { groupsOf } from "../../../src/core/collections/index.ts";
 import {
   type ApiChange,
   describeLimits,
@@ -8,7 +8,7 @@ import {
   listReleaseSections,
   type ReleaseLine,
   summarizeReleaseDiff,
-} from "kafka-wire/internal/specification";
+} from "../../../src/inspect/specification/index.ts";
 import { apis } from "./catalog.ts";
 import { history } from "./compat.ts";
 import { joinParagraphs } from "./markdown.ts";

@@ -1,4 +1,3 @@
-import { allGotchas } from "kafka-wire/internal/gotchas";
 import {
   describeProof,
   describeProtection,
@@ -9,7 +8,8 @@ import {
   groupByRole,
   type ProtocolRule,
   type RuleArea,
-} from "kafka-wire/internal/rules";
+} from "../../../src/core/rules/index.ts";
+import { allGotchas } from "../../../src/inspect/gotchas/index.ts";
 import { catalog } from "./catalog.ts";
 
 /** A text with an address from the site's root, or a whole address. Without an address, it's only text. */

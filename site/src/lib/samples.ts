@@ -1,6 +1,6 @@
 // Each sample of a version has its own page. So the choice is in the address, and you only load the sample that you see.
-import { type PagePreset, RECORDED_PRESETS } from "kafka-wire/internal/edit";
-import { findExchange } from "kafka-wire/internal/samples";
+import { type PagePreset, RECORDED_PRESETS } from "../../../src/inspect/edit/index.ts";
+import { findExchange } from "../../../src/inspect/samples/index.ts";
 import { catalog, type Subject, subjects } from "./catalog.ts";
 
 /** The labels of a page's switch. */

@@ -1,5 +1,5 @@
-import type { Specimen } from "kafka-wire/internal/protocol";
-import { fieldsOf, schemaLines } from "kafka-wire/internal/render";
+import type { Specimen } from "../../../src/core/protocol/index.ts";
+import { fieldsOf, schemaLines } from "../../../src/inspect/render/index.ts";
 import { escapeHtml } from "./html.ts";
 
 /** A key with a value that is no list or object, a string of a list, or a comment. */

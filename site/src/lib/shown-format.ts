@@ -1,6 +1,6 @@
-import { type FormatPage, type FormatSection, traceSample } from "kafka-wire/internal/formats";
-import type { Region } from "kafka-wire/internal/render";
-import type { Node } from "kafka-wire/internal/trace";
+import type { Node } from "../../../src/core/trace/index.ts";
+import { type FormatPage, type FormatSection, traceSample } from "../../../src/inspect/formats/index.ts";
+import type { Region } from "../../../src/inspect/render/index.ts";
 
 /** The page of a format, with the trees of its samples. */
 export interface ShownFormat extends Omit<FormatPage, "sections"> {

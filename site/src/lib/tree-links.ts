@@ -1,4 +1,4 @@
-import type { Node } from "kafka-wire/internal/trace";
+import type { Node } from "../../../src/core/trace/index.ts";
 import type { TreeOptions } from "../message/tree.ts";
 import { findContentPage } from "./formats.ts";
 import { findRecordFormat } from "./record-formats.ts";

@@ -1,4 +1,4 @@
-import { kindOf, type Node, prefixOf, typeOfValue } from "kafka-wire/internal/trace";
+import { kindOf, type Node, prefixOf, typeOfValue } from "../../../src/core/trace/index.ts";
 
 /** The page in `types/` that explains a node's encoding: `compact-string`. Undefined for nodes such as plain structs. */
 export function typeSlug(node: Node): string | undefined {

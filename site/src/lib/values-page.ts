@@ -1,5 +1,5 @@
-import { namesOf } from "kafka-wire/internal/protocol";
-import { kindOf, type Node } from "kafka-wire/internal/trace";
+import { namesOf } from "../../../src/core/protocol/index.ts";
+import { kindOf, type Node } from "../../../src/core/trace/index.ts";
 import { catalog } from "./catalog.ts";
 
 /** The page with the names of a node's values, from the site's root; undefined if they have none. */

@@ -1,14 +1,14 @@
-import { describeLibraryStops } from "kafka-wire/internal/library-outcomes";
-import type { Specimen } from "kafka-wire/internal/protocol";
+import { describeLibraryStops } from "../../../src/core/library-outcomes/index.ts";
+import type { Specimen } from "../../../src/core/protocol/index.ts";
+import type { ProtocolRule } from "../../../src/core/rules/index.ts";
+import { capital } from "../../../src/core/text/index.ts";
 import {
   type FieldValue,
   listFieldValues,
   listVersionFields,
   type VersionField,
   valuePaths,
-} from "kafka-wire/internal/render";
-import type { ProtocolRule } from "kafka-wire/internal/rules";
-import { capital } from "kafka-wire/internal/text";
+} from "../../../src/inspect/render/index.ts";
 import { catalog } from "./catalog.ts";
 import { breakable, escapeHtml } from "./html.ts";
 import { linkNames } from "./link-names.ts";

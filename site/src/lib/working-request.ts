@@ -1,6 +1,5 @@
-import type { Api, Catalog } from "kafka-wire/internal/catalog";
-import { formatJson, type JsonValue, valuesEqual } from "kafka-wire/internal/codec";
-import { chooseCarefulValue, completeRequest, REQUIRED } from "kafka-wire/internal/edit";
+import type { Api, Catalog } from "../../../src/core/catalog/index.ts";
+import { formatJson, type JsonValue, valuesEqual } from "../../../src/core/codec/index.ts";
 import {
   type FieldLayout,
   type MessageLayout,
@@ -8,10 +7,11 @@ import {
   type StructValue,
   structOf,
   type Value,
-} from "kafka-wire/internal/layout";
-import { decodeRequest, encodeFrame, frameSpecimen } from "kafka-wire/internal/protocol";
-import { joinPath } from "kafka-wire/internal/trace";
-import { toHex, ZERO_UUID } from "kafka-wire/internal/wire";
+} from "../../../src/core/layout/index.ts";
+import { decodeRequest, encodeFrame, frameSpecimen } from "../../../src/core/protocol/index.ts";
+import { joinPath } from "../../../src/core/trace/index.ts";
+import { toHex, ZERO_UUID } from "../../../src/core/wire/index.ts";
+import { chooseCarefulValue, completeRequest, REQUIRED } from "../../../src/inspect/edit/index.ts";
 import type { WorkingRequest } from "../send/sample-notes.ts";
 import { toWorkbenchFragment } from "./bytes-fragment.ts";
 

@@ -1,4 +1,4 @@
-import type { ProjectAddresses } from "kafka-wire/internal/text";
+import type { ProjectAddresses } from "../../../src/core/text/index.ts";
 
 const FROM_NPM = `## From npm
 

@@ -1,5 +1,5 @@
 // Turns the help of a command into a page of the manual.
-import { groupsByKey } from "kafka-wire/internal/collections";
+import { groupsByKey } from "../../../src/core/collections/index.ts";
 import { fence, joinParagraphs, markdownTable } from "../lib/markdown.ts";
 
 /** What `--help` prints for a command. A `group` is a heading there, with its colon. */

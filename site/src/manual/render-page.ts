@@ -1,7 +1,7 @@
 import { posix } from "node:path";
-import { highest } from "kafka-wire/internal/collections";
 import { Marked, type Parser, type Tokens } from "marked";
 import { gfmHeadingId } from "marked-gfm-heading-id";
+import { highest } from "../../../src/core/collections/index.ts";
 import { escapeHtml } from "../lib/html.ts";
 import { examples } from "../lib/library/examples.ts";
 import { PAGES } from "./contents.ts";

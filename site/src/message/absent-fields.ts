@@ -1,4 +1,4 @@
-import type { AbsentField } from "kafka-wire/internal/render";
+import type { AbsentField } from "../../../src/inspect/render/index.ts";
 import { escapeHtml } from "../lib/html.ts";
 import { escapeMarkdown } from "../lib/markdown.ts";
 

@@ -1,3 +1,4 @@
+import { kindOf, type Node } from "../../../src/core/trace/index.ts";
 import {
   bytesCount,
   type FieldReading,
@@ -6,8 +7,7 @@ import {
   type Region,
   type RegionLeaf,
   readingOf,
-} from "kafka-wire/internal/render";
-import { kindOf, type Node } from "kafka-wire/internal/trace";
+} from "../../../src/inspect/render/index.ts";
 import { escapeHtml } from "../lib/html.ts";
 import { digitsHtml } from "./digits.ts";
 import { type Hanging, INSET, NARROW, placeReadings, type ReadingPlace, WIDE } from "./place-readings.ts";

@@ -1,6 +1,6 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import { wordsOf } from "kafka-wire/internal/render";
-import type { Node } from "kafka-wire/internal/trace";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import type { Node } from "../../../src/core/trace/index.ts";
+import { wordsOf } from "../../../src/inspect/render/index.ts";
 import { escapeHtml, prose } from "../lib/html.ts";
 import { gaugeText } from "./gauge-text.ts";
 import { describeNullable } from "./nullable.ts";

@@ -1,4 +1,4 @@
-import { type RegionLeaf, readingOf } from "kafka-wire/internal/render";
+import { type RegionLeaf, readingOf } from "../../../src/inspect/render/index.ts";
 import { escapeHtml } from "../lib/html.ts";
 import { digitsHtml } from "./digits.ts";
 import type { Traced } from "./traced.ts";

@@ -1,4 +1,5 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import type { Node } from "../../../src/core/trace/index.ts";
 import {
   formatOffset,
   offsetDigits,
@@ -7,8 +8,7 @@ import {
   regionOf,
   summaryOf,
   wordsOf,
-} from "kafka-wire/internal/render";
-import type { Node } from "kafka-wire/internal/trace";
+} from "../../../src/inspect/render/index.ts";
 import { escapeHtml, prose } from "../lib/html.ts";
 import { rowHtml } from "./tree.ts";
 

@@ -1,5 +1,5 @@
-import { isNullable } from "kafka-wire/internal/render";
-import type { Node } from "kafka-wire/internal/trace";
+import type { Node } from "../../../src/core/trace/index.ts";
+import { isNullable } from "../../../src/inspect/render/index.ts";
 
 /** Says whether a field can be null in its version. Empty for a node that isn't a schema's field. */
 export function describeNullable({ of, index }: Node): string {

@@ -1,4 +1,4 @@
-import type { FieldReading } from "kafka-wire/internal/render";
+import type { FieldReading } from "../../../src/inspect/render/index.ts";
 import { readingWidth } from "./text-width.ts";
 
 /** A reading under the bytes of a row: where its own bytes are, and what it says. */

@@ -1,4 +1,4 @@
-import type { Node } from "kafka-wire/internal/trace";
+import type { Node } from "../../../src/core/trace/index.ts";
 import { byteLayoutHtml } from "./byte-layout.ts";
 import { gaugeHtml } from "./gauge.ts";
 import type { Traced } from "./traced.ts";

@@ -1,4 +1,4 @@
-import type { FieldReading } from "kafka-wire/internal/render";
+import type { FieldReading } from "../../../src/inspect/render/index.ts";
 import widths from "./text-widths.json" with { type: "json" };
 
 type Widths = Readonly<Record<string, number>>;

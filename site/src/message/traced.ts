@@ -1,5 +1,5 @@
-import { type Region, type RegionLeaf, regionLeaves } from "kafka-wire/internal/render";
-import type { Node } from "kafka-wire/internal/trace";
+import type { Node } from "../../../src/core/trace/index.ts";
+import { type Region, type RegionLeaf, regionLeaves } from "../../../src/inspect/render/index.ts";
 
 /** A message's bytes and what each of them is: what the byte layout, the tree and the gloss are drawn from. */
 export interface Traced {

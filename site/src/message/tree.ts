@@ -1,6 +1,6 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import { eachLine, type TreeLine, valuePaths } from "kafka-wire/internal/render";
-import { kindOf, type Node, walk } from "kafka-wire/internal/trace";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import { kindOf, type Node, walk } from "../../../src/core/trace/index.ts";
+import { eachLine, type TreeLine, valuePaths } from "../../../src/inspect/render/index.ts";
 import { escapeHtml, prose } from "../lib/html.ts";
 import { describeNullable } from "./nullable.ts";
 import type { Traced } from "./traced.ts";

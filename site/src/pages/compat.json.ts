@@ -1,4 +1,4 @@
-import { defaultCatalog } from "kafka-wire/internal/catalog";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { history } from "../lib/compat.ts";
 
 /** What the page of compatibility needs to answer: the APIs of each release, and how an ApiVersions response is read. */

@@ -1,4 +1,4 @@
-import { generateWireshark } from "kafka-wire/internal/generate";
+import { generateWireshark } from "../../../src/generate/index.ts";
 import { catalog } from "../lib/catalog.ts";
 
 /** The plugin for Wireshark. */

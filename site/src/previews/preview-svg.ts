@@ -1,5 +1,5 @@
-import { formatOffset, type Region } from "kafka-wire/internal/render";
-import { kindOf } from "kafka-wire/internal/trace";
+import { kindOf } from "../../../src/core/trace/index.ts";
+import { formatOffset, type Region } from "../../../src/inspect/render/index.ts";
 import { escapeHtml } from "../lib/html.ts";
 import { placed, type Run, runsOf } from "../message/byte-layout.ts";
 import { type Hanging, type ReadingPlace, shortName, WIDE } from "../message/place-readings.ts";

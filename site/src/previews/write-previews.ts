@@ -1,9 +1,9 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { initWasm, Resvg } from "@resvg/resvg-wasm";
-import { formatVersions } from "kafka-wire/internal/catalog";
-import type { Specimen } from "kafka-wire/internal/protocol";
-import { fillSpecimen } from "kafka-wire/internal/samples";
+import { formatVersions } from "../../../src/core/catalog/index.ts";
+import type { Specimen } from "../../../src/core/protocol/index.ts";
+import { fillSpecimen } from "../../../src/inspect/samples/index.ts";
 import { guides } from "../guides/index.ts";
 import { catalog, type Subject, subjects } from "../lib/catalog.ts";
 import { guideList } from "../lib/guides.ts";

@@ -1,5 +1,5 @@
-import { LITERALS } from "kafka-wire/internal/render";
-import { fromHex } from "kafka-wire/internal/wire";
+import { fromHex } from "../../../src/core/wire/index.ts";
+import { LITERALS } from "../../../src/inspect/render/index.ts";
 import { resetAfterUse } from "./action-menu.ts";
 
 /** Starts the buttons of each message: they copy its bytes as hex or as code, copy its schema, and send a request. */

@@ -1,5 +1,5 @@
 // Filters the rows of a table by words, by a copied name and by kind.
-import { createNameResolver, type KnownName } from "kafka-wire/internal/names";
+import { createNameResolver, type KnownName } from "../../../src/core/names/index.ts";
 import { keepWork } from "./kept-work.ts";
 
 const form = document.querySelector<HTMLFormElement>("#filter")!;

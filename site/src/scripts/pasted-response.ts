@@ -7,10 +7,10 @@ import {
   listenersOf,
   negotiate,
   supportedVersions,
-} from "kafka-wire/internal/catalog";
-import { readApiVersions } from "kafka-wire/internal/protocol";
-import { describeGuesses, type GuessText, type UnusedApis, unusedApis } from "kafka-wire/internal/render";
-import { type MessageSchema, VersionRange } from "kafka-wire/internal/schema";
+} from "../../../src/core/catalog/index.ts";
+import { readApiVersions } from "../../../src/core/protocol/index.ts";
+import { type MessageSchema, VersionRange } from "../../../src/core/schema/index.ts";
+import { describeGuesses, type GuessText, type UnusedApis, unusedApis } from "../../../src/inspect/render/index.ts";
 
 /** What the page shows about a client and this server. */
 export interface Met {

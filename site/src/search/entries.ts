@@ -1,8 +1,8 @@
-import { nameApi, nameError } from "kafka-wire/internal/catalog";
-import { findBestRemedy, listLibraryNames } from "kafka-wire/internal/known-problems";
-import { LOG_TOPICS } from "kafka-wire/internal/protocol";
-import { allSituations, type Situation, stepsOf, withSettings } from "kafka-wire/internal/situations";
-import { indexNames, type ReferenceName } from "kafka-wire/internal/specification";
+import { nameApi, nameError } from "../../../src/core/catalog/index.ts";
+import { LOG_TOPICS } from "../../../src/core/protocol/index.ts";
+import { indexNames, type ReferenceName } from "../../../src/inspect/specification/index.ts";
+import { findBestRemedy, listLibraryNames } from "../../../src/troubleshoot/known-problems/index.ts";
+import { allSituations, type Situation, stepsOf, withSettings } from "../../../src/troubleshoot/situations/index.ts";
 import { type ClientPage, listClientPages } from "../clients/published.ts";
 import type { Guide } from "../guides/guide.ts";
 import { guides } from "../guides/index.ts";

@@ -1,4 +1,4 @@
-import type { KnownName } from "kafka-wire/internal/names";
+import type { KnownName } from "../../../src/core/names/index.ts";
 
 /** The kinds of results, in the order in which they win if two match alike. */
 export const KINDS = [

@@ -1,5 +1,5 @@
 // The sentences of the site that the search can show as answers.
-import { guideFacts } from "kafka-wire/internal/render";
+import { guideFacts } from "../../../src/inspect/render/index.ts";
 import type { Cell, Part } from "../guides/guide.ts";
 import { plainText } from "../guides/inline.ts";
 import { catalog, type Subject } from "../lib/catalog.ts";

@@ -1,4 +1,4 @@
-import { groupsByKey } from "kafka-wire/internal/collections";
+import { groupsByKey } from "../../../src/core/collections/index.ts";
 import { headlineOf } from "../troubleshoot/headline.ts";
 import type { Opinion } from "../workbench/recognition.ts";
 import type { Entry, Kind } from "./entry.ts";

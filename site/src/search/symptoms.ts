@@ -1,4 +1,4 @@
-import { stemsOf, termsOf } from "kafka-wire/internal/situations";
+import { stemsOf, termsOf } from "../../../src/troubleshoot/situations/index.ts";
 import type { Entry } from "./entry.ts";
 
 /** An entry whose symptom is in a query. */

@@ -1,4 +1,4 @@
-import { termsOf } from "kafka-wire/internal/situations";
+import { termsOf } from "../../../src/troubleshoot/situations/index.ts";
 import type { Entry } from "./entry.ts";
 
 /**

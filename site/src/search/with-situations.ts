@@ -1,4 +1,4 @@
-import { findRequestHeader } from "kafka-wire/internal/names";
+import { findRequestHeader } from "../../../src/core/names/index.ts";
 import type { Opinion } from "../workbench/recognition.ts";
 import type { Entry } from "./entry.ts";
 import { compact, type Find, findPages, isPassingMention, isToDecode, unique } from "./find.ts";

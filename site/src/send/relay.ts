@@ -1,4 +1,4 @@
-import type { Doc } from "kafka-wire/internal/edit";
+import type { Doc } from "../../../src/inspect/edit/index.ts";
 import { authorization, forgetToken } from "./token.ts";
 
 /** What came of a request. */

@@ -1,7 +1,7 @@
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { type Doc, idOf, placesIn, rootOf, type View } from "kafka-wire/internal/edit";
-import { errorCodesOf, errorCodesText } from "kafka-wire/internal/render";
-import { grouped } from "kafka-wire/internal/text";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { grouped } from "../../../src/core/text/index.ts";
+import { type Doc, idOf, placesIn, rootOf, type View } from "../../../src/inspect/edit/index.ts";
+import { errorCodesOf, errorCodesText } from "../../../src/inspect/render/index.ts";
 import { make, withCode } from "../workbench/dom.ts";
 import { Editor } from "../workbench/editor.ts";
 import { loadAvailableCodecs } from "../workbench/listing/available-codecs.ts";

@@ -1,4 +1,4 @@
-import { fromHex } from "kafka-wire/internal/wire";
+import { fromHex } from "../../../src/core/wire/index.ts";
 import { button, make, withCode } from "../workbench/dom.ts";
 import { relay } from "./relay.ts";
 import {

@@ -1,4 +1,4 @@
-import { isSettingLine, loginNote, placeholderNote } from "kafka-wire/internal/advice";
+import { isSettingLine, loginNote, placeholderNote } from "../../../src/troubleshoot/advice/index.ts";
 import { make, withCode } from "../workbench/dom.ts";
 import type { Opinion } from "../workbench/recognition.ts";
 import { commandBlock } from "./command-block.ts";

@@ -1,5 +1,5 @@
-import { numberFaults } from "kafka-wire/internal/recognize";
-import { grouped } from "kafka-wire/internal/text";
+import { grouped } from "../../../src/core/text/index.ts";
+import { numberFaults } from "../../../src/inspect/recognize/index.ts";
 import { button, make, withCode } from "../workbench/dom.ts";
 import type { Opinion, Recognized } from "../workbench/recognition.ts";
 import { adviceView, paragraph } from "./advice-view.ts";

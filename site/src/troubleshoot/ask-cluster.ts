@@ -1,4 +1,4 @@
-import type { DiagnosisReport } from "kafka-wire/internal/diagnosis";
+import type { DiagnosisReport } from "../../../src/troubleshoot/diagnosis/index.ts";
 import { authorization } from "../send/token.ts";
 
 /** What to diagnose. An empty name means all. */

@@ -1,5 +1,5 @@
-import { CHECKS } from "kafka-wire/internal/diagnosis";
-import { allSituations, principleTitles } from "kafka-wire/internal/situations";
+import { CHECKS } from "../../../src/troubleshoot/diagnosis/index.ts";
+import { allSituations, principleTitles } from "../../../src/troubleshoot/situations/index.ts";
 
 /** A kind of finding. */
 interface CheckRow {

@@ -1,4 +1,4 @@
-import type { DiagnosisReport } from "kafka-wire/internal/diagnosis";
+import type { DiagnosisReport } from "../../../src/troubleshoot/diagnosis/index.ts";
 import { keepWork } from "../scripts/kept-work.ts";
 import { FindingsPanel } from "../workbench/listing/overview/findings-panel.ts";
 import { askCluster, stopAsking } from "./ask-cluster.ts";

@@ -1,4 +1,4 @@
-import { formatHeadline } from "kafka-wire/internal/explanation";
+import { formatHeadline } from "../../../src/inspect/explanation/index.ts";
 import { make } from "../workbench/dom.ts";
 import type { Opinion } from "../workbench/recognition.ts";
 

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { openSource } from "kafka-wire/internal/analysis";
-import { diagnoseFiles, plotHtml, plotOf, type ShownFinding } from "kafka-wire/internal/diagnosis";
-import { CaptureFiles, type Exchange } from "kafka-wire/internal/dissect";
+import { openSource } from "../../../src/traffic/analysis/index.ts";
+import { CaptureFiles, type Exchange } from "../../../src/traffic/dissect/index.ts";
+import { diagnoseFiles, plotHtml, plotOf, type ShownFinding } from "../../../src/troubleshoot/diagnosis/index.ts";
 import { type Excerpt, excerpt } from "../guides/guide.ts";
 import { catalog, frameOf } from "../guides/message.ts";
 import { ROOT } from "../lib/library/module.ts";

@@ -1,4 +1,4 @@
-import { findSituation, type Situation, situationAreas } from "kafka-wire/internal/situations";
+import { findSituation, type Situation, situationAreas } from "../../../src/troubleshoot/situations/index.ts";
 
 /** A link from a situation's page. */
 interface Link {

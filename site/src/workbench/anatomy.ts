@@ -1,6 +1,6 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import { type Anatomy, anatomyOf, bytesAt, type Place, type View } from "kafka-wire/internal/edit";
-import { explainNode } from "kafka-wire/internal/render";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import { type Anatomy, anatomyOf, bytesAt, type Place, type View } from "../../../src/inspect/edit/index.ts";
+import { explainNode } from "../../../src/inspect/render/index.ts";
 import { make } from "./dom.ts";
 
 const TITLES: Record<Anatomy["kind"], string> = {

@@ -1,4 +1,4 @@
-import type { Editing } from "kafka-wire/internal/edit";
+import type { Editing } from "../../../src/inspect/edit/index.ts";
 import { make } from "./dom.ts";
 
 /** Makes a checkbox for each bit of a field. Calls back with the new value. */

@@ -1,7 +1,7 @@
-import type { Change } from "kafka-wire/internal/edit";
-import { counted, formatOffset, REGIONS, type Region } from "kafka-wire/internal/render";
-import { grouped } from "kafka-wire/internal/text";
-import type { Node } from "kafka-wire/internal/trace";
+import { grouped } from "../../../src/core/text/index.ts";
+import type { Node } from "../../../src/core/trace/index.ts";
+import type { Change } from "../../../src/inspect/edit/index.ts";
+import { counted, formatOffset, REGIONS, type Region } from "../../../src/inspect/render/index.ts";
 import { byteLayoutHtml, HALF, HEADS, layoutRowsHtml, ROW } from "../message/byte-layout.ts";
 import { tracedBytes } from "../message/traced.ts";
 import { type ByteRange, lightUp, rangeOf } from "../scripts/fields.ts";

@@ -1,5 +1,5 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import { atVersion } from "kafka-wire/internal/edit";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import { atVersion } from "../../../src/inspect/edit/index.ts";
 import type { Editor } from "./editor.ts";
 
 const MAX_LISTED = 4;

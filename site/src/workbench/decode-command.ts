@@ -1,5 +1,5 @@
-import type { Doc } from "kafka-wire/internal/edit";
-import { toHex } from "kafka-wire/internal/wire";
+import { toHex } from "../../../src/core/wire/index.ts";
+import type { Doc } from "../../../src/inspect/edit/index.ts";
 
 /** Returns the shell command that decodes a message. */
 export function formatDecodeCommand({ subject, bytes }: Doc): string {

@@ -1,5 +1,5 @@
-import type { Catalog, Direction } from "kafka-wire/internal/catalog";
-import type { ExpectedMessage, Subject } from "kafka-wire/internal/edit";
+import type { Catalog, Direction } from "../../../src/core/catalog/index.ts";
+import type { ExpectedMessage, Subject } from "../../../src/inspect/edit/index.ts";
 import { toExpected } from "./subjects.ts";
 
 /** The line "I expected [API] [version] [direction] [framing]". What the reader didn't choose shows how the bytes are read. */

@@ -1,9 +1,17 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import { bytesAt, type Edit, type Editing, editingOf, idOf, type Place, type View } from "kafka-wire/internal/edit";
-import { describe, formatOffset, nameOf, typeOf } from "kafka-wire/internal/render";
-import { grouped } from "kafka-wire/internal/text";
-import { kindOf } from "kafka-wire/internal/trace";
-import { spacedHex } from "kafka-wire/internal/wire";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import { grouped } from "../../../src/core/text/index.ts";
+import { kindOf } from "../../../src/core/trace/index.ts";
+import { spacedHex } from "../../../src/core/wire/index.ts";
+import {
+  bytesAt,
+  type Edit,
+  type Editing,
+  editingOf,
+  idOf,
+  type Place,
+  type View,
+} from "../../../src/inspect/edit/index.ts";
+import { describe, formatOffset, nameOf, typeOf } from "../../../src/inspect/render/index.ts";
 import { describeNullable } from "../message/nullable.ts";
 import { button, make, withCode } from "./dom.ts";
 import { replaceKeepingFocus } from "./editing-dom.ts";

@@ -1,7 +1,7 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import { type Doc, excuseHiddenRecords, openDoc, repaired } from "kafka-wire/internal/edit";
-import { KwireError } from "kafka-wire/internal/error";
-import { isSameBytes } from "kafka-wire/internal/wire";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import { KwireError } from "../../../src/core/error/index.ts";
+import { isSameBytes } from "../../../src/core/wire/index.ts";
+import { type Doc, excuseHiddenRecords, openDoc, repaired } from "../../../src/inspect/edit/index.ts";
 
 /** Returns a message with correct sizes, lengths, counts and CRCs, if they are all that is wrong with it. */
 export function findRepair(catalog: Catalog, doc: Doc): Doc | undefined {

@@ -1,5 +1,5 @@
 // The open message survives a reload of the tab. It never leaves the browser.
-import { readShare, type Shared, shareFragment } from "kafka-wire/internal/edit";
+import { readShare, type Shared, shareFragment } from "../../../src/inspect/edit/index.ts";
 import { resetAddress } from "./page.ts";
 
 const STORE = "workbench";

@@ -1,4 +1,5 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import { KwireError } from "../../../src/core/error/index.ts";
 import {
   type Doc,
   isRecordedPreset,
@@ -6,8 +7,7 @@ import {
   type Preset,
   RECORDED_PRESETS,
   type Subject,
-} from "kafka-wire/internal/edit";
-import { KwireError } from "kafka-wire/internal/error";
+} from "../../../src/inspect/edit/index.ts";
 import { ERROR_MS, showNotice, whenLoaded } from "./notice.ts";
 
 /** Lists the presets for a menu. Only requests and responses were recorded. */
@@ -28,7 +28,7 @@ export function openPreset(
 ): void {
   const loading =
     isRecordedPreset(preset) && subject.kind === "frame"
-      ? import("kafka-wire/internal/samples").then(
+      ? import("../../../src/inspect/samples/index.ts").then(
           ({ fillDoc }) =>
             () =>
               fillDoc(catalog, subject, preset),

@@ -1,5 +1,5 @@
-import { countMistakes, nameAssumedFraming } from "kafka-wire/internal/recognize";
-import { formatOffset } from "kafka-wire/internal/render";
+import { countMistakes, nameAssumedFraming } from "../../../src/inspect/recognize/index.ts";
+import { formatOffset } from "../../../src/inspect/render/index.ts";
 import { badgeOf, headlineOf } from "../troubleshoot/headline.ts";
 import { make } from "./dom.ts";
 import { createFaultList, type MistakeDisplay } from "./mistakes/fault-list.ts";

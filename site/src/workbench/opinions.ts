@@ -1,9 +1,9 @@
 // What shows the recognizer's answers. The page loads it together with the recognizer.
 // It imports the whole editor: with only parts of it, the bundler splits the editor's files, which enlarges the first load.
-import type { Catalog } from "kafka-wire/internal/catalog";
-import type { Doc } from "kafka-wire/internal/edit";
-import type { Fix } from "kafka-wire/internal/recognize";
-import { editedBytes } from "kafka-wire/internal/wire";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import { editedBytes } from "../../../src/core/wire/index.ts";
+import type { Doc } from "../../../src/inspect/edit/index.ts";
+import type { Fix } from "../../../src/inspect/recognize/index.ts";
 import { Editor, type EditorOwner } from "./editor.ts";
 import { toKnownMistakes } from "./mistakes/known-mistakes.ts";
 import type { Opinion } from "./recognition.ts";

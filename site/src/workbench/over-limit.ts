@@ -1,5 +1,5 @@
-import type { KwireError } from "kafka-wire/internal/error";
-import type { Found } from "kafka-wire/internal/trace";
+import type { KwireError } from "../../../src/core/error/index.ts";
+import type { Found } from "../../../src/core/trace/index.ts";
 
 /** Returns whether decoding only stopped at one of kwire's own limits. The bytes may then well be right. */
 export function isOnlyOverLimit(decoded: { error?: KwireError | undefined; findings: readonly Found[] }): boolean {

@@ -1,5 +1,5 @@
-import { bytesCount } from "kafka-wire/internal/render";
-import { spacedHex } from "kafka-wire/internal/wire";
+import { spacedHex } from "../../../src/core/wire/index.ts";
+import { bytesCount } from "../../../src/inspect/render/index.ts";
 import type { Recognized } from "./recognition.ts";
 
 /** Larger files are cut here, which keeps the page fast. */

@@ -1,5 +1,5 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import type { Doc, Subject } from "kafka-wire/internal/edit";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import type { Doc, Subject } from "../../../src/inspect/edit/index.ts";
 import { ERROR_MS, showNotice } from "./notice.ts";
 import { listPresets, openPreset } from "./open-preset.ts";
 import { byId } from "./page.ts";

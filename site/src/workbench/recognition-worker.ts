@@ -1,7 +1,7 @@
 // Recognizes an input apart from the page, which stays usable meanwhile.
-import { loadCodecs } from "kafka-wire/internal/compression";
-import type { ExpectedMessage } from "kafka-wire/internal/edit";
-import { KwireError } from "kafka-wire/internal/error";
+import { loadCodecs } from "../../../src/core/compression/index.ts";
+import { KwireError } from "../../../src/core/error/index.ts";
+import type { ExpectedMessage } from "../../../src/inspect/edit/index.ts";
 import { type Recognized, recognize } from "./recognition.ts";
 
 /** What the page sends. */

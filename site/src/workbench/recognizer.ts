@@ -1,4 +1,4 @@
-import type { ExpectedMessage } from "kafka-wire/internal/edit";
+import type { ExpectedMessage } from "../../../src/inspect/edit/index.ts";
 import type { Answer, Question } from "./recognition-worker.ts";
 
 /** Recognizes one input at a time in a worker. The next input ends the search for the one before it. */

@@ -1,7 +1,7 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import type { Doc, View } from "kafka-wire/internal/edit";
-import { describeRemovedVersion } from "kafka-wire/internal/recognize";
-import { findRuleNotes } from "kafka-wire/internal/rules";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import { findRuleNotes } from "../../../src/core/rules/index.ts";
+import type { Doc, View } from "../../../src/inspect/edit/index.ts";
+import { describeRemovedVersion } from "../../../src/inspect/recognize/index.ts";
 import { findFullerSample } from "./smallest-sample.ts";
 import type { VerdictText } from "./verdict.ts";
 

@@ -1,7 +1,7 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import { blankSecrets, idOf, placeOf, type Shared, shareFragment, type View } from "kafka-wire/internal/edit";
-import { counted } from "kafka-wire/internal/render";
-import { payloadFactsOf } from "kafka-wire/internal/trace";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import { payloadFactsOf } from "../../../src/core/trace/index.ts";
+import { blankSecrets, idOf, placeOf, type Shared, shareFragment, type View } from "../../../src/inspect/edit/index.ts";
+import { counted } from "../../../src/inspect/render/index.ts";
 import { button, make } from "./dom.ts";
 import { blankBroken } from "./mistakes/blank-broken.ts";
 import type { Correction } from "./mistakes/correction.ts";

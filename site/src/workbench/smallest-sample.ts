@@ -1,7 +1,7 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import { type Doc, presetDoc } from "kafka-wire/internal/edit";
-import { frameSpecimen } from "kafka-wire/internal/protocol";
-import { isSameBytes } from "kafka-wire/internal/wire";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import { frameSpecimen } from "../../../src/core/protocol/index.ts";
+import { isSameBytes } from "../../../src/core/wire/index.ts";
+import { type Doc, presetDoc } from "../../../src/inspect/edit/index.ts";
 
 /** If the bytes are the smallest sample of a request or response, returns its recorded sample, or else the made-up one. */
 export async function findFullerSample(
@@ -15,7 +15,7 @@ export async function findFullerSample(
     isSameBytes(sample.bytes, bytes),
   );
   if (!isSmallest) return undefined;
-  const samples = await import("kafka-wire/internal/samples").catch(() => undefined);
+  const samples = await import("../../../src/inspect/samples/index.ts").catch(() => undefined);
   return samples?.findExchange(catalog, specimen.layout, "recorded")
     ? { doc: samples.fillDoc(catalog, subject, "recorded").doc, kind: "recorded" }
     : { doc: presetDoc(catalog, subject, "realistic"), kind: "made-up" };

@@ -1,5 +1,5 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import type { ExpectedMessage, Subject } from "kafka-wire/internal/edit";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import type { ExpectedMessage, Subject } from "../../../src/inspect/edit/index.ts";
 
 /** What a message is called: `Fetch response v12`. */
 export function titleOf(subject: Subject): string {

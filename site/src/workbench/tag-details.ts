@@ -1,5 +1,5 @@
-import { TAGGED_FIELDS } from "kafka-wire/internal/codec";
-import { type Edit, ghostsOf, idOf, type Place } from "kafka-wire/internal/edit";
+import { TAGGED_FIELDS } from "../../../src/core/codec/index.ts";
+import { type Edit, ghostsOf, idOf, type Place } from "../../../src/inspect/edit/index.ts";
 import { button, make } from "./dom.ts";
 import { readBytes } from "./typed-field.ts";
 

@@ -1,7 +1,7 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import type { ExpectedMessage } from "kafka-wire/internal/edit";
-import { KwireError } from "kafka-wire/internal/error";
-import { LITERALS } from "kafka-wire/internal/render";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import { KwireError } from "../../../src/core/error/index.ts";
+import type { ExpectedMessage } from "../../../src/inspect/edit/index.ts";
+import { LITERALS } from "../../../src/inspect/render/index.ts";
 import { resetAfterUse } from "../scripts/action-menu.ts";
 import { button, choice, download, make } from "./dom.ts";
 import type { Editor } from "./editor.ts";

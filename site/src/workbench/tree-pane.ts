@@ -1,6 +1,6 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import { type Place, rootOf, type View } from "kafka-wire/internal/edit";
-import type { Node } from "kafka-wire/internal/trace";
+import type { Catalog } from "../../../src/core/catalog/index.ts";
+import type { Node } from "../../../src/core/trace/index.ts";
+import { type Place, rootOf, type View } from "../../../src/inspect/edit/index.ts";
 import { INNER, liveTreeHtml } from "../message/live-tree.ts";
 import { make } from "./dom.ts";
 import { onLostClick } from "./editing-dom.ts";

@@ -1,6 +1,7 @@
 // What the control of a value shows, and what typed text means there.
-import type { Editing, Place } from "kafka-wire/internal/edit";
-import { decodeUtf8, encodeUtf8, fromHex } from "kafka-wire/internal/wire";
+
+import { decodeUtf8, encodeUtf8, fromHex } from "../../../src/core/wire/index.ts";
+import type { Editing, Place } from "../../../src/inspect/edit/index.ts";
 
 /** What typed text stands for. Bytes come with the name of the format that they were typed in. */
 export type TypedValue = ({ value: string | Uint8Array } | { wrong: string }) & { format?: string };
@@ -17,7 +18,7 @@ export interface TypedField {
 
 const BOOLEANS = ["false", "true"].map((value) => ({ value, label: value }));
 
-let readInput: typeof import("kafka-wire/internal/input").readInput | undefined;
+let readInput: typeof import("../../../src/inspect/input/index.ts").readInput | undefined;
 
 /** Adds the formats of bytes besides hex and text, once their reader has loaded. */
 export function provideFormats(reader: NonNullable<typeof readInput>): void {

@@ -1,4 +1,4 @@
-import type { RuleNote } from "kafka-wire/internal/rules";
+import type { RuleNote } from "../../../src/core/rules/index.ts";
 import { make, withCode } from "./dom.ts";
 
 /** What the page says about the input. */

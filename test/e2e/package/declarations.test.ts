@@ -63,7 +63,7 @@ describe.each(["5.9", "7"])("TypeScript %s", (version) => {
   }
 
   test("names the result of every public function, and the parts of results", async () => {
-    const specifiers = ENTRY_POINTS.map(({ specifier }) => specifier).filter((name) => !name.includes("internal"));
+    const specifiers = ENTRY_POINTS.map(({ specifier }) => specifier);
     const modules = [...specifiers, "kafka-wire/codecs/fetch-request"].map(exportResults);
     expect(await declare("all", [...modules, PARTS_OF_RESULTS])).toContain("const readPartitionResult: ");
   });

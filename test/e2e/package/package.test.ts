@@ -18,7 +18,7 @@ import { startServing } from "./serving.ts";
 
 const { version } = manifest;
 const tarball = inject("tarball");
-const modules = ENTRY_POINTS.map(({ specifier }) => specifier).filter((name) => !name.includes("/internal/"));
+const modules = ENTRY_POINTS.map(({ specifier }) => specifier);
 
 let directory: string;
 /** A folder with the package installed, and nothing else. */

@@ -34,7 +34,7 @@ beforeAll(async () => {
     join(checkout, "package.json"),
     JSON.stringify({ name, version, scripts, workspaces, dependencies: { mrmime: "2" } }),
   );
-  writeFileSync(join(checkout, "site/package.json"), JSON.stringify({ dependencies: { [name]: "file:.." } }));
+  writeFileSync(join(checkout, "site/package.json"), "{}");
   await buildCount(["install", "--package-lock-only", "--ignore-scripts"], checkout);
   await commitAll(checkout);
 });

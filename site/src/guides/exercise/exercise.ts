@@ -1,6 +1,6 @@
-import { isNullable, nameOf, type RegionLeaf, readingOf } from "kafka-wire/internal/render";
-import { encodingOf, kindOf, type Node } from "kafka-wire/internal/trace";
-import { toHex } from "kafka-wire/internal/wire";
+import { encodingOf, kindOf, type Node } from "../../../../src/core/trace/index.ts";
+import { toHex } from "../../../../src/core/wire/index.ts";
+import { isNullable, nameOf, type RegionLeaf, readingOf } from "../../../../src/inspect/render/index.ts";
 import type { Traced } from "../../message/traced.ts";
 import type { Message } from "../message.ts";
 import type { Field, Form, LengthForm, List, TextLimit } from "./field.ts";

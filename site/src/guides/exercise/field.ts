@@ -1,4 +1,4 @@
-import type { Region } from "kafka-wire/internal/render";
+import type { Region } from "../../../../src/inspect/render/index.ts";
 
 /** A field that the reader writes. */
 export type Field = Form & {

@@ -1,6 +1,6 @@
 import { createHash, createHmac, pbkdf2Sync } from "node:crypto";
-import type { StructValue } from "kafka-wire/internal/layout";
-import { encodeUtf8 } from "kafka-wire/internal/wire";
+import type { StructValue } from "../../../../src/core/layout/index.ts";
+import { encodeUtf8 } from "../../../../src/core/wire/index.ts";
 import { exercise } from "../exercise/exercise.ts";
 import { chapter, code, codes, type Guide, python, section, talk, text } from "../guide.ts";
 import { type Message, plainBytes, request, response } from "../message.ts";

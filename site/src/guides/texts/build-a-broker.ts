@@ -1,7 +1,7 @@
-import type { StructValue } from "kafka-wire/internal/layout";
-import { encodeBatch } from "kafka-wire/internal/records";
-import { readingOf } from "kafka-wire/internal/render";
-import { fromHex } from "kafka-wire/internal/wire";
+import type { StructValue } from "../../../../src/core/layout/index.ts";
+import { encodeBatch } from "../../../../src/core/records/index.ts";
+import { fromHex } from "../../../../src/core/wire/index.ts";
+import { readingOf } from "../../../../src/inspect/render/index.ts";
 import { exercise } from "../exercise/exercise.ts";
 import {
   type Block,

@@ -1,5 +1,5 @@
-import type { StructValue } from "kafka-wire/internal/layout";
-import { encodeMessage } from "kafka-wire/internal/protocol";
+import type { StructValue } from "../../../../src/core/layout/index.ts";
+import { encodeMessage } from "../../../../src/core/protocol/index.ts";
 import { exercise } from "../exercise/exercise.ts";
 import { chapter, code, codes, excerpt, type Guide, section, table, talk, time } from "../guide.ts";
 import { catalog, type Message, request, response } from "../message.ts";

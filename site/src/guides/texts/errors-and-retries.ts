@@ -1,4 +1,4 @@
-import type { StructValue } from "kafka-wire/internal/layout";
+import type { StructValue } from "../../../../src/core/layout/index.ts";
 import { exercise } from "../exercise/exercise.ts";
 import {
   type Block,

@@ -1,7 +1,7 @@
-import type { StructValue } from "kafka-wire/internal/layout";
-import { encodeMessage } from "kafka-wire/internal/protocol";
-import { encodeBatch, type NewRecord } from "kafka-wire/internal/records";
-import { readingOf } from "kafka-wire/internal/render";
+import type { StructValue } from "../../../../src/core/layout/index.ts";
+import { encodeMessage } from "../../../../src/core/protocol/index.ts";
+import { encodeBatch, type NewRecord } from "../../../../src/core/records/index.ts";
+import { readingOf } from "../../../../src/inspect/render/index.ts";
 import { exercise } from "../exercise/exercise.ts";
 import { chapter, code, type Fault, type Guide, names, section, talk, text } from "../guide.ts";
 import { catalog, type Message, plainBytes, recordBatches } from "../message.ts";

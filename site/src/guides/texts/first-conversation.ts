@@ -1,4 +1,4 @@
-import { encodeBatch } from "kafka-wire/internal/records";
+import { encodeBatch } from "../../../../src/core/records/index.ts";
 import { exercise } from "../exercise/exercise.ts";
 import { chapter, code, type Guide, section, talk } from "../guide.ts";
 import { catalog, request, response } from "../message.ts";

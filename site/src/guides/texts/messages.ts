@@ -1,4 +1,4 @@
-import { formatUuid, formatUuidHex, parseUuid, Writer } from "kafka-wire/internal/wire";
+import { formatUuid, formatUuidHex, parseUuid, Writer } from "../../../../src/core/wire/index.ts";
 import { exercise } from "../exercise/exercise.ts";
 import { beside, type Cell, type Chip, chapter, code, type Guide, python, table, talk } from "../guide.ts";
 import { changed, request, response, withOwnLength } from "../message.ts";

@@ -1,5 +1,5 @@
-import type { StructValue } from "kafka-wire/internal/layout";
-import { encodeBatch } from "kafka-wire/internal/records";
+import type { StructValue } from "../../../../src/core/layout/index.ts";
+import { encodeBatch } from "../../../../src/core/records/index.ts";
 import { exercise } from "../exercise/exercise.ts";
 import { chapter, code, codes, excerpt, type Guide, python, section, talk, text } from "../guide.ts";
 import { type Message, request, response } from "../message.ts";

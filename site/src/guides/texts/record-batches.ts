@@ -1,6 +1,6 @@
-import { loadCodecs } from "kafka-wire/internal/compression";
-import { encodeBatch, type NewBatch, RECORD_STRUCT } from "kafka-wire/internal/records";
-import { crc32, crc32c, encodeUtf8, Writer } from "kafka-wire/internal/wire";
+import { loadCodecs } from "../../../../src/core/compression/index.ts";
+import { encodeBatch, type NewBatch, RECORD_STRUCT } from "../../../../src/core/records/index.ts";
+import { crc32, crc32c, encodeUtf8, Writer } from "../../../../src/core/wire/index.ts";
 import { exercise } from "../exercise/exercise.ts";
 import { beside, type Cell, type Chip, chapter, code, type Guide, python, section, table, talk } from "../guide.ts";
 import { type Message, part, recordBatches } from "../message.ts";

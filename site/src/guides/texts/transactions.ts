@@ -1,6 +1,6 @@
-import type { StructValue } from "kafka-wire/internal/layout";
-import { encodeBatch, type NewRecord } from "kafka-wire/internal/records";
-import { encodeUtf8, joinBytes } from "kafka-wire/internal/wire";
+import type { StructValue } from "../../../../src/core/layout/index.ts";
+import { encodeBatch, type NewRecord } from "../../../../src/core/records/index.ts";
+import { encodeUtf8, joinBytes } from "../../../../src/core/wire/index.ts";
 import { exercise } from "../exercise/exercise.ts";
 import { chapter, codes, excerpt, type Guide, python, section, talk } from "../guide.ts";
 import { type Message, recordBatches, request, response } from "../message.ts";

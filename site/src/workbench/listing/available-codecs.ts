@@ -1,4 +1,4 @@
-import { COMPRESSION_TYPES, type CompressionType, loadCodecs } from "kafka-wire/internal/compression";
+import { COMPRESSION_TYPES, type CompressionType, loadCodecs } from "../../../../src/core/compression/index.ts";
 
 /** Loads each codec that the browser can get, and returns the others. A file can be listed without them, so it never rejects. */
 export async function loadAvailableCodecs(): Promise<CompressionType[]> {

@@ -1,9 +1,21 @@
-import { type Blindspot, Coverage, listedRowOf, Summarizer, type Summary } from "kafka-wire/internal/analysis";
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { matchedIdsIn, profilesOf, reportOf } from "kafka-wire/internal/diagnosis";
-import { CaptureFiles, type DissectedMessage, messagesOf, subjectOf, TopicNames } from "kafka-wire/internal/dissect";
-import { flowOverviewOf, Ledger, seenBrokersOf } from "kafka-wire/internal/ledger";
-import { amountOf, capital, delay } from "kafka-wire/internal/text";
+import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
+import { amountOf, capital, delay } from "../../../../src/core/text/index.ts";
+import {
+  type Blindspot,
+  Coverage,
+  listedRowOf,
+  Summarizer,
+  type Summary,
+} from "../../../../src/traffic/analysis/index.ts";
+import {
+  CaptureFiles,
+  type DissectedMessage,
+  messagesOf,
+  subjectOf,
+  TopicNames,
+} from "../../../../src/traffic/dissect/index.ts";
+import { matchedIdsIn, profilesOf, reportOf } from "../../../../src/troubleshoot/diagnosis/index.ts";
+import { flowOverviewOf, Ledger, seenBrokersOf } from "../../../../src/troubleshoot/ledger/index.ts";
 import { entryOf } from "./exchange-entry.ts";
 import type { Entry, EntryMessage, Source } from "./listing.ts";
 

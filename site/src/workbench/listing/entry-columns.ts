@@ -1,5 +1,5 @@
-import { highest } from "kafka-wire/internal/collections";
-import { formatMs, grouped } from "kafka-wire/internal/text";
+import { highest } from "../../../../src/core/collections/index.ts";
+import { formatMs, grouped } from "../../../../src/core/text/index.ts";
 import { make } from "../dom.ts";
 import type { Entry } from "./listing.ts";
 import { longName } from "./long-name.ts";

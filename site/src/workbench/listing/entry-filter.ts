@@ -1,4 +1,4 @@
-import { amountOf } from "kafka-wire/internal/text";
+import { amountOf } from "../../../../src/core/text/index.ts";
 import { make } from "../dom.ts";
 import { Status } from "../status.ts";
 import type { Chosen, EntryFinder } from "./entry-finder.ts";

@@ -1,5 +1,5 @@
-import { type ListedRow, matcherOf } from "kafka-wire/internal/analysis";
-import { grouped } from "kafka-wire/internal/text";
+import { grouped } from "../../../../src/core/text/index.ts";
+import { type ListedRow, matcherOf } from "../../../../src/traffic/analysis/index.ts";
 import type { Entry, Listing } from "./listing.ts";
 import type { Scope } from "./scope.ts";
 import type { Clause, TypedFilter } from "./typed-filter.ts";

@@ -1,9 +1,9 @@
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { idOf, openDoc, placesIn, rootOf, type View } from "kafka-wire/internal/edit";
-import { RECORD } from "kafka-wire/internal/records";
-import { nameOf } from "kafka-wire/internal/render";
-import { amountOf } from "kafka-wire/internal/text";
-import type { TopicNameOf } from "kafka-wire/internal/values";
+import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
+import { RECORD } from "../../../../src/core/records/index.ts";
+import { amountOf } from "../../../../src/core/text/index.ts";
+import { idOf, openDoc, placesIn, rootOf, type View } from "../../../../src/inspect/edit/index.ts";
+import { nameOf } from "../../../../src/inspect/render/index.ts";
+import type { TopicNameOf } from "../../../../src/inspect/values/index.ts";
 import { button, make, switchOf, withCode } from "../dom.ts";
 import { SITE_ROOT } from "../page.ts";
 import { pageOf } from "../subjects.ts";

@@ -1,5 +1,12 @@
-import { apiTitle, delayText, hasFailed, type ListedRow, problemsOf, shownTopics } from "kafka-wire/internal/analysis";
-import { formatMs } from "kafka-wire/internal/text";
+import { formatMs } from "../../../../src/core/text/index.ts";
+import {
+  apiTitle,
+  delayText,
+  hasFailed,
+  type ListedRow,
+  problemsOf,
+  shownTopics,
+} from "../../../../src/traffic/analysis/index.ts";
 import { searchTextOf } from "./entry-finder.ts";
 import type { Entry } from "./listing.ts";
 

@@ -1,6 +1,6 @@
-import type { Picture } from "kafka-wire/internal/diagnosis";
-import { type Place, placesIn, rootOf, type View } from "kafka-wire/internal/edit";
-import { keyOf } from "kafka-wire/internal/trace";
+import { keyOf } from "../../../../src/core/trace/index.ts";
+import { type Place, placesIn, rootOf, type View } from "../../../../src/inspect/edit/index.ts";
+import type { Picture } from "../../../../src/troubleshoot/diagnosis/index.ts";
 
 /** Describes a field of an exchange. */
 export interface WantedField extends Pick<Picture, "partition" | "errorCode"> {

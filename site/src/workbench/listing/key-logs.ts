@@ -1,4 +1,4 @@
-import { KeyLog, MAX_KEY_LOG_BYTES } from "kafka-wire/internal/tls";
+import { KeyLog, MAX_KEY_LOG_BYTES } from "../../../../src/traffic/tls/index.ts";
 import { readFileText } from "../file-text.ts";
 import type { VerdictText } from "../verdict.ts";
 

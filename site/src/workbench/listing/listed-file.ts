@@ -1,4 +1,4 @@
-import { amountOf } from "kafka-wire/internal/text";
+import { amountOf } from "../../../../src/core/text/index.ts";
 import { loadAvailableCodecs } from "./available-codecs.ts";
 import { captureSource } from "./capture-source.ts";
 import type { Entry, EntryMessage, Listing, ListingInput, Source, SumUp } from "./listing.ts";

@@ -1,6 +1,6 @@
 // Reads a capture or a segment in the background, so that the page stays usable.
-import type { PayloadSchemaFile } from "kafka-wire/internal/payload";
-import type { RecordQuery } from "kafka-wire/internal/story";
+import type { PayloadSchemaFile } from "../../../../src/core/payload/index.ts";
+import type { RecordQuery } from "../../../../src/troubleshoot/story/index.ts";
 import { payloadSchemasOf } from "../schemas/payload-schemas-of.ts";
 import { ListedFile } from "./listed-file.ts";
 import type { EntryMessage, Listing } from "./listing.ts";

@@ -1,8 +1,8 @@
-import type { ListedRow, Summary } from "kafka-wire/internal/analysis";
-import type { DiagnosisReport } from "kafka-wire/internal/diagnosis";
-import type { SeekableFile } from "kafka-wire/internal/dissect";
-import type { Subject } from "kafka-wire/internal/edit";
-import type { FlowOverview } from "kafka-wire/internal/ledger";
+import type { Subject } from "../../../../src/inspect/edit/index.ts";
+import type { ListedRow, Summary } from "../../../../src/traffic/analysis/index.ts";
+import type { SeekableFile } from "../../../../src/traffic/dissect/index.ts";
+import type { DiagnosisReport } from "../../../../src/troubleshoot/diagnosis/index.ts";
+import type { FlowOverview } from "../../../../src/troubleshoot/ledger/index.ts";
 
 /** The contents of a capture or a log segment, without their bytes. */
 export interface Listing {

@@ -1,6 +1,6 @@
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { idOf, type Subject, type View } from "kafka-wire/internal/edit";
-import { MessageLines, type PlaceOf, type TopicNameOf } from "kafka-wire/internal/values";
+import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
+import { idOf, type Subject, type View } from "../../../../src/inspect/edit/index.ts";
+import { MessageLines, type PlaceOf, type TopicNameOf } from "../../../../src/inspect/values/index.ts";
 import { button, make, switchOf } from "../dom.ts";
 import { Editor } from "../editor.ts";
 import { createMistakeList } from "../mistakes/mistake-list.ts";

@@ -1,7 +1,7 @@
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { RecordDecoder } from "kafka-wire/internal/log";
-import { type AnyRecord, METADATA_TOPIC } from "kafka-wire/internal/protocol";
-import { escapeHidden } from "kafka-wire/internal/text";
+import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
+import { type AnyRecord, METADATA_TOPIC } from "../../../../src/core/protocol/index.ts";
+import { escapeHidden } from "../../../../src/core/text/index.ts";
+import { RecordDecoder } from "../../../../src/traffic/log/index.ts";
 
 /** ConfigRecord's resource type for a topic. */
 const TOPIC_RESOURCE = 2;

@@ -1,7 +1,7 @@
-import type { ListedRow } from "kafka-wire/internal/analysis";
-import type { DiagnosisReport } from "kafka-wire/internal/diagnosis";
-import { amountOf } from "kafka-wire/internal/text";
-import { fromBase64 } from "kafka-wire/internal/wire";
+import { amountOf } from "../../../../src/core/text/index.ts";
+import { fromBase64 } from "../../../../src/core/wire/index.ts";
+import type { ListedRow } from "../../../../src/traffic/analysis/index.ts";
+import type { DiagnosisReport } from "../../../../src/troubleshoot/diagnosis/index.ts";
 import { button } from "../dom.ts";
 import { loadSchemas } from "../schemas/load-schemas.ts";
 import { withStatus } from "../status.ts";

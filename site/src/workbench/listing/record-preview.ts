@@ -1,8 +1,8 @@
-import { KwireError } from "kafka-wire/internal/error";
-import type { SegmentBatch } from "kafka-wire/internal/log";
-import type { AnyRecord } from "kafka-wire/internal/protocol";
-import { escapedText, iterateRecords, readBatches, textFlawOf } from "kafka-wire/internal/records";
-import { amountOf } from "kafka-wire/internal/text";
+import { KwireError } from "../../../../src/core/error/index.ts";
+import type { AnyRecord } from "../../../../src/core/protocol/index.ts";
+import { escapedText, iterateRecords, readBatches, textFlawOf } from "../../../../src/core/records/index.ts";
+import { amountOf } from "../../../../src/core/text/index.ts";
+import type { SegmentBatch } from "../../../../src/traffic/log/index.ts";
 import { createMetadataPreview } from "./metadata-preview.ts";
 
 /** About as many characters as a row shows. */

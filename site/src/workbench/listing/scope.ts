@@ -1,4 +1,4 @@
-import { listed } from "kafka-wire/internal/text";
+import { listed } from "../../../../src/core/text/index.ts";
 
 /** The part of a capture that the reader has chosen. It filters all tabs. */
 export interface Scope {

@@ -1,7 +1,7 @@
-import { parseOffsetRange } from "kafka-wire/internal/analysis";
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { type LogFilter, type LogMatcher, logMatcher, readPartition } from "kafka-wire/internal/log";
-import type { PayloadSchemas } from "kafka-wire/internal/payload";
+import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
+import type { PayloadSchemas } from "../../../../src/core/payload/index.ts";
+import { parseOffsetRange } from "../../../../src/traffic/analysis/index.ts";
+import { type LogFilter, type LogMatcher, logMatcher, readPartition } from "../../../../src/traffic/log/index.ts";
 import type { Chosen } from "./entry-finder.ts";
 import type { Search, SearchGaps } from "./search.ts";
 import { segmentFileOf } from "./segment-source.ts";

@@ -1,5 +1,5 @@
 // What the searches of all lists have in common.
-import { amountOf, capital } from "kafka-wire/internal/text";
+import { amountOf, capital } from "../../../../src/core/text/index.ts";
 
 /** How far a search is. */
 export interface SearchProgress {

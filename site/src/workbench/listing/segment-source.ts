@@ -1,4 +1,5 @@
-import { defaultCatalog } from "kafka-wire/internal/catalog";
+import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
+import { amountOf } from "../../../../src/core/text/index.ts";
 import {
   type LogFile,
   noteText,
@@ -6,8 +7,7 @@ import {
   parseLogName,
   readPartition,
   type SegmentBatch,
-} from "kafka-wire/internal/log";
-import { amountOf } from "kafka-wire/internal/text";
+} from "../../../../src/traffic/log/index.ts";
 import { searchTextOf } from "./entry-finder.ts";
 import type { Entry, Source } from "./listing.ts";
 import { createPreview, type Preview } from "./record-preview.ts";

@@ -1,4 +1,4 @@
-import { fromBase64 } from "kafka-wire/internal/wire";
+import { fromBase64 } from "../../../../src/core/wire/index.ts";
 import { SITE_ROOT } from "../page.ts";
 
 const STOPPED = "The tap has stopped, so the bytes of its messages are gone.";

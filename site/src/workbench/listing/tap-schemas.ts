@@ -1,4 +1,9 @@
-import { keyText, type PayloadSchemaFile, type SchemaKey, type SchemaSource } from "kafka-wire/internal/payload";
+import {
+  keyText,
+  type PayloadSchemaFile,
+  type SchemaKey,
+  type SchemaSource,
+} from "../../../../src/core/payload/index.ts";
 import { pageSchemas } from "../schemas/page-schemas.ts";
 import { withStatus } from "../status.ts";
 import { askTap, parseWithBytes } from "./tap-client.ts";

@@ -1,4 +1,4 @@
-import { type CommandFilter, FILTERS, parseFilter } from "kafka-wire/internal/analysis";
+import { type CommandFilter, FILTERS, parseFilter } from "../../../../src/traffic/analysis/index.ts";
 
 /** A part of the text in a filter box: a word, or a filter such as `topic=orders`. */
 export interface Term {

@@ -1,5 +1,5 @@
-import { grouped } from "kafka-wire/internal/text";
-import type { ValueLine } from "kafka-wire/internal/values";
+import { grouped } from "../../../../src/core/text/index.ts";
+import type { ValueLine } from "../../../../src/inspect/values/index.ts";
 import { make } from "../dom.ts";
 
 /** What a tree of values tells its owner. */

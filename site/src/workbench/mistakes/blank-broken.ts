@@ -1,7 +1,7 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import { blankSecrets, type Doc, FILLER, openDoc } from "kafka-wire/internal/edit";
-import { LONGEST_NUMBER, mayBeText } from "kafka-wire/internal/protocol";
-import { editedBytes, isSameBytes } from "kafka-wire/internal/wire";
+import type { Catalog } from "../../../../src/core/catalog/index.ts";
+import { LONGEST_NUMBER, mayBeText } from "../../../../src/core/protocol/index.ts";
+import { editedBytes, isSameBytes } from "../../../../src/core/wire/index.ts";
+import { blankSecrets, type Doc, FILLER, openDoc } from "../../../../src/inspect/edit/index.ts";
 import type { Correction } from "./correction.ts";
 
 /**

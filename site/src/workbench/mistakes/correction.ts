@@ -1,4 +1,4 @@
-import type { EncoderMistake, Fix, Verdict } from "kafka-wire/internal/recognize";
+import type { EncoderMistake, Fix, Verdict } from "../../../../src/inspect/recognize/index.ts";
 import type { ByteRange } from "../../scripts/fields.ts";
 
 /** Wrong bytes, or a gap where bytes are missing. */

@@ -1,5 +1,5 @@
-import type { EncoderMistake, Verdict } from "kafka-wire/internal/recognize";
-import { grouped } from "kafka-wire/internal/text";
+import { grouped } from "../../../../src/core/text/index.ts";
+import type { EncoderMistake, Verdict } from "../../../../src/inspect/recognize/index.ts";
 import type { ByteRange } from "../../scripts/fields.ts";
 import { button, make, withCode } from "../dom.ts";
 import { keyOfRange } from "./correction.ts";

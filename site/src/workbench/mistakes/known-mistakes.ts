@@ -1,6 +1,6 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import type { Doc } from "kafka-wire/internal/edit";
-import type { PayloadOptions } from "kafka-wire/internal/protocol";
+import type { Catalog } from "../../../../src/core/catalog/index.ts";
+import type { PayloadOptions } from "../../../../src/core/protocol/index.ts";
+import type { Doc } from "../../../../src/inspect/edit/index.ts";
 import type { Opinion } from "../recognition.ts";
 import { type Correction, toCorrection } from "./correction.ts";
 import { type CorrectedView, openCorrected } from "./open-corrected.ts";

@@ -1,5 +1,5 @@
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { listUnreadableMembers } from "kafka-wire/internal/protocol";
+import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
+import { listUnreadableMembers } from "../../../../src/core/protocol/index.ts";
 import { make } from "../dom.ts";
 import type { Editor } from "../editor.ts";
 import { Recognizer } from "../recognizer.ts";

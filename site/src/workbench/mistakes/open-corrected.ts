@@ -1,8 +1,8 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
-import { type Doc, openBroken, type View } from "kafka-wire/internal/edit";
-import type { PayloadOptions } from "kafka-wire/internal/protocol";
-import { listed } from "kafka-wire/internal/text";
-import type { Node } from "kafka-wire/internal/trace";
+import type { Catalog } from "../../../../src/core/catalog/index.ts";
+import type { PayloadOptions } from "../../../../src/core/protocol/index.ts";
+import { listed } from "../../../../src/core/text/index.ts";
+import type { Node } from "../../../../src/core/trace/index.ts";
+import { type Doc, openBroken, type View } from "../../../../src/inspect/edit/index.ts";
 import type { ByteRange } from "../../scripts/fields.ts";
 import { type Correction, keyOfRange } from "./correction.ts";
 

@@ -1,4 +1,4 @@
-import { spacedHex } from "kafka-wire/internal/wire";
+import { spacedHex } from "../../../../src/core/wire/index.ts";
 import { HALF } from "../../message/byte-layout.ts";
 import { make } from "../dom.ts";
 import type { Correction } from "./correction.ts";

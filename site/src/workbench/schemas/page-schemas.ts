@@ -1,13 +1,13 @@
-import { hasRecordBatch, placesIn, rootOf, type View } from "kafka-wire/internal/edit";
 import {
   type PayloadSchemaFile,
   PayloadSchemas,
   type SchemaId,
   type SchemaKey,
   type SchemaSource,
-} from "kafka-wire/internal/payload";
-import { amountOf } from "kafka-wire/internal/text";
-import { payloadFactsOf } from "kafka-wire/internal/trace";
+} from "../../../../src/core/payload/index.ts";
+import { amountOf } from "../../../../src/core/text/index.ts";
+import { payloadFactsOf } from "../../../../src/core/trace/index.ts";
+import { hasRecordBatch, placesIn, rootOf, type View } from "../../../../src/inspect/edit/index.ts";
 import { button, choice, make } from "../dom.ts";
 import { readFileText } from "../file-text.ts";
 import { byId, chooseSchemas, SCHEMAS_CHANGED } from "../page.ts";

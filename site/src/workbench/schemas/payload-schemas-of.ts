@@ -1,4 +1,4 @@
-import { loadPayloadReaders, type PayloadSchemaFile, PayloadSchemas } from "kafka-wire/internal/payload";
+import { loadPayloadReaders, type PayloadSchemaFile, PayloadSchemas } from "../../../../src/core/payload/index.ts";
 
 /**
  * Makes the schemas of some files. Of those for values without an ID, the last one counts.

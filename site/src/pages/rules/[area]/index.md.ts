@@ -1,4 +1,4 @@
-import { listRuleAreas, type RuleArea } from "kafka-wire/internal/rules";
+import { listRuleAreas, type RuleArea } from "../../../../../src/core/rules/index.ts";
 import { formatRuleArea } from "../../../lib/rules.ts";
 
 /** One file for each area of rules. */

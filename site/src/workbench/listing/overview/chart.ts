@@ -1,5 +1,5 @@
-import { type Dot, LAG_OPACITY, type Plot, withTags } from "kafka-wire/internal/diagnosis";
 import uPlot from "uplot";
+import { type Dot, LAG_OPACITY, type Plot, withTags } from "../../../../../src/troubleshoot/diagnosis/index.ts";
 import { button, make } from "../../dom.ts";
 
 type Line = Plot["lines"][number];

@@ -1,5 +1,5 @@
-import type { DiagnosisReport, Status } from "kafka-wire/internal/diagnosis";
-import { flowRowsOf, legendOf, type TopicFlow } from "kafka-wire/internal/ledger";
+import type { DiagnosisReport, Status } from "../../../../../src/troubleshoot/diagnosis/index.ts";
+import { flowRowsOf, legendOf, type TopicFlow } from "../../../../../src/troubleshoot/ledger/index.ts";
 import { make, withCode } from "../../dom.ts";
 
 /**

@@ -1,5 +1,5 @@
-import { eventText, type ShownEvent } from "kafka-wire/internal/diagnosis";
-import { duration } from "kafka-wire/internal/text";
+import { duration } from "../../../../../src/core/text/index.ts";
+import { eventText, type ShownEvent } from "../../../../../src/troubleshoot/diagnosis/index.ts";
 import { button, make, withCode } from "../../dom.ts";
 
 /** The looks of marks, with their labels in the legend. */

@@ -6,7 +6,7 @@ import {
   type RecordPlace,
   type ShownFinding,
   type WrittenFinding,
-} from "kafka-wire/internal/diagnosis";
+} from "../../../../../src/troubleshoot/diagnosis/index.ts";
 import { commandBlock } from "../../../troubleshoot/command-block.ts";
 import { button, make, withCode } from "../../dom.ts";
 import { withStatus } from "../../status.ts";

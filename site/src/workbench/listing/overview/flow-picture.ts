@@ -1,3 +1,4 @@
+import { amountOf, grouped } from "../../../../../src/core/text/index.ts";
 import {
   countText,
   flowDelayText,
@@ -5,8 +6,7 @@ import {
   type ProducerFigures,
   type TopicFlow,
   type TopicOverview,
-} from "kafka-wire/internal/ledger";
-import { amountOf, grouped } from "kafka-wire/internal/text";
+} from "../../../../../src/troubleshoot/ledger/index.ts";
 import { button, make } from "../../dom.ts";
 import type { Figures } from "../listing.ts";
 import { longName } from "../long-name.ts";

@@ -1,5 +1,5 @@
-import type { DiagnosisReport, RecordPlace } from "kafka-wire/internal/diagnosis";
-import { amountOf, formatMs } from "kafka-wire/internal/text";
+import { amountOf, formatMs } from "../../../../../src/core/text/index.ts";
+import type { DiagnosisReport, RecordPlace } from "../../../../../src/troubleshoot/diagnosis/index.ts";
 import { button, make } from "../../dom.ts";
 import type { WantedField } from "../find-field.ts";
 import type { Entry, Figures, Listing } from "../listing.ts";

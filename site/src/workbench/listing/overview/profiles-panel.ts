@@ -1,5 +1,5 @@
-import type { DiagnosisReport, ShownProfile } from "kafka-wire/internal/diagnosis";
-import { amountOf } from "kafka-wire/internal/text";
+import { amountOf } from "../../../../../src/core/text/index.ts";
+import type { DiagnosisReport, ShownProfile } from "../../../../../src/troubleshoot/diagnosis/index.ts";
 import { button, make, withCode } from "../../dom.ts";
 import type { Scope } from "../scope.ts";
 import { eventLegend, eventTimeline } from "./event-timeline.ts";

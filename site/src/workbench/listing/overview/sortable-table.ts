@@ -1,4 +1,4 @@
-import { grouped } from "kafka-wire/internal/text";
+import { grouped } from "../../../../../src/core/text/index.ts";
 import { button, make } from "../../dom.ts";
 import { nextSorting, type Sorting, type SortKey, sortedBy } from "../sorting.ts";
 

@@ -1,5 +1,10 @@
-import { countText, flowDelayText, type PartitionFigures, readerText } from "kafka-wire/internal/ledger";
-import { grouped } from "kafka-wire/internal/text";
+import { grouped } from "../../../../../src/core/text/index.ts";
+import {
+  countText,
+  flowDelayText,
+  type PartitionFigures,
+  readerText,
+} from "../../../../../src/troubleshoot/ledger/index.ts";
 import { make } from "../../dom.ts";
 import type { Figures } from "../listing.ts";
 import { longName } from "../long-name.ts";

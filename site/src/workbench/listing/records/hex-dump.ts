@@ -1,4 +1,4 @@
-import { amountOf, grouped } from "kafka-wire/internal/text";
+import { amountOf, grouped } from "../../../../../src/core/text/index.ts";
 import { make } from "../../dom.ts";
 
 /** Some bytes, and the part of them to mark. */

@@ -1,8 +1,8 @@
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { formatJson } from "kafka-wire/internal/codec";
-import type { Side } from "kafka-wire/internal/payload";
-import { LOG_TOPICS, logRecordJson } from "kafka-wire/internal/protocol";
-import type { RecordStory } from "kafka-wire/internal/story";
+import { defaultCatalog } from "../../../../../src/core/catalog/index.ts";
+import { formatJson } from "../../../../../src/core/codec/index.ts";
+import type { Side } from "../../../../../src/core/payload/index.ts";
+import { LOG_TOPICS, logRecordJson } from "../../../../../src/core/protocol/index.ts";
+import type { RecordStory } from "../../../../../src/troubleshoot/story/index.ts";
 
 /**
  * Returns the fields of a key or value in a coordinator's topic, such as `__consumer_offsets`, as JSON. Undefined for other

@@ -1,6 +1,6 @@
-import { payloadLines, type Side } from "kafka-wire/internal/payload";
-import type { RecordStory } from "kafka-wire/internal/story";
-import { grouped } from "kafka-wire/internal/text";
+import { payloadLines, type Side } from "../../../../../src/core/payload/index.ts";
+import { grouped } from "../../../../../src/core/text/index.ts";
+import type { RecordStory } from "../../../../../src/troubleshoot/story/index.ts";
 import { make } from "../../dom.ts";
 import { pageSchemas } from "../../schemas/page-schemas.ts";
 import { longName } from "../long-name.ts";

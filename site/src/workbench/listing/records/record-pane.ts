@@ -1,8 +1,8 @@
-import { type Side, schemaIdOf } from "kafka-wire/internal/payload";
-import { METADATA_TOPIC } from "kafka-wire/internal/protocol";
-import type { RecordStory, StoryStep } from "kafka-wire/internal/story";
-import { amountOf, delay } from "kafka-wire/internal/text";
-import { headerLine, payloadLine, type ValueLine } from "kafka-wire/internal/values";
+import { type Side, schemaIdOf } from "../../../../../src/core/payload/index.ts";
+import { METADATA_TOPIC } from "../../../../../src/core/protocol/index.ts";
+import { amountOf, delay } from "../../../../../src/core/text/index.ts";
+import { headerLine, payloadLine, type ValueLine } from "../../../../../src/inspect/values/index.ts";
+import type { RecordStory, StoryStep } from "../../../../../src/troubleshoot/story/index.ts";
 import { button, make, withCode } from "../../dom.ts";
 import { pageSchemas } from "../../schemas/page-schemas.ts";
 import { ValueTree } from "../value-tree.ts";

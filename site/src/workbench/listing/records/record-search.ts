@@ -1,4 +1,4 @@
-import type { RecordQuery, RecordStory, Unsearched } from "kafka-wire/internal/story";
+import type { RecordQuery, RecordStory, Unsearched } from "../../../../../src/troubleshoot/story/index.ts";
 import type { Scope } from "../scope.ts";
 import type { Search, SearchGaps } from "../search.ts";
 import { clausesOf, termsIn } from "../typed-filter.ts";

@@ -1,5 +1,5 @@
-import type { RecordStory } from "kafka-wire/internal/story";
-import { amountOf, grouped } from "kafka-wire/internal/text";
+import { amountOf, grouped } from "../../../../../src/core/text/index.ts";
+import type { RecordStory } from "../../../../../src/troubleshoot/story/index.ts";
 import { button, make } from "../../dom.ts";
 import { Status } from "../../status.ts";
 import { RowList } from "../row-list.ts";

@@ -1,7 +1,7 @@
-import { defaultCatalog } from "kafka-wire/internal/catalog";
-import { CaptureFiles, TopicNames } from "kafka-wire/internal/dissect";
-import type { PayloadSchemas } from "kafka-wire/internal/payload";
-import { RecordFinder } from "kafka-wire/internal/story";
+import { defaultCatalog } from "../../../../../src/core/catalog/index.ts";
+import type { PayloadSchemas } from "../../../../../src/core/payload/index.ts";
+import { CaptureFiles, TopicNames } from "../../../../../src/traffic/dissect/index.ts";
+import { RecordFinder } from "../../../../../src/troubleshoot/story/index.ts";
 import type { SearchRecords } from "./record-search.ts";
 
 /** A search can stop after each chunk, and one of a compressed file can be a hundred times as long. */

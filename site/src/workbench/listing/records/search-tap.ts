@@ -1,4 +1,4 @@
-import type { RecordStory } from "kafka-wire/internal/story";
+import type { RecordStory } from "../../../../../src/troubleshoot/story/index.ts";
 import type { SearchProgress } from "../search.ts";
 import { askTap, parseWithBytes } from "../tap-client.ts";
 import type { FoundRecords, SearchRecords } from "./record-search.ts";

@@ -1,4 +1,4 @@
-import { amountOf } from "kafka-wire/internal/text";
+import { amountOf } from "../../../../../src/core/text/index.ts";
 import { button, make } from "../../dom.ts";
 import type { TapRule } from "./rule-terms.ts";
 

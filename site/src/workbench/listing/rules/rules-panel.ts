@@ -1,4 +1,4 @@
-import { defaultCatalog } from "kafka-wire/internal/catalog";
+import { defaultCatalog } from "../../../../../src/core/catalog/index.ts";
 import { withCopyButton } from "../../../troubleshoot/copy-button.ts";
 import { make } from "../../dom.ts";
 import { withStatus } from "../../status.ts";

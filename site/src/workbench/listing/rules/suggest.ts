@@ -1,4 +1,4 @@
-import type { Catalog } from "kafka-wire/internal/catalog";
+import type { Catalog } from "../../../../../src/core/catalog/index.ts";
 import type { Scenario, SeenValues, Word } from "./rule-terms.ts";
 
 /** Everything that a rule can be made of. */

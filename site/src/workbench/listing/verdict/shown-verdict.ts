@@ -1,4 +1,4 @@
-import type { WrittenFinding } from "kafka-wire/internal/diagnosis";
+import type { WrittenFinding } from "../../../../../src/troubleshoot/diagnosis/index.ts";
 
 /** The result of a test, or of one expectation. */
 export type Result = "passed" | "failed" | "unknown";

@@ -1,4 +1,4 @@
-import { amountOf, describeHits } from "kafka-wire/internal/text";
+import { amountOf, describeHits } from "../../../../../src/core/text/index.ts";
 import { make, withCode } from "../../dom.ts";
 import type { ShownVerdict } from "./shown-verdict.ts";
 

@@ -1,4 +1,4 @@
-import { amountOf } from "kafka-wire/internal/text";
+import { amountOf } from "../../../../../src/core/text/index.ts";
 import { button, make, withCode } from "../../dom.ts";
 import { type EvidenceLinks, FindingsPanel } from "../overview/findings-panel.ts";
 import { askTap } from "../tap-client.ts";
