@@ -60,9 +60,7 @@ const lazyGzip: Plugin = {
     return isIn(from, "/compression/") ? "\0gzip" : { id: module, external: true };
   },
   load(id) {
-    const getters = ["Gunzip", "Inflate", "gzipSync"].map(
-      (name) => `get ${name}() { return require("fflate").${name}; }`,
-    );
+    const getters = ["Inflate", "gzipSync"].map((name) => `get ${name}() { return require("fflate").${name}; }`);
     return id === "\0gzip" ? `module.exports = { ${getters.join(", ")} };` : null;
   },
 };
@@ -102,6 +100,7 @@ const { output } = await bundle.write({
   strict: true,
   entryFileNames: "[name].cjs",
   chunkFileNames: "[name].cjs",
+  intro: ({ isEntry }) => (isEntry ? readFileSync(`${ROOT}scripts/require-node.cjs`, "utf8") : ""),
   // Files export getters, which V8 looks up at every call. It treats the values of a prototype as constants.
   footer: "module.exports = Object.create({ ...exports });",
   // Keep names for the stack traces in bug reports.

@@ -3,7 +3,7 @@ import { cpus } from "node:os";
 import { runJob } from "./lib/ci-jobs.ts";
 import { planStages, type Stage } from "./lib/ci-stages.ts";
 import { measureCpuSince } from "./lib/cpu-time.ts";
-import { isInterrupted, run } from "./lib/run.mjs";
+import { isInterrupted, run } from "./lib/run.ts";
 import { formatTally, sumTallies, type Tally, tallyStep } from "./lib/tally.ts";
 
 const BACKGROUND_LIMIT_MS = 60 * 60_000;

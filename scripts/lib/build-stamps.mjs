@@ -1,5 +1,5 @@
 // Records the state of the files that a build read and wrote, so that `./kwire` can tell whether any has changed since.
-// Plain JavaScript without dependencies: it runs before anything is installed, and on a Node that is too old.
+// Plain JavaScript, because `./kwire` loads it at each start, and Node needs time to strip types.
 import { createRequire } from "node:module";
 import { dirname, posix } from "node:path";
 import { ROOT } from "./repository.mjs";

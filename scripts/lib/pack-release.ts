@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { parseAddresses } from "../../src/core/text/index.ts";
 import { makeLinksAbsolute } from "./packed-documents.ts";
 import { toPublishedReadme } from "./release-documents.ts";
-import { run } from "./run.mjs";
+import { run } from "./run.ts";
 
 const DEVELOPMENT_KEYS = ["workspaces", "scripts", "allowScripts", "devDependencies", "overrides"];
 

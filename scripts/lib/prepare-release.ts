@@ -5,7 +5,7 @@ import { parseAddresses } from "../../src/core/text/index.ts";
 import { askGit } from "./git.ts";
 import { ReleaseError, type ReleasePlan } from "./plan-release.ts";
 import { dateChangelog, toPublishedReadme } from "./release-documents.ts";
-import { run } from "./run.mjs";
+import { run } from "./run.ts";
 
 /**
  * Edits, builds, tests, commits and tags a release. For one that has its tag, it only builds the tarball.

@@ -1,6 +1,6 @@
 import type { ChildProcess } from "node:child_process";
-import { startProgress } from "./progress.mjs";
-import { run } from "./run.mjs";
+import { startProgress } from "./progress.ts";
+import { run } from "./run.ts";
 
 /** A program to run as a step, and its options. */
 export interface StepCommand {

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Tier } from "../../test/tiers.ts";
-import { run } from "./run.mjs";
+import { run } from "./run.ts";
 import { readVitestReport, type Tally, tallyStep } from "./tally.ts";
 
 /** The arguments for the tests that need a build or other programs. */

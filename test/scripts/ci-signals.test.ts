@@ -29,7 +29,7 @@ function createCheckout(): string {
   for (const file of [".ci/run", "test/e2e/kafka/broker.sh", "catalog/sources.json"])
     cpSync(join(ROOT, file), join(checkout, file));
   mkdirSync(join(checkout, "scripts"));
-  writeFileSync(join(checkout, "scripts/script.mjs"), 'console.log("a later part");');
+  writeFileSync(join(checkout, "scripts/script.ts"), 'console.log("a later part");');
   writeFileSync(join(checkout, "fast.sh"), FAST_PART);
   writeFileSync(join(checkout, "package.json"), '{ "scripts": { "test": "bash fast.sh" } }');
   return checkout;
@@ -78,7 +78,7 @@ test.runIf(process.platform === "linux")(
 
 test.runIf(process.platform !== "win32")("after a signal, a script starts no other program", () => {
   const source = `
-    const { run } = await import(${JSON.stringify(pathToFileURL(join(ROOT, "scripts/lib/run.mjs")))});
+    const { run } = await import(${JSON.stringify(pathToFileURL(join(ROOT, "scripts/lib/run.ts")))});
     await run("sh", ["-c", "kill -TERM $PPID; exec sleep 10"]);
     console.log((await run("echo", ["started"])).code);`;
   const { stdout } = spawnSync(process.execPath, ["--input-type=module", "--eval", source], { encoding: "utf8" });

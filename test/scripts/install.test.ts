@@ -6,7 +6,7 @@ import { delimiter, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { afterAll, expect } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import { posixTest } from "../posix.ts";
 
@@ -21,9 +21,10 @@ echo end >> npm.log`;
 function checkout(npm: string, limitsMs?: number[]) {
   const directory = mkdtempSync(join(parent, "checkout-"));
   cpSync(fileURLToPath(new URL("../../scripts", import.meta.url)), join(directory, "scripts"), { recursive: true });
+  writeFileSync(join(directory, "package.json"), '{ "type": "module" }');
   writeFileSync(join(directory, "package-lock.json"), "{}");
   writeFileSync(join(directory, "npm"), `#!/bin/sh\necho start >> npm.log\n${npm}\n`, { mode: 0o755 });
-  const program = `(await import("./scripts/lib/install.mjs")).ensureInstalled(process.argv[2], ${JSON.stringify(limitsMs)});`;
+  const program = `(await import("./scripts/lib/install.ts")).ensureInstalled(process.argv[2], ${JSON.stringify(limitsMs)});`;
   writeFileSync(join(directory, "install.mjs"), program);
   const env = { ...process.env, PATH: directory + delimiter + process.env.PATH };
   const install = (packages = "all") => spawn(process.execPath, [join(directory, "install.mjs"), packages], { env });
@@ -81,28 +82,39 @@ posixTest("an npm that always hangs ends the installation with an error", async 
 const OLDEST_NODE = Number(manifest.engines.node.replace(">=", ""));
 
 /** Runs a shell command in a checkout, where Node reports another version. */
-function runOnNode(version: string, command: string) {
+function runOnNode(version: string, command: string, flags = "") {
   const { directory, log, env } = checkout(FINISH);
   for (const file of ["kwire", ".gitignore"]) cpSync(new URL(`../../${file}`, import.meta.url), join(directory, file));
   const preload = `Object.defineProperty(process.versions, "node", { value: "${version}" });`;
   writeFileSync(join(directory, "version.cjs"), preload);
   const { status, stderr } = spawnSync("sh", ["-c", command], {
     cwd: directory,
-    env: { ...env, NODE_OPTIONS: "--require ./version.cjs" },
+    env: { ...env, NODE_OPTIONS: `--require ./version.cjs ${flags}` },
     encoding: "utf8",
   });
   return { status, stderr, hasRunNpm: existsSync(log) };
 }
 
-posixTest.each(["node scripts/start.mjs", "node scripts/test.mjs", "./kwire"])(
+test("each npm script checks Node's version first", () => {
+  const unchecked = Object.values(manifest.scripts).filter(
+    (script) => !script.startsWith("node -r ./scripts/require-node.cjs "),
+  );
+  expect(unchecked).toEqual([]);
+});
+
+posixTest.each([manifest.scripts.start, manifest.scripts.test, "./kwire"])(
   "`%s` refuses a Node that is too old, and installs nothing",
   (command) => {
     const version = `${OLDEST_NODE - 1}.9.0`;
     const stderr = `kwire: expected Node ${OLDEST_NODE} or later, got ${version}.\n`;
-    expect(runOnNode(version, command)).toEqual({ status: 1, stderr, hasRunNpm: false });
+    // Node 20 can't run TypeScript.
+    expect(runOnNode(version, command, "--no-strip-types")).toEqual({ status: 1, stderr, hasRunNpm: false });
   },
 );
 
 posixTest("the oldest Node of package.json isn't refused", () => {
-  expect(runOnNode(`${OLDEST_NODE}.0.0`, "node install.mjs essentials")).toMatchObject({ status: 0, hasRunNpm: true });
+  expect(runOnNode(`${OLDEST_NODE}.0.0`, "node -r ./scripts/require-node.cjs install.mjs essentials")).toMatchObject({
+    status: 0,
+    hasRunNpm: true,
+  });
 });

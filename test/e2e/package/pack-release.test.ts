@@ -13,7 +13,7 @@ const ADDRESSES = { repository: "https://example.com/jo/kwire", homepage: "https
 /** Makes a checkout with the real documents, but no build. */
 function createCheckout(addresses: Partial<typeof ADDRESSES>): string {
   const checkout = mkdtempSync(`${folder}/`);
-  for (const path of ["README.md", "CHANGELOG.md", "scripts/check-packing.mjs"])
+  for (const path of ["README.md", "CHANGELOG.md", "scripts/check-packing.ts", "scripts/require-node.cjs"])
     cpSync(join(ROOT, path), join(checkout, path));
   const { repository, homepage } = addresses;
   writeFileSync(join(checkout, "package.json"), JSON.stringify({ ...manifest, repository, homepage }));
@@ -50,7 +50,7 @@ test("with addresses, npm pack names the command that packs a release", async ()
 
 test("a checkout can't be published directly", () => {
   const options = { cwd: createCheckout({}), env: { npm_command: "publish" }, encoding: "utf8" } as const;
-  expect(spawnSync(process.execPath, ["scripts/check-packing.mjs"], options)).toMatchObject({
+  expect(spawnSync(process.execPath, ["scripts/check-packing.ts"], options)).toMatchObject({
     status: 1,
     stderr: expect.stringContaining(`npm publish ./kafka-wire-${manifest.version}.tgz`),
   });

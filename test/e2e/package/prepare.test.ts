@@ -25,14 +25,19 @@ async function buildCount(args: string[], cwd = mkdtempSync(join(directory, "pro
 }
 
 beforeAll(async () => {
-  const { name, version, scripts, workspaces } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
-  for (const path of ["scripts/prepare.mjs", "scripts/check-packing.mjs", "scripts/lib/repository.mjs"])
+  const { name, version, type, scripts, workspaces } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+  for (const path of [
+    "scripts/prepare.ts",
+    "scripts/check-packing.ts",
+    "scripts/require-node.cjs",
+    "scripts/lib/repository.mjs",
+  ])
     cpSync(join(ROOT, path), join(checkout, path));
   mkdirSync(join(checkout, "site"));
-  writeFileSync(join(checkout, "scripts/prepack.mjs"), BUILD);
+  writeFileSync(join(checkout, "scripts/prepack.ts"), BUILD);
   writeFileSync(
     join(checkout, "package.json"),
-    JSON.stringify({ name, version, scripts, workspaces, dependencies: { mrmime: "2" } }),
+    JSON.stringify({ name, version, type, scripts, workspaces, dependencies: { mrmime: "2" } }),
   );
   writeFileSync(join(checkout, "site/package.json"), "{}");
   await buildCount(["install", "--package-lock-only", "--ignore-scripts"], checkout);

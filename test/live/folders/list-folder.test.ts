@@ -104,7 +104,7 @@ const EXEMPT_FILES = {
   "scripts/catalog/jar-schemas.ts": "reads Maven's jars",
   "scripts/record/broker-failures/host.ts": "reads /proc",
   "scripts/record/evidence/source-places.ts": "reads Maven's jars",
-  "scripts/script.mjs": "runs before the sources are generated, and only takes names of scripts",
+  "scripts/script.ts": "runs before the sources are generated, and only takes names of scripts",
   "src/live/process/descendants.ts": "reads /proc",
   "src/live/process/pipes.ts": "reads /proc",
   "src/traffic/capture/file-format.ts": "it only names unzip in a hint",

@@ -1,10 +1,10 @@
-// Plain JavaScript without dependencies: it runs before anything is installed, and on a Node that is too old.
+// This runs before anything is installed, so it can't import a package.
 import { lstatSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { startProgress } from "./progress.mjs";
-import { ROOT, requireNode } from "./repository.mjs";
-import { run } from "./run.mjs";
+import { startProgress } from "./progress.ts";
+import { ROOT } from "./repository.mjs";
+import { type RunResult, run } from "./run.ts";
 
 /** npm passes its options on to scripts. These are about kwire's package, not about the tools that build it. */
 const OUTER_OPTIONS = ["global", "location", "install_links", "dry_run", "omit", "allow_scripts"];
@@ -12,19 +12,14 @@ const OUTER_OPTIONS = ["global", "location", "install_links", "dry_run", "omit",
 /** How long each try may take. A download can stall without failing. npm caches finished ones, so the next try gets further. */
 const LIMITS_MS = [5, 10, 20].map((minutes) => minutes * 60_000);
 
-/**
- * `essentials` are the packages that the site and the command need. `all` adds the tools for tests and checks.
- * @typedef {"essentials" | "all"} PackageSet
- */
+/** `essentials` are the packages that the site and the command need. `all` adds the tools for tests and checks. */
+type PackageSet = "essentials" | "all";
 
 /** npm writes this list last, so an interrupted installation doesn't count. */
 const INSTALLED_LIST = "node_modules/.package-lock.json";
 
-/**
- * Whether these packages of package-lock.json are there.
- * @param {PackageSet} packages
- */
-function isInstalled(packages) {
+/** Whether these packages of package-lock.json are there. */
+function isInstalled(packages: PackageSet): boolean {
   const installed = modifiedMs(INSTALLED_LIST);
   if (installed === undefined || installed < (modifiedMs("package-lock.json") ?? 0)) return false;
   return packages === "essentials" || readFileSync(ROOT + INSTALLED_LIST, "utf8").includes('"dev": true');
@@ -33,11 +28,8 @@ function isInstalled(packages) {
 /**
  * Installs the packages of package-lock.json where they are missing or older than it. Says so on stderr, and shows
  * what npm said only when it failed; then the process ends with exit code 1.
- * @param {PackageSet} [packages]
- * @param {readonly number[]} [limitsMs]
  */
-export async function ensureInstalled(packages = "all", limitsMs = LIMITS_MS) {
-  requireNode();
+export async function ensureInstalled(packages: PackageSet = "all", limitsMs: number[] = LIMITS_MS): Promise<void> {
   if (isInstalled(packages)) return;
   if (lstatSync(`${ROOT}node_modules`, { throwIfNoEntry: false })?.isSymbolicLink()) {
     console.error(
@@ -73,14 +65,12 @@ export async function ensureInstalled(packages = "all", limitsMs = LIMITS_MS) {
   process.exit(1);
 }
 
-/**
- * Runs npm. If it hangs, starts it again with the next limit.
- * @param {readonly string[]} args
- * @param {number | undefined} lock
- * @param {readonly number[]} limitsMs
- * @returns {ReturnType<typeof run>}
- */
-async function install(args, lock, [limitMs = 0, ...later]) {
+/** Runs npm. If it hangs, starts it again with the next limit. */
+async function install(
+  args: string[],
+  lock: number | undefined,
+  [limitMs = 0, ...later]: number[],
+): Promise<RunResult> {
   const env = Object.fromEntries(OUTER_OPTIONS.map((name) => [`npm_config_${name}`, undefined]));
   const result = await run("npm", [...args, "--prefer-offline"], { capture: true, env, lock, limitMs });
   if (!result.isLate || later.length === 0) return result;
@@ -91,16 +81,14 @@ async function install(args, lock, [limitMs = 0, ...later]) {
 /**
  * Waits until no other process installs packages here, as the two commands of `kwire encode | kwire decode` would. The lock
  * is a port of this machine: the system frees it when the last process that has it ends, even if that is killed.
- * @param {PackageSet} packages
- * @returns {Promise<{ fd: number | undefined, close: () => void }>}
  */
-async function takeLock(packages) {
+async function takeLock(packages: PackageSet): Promise<{ fd: number | undefined; close: () => void }> {
   // Below the ports that systems give to outgoing connections.
   const port = 20_000 + ([...ROOT].reduce((hash, char) => (hash * 31 + char.charCodeAt(0)) % 10_000, 0) % 10_000);
   for (let isFirst = true; ; isFirst = false) {
     const server = createServer();
     const code = await new Promise((resolve) => {
-      server.once("error", (/** @type {NodeJS.ErrnoException} */ error) => resolve(error.code));
+      server.once("error", (error: NodeJS.ErrnoException) => resolve(error.code));
       server.listen({ port, host: "127.0.0.1", exclusive: true }, () => resolve(undefined));
     });
     // @ts-expect-error Node has no other way to pass a server to a program.
@@ -111,7 +99,6 @@ async function takeLock(packages) {
   }
 }
 
-/** @param {string} file */
-function modifiedMs(file) {
+function modifiedMs(file: string): number | undefined {
   return statSync(ROOT + file, { throwIfNoEntry: false })?.mtimeMs;
 }

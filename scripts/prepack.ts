@@ -1,6 +1,6 @@
 // Installs what is missing, and builds everything that the tarball has. Runs with nothing installed.
-import { ensureInstalled } from "./lib/install.mjs";
-import { run } from "./lib/run.mjs";
+import { ensureInstalled } from "./lib/install.ts";
+import { run } from "./lib/run.ts";
 
 await ensureInstalled();
 const { code } = await run(process.execPath, ["scripts/build.ts"], {

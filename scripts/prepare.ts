@@ -18,4 +18,4 @@ if (isGlobal && gitUrl && env.npm_config_install_links !== "true") {
 const project = env.npm_config_local_prefix ?? ROOT;
 const isCheckout = existsSync(project) && realpathSync.native(project) === realpathSync.native(ROOT);
 const installsPackage = !isCheckout || isGlobal || env.npm_command === "link";
-if (installsPackage && !existsSync(SITE_ARCHIVE)) await import("./prepack.mjs");
+if (installsPackage && !existsSync(SITE_ARCHIVE)) await import("./prepack.ts");

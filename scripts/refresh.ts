@@ -1,7 +1,7 @@
 // Installs and generates what `./kwire` needs, if it's missing or out of date. Runs with nothing installed.
 import { generateAndStamp, isCatalogCurrent } from "./lib/build-stamps.mjs";
-import { ensureInstalled } from "./lib/install.mjs";
-import { run } from "./lib/run.mjs";
+import { ensureInstalled } from "./lib/install.ts";
+import { run } from "./lib/run.ts";
 
 await ensureInstalled("essentials");
 if (!isCatalogCurrent()) {

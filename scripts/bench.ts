@@ -1,9 +1,9 @@
 // `npm run bench [-- NAME ARGUMENTS]`: installs what is missing, builds, and runs `bench/NAME.ts`, or the main comparisons.
 // Runs with nothing installed.
 import { existsSync } from "node:fs";
-import { ensureInstalled } from "./lib/install.mjs";
+import { ensureInstalled } from "./lib/install.ts";
 import { ROOT } from "./lib/repository.mjs";
-import { run } from "./lib/run.mjs";
+import { run } from "./lib/run.ts";
 
 const [wanted, ...options] = process.argv.slice(2);
 if (wanted !== undefined && !existsSync(`${ROOT}bench/${wanted}.ts`)) {

@@ -1,8 +1,8 @@
 // `npm run script -- NAME [ARGUMENTS]`: installs and generates what is missing, and runs `scripts/NAME.ts`.
 import { readdirSync } from "node:fs";
-import { ensureInstalled } from "./lib/install.mjs";
+import { ensureInstalled } from "./lib/install.ts";
 import { ROOT } from "./lib/repository.mjs";
-import { run } from "./lib/run.mjs";
+import { run } from "./lib/run.ts";
 
 const [name = "", ...args] = process.argv.slice(2);
 const names = ["", "record/"].flatMap((folder) =>
@@ -16,6 +16,6 @@ if (!names.includes(name)) {
   process.exit(2);
 }
 await ensureInstalled();
-await import("./refresh.mjs");
+await import("./refresh.ts");
 const { code } = await run(process.execPath, [`scripts/${name}.ts`, ...args]);
 process.exit(code);
