@@ -135,8 +135,7 @@ function packForm({ first, last, schema: { fields, commonStructs, text, ...head 
 
 function lineOf(part: unknown): number {
   const line = JSON.stringify(part);
-  if (!parts.has(line)) parts.set(line, parts.size);
-  return parts.get(line)!;
+  return parts.getOrInsert(line, parts.size);
 }
 
 const factLines = Object.values(facts).map((fact) => JSON.stringify(fact));

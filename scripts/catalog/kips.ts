@@ -20,8 +20,7 @@ export function kipsByVersion(text: string): KipsByVersion {
     const first = Number(head[1]);
     const last = Number(head[2] ?? head[1]);
     for (const [, kip] of statement.matchAll(/\bKIP-(\d+)/g))
-      for (let version = first; version <= last; version++)
-        found.set(version, (found.get(version) ?? new Set()).add(Number(kip)));
+      for (let version = first; version <= last; version++) found.getOrInsert(version, new Set()).add(Number(kip));
   }
   const versions = [...found].sort(([a], [b]) => a - b);
   return Object.fromEntries(versions.map(([version, kips]) => [version, [...kips].sort((a, b) => a - b)]));

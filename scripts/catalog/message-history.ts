@@ -33,8 +33,7 @@ export function messageHistory(releases: readonly ReleaseSchemas[]): Map<string,
       const other = seen.get(name);
       if (other) throw new Error(`${release}: ${name} is in ${place(other)} and in ${place(source)}`);
       seen.set(name, source);
-      const forms = all.get(name) ?? [];
-      all.set(name, forms);
+      const forms = all.getOrInsert(name, []);
       const form = forms.at(-1);
       if (form && form.last !== before)
         throw new Error(`${name} is in ${form.last} and in ${release}, but not in between`);

@@ -14,7 +14,9 @@ export const OTHER_CHECKS: StaticChecks = {
   "types of the tests and scripts": checkTypes("tsconfig.json"),
   // This only checks that the declarations can be written.
   "types of the package": { command: "tsc", args: ["-p", "tsconfig.build.json", "--noEmit", "--noCheck"] },
-  "types of the site and the examples": checkTypes("tsconfig.users.json"),
+  "types of the site": checkTypes("site/tsconfig.json"),
+  "types for browsers": checkTypes("tsconfig.browser.json"),
+  "types of the examples": checkTypes("tsconfig.users.json"),
   "unused code": { command: "knip", args: [] },
 };
 

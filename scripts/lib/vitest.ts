@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Tier } from "../../test/tiers.ts";
@@ -13,22 +13,18 @@ export const E2E_CONFIG: readonly string[] = ["--config", "test/e2e/vitest.confi
  * @param args additional arguments, such as a configuration or files
  */
 export async function runVitest(args: readonly string[], tier: Tier = "all"): Promise<Tally> {
-  const directory = mkdtempSync(join(tmpdir(), "kwire-tests-"));
-  const file = join(directory, "report.json");
-  try {
-    const reporters = ["--reporter=default", "--reporter=json"];
-    const { code } = await run("vitest", ["run", ...reporters, `--outputFile.json=${file}`, ...args], {
-      env: { KWIRE_TIER: tier },
-    });
-    if (!existsSync(file)) return tallyStep(code === 0);
-    const { tally, skipped, failed } = readVitestReport(file);
-    for (const title of skipped) console.log(`skipped: ${title}`);
-    for (const title of failed) console.log(`✗ ${title}`);
-    // Errors outside of tests, such as an unhandled rejection, only show in the exit code.
-    if (code === 0 || tally.failed > 0) return tally;
-    console.log("✗ an error outside of the tests: see vitest's report");
-    return { ...tally, failed: 1 };
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
+  using directory = mkdtempDisposableSync(join(tmpdir(), "kwire-tests-"));
+  const file = join(directory.path, "report.json");
+  const reporters = ["--reporter=default", "--reporter=json"];
+  const { code } = await run("vitest", ["run", ...reporters, `--outputFile.json=${file}`, ...args], {
+    env: { KWIRE_TIER: tier },
+  });
+  if (!existsSync(file)) return tallyStep(code === 0);
+  const { tally, skipped, failed } = readVitestReport(file);
+  for (const title of skipped) console.log(`skipped: ${title}`);
+  for (const title of failed) console.log(`✗ ${title}`);
+  // Errors outside of tests, such as an unhandled rejection, only show in the exit code.
+  if (code === 0 || tally.failed > 0) return tally;
+  console.log("✗ an error outside of the tests: see vitest's report");
+  return { ...tally, failed: 1 };
 }

@@ -34,9 +34,8 @@ const needsLogin = (id: string): boolean => id.startsWith("behaviour/login/");
 
 function addRecording({ id, rows }: Omit<StoredResponse, "versions">, release: string, versions: number[]): void {
   const key = `${id} ${JSON.stringify(rows)}`;
-  const recording = recordings.get(key) ?? { id, versions: {}, rows };
+  const recording = recordings.getOrInsert(key, { id, versions: {}, rows });
   recording.versions[release] = [...versions, ...(recording.versions[release] ?? [])];
-  recordings.set(key, recording);
 }
 
 /** Runs the checks again and again, each time one version lower, until no version is new. */

@@ -65,8 +65,7 @@ for (const { client, known } of clients) {
 
 function codesBy(keys: (error: ClientError) => string[]): Map<string, Set<number>> {
   const codes = new Map<string, Set<number>>();
-  for (const error of all)
-    for (const key of keys(error)) codes.set(key, (codes.get(key) ?? new Set<number>()).add(error.code));
+  for (const error of all) for (const key of keys(error)) codes.getOrInsert(key, new Set()).add(error.code);
   return codes;
 }
 

@@ -41,8 +41,7 @@ export function listStatements(program: Program): Statement[] {
     const phrases = phrasesOf(call.template);
     if (phrases.flat().length < MIN_WORDS) continue;
     const key = writeFingerprints(phrases.map(fingerprintOfPhrase));
-    if (!byKey.has(key)) byKey.set(key, { key, phrases: phrases.map((words) => words.join(" ")), calls: [] });
-    byKey.get(key)!.calls.push(call);
+    byKey.getOrInsert(key, { key, phrases: phrases.map((words) => words.join(" ")), calls: [] }).calls.push(call);
   }
   return [...byKey.values()];
 }

@@ -32,10 +32,9 @@ function findPlaces(): Map<string, GuideLink[]> {
       if ("id" in part) id = part.id;
       const href = `guides/${slug}/#${id}`;
       for (const name of subjectsOf(part)) {
-        const links = found.get(name) ?? [];
+        const links = found.getOrInsert(name, []);
         if (!links.some((link) => link.href.startsWith(`guides/${slug}/`)))
           links.push({ title: titles.get(slug)!, href, captureHref });
-        found.set(name, links);
       }
     }
   }

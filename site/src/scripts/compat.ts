@@ -1,6 +1,8 @@
 // Marks the columns of the client and the broker that you choose, and fills in the version that they use.
+
 import { make } from "../workbench/dom.ts";
 import { keepWork } from "./kept-work.ts";
+import { NOT_LOADED } from "./not-loaded.ts";
 import type { Met } from "./pasted-response.ts";
 
 const byId = <T extends HTMLElement>(id: string): T => document.getElementById(id) as T;
@@ -76,7 +78,7 @@ async function readResponse(): Promise<void> {
   if (!text.trim()) return answer.replaceChildren();
   const parts = await import("./pasted-response.ts")
     .then(({ meetResponse }) => meetResponse(release, text))
-    .then(partsOf, () => [make("p", { className: "note" }, "A part of this page didn't load. Reload the page.")]);
+    .then(partsOf, () => [make("p", { className: "note" }, NOT_LOADED)]);
   if (response.value === text && nameOf(client) === release) answer.replaceChildren(...parts);
 }
 

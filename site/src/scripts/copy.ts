@@ -1,6 +1,7 @@
 import { fromHex } from "../../../src/core/wire/index.ts";
 import { LITERALS } from "../../../src/inspect/render/index.ts";
 import { resetAfterUse } from "./action-menu.ts";
+import { NOT_LOADED } from "./not-loaded.ts";
 
 /** Starts the buttons of each message: they copy its bytes as hex or as code, copy its schema, and send a request. */
 export function addCopying(): void {
@@ -21,7 +22,7 @@ export function addCopying(): void {
 async function send(actions: HTMLElement): Promise<void> {
   const { hex, working } = actions.dataset;
   const sender = await import("../send/send-dialog.ts").catch(() => undefined);
-  if (!sender) return say(actions, "A part of this page didn't load. Reload the page.");
+  if (!sender) return say(actions, NOT_LOADED);
   // A second click can come while the code loads.
   if (document.querySelector("dialog[open]")) return;
   const sample = fromHex(hex!)!;

@@ -1,4 +1,5 @@
 import { fromHex } from "../../../src/core/wire/index.ts";
+import { NOT_LOADED } from "../scripts/not-loaded.ts";
 import { button, make, withCode } from "../workbench/dom.ts";
 import { relay } from "./relay.ts";
 import {
@@ -43,8 +44,7 @@ export function openSendDialog(bytes: Uint8Array, hasSize = true, notes: SampleN
     }
     if (result.kind === "response") {
       const viewer = await import("./response-view.ts").catch(() => undefined);
-      if (!viewer)
-        return show("Sent", [said("The broker responded, but a part of this page didn't load. Reload the page.")]);
+      if (!viewer) return show("Sent", [said(`The broker responded. ${NOT_LOADED}`)]);
       const { summary, editor } = await viewer.responseView(result.doc, placeholders !== "");
       dialog.classList.add("sent", "bench");
       // The button comes first, because the tree can be long.
@@ -83,8 +83,7 @@ function withSize(bytes: Uint8Array): Uint8Array {
 }
 
 function commandParts(frame: Uint8Array, why: string): [parts: Node[], copy: HTMLElement] {
-  const hex = Array.from(frame, (byte) => byte.toString(16).padStart(2, "0")).join("");
-  const value = `echo ${hex} | kwire send --to localhost:9092`;
+  const value = `echo ${frame.toHex()} | kwire send --to localhost:9092`;
   const command = make("textarea", { readOnly: true, rows: 4, ariaLabel: "Command", value });
   const said = make("output");
   const copy = async (): Promise<void> => {

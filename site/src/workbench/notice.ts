@@ -1,3 +1,4 @@
+import { NOT_LOADED } from "../scripts/not-loaded.ts";
 import { byId } from "./page.ts";
 import { withStatus } from "./status.ts";
 
@@ -5,8 +6,6 @@ import { withStatus } from "./status.ts";
 export const NOTICE_MS = 8000;
 /** How long an error stays. */
 export const ERROR_MS = 32_000;
-/** What the page says if one of its modules is missing. */
-export const NOT_LOADED = "A part of the workbench didn't load. Check your connection, then reload the page.";
 
 let hiding: ReturnType<typeof setTimeout> | undefined;
 

@@ -52,9 +52,8 @@ export function inferKind(catalog: Catalog, text: string): { kind: string; name:
 }
 
 function openDictionary(catalog: Catalog): Dictionary {
-  if (!dictionaries.has(catalog)) {
+  return dictionaries.getOrInsertComputed(catalog, () => {
     const all = listMeanings(catalog);
-    dictionaries.set(catalog, { all, resolve: createNameResolver(all) });
-  }
-  return dictionaries.get(catalog)!;
+    return { all, resolve: createNameResolver(all) };
+  });
 }

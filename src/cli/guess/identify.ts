@@ -1,6 +1,7 @@
-import { closeSync, openSync, readSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { type Catalog, defaultCatalog } from "../../core/catalog/index.ts";
 import { readInput } from "../../inspect/input/index.ts";
+import { readStart } from "../../live/folders/index.ts";
 import { isVersion } from "../commands/arguments.ts";
 import { type FileKind, findFileKind, HEAD_BYTES } from "../io/file-kind.ts";
 import { readBytesArgument, readHexDigits } from "../io/input.ts";
@@ -88,11 +89,7 @@ function inspectFile(path: string): Pick<Identified, "content" | "isPlainJson"> 
   try {
     const stats = statSync(path);
     if (!stats.isFile()) return { content: stats.isDirectory() ? "folder" : undefined };
-    const head = new Uint8Array(HEAD_BYTES);
-    const file = openSync(path, "r");
-    const length = readSync(file, head);
-    closeSync(file);
-    const start = head.subarray(0, length);
+    const start = readStart(path, HEAD_BYTES);
     const content = findFileKind(start) ?? (stats.mode & 0o100 ? "program" : undefined);
     return { content, isPlainJson: readInput(start).kind === "json" };
   } catch {

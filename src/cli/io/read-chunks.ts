@@ -1,6 +1,7 @@
-import { closeSync, fstatSync, openSync, readSync } from "node:fs";
+import { fstatSync, readSync } from "node:fs";
 import { KwireError } from "../../core/error/index.ts";
 import { allocate, plainBytes } from "../../core/wire/index.ts";
+import { openFile } from "../../live/folders/index.ts";
 import type { Chunks } from "../../traffic/dissect/index.ts";
 import { fileError } from "./input.ts";
 import { ignoreEcho } from "./interruptible.ts";
@@ -23,16 +24,15 @@ export function readChunks(terminal: Terminal, path: string, what: string, start
 }
 
 function* readFromFile(terminal: Terminal, path: string, start: number): Iterable<Uint8Array> {
-  let file: number | undefined;
   try {
-    file = openSync(path, "r");
-    const stats = fstatSync(file);
+    using file = openFile(path, "r");
+    const stats = fstatSync(file.fd);
     const { size } = stats;
     // A large buffer for each of many small files would cause full garbage collections.
     const buffer = allocate(stats.isFile() ? Math.min(Math.max(size, MIN_CHUNK_BYTES), CHUNK_BYTES) : CHUNK_BYTES);
     let total = start;
     // A named pipe has no positions.
-    const next = (): number => readSync(file!, buffer, 0, buffer.length, start === 0 ? null : total);
+    const next = (): number => readSync(file.fd, buffer, 0, buffer.length, start === 0 ? null : total);
     for (let read = next(); read > 0; read = next()) {
       total += read;
       yield read === buffer.length ? buffer : buffer.subarray(0, read);
@@ -42,8 +42,6 @@ function* readFromFile(terminal: Terminal, path: string, start: number): Iterabl
   } catch (error) {
     if (error instanceof KwireError || !(error instanceof Error && "code" in error)) throw error;
     throw fileError(path, error as NodeJS.ErrnoException);
-  } finally {
-    if (file !== undefined) closeSync(file);
   }
 }
 

@@ -69,7 +69,7 @@ async function relay(target: BrokerTarget, request: IncomingMessage, response: S
     return refuse(response, 403, `${effect}. To send it, start kwire serve with --allow-changes.`);
   // The page asks first, because the bytes can come from a share link.
   if (effect && !request.url!.endsWith("?confirmed")) return refuse(response, 409, `${effect}.`);
-  const channel = await openChannel(target);
+  using channel = await openChannel(target);
   const first = frames.find(({ hasResponse }) => hasResponse);
   response.setHeader("Kwire-Sent", "true");
   try {
@@ -89,7 +89,5 @@ async function relay(target: BrokerTarget, request: IncomingMessage, response: S
     response.writeHead(200, { "Content-Type": "application/octet-stream", ...message }).end(reply);
   } catch (error) {
     throw await explainMissing(target, first, error);
-  } finally {
-    channel.close();
   }
 }

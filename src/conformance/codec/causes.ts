@@ -110,7 +110,7 @@ function indexByTrait<Result extends CodecResult>(
 ): Map<string, Result[]> {
   const index = new Map<string, Result[]>();
   for (const result of results)
-    for (const trait of new Set(listTraits(result))) if (!index.get(trait)?.push(result)) index.set(trait, [result]);
+    for (const trait of new Set(listTraits(result))) index.getOrInsert(trait, []).push(result);
   return index;
 }
 

@@ -315,7 +315,7 @@ function collectReturned(json: unknown, leaves: readonly Leaf[], onlyLevel?: num
   const returned: Returned = new Map();
   const add = (name: string, text: string, level: number): void => {
     if (onlyLevel !== undefined && level !== onlyLevel) return;
-    if (!returned.get(name)?.push(text)) returned.set(name, [text]);
+    returned.getOrInsert(name, []).push(text);
   };
   const visit = (value: unknown, name: string, depth: number, level: number): void => {
     if (typeof value !== "object" || value === null) add(name, value === null ? NULL : String(value), level);

@@ -1,4 +1,5 @@
 import type { Catalog } from "../../core/catalog/index.ts";
+import { spacedHex } from "../../core/wire/index.ts";
 import { type ByteRow, type DiffLeaf, foldRows, foldText } from "./byte-diff.ts";
 import { type ChangeLine, changeLines, type DiffMark } from "./diff-words.ts";
 import type { LayoutDiff } from "./layout-diff.ts";
@@ -76,6 +77,5 @@ function longest(lengths: readonly number[]): number {
 }
 
 function hexOf({ bytes }: DiffLeaf): string {
-  const cells = Array.from(bytes.subarray(0, MAX_BYTES), (byte) => byte.toString(16).padStart(2, "0"));
-  return cells.join(" ") + (bytes.length > MAX_BYTES ? " …" : "");
+  return spacedHex(bytes.subarray(0, MAX_BYTES)) + (bytes.length > MAX_BYTES ? " …" : "");
 }

@@ -19,9 +19,8 @@ export async function findLiveBroker(
   const errors: KwireError[] = [];
   let accepting: Endpoint | undefined;
   for (const endpoint of endpoints) {
-    let channel: Channel | undefined;
     try {
-      channel = await open(endpoint);
+      using channel = await open(endpoint);
       accepting ??= endpoint;
       await channel.write(requests.ApiVersions(0).encodeFrame(channel.nextHeader(), {}));
       await channel.read();
@@ -29,8 +28,6 @@ export async function findLiveBroker(
     } catch (error) {
       if (!(error instanceof KwireError)) throw error;
       errors.push(error);
-    } finally {
-      channel?.close();
     }
   }
   if (accepting) return accepting;

@@ -17,9 +17,8 @@ export class FetchSessions {
     const known = this.#take(`${broker} ${request.sessionId}`);
     const topics: SessionTopics = (Number(request.sessionEpoch) > 0 && known) || new Map();
     for (const entry of entriesAt(request, "topics")) {
-      const partitions = topics.get(keyOf(entry)) ?? new Set();
+      const partitions = topics.getOrInsert(keyOf(entry), new Set());
       for (const { partition } of entriesAt(entry, "partitions")) partitions.add(partition as number);
-      topics.set(keyOf(entry), partitions);
     }
     for (const entry of entriesAt(request, "forgottenTopicsData")) {
       for (const partition of entry.partitions as number[]) topics.get(keyOf(entry))?.delete(partition);

@@ -51,7 +51,7 @@ export async function* readLog(sources: Source | readonly Source[]): AsyncGenera
 async function segmentsIn(source: Source): Promise<Source[]> {
   if (typeof source !== "string") return [source];
   // `openSource` reports what is wrong with a path that isn't a folder.
-  const names = await globalThis.process
+  const names: string[] | undefined = await globalThis.process
     ?.getBuiltinModule?.("node:fs")
     .promises.readdir(source)
     .catch(() => undefined);

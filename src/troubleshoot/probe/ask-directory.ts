@@ -25,17 +25,13 @@ export async function askDirectory(
   const names = new TopicNames();
   const ledger = new Ledger(defaultCatalog(), names);
   const dissector = new Dissector({ catalog: ledger.catalog, names, onEvent: (event) => ledger.add(event) });
-  const connections = new ClusterConnections(bootstrap, dialer, dissector, ledger);
-  try {
-    await askMetadata(connections.any, null);
-    if (ledger.probe.brokers.advertised.size === 0) return { failure: `${bootstrap.endpoint.text} sent no Metadata` };
-    // Metadata shows an address that leads to another cluster.
-    await connections.dial((connection) => askMetadata(connection, []));
-    await connections.settle();
-    await Promise.all(connections.brokers.map((connection) => listGroups(connection, [])));
-    await describeGroups(connections, [...ledger.probe.groups.all.values()]);
-    return new ClusterDirectory(ledger.probe);
-  } finally {
-    connections.close();
-  }
+  using connections = new ClusterConnections(bootstrap, dialer, dissector, ledger);
+  await askMetadata(connections.any, null);
+  if (ledger.probe.brokers.advertised.size === 0) return { failure: `${bootstrap.endpoint.text} sent no Metadata` };
+  // Metadata shows an address that leads to another cluster.
+  await connections.dial((connection) => askMetadata(connection, []));
+  await connections.settle();
+  await Promise.all(connections.brokers.map((connection) => listGroups(connection, [])));
+  await describeGroups(connections, [...ledger.probe.groups.all.values()]);
+  return new ClusterDirectory(ledger.probe);
 }

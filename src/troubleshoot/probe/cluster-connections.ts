@@ -121,6 +121,10 @@ export class ClusterConnections {
     for (const connection of this.#all) connection.close();
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   #keep(joined: Joined): ProbeConnection {
     const connection = new ProbeConnection(joined, this.#dialer, this.#dissector);
     this.#all.push(connection);

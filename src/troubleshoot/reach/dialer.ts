@@ -88,28 +88,24 @@ export class Dialer {
    * @throws KwireError `usage` if no later try can work
    */
   async rejoin(former: Joined, clientId: string, signal: AbortSignal): Promise<Joined> {
-    const greeter = this.#createGreeter(former.endpoint, clientId, signal);
+    using greeter = this.#createGreeter(former.endpoint, clientId, signal);
     const { sessionLifetimeMs } = former.channel;
-    try {
-      const greeting = await greeter.greet(this.#setup.tls);
-      if (!greeting.channel) throw greeting.error;
-      const end = await this.#proceed(greeter, greeting, { isWon: false });
-      const isAtCredentials = isSound({ ...former, tlsVersion: undefined, end });
-      if (isAtCredentials && end.kind === "failed" && !signal.aborted) {
-        const result = end.obstacles[0]?.kind === "login-refused" ? "the broker refused the login" : "the login failed";
-        const expiry = sessionLifetimeMs
-          ? ` The first session was set to expire after ${duration(sessionLifetimeMs / 1000)}.`
-          : "";
-        this.#failedRejoins.add(`A new connection to ${former.endpoint.text}: ${result}.${expiry}`);
-      }
-      if (end.kind !== "joined")
-        throw new KwireError("cannot log in again", { code: isAtCredentials ? "usage" : "invalid-value" });
-      this.#renewedLifetimeMs ||= sessionLifetimeMs;
-      greeter.release(greeting.channel);
-      return { ...former, channel: greeting.channel, versions: greeting.versions };
-    } finally {
-      greeter.close();
+    const greeting = await greeter.greet(this.#setup.tls);
+    if (!greeting.channel) throw greeting.error;
+    const end = await this.#proceed(greeter, greeting, { isWon: false });
+    const isAtCredentials = isSound({ ...former, tlsVersion: undefined, end });
+    if (isAtCredentials && end.kind === "failed" && !signal.aborted) {
+      const result = end.obstacles[0]?.kind === "login-refused" ? "the broker refused the login" : "the login failed";
+      const expiry = sessionLifetimeMs
+        ? ` The first session was set to expire after ${duration(sessionLifetimeMs / 1000)}.`
+        : "";
+      this.#failedRejoins.add(`A new connection to ${former.endpoint.text}: ${result}.${expiry}`);
     }
+    if (end.kind !== "joined")
+      throw new KwireError("cannot log in again", { code: isAtCredentials ? "usage" : "invalid-value" });
+    this.#renewedLifetimeMs ||= sessionLifetimeMs;
+    greeter.release(greeting.channel);
+    return { ...former, channel: greeting.channel, versions: greeting.versions };
   }
 
   /** Waits for the tries that are under way, and says what all of them showed. */
@@ -134,7 +130,7 @@ export class Dialer {
     race: { isWon: boolean },
   ): Promise<Joined | undefined> {
     const signal = this.#signal;
-    const greeter = this.#createGreeter(endpoint, clientId, signal);
+    using greeter = this.#createGreeter(endpoint, clientId, signal);
     let joined: Joined | undefined;
     const run = async (): Promise<DialOutcome> => {
       if (!isDialable(endpoint)) return { endpoint, nodeId, tlsVersion: undefined, end: INVALID_ADDRESS };
@@ -151,14 +147,10 @@ export class Dialer {
       }
       return outcome;
     };
-    try {
-      const outcome = run();
-      this.#outcomes.push(outcome);
-      await outcome;
-      return joined;
-    } finally {
-      greeter.close();
-    }
+    const outcome = run();
+    this.#outcomes.push(outcome);
+    await outcome;
+    return joined;
   }
 
   /** Takes the steps after ApiVersions, or finds out why the try didn't get there. */

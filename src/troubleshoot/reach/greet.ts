@@ -94,6 +94,10 @@ export class Greeter {
     this.#options.signal.removeEventListener("abort", this.close);
     for (const channel of this.#channels) channel.close();
   };
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
 }
 
 function checkAbort(signal: AbortSignal): void {

@@ -58,9 +58,8 @@ export class RecentExchanges {
 
   /** Copies a request at once, so that the dissector needs no copy of its own. */
   #hold(exchange: Exchange): void {
-    const waiting = this.#waiting.get(exchange.connection) ?? new ShortMap();
+    const waiting = this.#waiting.getOrInsertComputed(exchange.connection, () => new ShortMap());
     waiting.add(exchange, this.#copyOf(exchange.sent));
-    this.#waiting.set(exchange.connection, waiting);
   }
 
   #copyOf({ frame }: DissectedMessage): CapturedMessage {

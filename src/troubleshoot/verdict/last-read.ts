@@ -21,7 +21,7 @@ const NO_LOGIN = "the brokers need a login. Give the tap one with --config FILE,
 export async function readOutputEnds(run: TestRun, access: LogAccess): Promise<TopicEnds | undefined> {
   const names = run.criteria.expectations.flatMap(listOutputs).filter((pattern) => !pattern.includes("*"));
   if (names.length === 0) return undefined;
-  const brokers = new ClusterClient(access, run.ledger.cluster.nodes.values());
+  using brokers = new ClusterClient(access, run.ledger.cluster.nodes.values());
   const ends = await readEnds([...new Set(names)], brokers).catch(() => undefined);
   brokers.close();
   return ends;
@@ -37,16 +37,12 @@ export async function lastRead(run: TestRun, access: LogAccess, clientsLogIn: bo
     copy.problem = NO_LOGIN;
     return comparison;
   }
-  const brokers = new ClusterClient(access, run.ledger.cluster.nodes.values());
-  try {
-    await readLog(copy, brokers, async () => {
-      for (const group of groups) copy.commits.set(group, await readCommits(group, brokers));
-      wantExpectedRanges(copy, run);
-    });
-    const startEnds = await run.startEnds;
-    if (startEnds) comparison.bypasses = await findBypasses(run, startEnds, copy, brokers).catch(() => []);
-  } finally {
-    brokers.close();
-  }
+  using brokers = new ClusterClient(access, run.ledger.cluster.nodes.values());
+  await readLog(copy, brokers, async () => {
+    for (const group of groups) copy.commits.set(group, await readCommits(group, brokers));
+    wantExpectedRanges(copy, run);
+  });
+  const startEnds = await run.startEnds;
+  if (startEnds) comparison.bypasses = await findBypasses(run, startEnds, copy, brokers).catch(() => []);
   return comparison;
 }

@@ -116,7 +116,7 @@ test("the page says so if the code that shows mistakes doesn't load", async () =
   await page.route("**/opinions.*", (route) => route.abort());
   await page.goto(`${page.url()}workbench/`);
   await page.click("[data-example] >> nth=0");
-  expect(await page.textContent("#verdict p")).toMatch(/^A part of the workbench didn't load/);
+  expect(await page.textContent("#verdict p")).toMatch(/^A part of this page didn't load/);
 });
 
 test.each([

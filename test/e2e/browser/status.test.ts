@@ -60,7 +60,7 @@ test("a status moves nothing, and gives way to an error if a part of the page do
   expect(await send.boundingBox()).toEqual(place);
   await (await request).abort();
   await says(page, "");
-  expect(await page.textContent("#notice")).toMatch(/^A part of the workbench didn't load/);
+  expect(await page.textContent("#notice")).toMatch(/^A part of this page didn't load/);
 });
 
 test("the status of a tap ends when you leave it, and it appears while a script blocks the page", async () => {

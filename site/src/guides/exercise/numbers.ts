@@ -34,7 +34,7 @@ export function uvarintAt(bytes: readonly number[], at: number): { value: number
 
 /** Bytes as hex digits without spaces. */
 export function hexOf(bytes: readonly number[]): string {
-  return bytes.map((byte) => byte.toString(16).padStart(2, "0")).join("");
+  return Uint8Array.from(bytes).toHex();
 }
 
 /** Hex digits with a space between bytes. */
@@ -44,5 +44,5 @@ export function spaced(hex: string): string {
 
 /** Reads hex digits without spaces. */
 export function hexBytes(hex: string): number[] {
-  return (hex.match(/../g) ?? []).map((pair) => Number.parseInt(pair, 16));
+  return [...Uint8Array.fromHex(hex)];
 }

@@ -118,8 +118,7 @@ export class HeldRows {
   }
 
   #mix(hash: number, name: string | null): number {
-    const number = this.#numbers.get(name) ?? this.#numbers.size;
-    if (number === this.#numbers.size) this.#numbers.set(name, number);
+    const number = this.#numbers.getOrInsert(name, this.#numbers.size);
     return (Math.imul(hash, 0x2545_f491) + number + 1) & 0x3fff_ffff;
   }
 

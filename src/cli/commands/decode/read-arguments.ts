@@ -20,7 +20,7 @@ export function readArguments(
   const input = findInput(catalog, "decode", args.slice(0, -1));
   if (input.file !== "-") throw usage("decode", "expected a file or bytes, got both");
   if (bytes) return { ...input, typed: bytes };
-  if (digits.length % 2 === 0) return { ...input, typed: new Uint8Array(Buffer.from(digits, "hex")) };
+  if (digits.length % 2 === 0) return { ...input, typed: Uint8Array.fromHex(digits) };
   throw new KwireError(`expected two hex digits for each byte, got an odd number of digits: ${digits.length}`, {
     // Any wrong argument in the place of the version is wrong usage.
     code: args.length === 2 ? "usage" : "syntax",

@@ -114,7 +114,7 @@ async function serveRules({ tap }: UiSource, request: IncomingMessage, response:
 function messagesOf({ recent, showSecrets }: UiSource, number: number): object | undefined {
   return framesOf(recent, number, showSecrets)?.map(({ subject, bytes }) => ({
     subject,
-    base64: Buffer.from(bytes).toString("base64"),
+    base64: bytes.toBase64(),
   }));
 }
 

@@ -67,9 +67,11 @@ export class FaultPatience {
         const hasLostConnection = retry === "reconnect" && !mayBeStarting && ++reconnectCount === MAX_RECONNECTS;
         if (!wait || hasLostConnection || (wait === "inCluster" && !cluster.hasSeveralBrokers)) throw error;
         const lastingMs = this.#findLastingMs(key, wait);
-        if (!waits.has(key))
-          waits.set(key, { startTime: Date.now(), hasLasted: startWait({ ...this.#clock, lastingMs }) });
-        if (waits.get(key)!.hasLasted()) {
+        const started = waits.getOrInsertComputed(key, () => ({
+          startTime: Date.now(),
+          hasLasted: startWait({ ...this.#clock, lastingMs }),
+        }));
+        if (started.hasLasted()) {
           this.#lastingKeys.add(key);
           throw error;
         }

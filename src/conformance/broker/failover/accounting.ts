@@ -81,15 +81,13 @@ async function readContent(
     read: (client: FailoverClient) => Promise<unknown>,
   ): Promise<void> => {
     if (unreadable.has(subject)) return;
-    const client = new FailoverClient({ ...stage, findBootstrap });
+    using client = new FailoverClient({ ...stage, findBootstrap });
     try {
       await context.persist(client, () => read(client));
     } catch (error) {
       if (!(error instanceof UseProblem)) throw error;
       unreadable.add(subject);
       failures.push({ symptom, subject, found: `${subject} can't be read back: ${error.message}` });
-    } finally {
-      client.close();
     }
   };
   const logReadings = [...plan.partitions, ...plan.transactionPartitions].map((partition) =>

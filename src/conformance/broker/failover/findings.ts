@@ -34,10 +34,9 @@ export function addFindings(
       loss.consequences.add(symptom);
       continue;
     }
-    const finding = findings.get(symptom) ?? startFinding(difference, events);
+    const finding = findings.getOrInsertComputed(symptom, () => startFinding(difference, events));
     finding.times.set(subject, told?.time);
     finding.places.add(place);
-    findings.set(symptom, finding);
   }
   return [...findings.values()].slice(formerCount);
 }

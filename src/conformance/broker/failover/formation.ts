@@ -17,7 +17,7 @@ class SplitProblem extends UseProblem {}
  */
 export async function awaitFormation(context: FailoverContext): Promise<void> {
   const { nodes, settings, guard } = context;
-  const client = new FailoverClient(context.makeStage(context.signal, settings.target.timeoutMs));
+  using client = new FailoverClient(context.makeStage(context.signal, settings.target.timeoutMs));
   const compareViews = async (): Promise<void> => {
     for (const node of nodes.all) {
       if (await guard.isForeign(node.endpoint)) throw describeStranger(node.endpoint);
@@ -28,8 +28,6 @@ export async function awaitFormation(context: FailoverContext): Promise<void> {
     await context.persist(client, compareViews);
   } catch (error) {
     throw error instanceof SplitProblem ? describeSplit(error.message) : error;
-  } finally {
-    client.close();
   }
 }
 

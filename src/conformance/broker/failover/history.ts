@@ -109,9 +109,8 @@ export class ClientHistory {
   /** Only the first acknowledgement and the first delivery at each offset are kept. */
   noteRecord(how: "acknowledged" | "delivered", record: ToldRecord, telling: Telling): void {
     const key = `${record.name} ${record.partition.index} ${record.offset}`;
-    const known = this.#records.get(key) ?? record;
+    const known = this.#records.getOrInsert(key, record);
     known[how] ??= telling;
-    this.#records.set(key, known);
     if (how === "acknowledged") this.#lastOffsets.set(record.partition, record.offset);
   }
 
@@ -133,10 +132,9 @@ export class ClientHistory {
   /** Adds a commit with a higher offset than all before. */
   addCommit(groupId: string, partition: PartitionAddress, transaction?: ToldTransaction): SentCommit {
     const key = `${groupId} ${partition.index}`;
-    const series = this.#series.get(key) ?? { groupId, partition, commits: [] };
+    const series = this.#series.getOrInsert(key, { groupId, partition, commits: [] });
     const commit = { offset: ++this.#serial, transaction };
     series.commits.push(commit);
-    this.#series.set(key, series);
     return commit;
   }
 }

@@ -108,7 +108,7 @@ export class ValueSightings {
         has: (text) => byKey.get(key)?.has(text) ?? false,
         add: (sighting) => {
           if (++this.#count > MAX_SIGHTINGS) return;
-          byKey.set(key, (byKey.get(key) ?? new Map()).set(sighting.text, sighting));
+          byKey.getOrInsert(key, new Map()).set(sighting.text, sighting);
         },
         forget: () => void byKey.delete(key),
       };

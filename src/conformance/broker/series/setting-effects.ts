@@ -42,9 +42,8 @@ export class SettingEffects {
     if (api !== "Produce") return;
     for (const { key, value } of listPartitions(attempt, readableBodyOf(attempt.reply))) {
       if (value.errorCode || !isRecent(value.logAppendTimeMs)) continue;
-      const times = this.#appendTimes.get(key) ?? new Map<bigint, bigint>();
+      const times = this.#appendTimes.getOrInsert(key, new Map());
       if (!times.has(value.baseOffset)) times.set(value.baseOffset, value.logAppendTimeMs);
-      this.#appendTimes.set(key, times);
     }
   }
 

@@ -31,21 +31,19 @@ export class LogCopy {
 
   /** Returns a topic, and adds it if it is new. */
   topicOf(name: string): TopicLog {
-    if (!this.topics.has(name)) {
+    return this.topics.getOrInsertComputed(name, () => {
       const unknown = { topicId: "", hasSameId: false, partitionCount: undefined, problem: undefined };
-      this.topics.set(name, { name, ...unknown, partitions: new Map() });
-    }
-    return this.topics.get(name)!;
+      return { name, ...unknown, partitions: new Map() };
+    });
   }
 
   /** Returns the range of a partition, widened to an offset. */
   want(topic: string, index: number, offset: number = Number.POSITIVE_INFINITY): LogRange {
     const { partitions } = this.topicOf(topic);
-    if (!partitions.has(index)) {
-      const range = { start: offset, confirmedEnd: 0, unplaced: undefined, endedAt: new Map(), needsKeys: false };
-      partitions.set(index, new PartitionLog(topic, index, range));
-    }
-    const { range } = partitions.get(index)!;
+    const { range } = partitions.getOrInsertComputed(index, () => {
+      const empty = { start: offset, confirmedEnd: 0, unplaced: undefined, endedAt: new Map(), needsKeys: false };
+      return new PartitionLog(topic, index, empty);
+    });
     range.start = Math.min(range.start, offset);
     return range;
   }

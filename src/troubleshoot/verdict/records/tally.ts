@@ -85,16 +85,15 @@ export class Tally {
     for (const kind of casesOf(record, copies, isRolledBack, replays)) {
       const own = `${kind} ${partition.topic} ${client.key} ${kind === "givenUp" ? reasonOf(record) : ""}`;
       const key = this.#groups.has(own) || this.#groups.size < MAX_GROUPS ? own : kind;
-      const group = this.#groups.get(key) ?? { kind, topic: partition.topic, count: 0, example: record };
+      const group = this.#groups.getOrInsert(key, { kind, topic: partition.topic, count: 0, example: record });
       group.count++;
-      this.#groups.set(key, group);
       if (copies.length > 0 && (kind === "unanswered" || kind === "ambiguous")) this.storedDespite[kind]++;
     }
   }
 
   #addCopy(partition: string, offset: number | undefined, isRedone: boolean): void {
     if (offset === undefined || this.#copyCount++ >= MAX_COPIES) return;
-    this.copies.set(partition, (this.copies.get(partition) ?? new Set<number>()).add(offset));
+    this.copies.getOrInsertComputed(partition, () => new Set()).add(offset);
     if (isRedone) this.redoneCopies.set(partition, (this.redoneCopies.get(partition) ?? 0) + 1);
   }
 }

@@ -50,7 +50,7 @@ export function findSections(properties: readonly Property[]): ClientSection[] {
   const groups = new Map<string, Map<string, Property>>();
   for (const property of properties) {
     const { prefix = "", key } = splitName(property.key) ?? {};
-    if (key) groups.set(prefix, (groups.get(prefix) ?? new Map()).set(key, { name: property.key, ...property, key }));
+    if (key) groups.getOrInsert(prefix, new Map()).set(key, { name: property.key, ...property, key });
   }
   const parents = new Set([...groups.keys()].flatMap((prefix) => (ROLE.test(prefix) ? prefix.replace(ROLE, "") : [])));
   return [...groups].flatMap(([prefix, group]) => {
