@@ -103,7 +103,7 @@ export class Channel {
    */
   async read(timeoutMs: number = this.#timeoutMs): Promise<Uint8Array> {
     let isLate = false;
-    using _timer = setTimeout(() => {
+    const timer = setTimeout(() => {
       isLate = true;
       this.#socket.destroy();
     }, timeoutMs);
@@ -125,6 +125,8 @@ export class Channel {
       const got = `expected ${size === 4 ? "a response" : counted(size, "byte")}, got ${counted(this.#heldBytes, "byte")}`;
       const doubt = this.#heldBytes === size - 4 ? ". The size may count its own four bytes" : "";
       throw this.#fail("broken", (isLate ? `${got} within ${wait}` : `${got}, then ${end}`) + doubt);
+    } finally {
+      clearTimeout(timer);
     }
     const all = this.#joined();
     this.#held = all.length > size ? [all.subarray(size)] : [];

@@ -40,7 +40,7 @@ export async function connect(broker: Endpoint, options: ConnectOptions = {}): P
       })
     : connectTcp(via.port, via.address);
   if (options.progress) follow(socket, via, options.progress);
-  using _timer = setTimeout(() => socket.destroy(timeoutError()), timeoutMs);
+  const timer = setTimeout(() => socket.destroy(timeoutError()), timeoutMs);
   try {
     await once(socket, tls ? "secureConnect" : "connect", { signal });
     return socket.setNoDelay();
@@ -52,6 +52,8 @@ export async function connect(broker: Endpoint, options: ConnectOptions = {}): P
         ? "it closed the connection during the TLS handshake. If this is a plaintext port, leave out --tls, or change security.protocol in --config"
         : describeSocketError(cause);
     throw new ConnectError(via.text, reason, cause);
+  } finally {
+    clearTimeout(timer);
   }
 }
 
