@@ -164,8 +164,8 @@ test("--check exits with 1 for a missing or changed runtime, and --out keeps the
   rmSync(join(cwd, "changed"), { recursive: true });
 });
 
-test("a stored runtime can be updated", async () => {
-  cpSync(locateStored("runtime/6ce290e"), join(cwd, "stored"), { recursive: true });
+test.each(["6ce290e", "24dddce6"])("the runtime of %s can be updated", async (commit) => {
+  cpSync(locateStored(`runtime/${commit}`), join(cwd, "stored"), { recursive: true });
   await generate("runtime", "--out", "stored");
   expect(read("stored/kwire-files.json")).toBe(read("kwire/kwire-files.json"));
   await generate("runtime", "--out", "stored", "--check");
