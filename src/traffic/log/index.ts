@@ -3,7 +3,7 @@
 export { recordsError } from "./check-records.ts";
 export { type LogEvent, type LogNote, noteText } from "./log-event.ts";
 export { checkFolderName, isPartitionName, type LogFile, parseLogName, TRANSIENT } from "./log-file.ts";
-export { isFiltering, type LogFilter, type LogMatcher, logMatcher } from "./log-filter.ts";
+export { isFiltering, type LogFilter, type LogMatcher, logMatcher, parseProducerId } from "./log-filter.ts";
 export { readFile, readFolder } from "./read-folder.ts";
 export { type LogBatch, readLog } from "./read-log.ts";
 export { type LogOptions, readPartition } from "./read-partition.ts";

@@ -1,5 +1,5 @@
 import type { Catalog } from "../../core/catalog/index.ts";
-import type { KwireError } from "../../core/error/index.ts";
+import { KwireError } from "../../core/error/index.ts";
 import type { PayloadSchemas } from "../../core/payload/index.ts";
 import { type AnyRecord, readRecords } from "../../core/protocol/index.ts";
 import {
@@ -28,6 +28,12 @@ export interface LogMatcher {
   /** Whether a batch has a record that matches. Returns an error if its records can't be read. */
   batch(batch: SegmentBatch, bytes: Uint8Array): boolean | KwireError;
   record(record: AnyRecord): boolean;
+}
+
+/** Reads a producer ID, or throws the KwireError `usage`. -1 stands for batches without one. */
+export function parseProducerId(text: string): bigint {
+  if (/^(?:\d+|-1)$/.test(text)) return BigInt(text);
+  throw new KwireError(`expected a producer ID, got ${JSON.stringify(text)}`, { code: "usage" });
 }
 
 /** Whether a filter leaves anything out. */

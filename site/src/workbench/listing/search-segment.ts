@@ -1,7 +1,13 @@
 import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
 import type { PayloadSchemas } from "../../../../src/core/payload/index.ts";
 import { parseOffsetRange } from "../../../../src/traffic/analysis/index.ts";
-import { type LogFilter, type LogMatcher, logMatcher, readPartition } from "../../../../src/traffic/log/index.ts";
+import {
+  type LogFilter,
+  type LogMatcher,
+  logMatcher,
+  parseProducerId,
+  readPartition,
+} from "../../../../src/traffic/log/index.ts";
 import type { Chosen } from "./entry-finder.ts";
 import type { Search, SearchGaps } from "./search.ts";
 import { segmentFileOf } from "./segment-source.ts";
@@ -57,10 +63,12 @@ export function segmentSearch(file: File, payloads: PayloadSchemas | undefined):
 
 function logFilterOf({ filter: { key, offset, since, until, producer }, word }: Clause): LogFilter {
   const contains = word === undefined ? undefined : [word];
-  return { key, contains, since, until, offset: offset?.map(parseOffsetRange), producer: producer?.map(producerIdOf) };
-}
-
-function producerIdOf(text: string): bigint {
-  if (!/^(?:\d+|-1)$/.test(text)) throw new Error(`expected a producer ID, got ${JSON.stringify(text)}`);
-  return BigInt(text);
+  return {
+    key,
+    contains,
+    since,
+    until,
+    offset: offset?.map(parseOffsetRange),
+    producer: producer?.map(parseProducerId),
+  };
 }

@@ -1,6 +1,7 @@
 // The files of `--save`.
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { VECTOR_START } from "../../../conformance/vectors/index.ts";
 import {
   checkOutput,
   explainWriteErrors,
@@ -19,7 +20,7 @@ const KINDS: Readonly<Record<string, OutputKind>> = {
   ".exchanges.txt": recognizeByStart("exchanges", /^\d{4}-\d\d-\d\dT[\d:.]+Z /),
   ".case": recognizeByStart("a case", /^kwire-case /),
   ".md": recognizeByStart("a bug report", /^# .*\s+`+text\s/),
-  "failed.jsonl": recognizeByStart("vectors", /^\{"format":\d+,"id":/),
+  "failed.jsonl": recognizeByStart("vectors", VECTOR_START),
   ...Object.fromEntries(UNMARKED_ENDINGS.map((ending) => [ending, recognizeByJob(ending)])),
 };
 const NEW_FILE: OutputKind = { findObjection: () => "the file exists" };

@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { loadCodecs } from "../../../core/compression/index.ts";
-import { FILTER_KINDS, type OffsetRange, parseOffsetRange } from "../../../traffic/analysis/index.ts";
+import { FILTER_KINDS, parseOffsetRange } from "../../../traffic/analysis/index.ts";
+import { parseProducerId } from "../../../traffic/log/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { ADD_SCHEMAS_OPTION, type CatalogFlags, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
 import { searchOptions } from "../capture/search-options.ts";
@@ -32,6 +33,9 @@ Examples:
     jq -c '.records[] | select(.key.name? == "OffsetCommitKey") | .key.data + {offset: .value.data.offset}'
   kwire log orders-0 --tree 2                           every byte of the batch with offset 2`;
 
+const collectRange = collect(parseOffsetRange, "expected an offset, or a range such as 10-20 or 10-");
+const collectProducer = collect(parseProducerId, "expected a producer ID, or -1 for batches without one");
+
 /** Adds `kwire log`. */
 export function addLog(program: Command, terminal: Terminal): void {
   const command = program
@@ -43,7 +47,7 @@ export function addLog(program: Command, terminal: Terminal): void {
     .option("--offset <range>", FILTER_KINDS.offset.help, collectRange)
     .option("--since <time>", FILTER_KINDS.since.help)
     .option("--until <time>", FILTER_KINDS.until.help)
-    .option("--producer <id>", "only this producer ID", parseProducer);
+    .option("--producer <id>", "only this producer ID", collectProducer);
   for (const option of searchOptions()) command.addOption(option);
   command
     .option("--ndjson", "print a line of JSON for each batch or entry")
@@ -88,16 +92,13 @@ function parseOffset(text: string): bigint {
   return BigInt(text);
 }
 
-function collectRange(text: string, earlier: OffsetRange[] = []): OffsetRange[] {
-  try {
-    return [...earlier, parseOffsetRange(text)];
-  } catch {
-    throw new InvalidArgumentError("expected an offset, or a range such as 10-20 or 10-");
-  }
-}
-
-function parseProducer(text: string, earlier: bigint[] = []): bigint[] {
-  if (!/^(?:\d+|-1)$/.test(text))
-    throw new InvalidArgumentError("expected a producer ID, or -1 for batches without one");
-  return [...earlier, BigInt(text)];
+/** Returns the parser of a flag that you can repeat. Commander adds the flag and its value to the message. */
+function collect<Value>(parse: (text: string) => Value, message: string): (text: string, earlier?: Value[]) => Value[] {
+  return (text, earlier = []) => {
+    try {
+      return [...earlier, parse(text)];
+    } catch {
+      throw new InvalidArgumentError(message);
+    }
+  };
 }

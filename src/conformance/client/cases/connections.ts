@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClusterTraits, NodeCall, ScriptedCluster } from "../../cluster/index.ts";
+import { type ClusterTraits, type NodeCall, RELEASES, type ScriptedCluster } from "../../cluster/index.ts";
 import type { ClientCheck } from "../check.ts";
 import type { CheckState } from "../check-state.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
@@ -9,25 +9,8 @@ import { deliver, EVERYWHERE, THREE_WRITES } from "./common.ts";
 
 const THROTTLE_MS = 1000;
 const SESSION_MS = 4000;
-/** The newest versions of Kafka 2.8. */
-const OLDER_BROKER: ClusterTraits = {
-  maxVersions: {
-    Produce: 9,
-    Fetch: 12,
-    ListOffsets: 6,
-    Metadata: 11,
-    OffsetCommit: 8,
-    OffsetFetch: 7,
-    FindCoordinator: 3,
-    JoinGroup: 7,
-    LeaveGroup: 4,
-    ApiVersions: 3,
-    InitProducerId: 4,
-    EndTxn: 3,
-    ConsumerGroupHeartbeat: -1,
-  },
-  transactionVersion: 0,
-};
+/** It has the newest versions of Kafka 2.8, but none that 4.0 removed. */
+const OLDER_BROKER: ClusterTraits = { maxVersions: RELEASES["2.8"]!.maxVersions!, transactionVersion: 0 };
 
 function addUnknownTags({ script }: ScriptedCluster, place: NodeCall["unknownTags"]): void {
   script.after("any", "each", (_response, call) => {
