@@ -239,6 +239,30 @@ test("--parquet writes a row for each record, with the documented columns", asyn
   expect(rows[17]).toMatchObject({ timestamp: new Date(1_500_000_000_017), key: "key-17", value: null });
 });
 
+describe("an error of the export isn't damage in the log", () => {
+  test("if the folder can't be created", async () => {
+    const [partition, tables] = [join(LOGS, "old-formats-0"), join(newFolder(), "tables")];
+    writeFileSync(tables, "");
+    const { stderr, code } = await kwire(["log", partition, "--parquet", tables]);
+    expect(stderr.split("\n").filter((line) => line.includes(tables))).toEqual([
+      `${join(partition, "00000000000000000000.log")}, ${tables}: a file already has this name`,
+    ]);
+    expect([code, stderr]).toEqual([1, expect.stringContaining(" 0 with errors")]);
+  });
+
+  test("if two brokers have the same segment", async () => {
+    const [brokers, tables] = [newFolder(), newFolder()];
+    for (const broker of ["1", "2"])
+      cpSync(join(LOGS, "old-formats-0"), join(brokers, broker, "old-formats-0"), { recursive: true });
+    const { stderr, code } = await kwire(["log", brokers, "--parquet", tables]);
+    const table = "old-formats-0.00000000000000000000.log.parquet";
+    const second = join(brokers, "2/old-formats-0/00000000000000000000.log");
+    expect(stderr).toContain(`${second}: another segment was already written to ${table}\n`);
+    expect([code, stderr]).toEqual([1, expect.stringContaining(" 0 with errors")]);
+    expect(await readParquet(readFileSync(join(tables, table)))).toHaveLength(36);
+  });
+});
+
 test("a batch with a broken record is named, because a table can't hold it", async () => {
   const records = ["first", "second"].map((text) => ({ timestamp: 0n, key: null, value: encodeUtf8(text) }));
   const batch = encodeBatch({ records });

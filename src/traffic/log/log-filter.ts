@@ -30,10 +30,10 @@ export interface LogMatcher {
   record(record: AnyRecord): boolean;
 }
 
-/** Reads a producer ID, or throws the KwireError `usage`. -1 stands for batches without one. */
+/** @throws KwireError `usage` unless the text is a producer ID, or -1 for batches without one */
 export function parseProducerId(text: string): bigint {
   if (/^(?:\d+|-1)$/.test(text)) return BigInt(text);
-  throw new KwireError(`expected a producer ID, got ${JSON.stringify(text)}`, { code: "usage" });
+  throw new KwireError(`expected a producer ID, or -1 for none, got ${JSON.stringify(text)}`, { code: "usage" });
 }
 
 /** Whether a filter leaves anything out. */

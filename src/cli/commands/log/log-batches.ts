@@ -20,6 +20,9 @@ export interface BatchOutput {
   end?(): void;
 }
 
+/** Writes the batches of each segment to another place than standard output, and reports its own errors. */
+export type SegmentExporter = (segment: ShownSegment) => BatchOutput | undefined;
+
 const HEAD = "  Position  Offsets               Records  Time                        Bytes  Format";
 /** In a narrow terminal, times have no milliseconds. */
 const NARROW_HEAD = "  Position  Offsets          Records  Time (UTC)             Bytes  Format";

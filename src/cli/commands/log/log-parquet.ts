@@ -1,9 +1,13 @@
 import { isUtf8 } from "node:buffer";
+import { basename } from "node:path";
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
 import { readRecords } from "../../../core/protocol/index.ts";
-import { createParquet } from "../../io/parquet-file.ts";
-import type { BatchOutput, ShownSegment } from "./log-batches.ts";
+import { createParquet, parquetName } from "../../io/parquet-file.ts";
+import { report } from "../../io/report.ts";
+import type { Terminal } from "../../io/terminal.ts";
+import type { BatchOutput, SegmentExporter, ShownSegment } from "./log-batches.ts";
 
 /** A row is a record. docs/output-formats.md describes the columns. */
 const COLUMNS = {
@@ -25,13 +29,35 @@ const MAX_TIMESTAMP = 253_402_300_799_999n;
 /** The form of bytes that aren't UTF-8. Text that has this form itself is wrapped too, so no two values give the same cell. */
 const WRAPPED = /^\{"base64":"[\w+/=]*"\}$/;
 
-/** Writes the records of a segment as a table in a folder. */
-export function recordTable(
-  folder: string,
-  name: string,
-  catalog: Catalog,
-  { file, decoder, matcher }: ShownSegment,
-): BatchOutput {
+/** Writes a table for each segment into a folder. If a table fails, it reports that and goes on with the next. */
+export function createExporter(terminal: Terminal, catalog: Catalog, folder: string): SegmentExporter {
+  const usedNames = new Set<string>();
+  return (segment) => {
+    const { name: path, partition } = segment.file;
+    const name = `${partition}.${basename(path)}`;
+    if (usedNames.has(parquetName(name))) {
+      const reason = `another segment was already written to ${parquetName(name)}`;
+      const hint = "use a --parquet folder for each broker";
+      return void report(terminal, new KwireError(reason, { code: "file", location: path, hint }));
+    }
+    usedNames.add(parquetName(name));
+    const table = recordTable(folder, name, catalog, segment);
+    let hasFailed = false;
+    const attempt = <Result>(write: () => Result): Result | undefined => {
+      try {
+        return hasFailed ? undefined : write();
+      } catch (error) {
+        if (!(error instanceof KwireError) || error.code !== "file") throw error;
+        hasFailed = true;
+        return void report(terminal, error, path);
+      }
+    };
+    return { add: (batch, bytes) => attempt(() => table.add(batch, bytes)), end: () => attempt(table.end) };
+  };
+}
+
+function recordTable(folder: string, name: string, catalog: Catalog, segment: ShownSegment): Required<BatchOutput> {
+  const { file, decoder, matcher } = segment;
   const table = createParquet(folder, name, COLUMNS, [file.name]);
   const add: BatchOutput["add"] = ({ producerId, transaction }, bytes) =>
     readRecords(catalog, bytes, (record) => {

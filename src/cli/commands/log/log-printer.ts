@@ -1,4 +1,3 @@
-import { basename } from "node:path";
 import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
@@ -26,7 +25,7 @@ import type { OutputBuffer } from "../../io/output-buffer.ts";
 import { BAD_INPUT, report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { wrap } from "../../io/wrap.ts";
-import { type BatchOutput, batchLines, batchRows, type ShownSegment } from "./log-batches.ts";
+import { type BatchOutput, batchLines, batchRows, type SegmentExporter, type ShownSegment } from "./log-batches.ts";
 import { isFolder, logFile, segmentsNextTo, walk } from "./log-paths.ts";
 import { entryText, totalsText } from "./log-text.ts";
 
@@ -35,7 +34,7 @@ export interface LogFlags extends LogFilter {
   records?: boolean;
   deep?: boolean;
   ndjson?: boolean;
-  parquet?: string;
+  exporter?: SegmentExporter | undefined;
   tree?: bigint;
   showSecrets?: boolean;
 }
@@ -56,7 +55,6 @@ export class LogPrinter {
   readonly #isFiltering: boolean;
   readonly #out: OutputBuffer;
   readonly #damaged = new Set<string>();
-  readonly #tables = new Set<string>();
   readonly #routine = new Map<string, { text: string; others: number }>();
   #isFolder = false;
   #output: BatchOutput | undefined;
@@ -78,8 +76,8 @@ export class LogPrinter {
 
   /** Whether the output for these paths is batches or entries, and not the result of a check. */
   isListing(paths: readonly string[]): boolean {
-    const { deep, parquet, tree, records, ndjson } = this.#options;
-    if (deep || (parquet ?? tree) !== undefined) return false;
+    const { deep, exporter, tree, records, ndjson } = this.#options;
+    if (deep || exporter || tree !== undefined) return false;
     return records || ndjson || this.#isFiltering || !paths.some(isFolder);
   }
 
@@ -116,8 +114,8 @@ export class LogPrinter {
   }
 
   get #showsBatches(): boolean {
-    const { records, ndjson, parquet } = this.#options;
-    return !this.#isFolder || this.#isFiltering || Boolean(records || ndjson) || parquet !== undefined;
+    const { records, ndjson, exporter } = this.#options;
+    return !this.#isFolder || this.#isFiltering || Boolean(records || ndjson || exporter);
   }
 
   async #printFolder(path: string): Promise<void> {
@@ -143,8 +141,8 @@ export class LogPrinter {
       this.#terminal.note(others === 0 ? text : `${text} The same goes for ${counted(others, "other file")}.`);
     if (this.#isFiltering) return;
     if (this.#emptySegments > 0) this.#terminal.note(`Not listed: ${counted(this.#emptySegments, "empty segment")}.`);
-    const { deep, records, parquet } = this.#options;
-    if (!deep && !records && parquet === undefined)
+    const { deep, records, exporter } = this.#options;
+    if (!deep && !records && !exporter)
       this.#terminal.note("Records were checked by their CRCs. --deep also decodes each one.");
     if (this.#showsBatches) this.#terminal.note(result);
     else if (!isResultFirst) this.#out.text(this.#wrap(`${result}\n`));
@@ -171,7 +169,7 @@ export class LogPrinter {
     for await (const events of source)
       for (const event of events)
         try {
-          if (event.kind === "begin") this.#output = await this.#outputFor(event);
+          if (event.kind === "begin") this.#output = this.#outputFor(event);
           else this.#printEvent(event);
         } catch (error) {
           this.#output = undefined;
@@ -223,9 +221,7 @@ export class LogPrinter {
   #report(path: string, error: unknown): void {
     if (!(error instanceof KwireError) || error.code === "usage") throw error;
     const hasPath = error.location?.startsWith(path === "-" ? STANDARD_INPUT : path);
-    const isAboutTable = error.code === "file" && error.location?.endsWith(".parquet");
-    if (isAboutTable) this.#terminal.exitCode = BAD_INPUT;
-    else this.#fail(path);
+    this.#fail(path);
     const located = error.location
       ? error
       : new KwireError(error.reason, { code: error.code, hint: error.hint, location: path });
@@ -242,11 +238,12 @@ export class LogPrinter {
   }
 
   /** Returns undefined if a line with the totals is all that is printed. */
-  async #outputFor(segment: ShownSegment): Promise<BatchOutput | undefined> {
-    const { records, ndjson, parquet, tree, showSecrets } = this.#options;
+  #outputFor(segment: ShownSegment): BatchOutput | undefined {
+    const { records, ndjson, exporter, tree, showSecrets } = this.#options;
     const { catalog } = this.#reading;
-    const { name, topic, partition } = segment.file;
+    const { name, topic } = segment.file;
     if (!this.#showsBatches) return undefined;
+    if (exporter) return exporter(segment);
     if (tree !== undefined)
       return {
         add: ({ position }, bytes) => {
@@ -261,18 +258,7 @@ export class LogPrinter {
     const schemas = records ? this.#schemas : undefined;
     if (ndjson) return batchLines(this.#out, catalog, segment, schemas);
     const title = this.#isFolder && this.#isFiltering ? `${name}\n` : "";
-    if (parquet === undefined) return batchRows(this.#out, this.#terminal.columns, catalog, segment, schemas, title);
-    const [{ recordTable }, { parquetName }] = await Promise.all([
-      import("./log-parquet.ts"),
-      import("../../io/parquet-file.ts"),
-    ]);
-    const table = `${partition}.${basename(name)}`;
-    if (this.#tables.size === this.#tables.add(parquetName(table)).size)
-      throw new KwireError(`another segment was already written to ${parquetName(table)}`, {
-        code: "file",
-        hint: "use a --parquet folder for each broker",
-      });
-    return recordTable(parquet, table, catalog, segment);
+    return batchRows(this.#out, this.#terminal.columns, catalog, segment, schemas, title);
   }
 }
 

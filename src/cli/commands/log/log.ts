@@ -33,9 +33,6 @@ Examples:
     jq -c '.records[] | select(.key.name? == "OffsetCommitKey") | .key.data + {offset: .value.data.offset}'
   kwire log orders-0 --tree 2                           every byte of the batch with offset 2`;
 
-const collectRange = collect(parseOffsetRange, "expected an offset, or a range such as 10-20 or 10-");
-const collectProducer = collect(parseProducerId, "expected a producer ID, or -1 for batches without one");
-
 /** Adds `kwire log`. */
 export function addLog(program: Command, terminal: Terminal): void {
   const command = program
@@ -44,10 +41,10 @@ export function addLog(program: Command, terminal: Terminal): void {
     .argument("<path...>", "files or folders")
     .option("--records", "print the records too")
     .option("--deep", "decompress and decode every record, to check it")
-    .option("--offset <range>", FILTER_KINDS.offset.help, collectRange)
+    .option("--offset <range>", FILTER_KINDS.offset.help, collectWith(parseOffsetRange))
     .option("--since <time>", FILTER_KINDS.since.help)
     .option("--until <time>", FILTER_KINDS.until.help)
-    .option("--producer <id>", "only this producer ID", collectProducer);
+    .option("--producer <id>", "only this producer ID", collectWith(parseProducerId));
   for (const option of searchOptions()) command.addOption(option);
   command
     .option("--ndjson", "print a line of JSON for each batch or entry")
@@ -64,7 +61,7 @@ export function addLog(program: Command, terminal: Terminal): void {
     .addOption(ADD_SCHEMAS_OPTION);
   addPayloadOptions(command)
     .addHelpText("after", EXAMPLES)
-    .action(async (paths: string[], options: LogFlags & CatalogFlags & PayloadFlags) => {
+    .action(async (paths: string[], options: LogFlags & CatalogFlags & PayloadFlags & { parquet?: string }) => {
       const readsRecords = options.records || (options.tree ?? options.key ?? options.contains) !== undefined;
       if (namesSchemas(options) && (options.parquet !== undefined || !readsRecords))
         throw usage(
@@ -77,10 +74,11 @@ export function addLog(program: Command, terminal: Terminal): void {
       // Without their schemas, the records of Kafka's own topics would silently stay bytes.
       if (!catalog.findMessage("OffsetCommitKey") && !catalog.findMessage("TopicRecord"))
         terminal.hintAtUnknownMessage();
-      const printer = new LogPrinter(terminal, catalog, schemas, {
-        ...options,
-        payloads: named,
-      });
+      const exporter =
+        options.parquet === undefined
+          ? undefined
+          : (await import("./log-parquet.ts")).createExporter(terminal, catalog, options.parquet);
+      const printer = new LogPrinter(terminal, catalog, schemas, { ...options, payloads: named, exporter });
       if (printer.isListing(paths)) terminal.beginListing();
       for (const path of paths) await printer.print(path);
       printer.end();
@@ -92,13 +90,7 @@ function parseOffset(text: string): bigint {
   return BigInt(text);
 }
 
-/** Returns the parser of a flag that you can repeat. Commander adds the flag and its value to the message. */
-function collect<Value>(parse: (text: string) => Value, message: string): (text: string, earlier?: Value[]) => Value[] {
-  return (text, earlier = []) => {
-    try {
-      return [...earlier, parse(text)];
-    } catch {
-      throw new InvalidArgumentError(message);
-    }
-  };
+/** Returns the parser of a flag that you can repeat. */
+function collectWith<Value>(parse: (text: string) => Value): (text: string, earlier?: Value[]) => Value[] {
+  return (text, earlier = []) => [...earlier, parse(text)];
 }
