@@ -35,7 +35,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: stCarolas/setup-maven@v5
+      - uses: stCarolas/setup-maven@v5.1
         with:
           maven-version: 3.10.3
       # setup-python's builds need a newer glibc than this container has.
