@@ -20,13 +20,14 @@ jobs:
         part: [fast, check, slow, kafka, oracle, troubleshoot, clients, limits, tools, browser, package]
     # .ci/run installs Debian's packages. Tests that kill processes need an init process to collect them.
     container:
-      image: node:26-bookworm
+      # Node 26 for Windows needs the Wine of Debian 13.
+      image: ${{ matrix.part == 'package' && 'node:26-trixie' || 'node:26-bookworm' }}
       options: --init
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      # Debian 12's toolchains are too old.
+      # Debian's toolchains are too old.
       - uses: actions/setup-go@v6
         with:
           go-version: "1.27"
@@ -38,7 +39,7 @@ jobs:
       - uses: stCarolas/setup-maven@v5.1
         with:
           maven-version: 3.10.3
-      # setup-python's builds need a newer glibc than this container has.
+      # setup-python's builds need a newer glibc than Debian 12 has.
       - uses: astral-sh/setup-uv@v7
       - name: Install the Python of .python-version
         run: uv venv --seed "$HOME/python" && echo "$HOME/python/bin" >> "$GITHUB_PATH"
