@@ -1,6 +1,6 @@
 import { KwireError } from "../../../core/error/index.ts";
 import { readJks } from "./jks.ts";
-import type { Identity, KeyStore } from "./key-store.ts";
+import { type Identity, type KeyStore, WrongPassword } from "./key-store.ts";
 import { readPkcs12 } from "./pkcs12.ts";
 
 /** The first bytes of each format, in hex. PKCS #12 is a sequence that begins with the version 3. */
@@ -50,7 +50,7 @@ export function identityOfStore(
   try {
     return unlock(keyPassword ?? password);
   } catch (error) {
-    if (keyPassword === undefined) throw error;
+    if (keyPassword === undefined || !(error instanceof WrongPassword)) throw error;
     return unlock(password);
   }
 }

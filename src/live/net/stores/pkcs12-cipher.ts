@@ -2,7 +2,7 @@ import { createHmac } from "node:crypto";
 import type * as Forge from "node-forge";
 import { KwireError } from "../../../core/error/index.ts";
 import { grouped } from "../../../core/text/index.ts";
-import { type Asn1, bytesOf, childOf, childrenOf, forge, oidOf, parseDer } from "./pkcs12-asn1.ts";
+import { type Asn1, bytesOf, childOf, childrenOf, forge, oidOf, parseDer } from "./asn1.ts";
 
 const PBES2 = "1.2.840.113549.1.5.13";
 const MAC_HASHES: Readonly<Record<string, "sha1" | "sha256" | "sha384" | "sha512">> = {

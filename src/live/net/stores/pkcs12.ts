@@ -1,6 +1,6 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
-import { type Identity, type KeyStore, wrongPassword } from "./key-store.ts";
-import { type Asn1, bytesOf, childOf, childrenOf, derOf, oidOf, parseDer } from "./pkcs12-asn1.ts";
+import { type Asn1, bytesOf, childOf, childrenOf, derOf, oidOf, parseDer } from "./asn1.ts";
+import { type Identity, type KeyStore, toIdentity, WrongPassword } from "./key-store.ts";
 import { Pkcs12Cipher } from "./pkcs12-cipher.ts";
 
 const PLAIN_DATA = "1.2.840.113549.1.7.1";
@@ -13,14 +13,14 @@ const MAX_CHAIN = 16;
 
 /**
  * Reads a PKCS #12 store. Node can't: it has no RC2 for the stores of Java 8, and it would trust the CAs of a key store.
- * The readers of jks-js and node-forge fail on secret keys and on passwords that aren't ASCII.
+ * node-forge's own reader fails on secret keys and on passwords that aren't ASCII.
  * @source RFC 7292
  */
 export function readPkcs12(bytes: Uint8Array, password: string | undefined): KeyStore {
   const [, content, mac] = childrenOf(parseDer(bytes));
   const safes = bytesOf(childOf(content!, 1, 0));
   const cipher = new Pkcs12Cipher();
-  if (mac && password !== undefined && !cipher.fitsMac(mac, safes, password)) throw wrongPassword("store");
+  if (mac && password !== undefined && !cipher.fitsMac(mac, safes, password)) throw new WrongPassword("store");
   const bags = childrenOf(parseDer(safes)).flatMap((safe) => bagsOf(safe, cipher, password ?? ""));
   const certificates: X509Certificate[] = [];
   const store: KeyStore = { trusted: [], keys: [] };
@@ -45,13 +45,13 @@ function bagsOf(safe: Asn1, cipher: Pkcs12Cipher, password: string): Asn1[] {
   const content = childOf(safe, 1, 0);
   if (oidOf(childOf(safe, 0)) === PLAIN_DATA) return childrenOf(parseDer(bytesOf(content)));
   const bags = cipher.decrypt(childOf(content, 1, 1), childOf(content, 1, 2), password);
-  if (!bags) throw wrongPassword("store");
+  if (!bags) throw new WrongPassword("store");
   return childrenOf(bags);
 }
 
 function decryptKey(encrypted: Asn1, cipher: Pkcs12Cipher, password: string): KeyObject {
   const key = cipher.decrypt(childOf(encrypted, 0), childOf(encrypted, 1), password);
-  if (!key) throw wrongPassword("key");
+  if (!key) throw new WrongPassword("key");
   return keyOf(key);
 }
 
@@ -68,6 +68,5 @@ function identityOf(key: KeyObject, certificates: readonly X509Certificate[]): I
     chain.push(subject);
     next = certificates.find((issuer) => !chain.includes(issuer) && subject.checkIssued(issuer));
   }
-  if (chain.length === 0) throw new Error("the key has no certificate");
-  return { cert: chain.join(""), key: key.export({ format: "pem", type: "pkcs8" }).toString() };
+  return toIdentity(key, chain);
 }
