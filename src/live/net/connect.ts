@@ -1,3 +1,4 @@
+import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { connect as connectTcp, isIP, type Socket } from "node:net";
 import { checkServerIdentity, connect as connectTls, type DetailedPeerCertificate, TLSSocket } from "node:tls";
@@ -5,6 +6,7 @@ import type { Endpoint } from "../../traffic/capture/index.ts";
 import { ConnectError, type ConnectProgress } from "./connect-error.ts";
 import { describeSocketError, timeoutError } from "./socket-error.ts";
 import { contextOf, type TlsSettings } from "./tls-settings.ts";
+import { weaknessesOf } from "./weaknesses.ts";
 
 const TIMEOUT_MS = 10_000;
 const MAX_CHAIN = 10;
@@ -28,6 +30,7 @@ export interface ConnectOptions {
  */
 export async function connect(broker: Endpoint, options: ConnectOptions = {}): Promise<Socket> {
   const { tls, via = broker, signal, timeoutMs = TIMEOUT_MS } = options;
+  const progress = options.progress ?? { step: "name", chain: [] };
   const name = tls?.serverName ?? broker.address;
   const socket = tls
     ? connectTls({
@@ -39,7 +42,7 @@ export async function connect(broker: Endpoint, options: ConnectOptions = {}): P
         checkServerIdentity: (_, certificate) => (tls.anyHost ? undefined : checkServerIdentity(name, certificate)),
       })
     : connectTcp(via.port, via.address);
-  if (options.progress) follow(socket, via, options.progress);
+  follow(socket, via, progress);
   const timer = setTimeout(() => socket.destroy(timeoutError()), timeoutMs);
   try {
     await once(socket, tls ? "secureConnect" : "connect", { signal });
@@ -50,7 +53,7 @@ export async function connect(broker: Endpoint, options: ConnectOptions = {}): P
     const reason =
       tls && (cause as NodeJS.ErrnoException).code === "ECONNRESET"
         ? "it closed the connection during the TLS handshake. If this is a plaintext port, leave out --tls, or change security.protocol in --config"
-        : describeSocketError(cause);
+        : describeSocketError(cause, () => weaknessesOf(progress.chain.map((der) => new X509Certificate(der))));
     throw new ConnectError(via.text, reason, cause);
   } finally {
     clearTimeout(timer);

@@ -1,3 +1,6 @@
+import { describeWeakChain } from "./weakness-texts.ts";
+import { isWeaknessReason, type Weakness } from "./weaknesses.ts";
+
 const CERTIFICATE_ALERT = /ALERT_(?:BAD_CERTIFICATE|CERTIFICATE_UNKNOWN|UNKNOWN_CA)$/;
 const UNTRUSTED = /SELF_SIGNED|^UNABLE_TO_(?:VERIFY|GET_ISSUER)/;
 
@@ -45,10 +48,15 @@ export function timeoutError(): Error {
   return Object.assign(new Error("timed out"), { code: "ETIMEDOUT" });
 }
 
-/** Says in one line why a socket or TLS failed. */
-export function describeSocketError(error: unknown): string {
+/**
+ * Says in one line why a socket or TLS failed.
+ * @param findWeaknesses examines the certificates, and is only called if OpenSSL finds one too weak
+ */
+export function describeSocketError(error: unknown, findWeaknesses: () => Weakness[] = () => []): string {
   const { code = "", reason, message } = error as { code?: string; reason?: string; message: string };
-  return CAUSES.find(([pattern]) => pattern.test(code))?.[1] ?? (reason || message || code).split("\n")[0]!;
+  const words = (reason || message || code).split("\n")[0]!;
+  if (isWeaknessReason(words)) return describeWeakChain(words, findWeaknesses());
+  return CAUSES.find(([pattern]) => pattern.test(code))?.[1] ?? words;
 }
 
 /** Says in one line why a client's TLS handshake with one of our ports failed. */

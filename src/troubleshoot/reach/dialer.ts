@@ -1,8 +1,8 @@
 import { KwireError } from "../../core/error/index.ts";
 import { duration } from "../../core/text/index.ts";
 import type { ApiVersionsBody, BrokerOptions, Channel, LoginParts } from "../../live/client/index.ts";
+import { distinguishedName } from "../../live/net/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
-import { distinguishedName } from "./certificates.ts";
 import { Greeter, type Greeting } from "./greet.ts";
 import { investigate } from "./investigate.ts";
 import { checkListener, isController } from "./listener.ts";

@@ -1,7 +1,7 @@
 import { recognizeForeign } from "../../core/conversation/index.ts";
 import { ChannelError, inOneLine } from "../../live/client/index.ts";
 import { ConnectError, describeSocketError, startsLikeTls, type TlsSettings } from "../../live/net/index.ts";
-import { faultsOfChain } from "./certificates.ts";
+import { faultsOfChain, NO_CODE } from "./certificates.ts";
 import type { Greeter, Greeting, NotGreeted } from "./greet.ts";
 import { checkListener, isController } from "./listener.ts";
 import type { Obstacle } from "./obstacle.ts";
@@ -24,7 +24,8 @@ export async function investigate(greeter: Greeter, failed: NotGreeted, setup: D
   if (!setup.tls) return tryWithTls(greeter, failed, setup);
   if (step === "versions") return [breakOf(failed)];
   if (failed.chain.length === 0) return tryWithoutTls(greeter, failed, setup);
-  const faults = faultsOfChain(failed.chain, code, greeter.endpoint.address, setup.tls);
+  const reason = code === NO_CODE ? (error.cause as Error).message : code;
+  const faults = faultsOfChain(failed.chain, reason, greeter.endpoint.address, setup.tls);
   const tls = anonymous(setup.tls);
   return lookBehind(faults.length > 0 ? faults : [breakOf(failed)], greeter, await greeter.greet(tls), tls, setup);
 }

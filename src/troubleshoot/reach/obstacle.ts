@@ -1,5 +1,6 @@
 import type { X509Certificate } from "node:crypto";
 import type { LoginRefusal, TokenClaims, TokenError } from "../../live/client/index.ts";
+import { isAcceptedByJava, type Weakness } from "../../live/net/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
 
 /** The steps to a broker, in their order. */
@@ -21,6 +22,7 @@ export type TlsObstacle =
   | { kind: "untrusted"; chain: X509Certificate[]; problem: string | undefined }
   | { kind: "wrong-name"; certificate: X509Certificate }
   | { kind: "expired"; certificate: X509Certificate }
+  | { kind: "weak"; weaknesses: Weakness[] }
   | { kind: "client-certificate" | "handshake"; alert: string };
 
 /** The login fails. */
@@ -58,4 +60,13 @@ export interface DialOutcome {
 export function isSound({ end }: DialOutcome): boolean {
   if (end.kind !== "failed") return end.kind !== "aborted";
   return end.obstacles.some(({ kind }) => kind === "no-token" || kind === "login-refused" || kind === "login-broken");
+}
+
+/** Whether a try only failed at certificates that the application may accept. kwire doesn't see a token endpoint's. */
+export function mayOnlyStopKwire({ end }: DialOutcome): boolean {
+  const isTolerable = (obstacle: Obstacle): boolean =>
+    obstacle.kind === "weak"
+      ? isAcceptedByJava(obstacle.weaknesses)
+      : obstacle.kind === "no-token" && obstacle.error.kind === "weak";
+  return end.kind === "failed" && end.obstacles.every(isTolerable);
 }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { listFolder } from "../../../src/live/folders/index.ts";
 import { kwire } from "../../cli/run.ts";
+import { weakTls } from "../../troubleshoot/reach/listeners.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { startRegistry } from "./stub-registry.ts";
 
@@ -105,6 +106,12 @@ test("with a login, a missing schema may be a missing permission", async () => {
 test("of several URLs, the next one is asked if one is dead", async () => {
   const { url } = await startRegistry({ schemas });
   expect(await list(`http://127.0.0.1:${await freePort()},${url}`)).toMatchObject({ warnings: [], stdout: expected });
+});
+
+test("a certificate that is too weak for Node is called that", async () => {
+  const { url } = await startRegistry({ schemas, tls: weakTls("rsa-1024") });
+  const { warnings } = await list(url, ...config(`schema.registry.ssl.ca.location=${STORES}/../weak/roots.pem`));
+  expect(warnings).toEqual([expect.stringMatching(/too weak for Node \(EE certificate key too weak\).*SECLEVEL=0/)]);
 });
 
 test("a dead registry gets its line for a value of eight bytes too", async () => {

@@ -1,10 +1,9 @@
 import { generateKeyPairSync, sign } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
-import { createServer as createTlsServer } from "node:https";
+import { createServer as createTlsServer, type ServerOptions } from "node:https";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import { BROKER_TLS } from "./listeners.ts";
 
 const { privateKey, publicKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
 
@@ -27,7 +26,7 @@ export interface Issuer extends Disposable {
 
 /** Starts an issuer that gives tokens to `billing:billing-secret`, unless `respond` replaces that. */
 export async function startIssuer(
-  options: { hasTls?: boolean; respond?: (response: ServerResponse) => void } = {},
+  options: { tls?: ServerOptions; respond?: (response: ServerResponse) => void } = {},
 ): Promise<Issuer> {
   const calls: string[] = [];
   const listener = async (request: IncomingMessage, response: ServerResponse): Promise<unknown> => {
@@ -40,8 +39,8 @@ export async function startIssuer(
     const refusal = { error: "invalid_client", error_description: `Unknown: ${credentials}` };
     return response.writeHead(401).end(JSON.stringify(refusal));
   };
-  const server = options.hasTls ? createTlsServer(BROKER_TLS, listener) : createServer(listener);
+  const server = options.tls ? createTlsServer(options.tls, listener) : createServer(listener);
   await once(server.listen(0, "127.0.0.1"), "listening");
-  const url = `${options.hasTls ? "https" : "http"}://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const url = `${options.tls ? "https" : "http"}://127.0.0.1:${(server.address() as AddressInfo).port}`;
   return { url, calls, [Symbol.dispose]: () => server.close().closeAllConnections() };
 }

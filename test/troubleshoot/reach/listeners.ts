@@ -9,6 +9,14 @@ import { stored } from "../../live/client/trust-cases.ts";
 /** A certificate for `localhost` and 127.0.0.1, whose chain leads to `root-a.pem`. */
 export const BROKER_TLS = { cert: stored("broker.pem") + stored("middle.pem"), key: stored("broker.key") };
 
+/** Reads a file of `data/weak`: a key with its chain, or `roots`. */
+export const weak = (name: string): string => stored(`../weak/${name}.pem`);
+
+/** Returns the options of a server that has a weak certificate. */
+export function weakTls(name: string): { cert: string; key: string; ciphers: string } {
+  return { cert: weak(name), key: weak(name), ciphers: "DEFAULT@SECLEVEL=0" };
+}
+
 /** How a listener differs from a plaintext one without a login. */
 export interface ListenerOptions {
   tls?: TlsOptions;

@@ -8,7 +8,7 @@ import { stored } from "../../live/client/trust-cases.ts";
 import { freePort } from "../tap/sockets.ts";
 import { dial, toldOf } from "./dial.ts";
 import { startIssuer } from "./issuer.ts";
-import { startListener, stubDns } from "./listeners.ts";
+import { BROKER_TLS, startListener, stubDns } from "./listeners.ts";
 
 const closedPort = async (): Promise<string> => `127.0.0.1:${await freePort()}`;
 const TRUST = { ca: stored("root-a.pem") };
@@ -89,7 +89,7 @@ test.each([
   [true, TRUST],
   [true, {}],
 ])("a web server is named as such, whatever its TLS and ours: %#", async (hasTls, tls) => {
-  using web = await startIssuer({ hasTls });
+  using web = await startIssuer(hasTls ? { tls: BROKER_TLS } : {});
   const { ids, text } = await dial({ to: new URL(web.url).host, tls });
   expect([ids, text]).toEqual([["other-protocol"], expect.stringContaining("an HTTP response")]);
 });

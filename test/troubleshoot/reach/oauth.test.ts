@@ -5,7 +5,7 @@ import { connect, openChannel, targetOf } from "../../../src/live/client/index.t
 import { STORES, temporaryFiles } from "../../live/client/temporary-files.ts";
 import { dial, javaOauth } from "./dial.ts";
 import { signedToken, startIssuer } from "./issuer.ts";
-import { startListener } from "./listeners.ts";
+import { BROKER_TLS, startListener } from "./listeners.ts";
 
 const { file } = temporaryFiles();
 const OAUTH = { mechanisms: ["OAUTHBEARER"] };
@@ -78,7 +78,7 @@ test("a file: URL names a file with the token", async () => {
 });
 
 test("the endpoint has its own trust, and gets no secret without it", async () => {
-  using issuer = await startIssuer({ hasTls: true });
+  using issuer = await startIssuer({ tls: BROKER_TLS });
   using listener = await startListener(OAUTH);
   const idsOf = async (lines: string) => (await dial({ to: listener.to, configFile: config(lines) })).ids;
   expect(await idsOf(`${javaOauth(issuer.url)}\nssl.truststore.location=${STORES}/root-a.pem`)).toEqual([

@@ -1,5 +1,12 @@
 import type { IncomingMessage } from "node:http";
-import { describeSocketError, isUntrusted, secureOptionsOf, type TlsSettings, timeoutError } from "../../net/index.ts";
+import {
+  describeSocketError,
+  isUntrusted,
+  isWeaknessReason,
+  secureOptionsOf,
+  type TlsSettings,
+  timeoutError,
+} from "../../net/index.ts";
 import { inOneLine } from "../ask-versions.ts";
 import { isToken, objectOf, TokenError } from "./token.ts";
 import type { TokenWait } from "./token-source.ts";
@@ -28,6 +35,8 @@ export async function requestToken(credentials: ClientCredentials, wait: TokenWa
   const { status, body } = await post(credentials, basic, wait).catch((error) => {
     if (error instanceof TokenError) throw error;
     if (isUntrusted(error.code ?? "")) throw new TokenError("untrusted", "its certificate isn't trusted", location);
+    if (isWeaknessReason(error.reason ?? error.message))
+      throw new TokenError("weak", describeSocketError(error), location);
     // The usual texts for TLS name flags that only apply to brokers.
     const isAlert = /ALERT/.test(error.code ?? "");
     const problem = isAlert ? `the TLS handshake failed (${error.code})` : inOneLine(describeSocketError(error));

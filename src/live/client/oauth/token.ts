@@ -4,7 +4,7 @@ import { inOneLine } from "../ask-versions.ts";
 /** A token that kwire couldn't get. */
 export class TokenError extends KwireError {
   /** `refused` means that the endpoint doesn't accept the client credentials or the scope. */
-  readonly kind: "unreachable" | "untrusted" | "refused" | "busy" | "unusable";
+  readonly kind: "unreachable" | "untrusted" | "weak" | "refused" | "busy" | "unusable";
   /** The cause in words, without the endpoint. */
   readonly problem: string;
 

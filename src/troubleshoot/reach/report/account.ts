@@ -26,6 +26,7 @@ export const REACH_FINDINGS = [
   "token-failed",
   "transaction-timeout-too-high",
   "untrusted-certificate",
+  "weak-certificate",
   "wrong-certificate-name",
   "wrong-mechanism",
 ] as const;

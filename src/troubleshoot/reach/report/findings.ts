@@ -1,7 +1,7 @@
 import { groupsOf, type Some } from "../../../core/collections/index.ts";
 import { lacksTokenSwitch } from "../../../live/client/index.ts";
 import { type Described, describedAs, NO_PICTURE } from "../../diagnosis/index.ts";
-import { type DialOutcome, isSound, type Obstacle } from "../obstacle.ts";
+import { type DialOutcome, isSound, mayOnlyStopKwire, type Obstacle } from "../obstacle.ts";
 import type { DialSetup } from "../setup.ts";
 import { addressOf, type DialScene, type ObstacleAccount, placeOf } from "./account.ts";
 import { protocolLines, TOKEN_SWITCH_LINES } from "./lines.ts";
@@ -28,6 +28,7 @@ export function findingsOf(outcomes: readonly DialOutcome[], setup: DialSetup, u
     const isAdvertised = tries[0].nodeId !== undefined;
     const scene = { tries, setup, user, isAdvertised, joinedAt: joined && addressOf(joined), place: placeOf(tries) };
     const finding = findingOf(scene, sound);
+    if (mayOnlyStopKwire(tries[0])) return { ...finding, isNote: true };
     return dependsOnUnused(tries[0], setup) ? toUnprovenNote(finding) : finding;
   });
   return [...found, ...unusedEndpoint(setup)];
@@ -82,6 +83,7 @@ function accountOf(obstacle: Obstacle, scene: DialScene): ObstacleAccount {
     case "untrusted":
     case "wrong-name":
     case "expired":
+    case "weak":
     case "client-certificate":
     case "handshake":
       return tlsAccount(obstacle, scene);
@@ -106,6 +108,7 @@ function causeOf(outcome: DialOutcome): string {
   const causes = obstaclesOf(outcome).map((obstacle) => {
     if (obstacle.kind === "untrusted") return [obstacle.kind, obstacle.chain[0]!.issuer, obstacle.problem];
     if (obstacle.kind === "expired") return [obstacle.kind, obstacle.certificate.validTo.replace(/ \d+:\d+:\d+/, "")];
+    if (obstacle.kind === "weak") return obstacle.weaknesses.map((weakness) => ({ ...weakness, subject: "" }));
     return obstacle.kind === "wrong-name" ? obstacle.kind : obstacle;
   });
   return JSON.stringify([outcome.nodeId === undefined, causes]);

@@ -158,6 +158,7 @@ function noToken({ kind, problem, location = "" }: TokenError, { file }: DialSet
     untrusted: file?.isForKcat
       ? "Name the endpoint's CA in `https.ca.location`."
       : "Name the endpoint's CA in `sasl.jaas.config`, with the option `ssl.truststore.location=\"FILE\"`. The broker's trust store doesn't apply.",
+    weak: "Replace the endpoint's certificate, or lower the security level. Your application may accept it as it is.",
     busy: "The endpoint is overloaded or unavailable. Try again later.",
     refused: "Check the client ID, the secret and the scope.",
     unusable: "Check `sasl.oauthbearer.token.endpoint.url`, and what it leads to.",

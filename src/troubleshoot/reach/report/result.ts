@@ -2,7 +2,7 @@ import { isIP } from "node:net";
 import { listed, quoted } from "../../../core/text/index.ts";
 import { describeWithheldLogin, WITHHELD_HINTS } from "../../../live/client/index.ts";
 import type { Described, Status } from "../../diagnosis/index.ts";
-import { type DialOutcome, type DialStep, isSound } from "../obstacle.ts";
+import { type DialOutcome, type DialStep, isSound, mayOnlyStopKwire } from "../obstacle.ts";
 import type { DialSetup } from "../setup.ts";
 import { addressOf, placeOf } from "./account.ts";
 import { findingsOf } from "./findings.ts";
@@ -70,7 +70,7 @@ function statusOf(outcomes: readonly DialOutcome[], setup: DialSetup, user: stri
   if (joined) {
     const text = securityOf(joined, setup, user);
     const missing = outcomes.filter(({ nodeId, end }) => nodeId !== undefined && end.kind !== "joined");
-    const failed = missing.filter(({ end }) => end.kind === "failed");
+    const failed = missing.filter((one) => one.end.kind === "failed" && !mayOnlyStopKwire(one));
     if (failed.length > 0) return { result: "failed", text: `${text}, but not to ${brokersOf(failed)}` };
     if (missing.length > 0) return { result: "unknown", text: `${text}; ${brokersOf(missing)} not checked` };
     return { result: "ok", text };
@@ -94,7 +94,7 @@ function statusOf(outcomes: readonly DialOutcome[], setup: DialSetup, user: stri
       : `${isAtMetadata ? "Metadata" : nameOf(step)} failed`;
   const worked = stepsBefore(step, outcome);
   return {
-    result: dependsOnUnused(outcome, setup) ? "unknown" : "failed",
+    result: dependsOnUnused(outcome, setup) || mayOnlyStopKwire(outcome) ? "unknown" : "failed",
     text: worked ? `${worked} worked; ${failure}` : failure,
   };
 }

@@ -1,6 +1,14 @@
 import type { X509Certificate } from "node:crypto";
-import { listed, named, quoted } from "../../../core/text/index.ts";
-import { distinguishedName, hostsOf, isOutdated, lacksIssuer, trustedBy } from "../certificates.ts";
+import { capital, listed, named, quoted } from "../../../core/text/index.ts";
+import {
+  describeWeakness,
+  describeWeaknessFix,
+  distinguishedName,
+  isAcceptedByJava,
+  type Weakness,
+  weaknessesOf,
+} from "../../../live/net/index.ts";
+import { hostsOf, isOutdated, lacksIssuer, trustedBy } from "../certificates.ts";
 import type { TlsObstacle } from "../obstacle.ts";
 import { type DialScene, dateOf, type ObstacleAccount } from "./account.ts";
 import { CERTIFICATE_LINES, TRUST_LINES } from "./lines.ts";
@@ -35,6 +43,8 @@ export function tlsAccount(obstacle: TlsObstacle, scene: DialScene): ObstacleAcc
         details: [validityOf(obstacle.certificate), `This host's clock says ${dateOf(Date.now())}.`],
         fix: "If this clock is right, replace that certificate, and let the broker load it.",
       };
+    case "weak":
+      return weak(obstacle.weaknesses, scene);
     case "client-certificate":
       return clientCertificate(obstacle.alert, scene);
     case "handshake":
@@ -126,6 +136,19 @@ function wrongName(certificate: X509Certificate, scene: DialScene): ObstacleAcco
   };
 }
 
+function weak(weaknesses: readonly Weakness[], { place }: DialScene): ObstacleAccount {
+  return {
+    id: "weak-certificate",
+    summary: `A certificate of ${place} is too weak for Node, which runs kwire`,
+    details: [
+      ...weaknesses.map(sentenceOf),
+      isAcceptedByJava(weaknesses) &&
+        "Java 25 allows that by default, so your application may work. Clients that use OpenSSL, such as librdkafka, can refuse it too.",
+    ],
+    fix: `${describeWeaknessFix(weaknesses)}.`,
+  };
+}
+
 function clientCertificate(alert: string, { place, setup }: DialScene): ObstacleAccount {
   const { certificate, dialect } = setup;
   const id = "client-certificate-rejected";
@@ -141,12 +164,19 @@ function clientCertificate(alert: string, { place, setup }: DialScene): Obstacle
   const summary = `The listener at ${place} refuses your client certificate`;
   if (isOutdated(certificate))
     return { id, summary, details: [seen, validityOf(certificate)], fix: "Replace your client certificate." };
+  const weaknesses = weaknessesOf([certificate]);
+  if (!isAcceptedByJava(weaknesses))
+    return { id, summary, details: [seen, ...weaknesses.map(sentenceOf)], fix: `${describeWeaknessFix(weaknesses)}.` };
   return {
     id,
     summary,
     details: [seen, `Your certificate is for ${nameOf(certificate.subject)}, from ${nameOf(certificate.issuer)}.`],
     fix: "Check that the broker's trust store has that CA, and that you send any intermediate certificates. The broker's log has the reason.",
   };
+}
+
+function sentenceOf(weakness: Weakness): string {
+  return `${capital(describeWeakness(weakness))}.`;
 }
 
 function validityOf(certificate: X509Certificate): string {
