@@ -362,3 +362,8 @@ test.each([
   const { stdout } = await kwire(["log", "-", "--records", "--ndjson"], batch);
   expect(JSON.parse(stdout).records[1].value).toBe(expected);
 });
+
+test.each(["--offset", "--producer"])("the error for a wrong value of %s names that flag", async (flag) => {
+  const { code, stderr } = await kwire(["log", "examples/kafka-logs", flag, "x"]);
+  expect([code, stderr]).toEqual([2, expect.stringMatching(`option '${flag} .*expected `)]);
+});

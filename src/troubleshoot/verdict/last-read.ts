@@ -22,9 +22,7 @@ export async function readOutputEnds(run: TestRun, access: LogAccess): Promise<T
   const names = run.criteria.expectations.flatMap(listOutputs).filter((pattern) => !pattern.includes("*"));
   if (names.length === 0) return undefined;
   using brokers = new ClusterClient(access, run.ledger.cluster.nodes.values());
-  const ends = await readEnds([...new Set(names)], brokers).catch(() => undefined);
-  brokers.close();
-  return ends;
+  return await readEnds([...new Set(names)], brokers).catch(() => undefined);
 }
 
 /** Reads what a test has written, and what its expectations need. If that fails, the result says why. */

@@ -1,5 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { loadCodecs } from "../../../core/compression/index.ts";
+import { KwireError } from "../../../core/error/index.ts";
 import { FILTER_KINDS, parseOffsetRange } from "../../../traffic/analysis/index.ts";
 import { parseProducerId } from "../../../traffic/log/index.ts";
 import type { Terminal } from "../../io/terminal.ts";
@@ -90,7 +91,13 @@ function parseOffset(text: string): bigint {
   return BigInt(text);
 }
 
-/** Returns the parser of a flag that you can repeat. */
+/** Returns the parser of a flag that you can repeat. Commander adds the flag's name to its own kind of error. */
 function collectWith<Value>(parse: (text: string) => Value): (text: string, earlier?: Value[]) => Value[] {
-  return (text, earlier = []) => [...earlier, parse(text)];
+  return (text, earlier = []) => {
+    try {
+      return [...earlier, parse(text)];
+    } catch (error) {
+      throw error instanceof KwireError ? new InvalidArgumentError(error.reason) : error;
+    }
+  };
 }
