@@ -247,7 +247,7 @@ describe("an error of the export isn't damage in the log", () => {
     expect(stderr.split("\n").filter((line) => line.includes(tables))).toEqual([
       `${join(partition, "00000000000000000000.log")}, ${tables}: a file already has this name`,
     ]);
-    expect([code, stderr]).toEqual([1, expect.stringContaining(" 0 with errors")]);
+    expect([code, stderr]).toEqual([1, expect.stringMatching(/ 0 with errors\n.*1 table couldn't be written\.\n$/)]);
   });
 
   test("if two brokers have the same segment", async () => {
@@ -258,7 +258,7 @@ describe("an error of the export isn't damage in the log", () => {
     const table = "old-formats-0.00000000000000000000.log.parquet";
     const second = join(brokers, "2/old-formats-0/00000000000000000000.log");
     expect(stderr).toContain(`${second}: another segment was already written to ${table}\n`);
-    expect([code, stderr]).toEqual([1, expect.stringContaining(" 0 with errors")]);
+    expect([code, stderr]).toEqual([1, expect.stringMatching(/ 0 with errors\n.*1 table couldn't be written\.\n$/)]);
     expect(await readParquet(readFileSync(join(tables, table)))).toHaveLength(36);
   });
 });

@@ -21,7 +21,11 @@ export interface BatchOutput {
 }
 
 /** Writes the batches of each segment to another place than standard output, and reports its own errors. */
-export type SegmentExporter = (segment: ShownSegment) => BatchOutput | undefined;
+export interface SegmentExporter {
+  open(segment: ShownSegment): BatchOutput | undefined;
+  /** Says how many tables are missing. The summary of a folder only counts damage. */
+  end(): void;
+}
 
 const HEAD = "  Position  Offsets               Records  Time                        Bytes  Format";
 /** In a narrow terminal, times have no milliseconds. */

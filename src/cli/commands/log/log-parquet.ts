@@ -4,6 +4,7 @@ import type { Catalog } from "../../../core/catalog/index.ts";
 import { formatJson } from "../../../core/codec/index.ts";
 import { KwireError } from "../../../core/error/index.ts";
 import { readRecords } from "../../../core/protocol/index.ts";
+import { counted } from "../../../core/text/index.ts";
 import { createParquet, parquetName } from "../../io/parquet-file.ts";
 import { report } from "../../io/report.ts";
 import type { Terminal } from "../../io/terminal.ts";
@@ -32,13 +33,18 @@ const WRAPPED = /^\{"base64":"[\w+/=]*"\}$/;
 /** Writes a table for each segment into a folder. If a table fails, it reports that and goes on with the next. */
 export function createExporter(terminal: Terminal, catalog: Catalog, folder: string): SegmentExporter {
   const usedNames = new Set<string>();
-  return (segment) => {
+  let failedCount = 0;
+  const fail = (error: KwireError, path?: string): undefined => {
+    failedCount++;
+    report(terminal, error, path);
+  };
+  const open: SegmentExporter["open"] = (segment) => {
     const { name: path, partition } = segment.file;
     const name = `${partition}.${basename(path)}`;
     if (usedNames.has(parquetName(name))) {
       const reason = `another segment was already written to ${parquetName(name)}`;
       const hint = "use a --parquet folder for each broker";
-      return void report(terminal, new KwireError(reason, { code: "file", location: path, hint }));
+      return fail(new KwireError(reason, { code: "file", location: path, hint }));
     }
     usedNames.add(parquetName(name));
     const table = recordTable(folder, name, catalog, segment);
@@ -49,11 +55,15 @@ export function createExporter(terminal: Terminal, catalog: Catalog, folder: str
       } catch (error) {
         if (!(error instanceof KwireError) || error.code !== "file") throw error;
         hasFailed = true;
-        return void report(terminal, error, path);
+        return fail(error, path);
       }
     };
     return { add: (batch, bytes) => attempt(() => table.add(batch, bytes)), end: () => attempt(table.end) };
   };
+  const end = (): void => {
+    if (failedCount > 0) terminal.warn(`${counted(failedCount, "table")} couldn't be written.`);
+  };
+  return { open, end };
 }
 
 function recordTable(folder: string, name: string, catalog: Catalog, segment: ShownSegment): Required<BatchOutput> {

@@ -243,7 +243,7 @@ export class LogPrinter {
     const { catalog } = this.#reading;
     const { name, topic } = segment.file;
     if (!this.#showsBatches) return undefined;
-    if (exporter) return exporter(segment);
+    if (exporter) return exporter.open(segment);
     if (tree !== undefined)
       return {
         add: ({ position }, bytes) => {

@@ -83,6 +83,7 @@ export function addLog(program: Command, terminal: Terminal): void {
       if (printer.isListing(paths)) terminal.beginListing();
       for (const path of paths) await printer.print(path);
       printer.end();
+      exporter?.end();
     });
 }
 
