@@ -2,6 +2,8 @@
 #
 #   pip install kafka-python==3.0.13 lz4 python-snappy xxhash zstandard
 #   kwire test client -- python3 adapter.py
+#
+# On Python 3.15, pip needs a C compiler, because lz4 has no wheel for it.
 import json
 import sys
 import time
