@@ -1,6 +1,6 @@
 // kwire's adapter for franz-go. Save it as adapter.go, then:
 //
-//	go mod init adapter && go get github.com/twmb/franz-go@v1.22.3 && go mod tidy && go build
+//	go mod init adapter && go get github.com/twmb/franz-go@v1.22.6 && go mod tidy && go build
 //	kwire test client -- ./adapter
 package main
 

@@ -1,9 +1,7 @@
 # kwire's adapter for librdkafka. Save it as adapter.py, then:
 #
-#   pip install confluent-kafka==2.16.1
+#   pip install confluent-kafka==2.17.0
 #   kwire test client -- python3 adapter.py
-#
-# Use Python 3.14, because confluent-kafka 2.16.1 has no wheel for 3.15.
 import json
 import sys
 import time

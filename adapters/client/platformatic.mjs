@@ -1,6 +1,6 @@
 // kwire's adapter for @platformatic/kafka. Save it as adapter.mjs, then:
 //
-//   npm install @platformatic/kafka@2.15.0
+//   npm install @platformatic/kafka@2.20.0
 //   kwire test client -- node adapter.mjs
 import { createRequire } from "node:module";
 import { json } from "node:stream/consumers";

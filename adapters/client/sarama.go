@@ -1,6 +1,6 @@
 // kwire's adapter for sarama. Save it as adapter.go, then:
 //
-//	go mod init adapter && go get github.com/IBM/sarama@v1.62.0 && go mod tidy && go build
+//	go mod init adapter && go get github.com/IBM/sarama@v1.63.0 && go mod tidy && go build
 //	kwire test client -- ./adapter
 package main
 

@@ -37,12 +37,12 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
   },
   librdkafka: {
     // The oldest releases have no wheels for today's Python, so run this benchmark with Python 3.11.
-    releases: ["2.16.2", "2.16.1", "2.6.1", "2.3.0"],
+    releases: ["2.17.0", "2.16.2", "2.16.1", "2.6.1", "2.3.0"],
     extension: "py",
     build: (folder, release) => buildWithPip(folder, "confluent-kafka", release),
   },
   "franz-go": {
-    releases: ["1.22.5", "1.22.3", "1.18.1", "1.15.3"],
+    releases: ["1.22.6", "1.22.5", "1.22.3", "1.18.1", "1.15.3"],
     extension: "go",
     portability: [['addIf(job.GroupProtocol == "consumer", kgo.ServerSideBalancer())', ""]],
     build: buildWithGo,
@@ -61,11 +61,6 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
     releases: ["0.15.0", "0.14.0", "0.13.0"],
     extension: "py",
     build: (folder, release) => buildWithPip(folder, "aiokafka", release),
-  },
-  platformatic: {
-    releases: ["2.15.0"],
-    extension: "mjs",
-    build: (folder, release) => buildWithNpm(folder, "@platformatic/kafka", release),
   },
 };
 

@@ -51,11 +51,6 @@ const KAFKAJS_RESEND_MISSING = `
   if (missing.length > 0) await send(sender, missing);
   records = records.filter(hasResult);`;
 
-const PLATFORMATIC_SKIP_SEEN = `
-    const place = topic + "/" + partition;
-    if (offset <= (lastOffsets.get(place) ?? -1n)) continue;
-    lastOffsets.set(place, offset);`;
-
 const LIBRDKAFKA_ONE_IN_FLIGHT = configureLibrdkafka('"max.in.flight": 1');
 const LIBRDKAFKA_GAPLESS = configureLibrdkafka('"enable.gapless.guarantee": True');
 const KAFKAJS_ONE_IN_FLIGHT = configureKafkajs("maxInFlightRequests: 1");
@@ -126,14 +121,6 @@ export const REMEDIES: Readonly<Record<string, Readonly<Record<string, Remedy>>>
   "aiokafka-coordinator-moves": {
     "no-offset-reset": configureAiokafka('auto_offset_reset="none"'),
     "reset-to-earliest": configureAiokafka('auto_offset_reset="earliest"'),
-  },
-  "platformatic-leader-moves": {
-    "skip-seen-offsets": {
-      edits: [
-        ["let closing;", "$& const lastOffsets = new Map();"],
-        ["of stream) {", `$&${PLATFORMATIC_SKIP_SEEN}`],
-      ],
-    },
   },
 };
 

@@ -198,17 +198,4 @@ export const ROWS: readonly Row[] = [
     edits: [['auto_offset_reset=job.get("offsetReset", "earliest"), ', ""]],
   },
   { ...COORDINATOR_MOVES, name: "aiokafka-reset-to-earliest", harm: "delivered before the commit" },
-  {
-    name: "platformatic-leader-moves",
-    library: "platformatic",
-    harm: "delivered twice",
-    workload: "classic",
-    tries: 5,
-    async run(trial) {
-      await trial.start();
-      await trial.waitForDeliveries();
-      await trial.moveLeader("a", [2, 1]);
-      await trial.append("a", 1);
-    },
-  },
 ];

@@ -237,7 +237,6 @@ export class Trial implements AsyncDisposable {
     const repeated = deliveries.filter((place, index) => deliveries.indexOf(place) < index);
     // A rebalance allows a second delivery. Only the classic protocol shows so plainly that there was none.
     const hasOneAssignment = this.#tap.exchanges({ api: ["SyncGroup"] }).length === 1;
-    if (this.#row.harm === "delivered twice" && !hasOneAssignment) throw new Error("the group rebalanced");
     const uncommitted = await this.#listRecordsAfterCommit();
     return {
       lost: uncommitted.filter((place) => !deliveries.includes(place)),

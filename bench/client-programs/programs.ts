@@ -19,7 +19,7 @@ export interface Program {
 }
 
 /** The oldest releases have no wheels for today's Python, so run this benchmark with Python 3.11. */
-const CONFLUENT_RELEASES = ["2.16.2", "2.16.1", "2.10.1", "2.6.1", "2.3.0"];
+const CONFLUENT_RELEASES = ["2.17.0", "2.16.2", "2.16.1", "2.10.1", "2.6.1", "2.3.0"];
 
 export const PROGRAMS: readonly Program[] = [
   {
@@ -56,7 +56,7 @@ export const PROGRAMS: readonly Program[] = [
   {
     file: "platformatic-close-skips.mjs",
     packageName: "@platformatic/kafka",
-    releases: ["2.15.0", "2.7.0", "1.35.0"],
+    releases: ["2.20.0", "2.15.0", "2.7.0", "1.35.0"],
     remedies: {
       "commit-each-record": [
         insertBefore('    mode: "committed",', "    autocommit: false,"),

@@ -1,10 +1,9 @@
-# librdkafka 2.16.1: a consumer that closes skips the records that it has fetched but not delivered,
+# librdkafka 2.17.0: a consumer that closes skips the records that it has fetched but not delivered,
 # if a transaction marker follows them. The commit settings are the defaults.
 #
 # This creates topics and groups, so use a test broker that creates topics automatically:
-#   pip install confluent-kafka==2.16.1
+#   pip install confluent-kafka==2.17.0
 #   python3 librdkafka-close-skips.py localhost:9092
-# Use Python 3.14, because confluent-kafka 2.16.1 has no wheel for 3.15.
 #
 # A consumer takes the first of ten records and closes, so the next one should start at offset 1.
 # Expect "Reproduced", and the exit code 1. It depends on a race, so the program tries up to five times.

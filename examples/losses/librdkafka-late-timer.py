@@ -1,11 +1,10 @@
-# librdkafka 2.16.1: a running consumer jumps to the end of a partition, half a second after the response to a
+# librdkafka 2.17.0: a running consumer jumps to the end of a partition, half a second after the response to a
 # ListOffsets request of an earlier assignment. Here the partition has no commit, auto.offset.reset has its
 # default, latest, and assign() changes the assignment, as a rebalance would.
 #
 # It creates a topic and a group, so use a test broker that creates topics automatically:
-#   pip install confluent-kafka==2.16.1
+#   pip install confluent-kafka==2.17.0
 #   python3 librdkafka-late-timer.py localhost:9092
-# Use Python 3.14, because confluent-kafka 2.16.1 has no wheel for 3.15.
 #
 # A consumer reads a topic that is being written, so each offset should follow the one before.
 # Expect "Reproduced", and the exit code 1. It depends on timing, so it may need several runs.

@@ -1,8 +1,8 @@
-// @platformatic/kafka 2.15.0: a stream that closes skips the records that it has fetched but not delivered.
+// @platformatic/kafka 2.20.0: a stream that closes skips the records that it has fetched but not delivered.
 // The commit settings are the defaults.
 //
 // This creates a topic and a group, so use a test broker that creates topics automatically:
-//   npm install @platformatic/kafka@2.15.0
+//   npm install @platformatic/kafka@2.20.0
 //   node platformatic-close-skips.mjs localhost:9092
 //
 // A consumer closes its stream at the first of ten records, and takes each record that still comes.

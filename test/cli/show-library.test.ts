@@ -22,7 +22,7 @@ async function readLines(words: string[]): Promise<string[]> {
 describe("kwire show with a client library", () => {
   test("begins with its defaults, and gives the main condition, the fault and the best remedy of each loss", async () => {
     const text = await readText("librdkafka");
-    expect(text).toMatch(/^With its defaults, librdkafka 2\.16\.1 can lose and repeat records\./);
+    expect(text).toMatch(/^With its defaults, librdkafka 2\.17\.0 can lose and repeat records\./);
     expect(text).toMatch(/not bugs Acks .* Retries .* Send .* Exit .* Commits .* Start .* Slow .* Lost records/);
     expect(text).toMatch(
       /A consumer that closes skips the rest of a transaction When You read a topic written in transactions.* Fault None .* Remedy Set enable\.auto\.offset\.store=false/,
@@ -80,11 +80,11 @@ describe("kwire show with a client library", () => {
   });
 
   test("a confirmed duplicate is on the first screen if that has room", async () => {
-    expect(await readText("platformatic")).toContain(
-      "Duplicates: confirmed on real Kafka A consumer delivers records twice",
+    expect(await readText("kafka-python")).toContain(
+      "Duplicates: confirmed on real Kafka An idempotent producer stores a record twice",
     );
     expect(await readText("librdkafka")).toMatch(/Add --verbose for duplicates and other problems\.\s*$/);
-    expect(await readText("platformatic")).toMatch(/details, and \d+ more problems\.\s*$/);
+    expect(await readText("kafka-python")).toMatch(/details, and \d+ more problems\.\s*$/);
   });
 
   test("the details also say that the faults were injected, unless they name none", async () => {

@@ -33,10 +33,10 @@ const BEHAVIOURS: Record<Library, Behaviour> = {
   aiokafka: RESENDS,
   /** @source kafkajs 2.2.4, `sendMessages.js`: each try runs the partitioner again */
   kafkajs: { ...REBUILDS, mixesUpSends: true, heartbeatCall: "heartbeat()" },
-  /** @source @platformatic/kafka 1.35.0, `createRequest` of Produce: the first try writes its time into the messages; 2.15.0, `MessagesStream` */
+  /** @source @platformatic/kafka 1.35.0, `createRequest` of Produce: the first try writes its time into the messages; 2.20.0, `MessagesStream` */
   platformatic: { ...RESENDS, commitsWhenFetched: true },
   "franz-go": RESENDS,
-  /** @source Sarama 1.62.0, `produceSet.add`: without idempotence, each record is queued again on its own */
+  /** @source Sarama 1.63.0, `produceSet.add`: without idempotence, each record is queued again on its own */
   Sarama: { ...REBUILDS, markCall: "MarkMessage" },
   /** @source kafka-go 0.4.51, `partitionWriter.writeBatch` and `RecordSet.writeToVersion2` */
   "kafka-go": { resendsBatches: true, keepsTimestamps: false, blockingSendCall: "WriteMessages" },

@@ -48,8 +48,8 @@ export const LIBRARIES: readonly ClientLibrary[] = [
     version: "0.15.0",
     prepare: () => prepareWithCodecs("adapters/client/aiokafka.py"),
   },
-  { name: "franz-go", language: "Go", version: "1.22.3", prepare: () => prepareGo("adapters/client/franz-go.go") },
-  { name: "sarama", language: "Go", version: "1.62.0", prepare: () => prepareGo("adapters/client/sarama.go") },
+  { name: "franz-go", language: "Go", version: "1.22.6", prepare: () => prepareGo("adapters/client/franz-go.go") },
+  { name: "sarama", language: "Go", version: "1.63.0", prepare: () => prepareGo("adapters/client/sarama.go") },
   { name: "kafka-go", language: "Go", version: "0.4.51", prepare: () => prepareGo("adapters/client/kafka-go.go") },
   {
     name: "kafkajs",
@@ -60,7 +60,7 @@ export const LIBRARIES: readonly ClientLibrary[] = [
   {
     name: "platformatic",
     language: "JavaScript",
-    version: "2.15.0",
+    version: "2.20.0",
     prepare: () => prepareNode("adapters/client/platformatic.mjs", ADVICE),
   },
 ];

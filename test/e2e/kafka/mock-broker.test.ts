@@ -21,7 +21,7 @@ beforeAll(async () => {
   writeFileSync(join(directory, "package.json"), JSON.stringify({ private: true }));
   for (const file of ["kafkajs.cjs", "platformatic.cjs"])
     copyFileSync(join(HERE, "clients", file), join(directory, file));
-  const clients = ["kafkajs@2.2.4", "@platformatic/kafka@2.15.0"];
+  const clients = ["kafkajs@2.2.4", "@platformatic/kafka@2.20.0"];
   await run("npm", ["install", "--no-audit", "--no-fund", ...clients], { cwd: directory });
 
   const server = createServer().listen(0, "127.0.0.1");

@@ -10,8 +10,8 @@ import {
   summarizeDefaults,
 } from "../../../src/troubleshoot/known-problems/index.ts";
 
-/** Kafka 4.4.0's sources weren't available, and confluent-kafka 2.16.1 has librdkafka 2.16.0. */
-const SOURCE_RELEASES: Record<string, string> = { Java: "4.3.1", librdkafka: "2.16.0" };
+/** The sources of Kafka 4.4.0 and librdkafka 2.17.0 weren't available. */
+const SOURCE_RELEASES: Record<string, string> = { Java: "4.3.1", librdkafka: "2.17.0-RC3" };
 
 describe.each(LIBRARIES)("%s", (name) => {
   const library = findKnownLibrary(name)!;

@@ -49,7 +49,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     ignoredErrors: ["Metadata.errorCode", PARTITION_ERROR, "DescribeTopicPartitions.topics.partitions.errorCode"],
   },
   {
-    id: "librdkafka", name: "librdkafka", release: "2.16.1", clientIds: { usual: "rdkafka" },
+    id: "librdkafka", name: "librdkafka", release: "2.17.0", clientIds: { usual: "rdkafka" },
     versions: {
       ApiVersions: [0, 3], Metadata: [0, 13], Produce: [0, 10], Fetch: [0, 16], ListOffsets: [0, 7],
       FindCoordinator: [0, 2], JoinGroup: [0, 5], SyncGroup: [0, 3], Heartbeat: [0, 3], LeaveGroup: [0, 1],
@@ -58,7 +58,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
       DescribeGroups: [0, 5], ConsumerGroupDescribe: [0, 0], AddOffsetsToTxn: [0, 0], TxnOffsetCommit: [0, 3],
     },
     values: {
-      ApiVersions: { clientSoftwareName: "confluent-kafka-python", clientSoftwareVersion: "2.16.1-rdkafka-2.16.0" },
+      ApiVersions: { clientSoftwareName: "confluent-kafka-python", clientSoftwareVersion: "2.17.0-rdkafka-2.17.0" },
       Produce: { timeoutMs: 30_000 },
       Fetch: { maxWaitMs: 500, maxBytes: 52_428_800 },
       JoinGroup: { sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 300_000 },
@@ -111,7 +111,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
     stopsAt: ["unknownController", "unknownReadReplica"], ignoredErrors: ["Fetch.errorCode"],
   },
   {
-    id: "franz-go", name: "franz-go", release: "1.22.3", clientIds: { usual: "kgo" },
+    id: "franz-go", name: "franz-go", release: "1.22.6", clientIds: { usual: "kgo" },
     versions: {
       ApiVersions: [0, 5], Metadata: [0, 13], Produce: [0, 13], Fetch: [0, 18], ListOffsets: [0, 11],
       FindCoordinator: [0, 6], JoinGroup: [0, 9], SyncGroup: [0, 5], Heartbeat: [0, 4], LeaveGroup: [0, 5],
@@ -120,7 +120,7 @@ export const CLIENT_PROFILES: readonly WireProfile[] = [
       DescribeGroups: [0, 6], AddOffsetsToTxn: [0, 4], TxnOffsetCommit: [0, 6],
     },
     values: {
-      ApiVersions: { clientSoftwareName: "kgo", clientSoftwareVersion: "v1.22.3" },
+      ApiVersions: { clientSoftwareName: "kgo", clientSoftwareVersion: "v1.22.6" },
       Produce: { timeoutMs: 10_000 },
       Fetch: { maxWaitMs: 5000, maxBytes: 52_428_800 },
       JoinGroup: { sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 60_000, reason: "beginning to manage the group lifecycle" },

@@ -11,8 +11,8 @@ import type { TlsBroker } from "./tls-broker.ts";
 import type { Trial } from "./trials.ts";
 
 /** broker.sh and go.mod choose the versions of the other libraries. */
-const PYTHON_PACKAGES = ["confluent-kafka==2.16.1", "kafka-python==3.0.13", "aiokafka==0.15.0"];
-const NODE_PACKAGES = ["kafkajs@2.2.4", "@platformatic/kafka@2.15.0"];
+const PYTHON_PACKAGES = ["confluent-kafka==2.17.0", "kafka-python==3.0.13", "aiokafka==0.15.0"];
+const NODE_PACKAGES = ["kafkajs@2.2.4", "@platformatic/kafka@2.20.0"];
 const VERSIONS = [...PYTHON_PACKAGES, ...NODE_PACKAGES].map((name) => /[\d.]+$/.exec(name)![0]);
 /** The folder with the installed libraries. */
 export const INSTALLED = join(import.meta.dirname, "../../../../.cache", `advice-${VERSIONS.join("-")}`);

@@ -9,7 +9,7 @@ import { NEWEST_RELEASE } from "../../../../scripts/catalog/releases.ts";
 import { BROKER_SCRIPT } from "../../kafka/cluster.ts";
 
 /** broker.sh and go.mod choose the versions of Java and franz-go. */
-export const VERSIONS = { Java: NEWEST_RELEASE.jars, librdkafka: "2.16.1", "franz-go": "1.22.3", kafkajs: "2.2.4" };
+export const VERSIONS = { Java: NEWEST_RELEASE.jars, librdkafka: "2.17.0", "franz-go": "1.22.6", kafkajs: "2.2.4" };
 export type ClientName = keyof typeof VERSIONS;
 export const CLIENT_NAMES = Object.keys(VERSIONS) as ClientName[];
 export const RECORD_COUNT = 300;
