@@ -215,7 +215,7 @@ export const CONSUMER_SETTINGS: Readonly<Record<ConsumerSettingName, ClientSetti
       "kafka-python": { name: "max_partition_fetch_bytes", unit: "bytes", default: MIB },
       aiokafka: { name: "max_partition_fetch_bytes", unit: "bytes", default: MIB },
       kafkajs: { name: "maxBytesPerPartition", unit: "bytes", default: MIB },
-      platformatic: { name: "maxBytesPerPartition", unit: "bytes", default: 50 * MIB },
+      platformatic: { name: "maxBytesPerPartition", unit: "bytes", default: MIB },
       "franz-go": { name: "FetchMaxPartitionBytes", unit: "bytes", default: MIB },
       Sarama: { name: "Consumer.Fetch.Default", unit: "bytes", default: MIB },
       "kafka-go": { name: "ReaderConfig.MaxBytes", unit: "bytes", default: 1_000_000 },
