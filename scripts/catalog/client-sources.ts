@@ -11,9 +11,9 @@ export const LIBRARIES = {
   kafkajs: "kafkajs@2.2.4",
   kafkaPython: "kafka-python==3.0.13",
   aiokafka: "aiokafka==0.15.0",
-  sarama: "github.com/IBM/sarama@v1.62.0",
+  sarama: "github.com/IBM/sarama@v1.63.0",
   kafkaGo: "github.com/segmentio/kafka-go@v0.4.51",
-  franzGo: "github.com/twmb/franz-go@v1.22.4",
+  franzGo: "github.com/twmb/franz-go@v1.22.6",
 } as const;
 
 const DIRECTORY = fileURLToPath(new URL("../../.cache/clients/", import.meta.url));

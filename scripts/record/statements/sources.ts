@@ -97,7 +97,8 @@ export const SOURCES: Partial<Record<Program, ProgramSource>> = {
   },
   aiokafka: { folders: () => [LIBRARIES.aiokafka, "aiokafka==0.8.1"].map(pythonFolder), ...PYTHON },
   Sarama: {
-    folders: () => [LIBRARIES.sarama, "github.com/Shopify/sarama@v1.30.0"].map(goFolder),
+    folders: () =>
+      [LIBRARIES.sarama, "github.com/IBM/sarama@v1.62.0", "github.com/Shopify/sarama@v1.30.0"].map(goFolder),
     isSource: (path) => isGoSource(path) && !path.startsWith("mock"),
     // Sarama has no levels. Its progress goes to DebugLogger.
     logs: /\bLogger\.Print(?:f|ln)?\(/g,
@@ -111,7 +112,7 @@ export const SOURCES: Partial<Record<Program, ProgramSource>> = {
     throwsIn: /^(?:conn|dialer|transport|reader|writer|consumergroup|error|batch|sasl\/.*)\.go$/,
   },
   "franz-go": {
-    folders: () => [`${goFolder(LIBRARIES.franzGo)}/pkg`],
+    folders: () => [LIBRARIES.franzGo, "github.com/twmb/franz-go@v1.22.4"].map((module) => `${goFolder(module)}/pkg`),
     isSource: (path) => isGoSource(path) && /^(?:kgo|sasl)\//.test(path),
     logs: /\.Log\((?=LogLevel(?:Warn|Error))/g,
     throws: GO_THROWS,
