@@ -20,7 +20,7 @@ export interface Library {
 }
 
 /** broker.sh and go.mod choose the versions of the other libraries. */
-const PYTHON_PACKAGES = ["confluent-kafka==2.16.1", "kafka-python==3.0.13", "aiokafka==0.15.0"];
+const PYTHON_PACKAGES = ["confluent-kafka==2.17.0", "kafka-python==3.0.13", "aiokafka==0.15.0"];
 const NODE_PACKAGE = "kafkajs@2.2.4";
 const VERSIONS = [...PYTHON_PACKAGES, NODE_PACKAGE].map((name) => /[\d.]+$/.exec(name)![0]);
 
@@ -44,10 +44,15 @@ const CLASS_PATH_FILE = join(INSTALLED, "classpath");
 const CLIENT_JARS = /kafka-clients|slf4j|log4j-(api|core)|jackson-(core|databind|annotations)|lz4|snappy|zstd/;
 const JVM_OPTIONS = ["-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"];
 
+/** Returns the Python that installed the wheels. In a client's own folder, a version manager can choose another one. */
+function findPython(): string {
+  return execFileSync("python3", ["-c", "import sys; print(sys.executable)"], { cwd: ROOT, encoding: "utf8" }).trim();
+}
+
 function python(id: LibraryId, file: string): Library {
   // job.py ends each entry of the logger with a form feed.
   const entryStart = /^(?:\f|%\d\||\d{4}-\d\d-\d\d |KafkaError\{)/;
-  return { id, command: () => ["python3", join(SOURCES, file)], entryStart, info: /^\S+ \S+ INFO / };
+  return { id, command: () => [findPython(), join(SOURCES, file)], entryStart, info: /^\S+ \S+ INFO / };
 }
 
 function go(id: LibraryId): Library {
