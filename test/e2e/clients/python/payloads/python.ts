@@ -6,7 +6,7 @@ const PACKAGES = [
   "fastavro==1.16.0",
   "protobuf==7.37.1",
   "grpcio-tools==1.86.1",
-  "confluent-kafka[avro,json,protobuf]==2.16.2",
+  "confluent-kafka[avro,json,protobuf]==2.17.0",
 ];
 const VERSIONS = PACKAGES.map((name) => /[\d.]+$/.exec(name)![0]);
 const INSTALLED = join(import.meta.dirname, "../../../../../.cache", `serializers-${VERSIONS.join("-")}`);
