@@ -33,14 +33,14 @@ export async function buildAndServe({ port, opensBrowser, schemas }: ServeOption
 
   if (!(await bundleCatalog())) process.exit(1);
   const astroSucceeded = Promise.withResolvers<boolean>();
-  // The first page doesn't need the command, so that waits for it.
+  // The first page needs neither the command nor the files next to the pages, so those wait for it.
   const commandSucceeded = Promise.race([site.started.then(() => true), astroSucceeded.promise]).then(
     (isWorking) => isWorking && buildCommand(),
   );
-  const isBuilt = await buildSite(schemas, (astro) =>
+  const isBuilt = await buildSite(schemas, commandSucceeded, (astro) =>
     site.connect(astro.on("close", (code) => astroSucceeded.resolve(code === 0))),
   );
-  if (!isBuilt || !(await commandSucceeded)) process.exit(1);
+  if (!isBuilt) process.exit(1);
   site.complete(readSiteFolder(`${ROOT}site/dist`));
   console.error(`All pages are built, and served at ${server.url}`);
 }

@@ -6,7 +6,7 @@ test.each([
   [
     "MetadataResponse",
     "Topics.Name",
-    "In a successful response, Java 4.4, librdkafka 2.16 and franz-go 1.22 stop if this is null or empty. kafkajs 2.2 stops if this is empty.",
+    "In a successful response, Java 4.4, librdkafka 2.17 and franz-go 1.22 stop if this is null or empty. kafkajs 2.2 stops if this is empty.",
   ],
   ["MetadataResponse", "ClusterId", ""],
   ["CreateTopicsRequest", "Topics.Configs", ""],
