@@ -1,20 +1,20 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { counted, grouped } from "../../core/text/index.ts";
-import type { Dissection, Exchange, ExchangeRow, Loss, TlsFailures, TrafficEvent } from "../dissect/index.ts";
+import type { Dissection, Exchange, ExchangeRow, Loss, TrafficEvent } from "../dissect/index.ts";
+import { type Blindspot, faultOf, noteOf } from "./blindspot.ts";
 import { isUnread } from "./failed.ts";
 import { formatMicroseconds } from "./format-time.ts";
+import { KnownAddresses } from "./known-addresses.ts";
 import { MistakeCount } from "./mistake-count.ts";
 import { flawText, someOf } from "./row-text.ts";
+import { describeUnreadConnections } from "./unread-connections.ts";
 
-/** A part of the traffic that couldn't be read: what, why, and what to do. */
-export interface Blindspot {
-  /** Such as `tls`, `lost-bytes` or `topic-ids`. */
-  kind: string;
-  text: string;
-  /** The first places. */
-  details: string[];
-  /** False if every capture of this kind has it, such as the exchanges that began before it. */
-  isFault: boolean;
+/** What the caller knows about the traffic. */
+export interface BlindspotOptions {
+  /** The topic IDs whose names it has inferred. */
+  matchedIds?: ReadonlySet<string>;
+  /** The addresses of the user's filter. */
+  address?: readonly string[] | undefined;
 }
 
 /** Further places are only counted. */
@@ -37,6 +37,7 @@ export class Coverage {
   readonly #unnamed = new Set<string>();
   readonly #refusing = new Set<string>();
   readonly #listed: string[] = [];
+  readonly #addresses = new KnownAddresses();
   readonly #mistakes = new MistakeCount();
   readonly #needsNames: (exchange: Exchange) => boolean;
 
@@ -51,6 +52,7 @@ export class Coverage {
     if (event.kind !== "exchange") return;
     const row = event.exchange;
     this.exchanges++;
+    this.#addresses.add(row);
     if (row.injected !== undefined) this.#injected++;
     if (row.outcome === "response") this.#responses++;
     if (row.outcome === "not-captured") this.#notCaptured++;
@@ -87,32 +89,34 @@ export class Coverage {
     return `${found}. TCP data: ${grouped(counts.total)} bytes = ${parts.join(" + ")}.`;
   }
 
-  /**
-   * Lists what couldn't be read, the faults first.
-   * @param matchedIds the topic IDs whose names the caller has inferred
-   */
-  blindspots(dissection: Dissection, matchedIds: ReadonlySet<string> = new Set()): Blindspot[] {
-    const found = [...inPackets(dissection), ...this.#inExchanges(dissection, matchedIds)];
+  /** Lists what couldn't be read, the faults first. */
+  blindspots(dissection: Dissection, { matchedIds = new Set(), address }: BlindspotOptions = {}): Blindspot[] {
+    const found = [
+      ...inPackets(dissection),
+      ...describeUnreadConnections(dissection, this.#addresses, address),
+      ...this.#inExchanges(dissection, matchedIds),
+    ];
     return found.sort((a, b) => Number(b.isFault) - Number(a.isFault));
   }
 
   *#inExchanges({ counts }: Dissection, matchedIds: ReadonlySet<string>): Generator<Blindspot> {
-    for (const note of this.#mistakes.notes()) yield { kind: "mistake", ...note };
+    for (const { text, details, isFault } of this.#mistakes.notes())
+      yield (isFault ? faultOf : noteOf)("mistake", text, details);
     if (this.#damaged > 0) {
       const more = this.#damaged > MAX_LISTED ? [`and ${this.#damaged - MAX_LISTED} more`] : [];
-      yield fault(
+      yield faultOf(
         "damaged",
         `${counted(this.#damaged, "message")} couldn't be read completely. Use --tree NUMBER to see why:`,
         [...this.#listed, ...more],
       );
     }
     if (this.#lacksBuiltIn)
-      yield note(
+      yield noteOf(
         "newer-kafka",
         "Your schemas lack messages that the built-in ones have. To use both, replace --schemas with --add-schemas.",
       );
     else if (this.#hasUnknown)
-      yield note(
+      yield noteOf(
         "newer-kafka",
         "To read the messages of a newer Kafka or a fork, pass its schemas with --add-schemas.",
       );
@@ -121,24 +125,24 @@ export class Coverage {
         this.#responses === 0
           ? "No request has a response."
           : `The capture lacks ${counted(this.#notCaptured, "response")}.`;
-      yield fault("one-direction", `${what} Check that your capture filter includes both directions.`);
+      yield faultOf("one-direction", `${what} Check that your capture filter includes both directions.`);
     }
     const unnamed = [...this.#unnamed].filter((id) => !matchedIds.has(id));
     // Exchanges aren't counted for each ID.
     const where = unnamed.length === this.#unnamed.size ? `, in ${counted(this.#withUnnamed, "exchange")}` : "";
     if (unnamed.length > 0)
-      yield note(
+      yield noteOf(
         "topic-ids",
         `${counted(unnamed.length, "topic ID")} had no name${where}. Filter by the ID, or capture for 5 minutes into a file: clients ask for names that often.`,
         [someOf(unnamed, MAX_LISTED)],
       );
     if (this.#refusals > 0)
-      yield note(
+      yield noteOf(
         "refused",
         `${counted(this.#refusals, "attempt")} to connect got a reset, at ${someOf([...this.#refusing], MAX_LISTED)}.`,
       );
     else if (this.exchanges === 0 && counts.total === 0)
-      yield note("empty", "The capture has no TCP data. Check its interface and its filter.");
+      yield noteOf("empty", "The capture has no TCP data. Check its interface and its filter.");
   }
 }
 
@@ -146,69 +150,48 @@ function isBuiltIn({ apiKey, apiVersion }: ExchangeRow): boolean {
   return defaultCatalog().findHeaderVersion("request", apiKey, apiVersion) !== undefined;
 }
 
-function* inPackets({ capture, keys, counts, dissector }: Dissection): Generator<Blindspot> {
+function* inPackets({ capture, counts, dissector }: Dissection): Generator<Blindspot> {
   const { leftOut } = dissector.notes;
-  if (leftOut) yield note(`some-${leftOut}`, `This file is a filtered copy: it has only some ${leftOut} of a capture.`);
+  if (leftOut)
+    yield noteOf(`some-${leftOut}`, `This file is a filtered copy: it has only some ${leftOut} of a capture.`);
   if (dissector.notes.hasStandIns)
-    yield note("stand-ins", "This file is a copy whose keys and values were overwritten.");
-  const { losses, unread, missing, atEdges, unidentified, largestUnidentified, droppedConnections } = counts;
+    yield noteOf("stand-ins", "This file is a copy whose keys and values were overwritten.");
+  const { losses, unread, missing, atEdges, droppedConnections } = counts;
   if (losses.length > 0) {
     const rest = losses.reduce((left, loss) => left - loss.unread - loss.missing, unread + missing);
     const cause =
       missing > 0
         ? `The capture is missing ${grouped(missing)} bytes: packets were dropped or truncated.`
         : "Some bytes weren't read: they aren't Kafka messages, or no request waits for them.";
-    yield fault("lost-bytes", cause, [
+    yield faultOf("lost-bytes", cause, [
       ...losses.map(lossText),
       ...(rest > 0 ? [`and ${grouped(rest)} bytes in other connections`] : []),
     ]);
     if (missing > 0)
-      yield note("lost-bytes", "To lose less, run tcpdump with -s 0 -B 65536 and a filter for the broker's port.");
+      yield noteOf("lost-packets", "To lose less, run tcpdump with -s 0 -B 65536 and a filter for the broker's port.");
   }
   for (const link of capture.counts.unknownLinks)
-    yield fault("link-type", `Packets of link type ${link} can't be read.`);
+    yield faultOf("link-type", `Packets of link type ${link} can't be read.`);
   if (capture.tooDeep > 0)
-    yield fault(
+    yield faultOf(
       "limit",
       `${counted(capture.tooDeep, "packet")} had too many nested tunnels. Capture closer to the broker.`,
     );
   if (capture.copies > 0)
-    yield note(
+    yield noteOf(
       "nat",
       `${counted(capture.copies, "connection")} appeared again with other addresses (NAT). Each counts once, with the addresses seen first.`,
     );
   if (droppedConnections > 0)
-    yield fault(
+    yield faultOf(
       "limit",
       `${counted(droppedConnections, "connection")} didn't fit into memory, so exchanges may be missing. Split the capture by host.`,
     );
-  const { unreadTls, refusedTls } = counts;
-  if (refusedTls.count > 0) {
-    const text = `${counted(refusedTls.count, "TLS handshake")} failed, so these connections have no Kafka traffic.`;
-    yield { kind: "tls", text, details: reasonsOf(refusedTls), isFault: !keys.isEmpty };
-  }
-  if (unreadTls.count > 0 || (counts.foreign.has("TLS") && refusedTls.count === 0)) {
-    const advice = keys.isEmpty ? "pass its keys with --keylog" : "check that the keys are from the same run";
-    const text = `Some TLS traffic wasn't read. Capture from before the client connects, and ${advice}.`;
-    yield { kind: "tls", text, details: reasonsOf(unreadTls), isFault: !keys.isEmpty };
-  }
   if (atEdges > 0)
-    yield note(
+    yield noteOf(
       "edges",
       `${grouped(atEdges)} bytes belong to exchanges that began before the capture or didn't finish in it. That is normal.`,
     );
-  if (largestUnidentified) {
-    const [from, to] = largestUnidentified.info.endpoints;
-    yield note(
-      "unidentified",
-      `${grouped(unidentified)} bytes are on connections that were already open and show no Kafka request. They use another protocol, or the capture is too short.`,
-      [`${from.text} and ${to.text}: ${grouped(largestUnidentified.bytes)} bytes`],
-    );
-  }
-}
-
-function reasonsOf({ count, reasons }: TlsFailures): string[] {
-  return count > reasons.length ? [...reasons, `and ${count - reasons.length} more`] : reasons;
 }
 
 function lossText({ from, to, time, unread, missing, what }: Loss): string {
@@ -218,12 +201,4 @@ function lossText({ from, to, time, unread, missing, what }: Loss): string {
   ];
   const since = Number.isNaN(time) ? "" : `, first at ${formatMicroseconds(time)}`;
   return `${from.text} > ${to.text}: ${amounts.filter(Boolean).join(", ")}${since}${what === undefined ? "" : `: ${what}`}`;
-}
-
-function fault(kind: string, text: string, details: string[] = []): Blindspot {
-  return { kind, text, details, isFault: true };
-}
-
-function note(kind: string, text: string, details: string[] = []): Blindspot {
-  return { kind, text, details, isFault: false };
 }

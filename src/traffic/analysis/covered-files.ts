@@ -1,5 +1,6 @@
 import { type CaptureFile, CaptureFiles, type CaptureFilesOptions } from "../dissect/index.ts";
-import { type Blindspot, Coverage } from "./coverage.ts";
+import type { Blindspot } from "./blindspot.ts";
+import { type BlindspotOptions, Coverage } from "./coverage.ts";
 
 /** Capture files that account for what can't be read. */
 export class CoveredFiles extends CaptureFiles {
@@ -23,7 +24,7 @@ export class CoveredFiles extends CaptureFiles {
   }
 
   /** Lists what couldn't be read so far, the faults first. */
-  blindspots(matchedIds?: ReadonlySet<string>): Blindspot[] {
-    return this.coverage.blindspots(this.dissection, matchedIds);
+  blindspots(options?: BlindspotOptions): Blindspot[] {
+    return this.coverage.blindspots(this.dissection, options);
   }
 }

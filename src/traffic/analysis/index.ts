@@ -1,12 +1,14 @@
 /** Questions about many exchanges: filters, totals, upgrades, and what couldn't be read. @module */
 
 export { type BatchScreen, createBatchScreen } from "./batch-screen.ts";
-export { type Blindspot, Coverage } from "./coverage.ts";
+export { type Blindspot, faultOf } from "./blindspot.ts";
+export { Coverage } from "./coverage.ts";
 export { CoveredFiles } from "./covered-files.ts";
 export { hasFailed, isFallback } from "./failed.ts";
 export { checkedFilter, FILTERS, matcherOf, parseFilter, requestMatcherOf } from "./filter.ts";
 export { type CommandFilter, FILTER_KINDS, type Filter, type RequestRow } from "./filter-kinds.ts";
 export { formatMicroseconds, formatSecond, formatTime } from "./format-time.ts";
+export { addressOf, mayBe } from "./known-addresses.ts";
 export { Latencies, type Percentiles } from "./latencies.ts";
 export { type ListedRow, listedRowOf } from "./listed-row.ts";
 export { timeMatcher } from "./matchers.ts";

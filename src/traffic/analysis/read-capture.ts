@@ -10,7 +10,7 @@ import {
   rowOf,
   type TopicPartition,
 } from "../dissect/index.ts";
-import type { Blindspot } from "./coverage.ts";
+import type { Blindspot } from "./blindspot.ts";
 import { CoveredFiles } from "./covered-files.ts";
 import { matcherOf } from "./filter.ts";
 import type { Filter } from "./filter-kinds.ts";
@@ -72,7 +72,7 @@ export function readCapture(sources: Source | readonly Source[], options: Captur
       });
       for await (const _ of traffic.read())
         for (const exchange of ready.splice(0)) yield publish(exchange, traffic.dissection.dissector.facts);
-      capture.notRead = traffic.blindspots();
+      capture.notRead = traffic.blindspots({ address: filter.address });
       if (errors.length > 0) throw errors[0];
     },
   };

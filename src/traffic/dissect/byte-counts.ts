@@ -13,14 +13,30 @@ export interface Loss {
   what?: string;
 }
 
-/** Some TLS connections, and what happened to the first ones. */
-export interface TlsFailures {
+/** A TLS connection that wasn't read to its end. */
+export interface UnreadTls extends Pick<ConnectionInfo, "endpoints"> {
+  problem: string;
+  hasHandshake: boolean;
+}
+
+/** A connection that began before the capture, and has no request in it. */
+export interface UnidentifiedConnection extends Pick<ConnectionInfo, "endpoints"> {
+  bytes: number;
+  /** Whether each side has sent bytes during the capture, even if the capture lacks them. */
+  hasSent: readonly [boolean, boolean];
+}
+
+/** Some connections. Those beyond a limit are only counted. */
+interface Connections<Connection> {
   count: number;
-  reasons: string[];
+  first: Connection[];
 }
 
 /** Further losses are only counted. */
 const MAX_LOSSES = 10;
+const MAX_CONNECTIONS = 50_000;
+/** The names in ALPN under which Kafka can travel: its own, and the tunnels of Istio and Linkerd. */
+const KAFKA_CARRIER = /kafka|^istio(?:-peer-exchange)?$|^transport\.l5d\.io\//i;
 
 /** Where the bytes of all connections went. Each byte counts once, so the sum is what the capture has. */
 export class ByteCounts {
@@ -32,8 +48,7 @@ export class ByteCounts {
   atEdges = 0;
   /** On connections that began before the capture and have no request in it. */
   unidentified = 0;
-  /** The largest of those connections. */
-  largestUnidentified: { info: ConnectionInfo; bytes: number } | undefined;
+  readonly unidentifiedConnections: Connections<UnidentifiedConnection> = { count: 0, first: [] };
   /** Connections that were given up at a limit for memory. */
   droppedConnections = 0;
   /** By protocol, on connections that don't speak Kafka. */
@@ -42,10 +57,12 @@ export class ByteCounts {
   missing = 0;
   /** The first places with unread or missing bytes. */
   readonly losses: Loss[] = [];
-  /** TLS connections that weren't read to their end. */
-  readonly unreadTls: TlsFailures = { count: 0, reasons: [] };
+  /** TLS connections that weren't read to their end, and may carry Kafka. */
+  readonly unreadTls: Connections<UnreadTls> = { count: 0, first: [] };
+  /** Those whose ALPN names another protocol. */
+  readonly otherTls: Connections<UnreadTls> = { count: 0, first: [] };
   /** TLS connections whose handshake ended with an alert. */
-  readonly refusedTls: TlsFailures = { count: 0, reasons: [] };
+  readonly refusedTls: Connections<UnreadTls> = { count: 0, first: [] };
 
   get notRead(): number {
     return this.unread + this.atEdges + this.unidentified;
@@ -78,18 +95,25 @@ export class ByteCounts {
     if (loss) loss.what = what;
   }
 
-  addUnidentified(bytes: number, info: ConnectionInfo): void {
-    this.unidentified += bytes;
-    if (bytes > (this.largestUnidentified?.bytes ?? 0)) this.largestUnidentified = { info, bytes };
+  addUnidentified(connection: UnidentifiedConnection): void {
+    this.unidentified += connection.bytes;
+    if (connection.hasSent.includes(true)) addConnection(this.unidentifiedConnections, connection, MAX_CONNECTIONS);
   }
 
-  addTls({ problem, keptBytes, alert }: TlsOutcome, { endpoints: [from, to] }: ConnectionInfo): void {
+  addTls({ problem, keptBytes, alert, protocols = [] }: TlsOutcome, { endpoints, hasStart }: ConnectionInfo): void {
     if (keptBytes > 0) this.addForeign(problem ? "TLS" : "TLS overhead", keptBytes);
-    const failures = alert ? this.refusedTls : this.unreadTls;
-    if (problem && ++failures.count <= MAX_LOSSES) failures.reasons.push(`${from.text} > ${to.text}: ${problem}`);
+    if (!problem) return;
+    const connection = { endpoints, problem, hasHandshake: hasStart };
+    if (alert) addConnection(this.refusedTls, connection, MAX_LOSSES);
+    else if (protocols.some((name) => !KAFKA_CARRIER.test(name))) addConnection(this.otherTls, connection, MAX_LOSSES);
+    else addConnection(this.unreadTls, connection, MAX_CONNECTIONS);
   }
 
   addForeign(what: string, count: number): void {
     this.foreign.set(what, (this.foreign.get(what) ?? 0) + count);
   }
+}
+
+function addConnection<Connection>(connections: Connections<Connection>, connection: Connection, limit: number): void {
+  if (++connections.count <= limit) connections.first.push(connection);
 }

@@ -14,6 +14,7 @@ export class ClientFinder implements ConnectionReader {
   /** Each reads a side as if it were the client. */
   #candidates: (Conversation | undefined)[] = [];
   #skippedBytes = 0;
+  readonly #hasSent: [boolean, boolean] = [false, false];
   #found: CapturedConnection | undefined;
   #foreign: string | undefined;
   #lastTime = Number.NaN;
@@ -35,6 +36,7 @@ export class ClientFinder implements ConnectionReader {
     const found = this.#found ?? this.#fromStart();
     if (found) return found.data(side, bytes, time);
     this.#lastTime = time;
+    this.#hasSent[side] ||= bytes.length > 0;
     this.#foreign ??= foreignProtocol(bytes);
     // Text that looks like another protocol can be the value of a record.
     if (this.#foreign === "TLS") this.#skippedBytes += bytes.length;
@@ -63,7 +65,11 @@ export class ClientFinder implements ConnectionReader {
         this.#info,
       );
     else if (this.#foreign !== undefined) counts.addForeign(this.#foreign, this.#skippedBytes);
-    else counts.addUnidentified(this.#skippedBytes, this.#info);
+    else {
+      // The side that the capture lacks has sent bytes too: the other one has confirmed them.
+      const hasSent = ending.isOneWay ? ([true, true] as const) : this.#hasSent;
+      counts.addUnidentified({ endpoints, bytes: this.#skippedBytes, hasSent });
+    }
   }
 
   #fromStart(): CapturedConnection | undefined {

@@ -1,7 +1,7 @@
 /** Turns the frames of files and sockets into one stream of events: connections, requests and exchanges. @module */
 
 export { type Bodies, bodiesOf } from "./bodies.ts";
-export type { ByteCounts, Loss, TlsFailures } from "./byte-counts.ts";
+export type { Loss, UnidentifiedConnection, UnreadTls } from "./byte-counts.ts";
 export {
   type CaptureFile,
   CaptureFiles,

@@ -10,7 +10,7 @@ import { Unreadable } from "./unreadable.ts";
 
 const RECORD = { changeCipherSpec: 20, alert: 21, handshake: 22, data: 23 };
 const MESSAGE = { clientHello: 1, serverHello: 2, finished: 20, keyUpdate: 24 };
-const EXTENSION = { serverName: 0, supportedVersions: 43 };
+const EXTENSION = { serverName: 0, alpn: 16, supportedVersions: 43 };
 const TLS_1_3 = 0x304;
 /** @source RFC 5246, 6.2.3 */
 const MAX_RECORD = (1 << 14) + 2048;
@@ -32,6 +32,8 @@ class Sender {
 export class Session {
   /** Whether a key has fit. */
   hasDecrypted = false;
+  /** The protocols that the client offers in ALPN. */
+  protocols: string[] = [];
   readonly #keys: KeyLog;
   readonly #senders = [new Sender(), new Sender()] as const;
   #version = 0;
@@ -127,6 +129,7 @@ export class Session {
       const type = uintAt(hello, at, 2);
       const value = hello.subarray(at + 4, skip(at + 2, 2));
       if (side === 1 && type === EXTENSION.supportedVersions) this.#version = uintAt(value, 0, 2);
+      if (side === 0 && type === EXTENSION.alpn) this.protocols = readProtocols(value);
       if (side === 0 && type === EXTENSION.serverName)
         this.#serverName = new TextDecoder().decode(value.subarray(5, 260)).replace(/[^\w.-]/g, "?");
     }
@@ -138,4 +141,12 @@ export class Session {
     if (!secret) throw new Unreadable(this.#keys.isEmpty ? "no keys" : `the key log has no ${label} for it`);
     return secret;
   }
+}
+
+/** @source RFC 7301, 3.1 */
+function readProtocols(extension: Uint8Array): string[] {
+  const names: string[] = [];
+  for (let at = 2; at < extension.length; at += 1 + extension[at]!)
+    names.push(new TextDecoder().decode(extension.subarray(at + 1, at + 1 + extension[at]!)));
+  return names;
 }

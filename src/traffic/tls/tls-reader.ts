@@ -12,6 +12,8 @@ export interface TlsOutcome {
   keptBytes: number;
   /** The alert that ended it before the broker had sent data. */
   alert?: ConnectionEnd["tlsAlert"];
+  /** With a problem, the protocols that the client offered in ALPN. */
+  protocols?: readonly string[];
 }
 
 /** Limits what is held until a key fits. Each packet counts with its bookkeeping. */
@@ -101,6 +103,7 @@ export class TlsReader implements ConnectionReader {
     const session = this.#state;
     if (!(session instanceof Session)) return;
     this.#outcome.problem = `${session.description}, ${reason}`;
+    this.#outcome.protocols = session.protocols;
     this.#state = session.hasDecrypted ? "stopped" : "passing";
     // Nothing is known about the rest, so the broker mustn't get the blame for requests that still wait.
     if (session.hasDecrypted) this.#next.end({ ...UNKNOWN_END, time, tlsAlert: this.#outcome.alert });

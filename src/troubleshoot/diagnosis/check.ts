@@ -2,6 +2,7 @@ import { groupsOf, type Some } from "../../core/collections/index.ts";
 import type { Ledger } from "../ledger/index.ts";
 import { causesOfFinding, type FindingId } from "../situations/index.ts";
 import type { ShownFinding } from "./finding.ts";
+import type { Gap } from "./result.ts";
 
 /** What a check or a cause says about violations. Lists can have entries that don't apply. */
 export interface Description
@@ -12,7 +13,8 @@ export interface Description
   /** A problem by default. */
   isNote?: boolean;
   isEarly?: boolean;
-  isUndecided?: boolean;
+  /** Only for a note: `unproven` if what it saw may be harm. */
+  allows?: Gap["allows"];
   commands?: (string | undefined | false)[];
   subjects: (string | undefined | false)[];
   details: (string | undefined | false)[];

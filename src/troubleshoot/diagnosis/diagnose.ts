@@ -5,6 +5,7 @@ import {
   type CaptureOptions,
   type CommandFilter,
   CoveredFiles,
+  faultOf,
   inFile,
   openSource,
   type Source,
@@ -16,6 +17,7 @@ import { clusterPartOf, lentReadingsOf } from "./from-cluster.ts";
 import { matchedIdsIn } from "./not-checked.ts";
 import { profilesOf } from "./profiles/profiles.ts";
 import { reportOf, toDiagnosis } from "./report.ts";
+import type { Gap } from "./result.ts";
 import { FindingSelection } from "./selection.ts";
 
 interface FileOptions extends CaptureOptions {
@@ -26,11 +28,11 @@ interface FileOptions extends CaptureOptions {
   onExchange?: ((row: ExchangeRow) => void) | undefined;
   /** What the cluster has said. Pass its `names` too. */
   directory?: ClusterDirectory | undefined;
+  /** What the caller couldn't do. */
+  gaps?: readonly Gap[];
   /** Is called after each piece of a file. */
   onProgress?: ((progress: Progress) => void) | undefined;
 }
-
-type FileReport = DiagnosisReport & { isIncomplete: boolean };
 
 /** How far a diagnosis is. */
 export interface Progress {
@@ -49,7 +51,7 @@ export async function diagnose(sources: Source | readonly Source[], options: Cap
   return toDiagnosis(await diagnoseFiles(await Promise.all([sources].flat().map(openSource)), options));
 }
 
-/** Like {@link diagnose}, with pictures. `isIncomplete` means that traffic is missing or malformed, or that nothing was checked. */
+/** Like {@link diagnose}, with pictures. */
 export async function diagnoseFiles(
   files: readonly CaptureFile[],
   {
@@ -58,10 +60,11 @@ export async function diagnoseFiles(
     onExchange,
     onProgress,
     directory,
+    gaps = [],
     names = new TopicNames(),
     ...options
   }: FileOptions,
-): Promise<FileReport> {
+): Promise<DiagnosisReport> {
   const ledger = new Ledger(catalog, names);
   ledger.directory = directory;
   ledger.activities.wanted = filter.clientId ?? [];
@@ -84,26 +87,17 @@ export async function diagnoseFiles(
     },
   });
   await loadCodecs();
-  const report = (): FileReport => {
+  const report = (): DiagnosisReport => {
     const notRead = [
-      ...errors.map(({ message }) => ({ kind: "file", text: `${message}.`, details: [], isFault: true })),
-      ...traffic.blindspots(matchedIdsIn(ledger)),
+      ...errors.map(({ message }) => faultOf("file", `${message}.`)),
+      ...traffic.blindspots({ matchedIds: matchedIdsIn(ledger), address: filter.address }),
     ];
     if (directory) for (const { group } of lentReadingsOf(ledger)) selection.addGroup(group!);
-    const own = reportOf(ledger, notRead, selection);
-    const isUnchecked =
-      (own.isIncomplete ?? ledger.exchanges === 0) || (selection.matchesNothing && own.findings.length === 0);
-    const isIncomplete = isUnchecked || notRead.some(({ isFault }) => isFault);
+    const cluster = directory && clusterPartOf(ledger, directory);
+    const own = reportOf(ledger, notRead, { choice: selection, gaps: [...gaps, ...(cluster?.gaps ?? [])] });
     // Only the reader of the file knows what it has decrypted.
     if (own.lead && traffic.dissection.counts.foreign.has("TLS overhead")) own.lead.isSecured = true;
-    if (!directory) return { ...own, isIncomplete };
-    const { fromCluster, notChecked } = clusterPartOf(ledger, directory);
-    return {
-      ...own,
-      fromCluster,
-      notChecked: [...notChecked, ...own.notChecked],
-      isIncomplete: isIncomplete || notChecked.length > 0,
-    };
+    return cluster ? { ...own, fromCluster: cluster.fromCluster } : own;
   };
   for await (const _ of traffic.read()) onProgress?.({ seconds: ledger.end - ledger.start, report });
   if (errors.length > 0 && !traffic.hasPackets) throw errors[0];

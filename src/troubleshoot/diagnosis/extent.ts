@@ -29,8 +29,7 @@ export interface ClusterLead {
 /** Finds what a capture lacks. A consumer without a group counts only if the capture may lack a broker. */
 export function extentOf(ledger: Ledger, notRead: readonly Blindspot[]): Extent {
   const brokers = seenBrokersOf(ledger);
-  // Bytes that are there but unreadable have the same kind. Only missing ones come with advice, which isn't a fault.
-  const lacksPackets = notRead.some(({ kind, isFault }) => kind === "lost-bytes" && !isFault);
+  const lacksPackets = notRead.some(({ kind }) => kind === "lost-packets");
   if (!brokers.mayLackAny)
     return { brokers, lacksPackets, consumersWithoutGroup: 0, groupsWithoutFetches: 0, groupsWithoutCommits: [] };
   const { readings, calls, groups } = ledger;

@@ -15,9 +15,8 @@ import { duplicates } from "./checks/writes/duplicates.ts";
 
 /** What can be checked in a file from which `kwire capture --write` has left out traffic. */
 export interface CopyLimits {
-  allows(kind: FindingKind): boolean;
-  /** Whether single exchanges are missing. Then records can't be counted, and most checks can't run. */
-  lacksExchanges: boolean;
+  canCheck(kind: FindingKind): boolean;
+  canCountRecords: boolean;
   notChecked: string;
 }
 
@@ -44,15 +43,15 @@ const COMPARING: readonly FindingKind[] = [hotPartition, repeatedRecords];
 export function copyLimitsOf(notRead: readonly Blindspot[]): CopyLimits | undefined {
   if (notRead.some(({ kind }) => kind === "some-exchanges"))
     return {
-      allows: (kind) => SELF_EVIDENT.includes(kind),
-      lacksExchanges: true,
+      canCheck: (kind) => SELF_EVIDENT.includes(kind),
+      canCountRecords: false,
       notChecked:
         "Most checks need whole connections. To run those checks, copy with --client-id, --address, --since or --until, and no other filter.",
     };
   if (!notRead.some(({ kind }) => kind === "some-clients")) return undefined;
   return {
-    allows: (kind) => !COMPARING.includes(kind),
-    lacksExchanges: false,
+    canCheck: (kind) => !COMPARING.includes(kind),
+    canCountRecords: true,
     notChecked: "Hot partitions and repeated records: they depend on the other clients.",
   };
 }

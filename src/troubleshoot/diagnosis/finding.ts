@@ -1,4 +1,5 @@
 import type { Picture } from "./picture.ts";
+import type { DiagnosisResult } from "./result.ts";
 
 /** Something that is wrong, or worth knowing. */
 export interface Finding {
@@ -62,6 +63,6 @@ export interface ShownFinding extends WrittenFinding {
   during: readonly [number, number];
   /** Whether healthy traffic looks like this for a while. A live view doesn't print it. */
   isEarly: boolean;
-  /** Whether a member stands still while records wait. As a note, it may have paused on purpose, or hang. */
-  isUndecided: boolean;
+  /** The best result of a diagnosis that has it. */
+  allows: DiagnosisResult;
 }

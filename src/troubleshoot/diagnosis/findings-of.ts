@@ -9,9 +9,12 @@ import type { Finding, ShownFinding, Status } from "./finding.ts";
 import { type FindingGroup, groupFindings } from "./group-findings.ts";
 import type { Picture } from "./picture.ts";
 import type { ClientProfile, ShownProfile } from "./profiles/profile.ts";
+import { type DiagnosisResult, type Gap, minorGap } from "./result.ts";
 
 /** The problems in some traffic. */
 export interface Diagnosis {
+  /** Only `clean` says that kwire has judged all that it saw, and found no problem. */
+  result: DiagnosisResult;
   /** The problems, then the notes. */
   findings: Finding[];
   /** What couldn't be checked, and why. */
@@ -41,8 +44,6 @@ export interface DiagnosisReport extends Diagnosis {
   lagPicture?: Picture | undefined;
   /** Only for a capture: what its cluster could add. */
   lead?: ClusterLead | undefined;
-  /** Whether something that should have been checked is missing, malformed or hidden. */
-  isIncomplete?: boolean;
   /** The times of the traffic, in seconds since 1970. */
   start: number;
   end: number;
@@ -61,13 +62,13 @@ const MAX_FINDINGS_EACH = 20;
 const MAX_SUBJECTS = 50;
 const MAX_EVIDENCE = 5;
 
-/** Limits, joins and filters what the checks have found. It adds to `notChecked` what that has left out. */
+/** Limits, joins and filters what the checks have found. `gaps` says what that has left out. */
 export function chosenFindings(
   all: readonly Described[],
   ledger: Ledger,
   choice: ReportChoice | undefined,
-  notChecked: string[],
-): { findings: ShownFinding[]; unfiltered: ShownFinding[] } {
+): { findings: ShownFinding[]; unfiltered: ShownFinding[]; gaps: Gap[]; isOffTarget: boolean } {
+  const notChecked: string[] = [];
   const isChosen = (finding: ShownFinding): boolean => choice?.has(finding) ?? true;
   const found = groupsOf(all, ({ kind }) => kind).flatMap((own) => {
     const more = own.length - MAX_FINDINGS_EACH;
@@ -87,7 +88,11 @@ export function chosenFindings(
   const findings = unfiltered.filter(isChosen);
   const others = problemsIn(unfiltered) - problemsIn(findings);
   if (others > 0) notChecked.unshift(`The filters leave out ${counted(others, "problem")}.`);
-  return { findings, unfiltered };
+  const gaps = notChecked.map(minorGap);
+  const hasTraffic = ledger.exchanges + ledger.probe.exchanges > 0;
+  const isOffTarget = choice?.matchesNothing === true && findings.length === 0 && hasTraffic;
+  if (isOffTarget) gaps.unshift({ text: offTargetText(choice), allows: "incomplete" });
+  return { findings, unfiltered, gaps, isOffTarget };
 }
 
 function toFinding({ root, related }: FindingGroup, { injected, start, end }: Ledger): ShownFinding {
@@ -115,21 +120,19 @@ function toFinding({ root, related }: FindingGroup, { injected, start, end }: Le
     related: present([...subjects, ...related]),
     during: root.during ?? [start, end],
     isEarly: root.isEarly ?? false,
-    isUndecided: root.isUndecided ?? false,
+    allows: isNote ? (root.allows ?? "clean") : "problems",
   };
-}
-
-/**
- * Returns the first words of a headline. kwire only says that it found no problems if it has no doubt.
- * @param hasDoubt whether something other than a finding leaves the result open
- */
-export function nameResult(findings: readonly ShownFinding[], hasDoubt: boolean, noun = "problem"): string {
-  const problems = problemsIn(findings);
-  if (problems > 0) return counted(problems, "problem");
-  return hasDoubt || findings.some(({ isUndecided }) => isUndecided) ? `No ${noun} proven` : `No ${noun}s found`;
 }
 
 /** Counts the findings that aren't notes. */
 export function problemsIn(findings: readonly Finding[]): number {
   return findings.filter(({ severity }) => severity === "problem").length;
+}
+
+function offTargetText({ questions, filter }: ReportChoice): string {
+  if (questions.length > 0) return `A filter matches no exchange. ${questions.join(" ")}`;
+  const caveat = filter.group
+    ? " A capture that begins late or lacks the group's coordinator may not show the group."
+    : "";
+  return `A filter matches no exchange. Check its value.${caveat}`;
 }

@@ -1,6 +1,7 @@
 import { groupsByKey } from "../../core/collections/index.ts";
 import { capital, counted, listed, named } from "../../core/text/index.ts";
 import { type ClusterDirectory, clusterIdsIn, type Ledger } from "../ledger/index.ts";
+import type { Gap } from "./result.ts";
 import { theClients } from "./words.ts";
 
 const MAX_GROUPS = 10;
@@ -8,7 +9,7 @@ const MAX_GROUPS = 10;
 /** What a cluster has added to the diagnosis of a capture, and what kept it from that. */
 export interface ClusterPart {
   fromCluster: string[];
-  notChecked: string[];
+  gaps: Gap[];
 }
 
 /** Says which names and groups are from the cluster. */
@@ -17,7 +18,7 @@ export function clusterPartOf(ledger: Ledger, directory: ClusterDirectory): Clus
   const isSame = directory.isClusterOf(ledger);
   if (isSame === false) {
     const text = `Names and groups from the cluster: the capture is from ${named("cluster", clusterIdsIn(ledger))}, but kwire reached ${named("cluster", clusterId!)}.`;
-    return { fromCluster: [], notChecked: [text] };
+    return { fromCluster: [], gaps: [{ text, allows: "incomplete" }] };
   }
   const topics = ledger.partitions.all.flatMap(({ topic, topicId }) => (names.isLent(topicId) ? topic : []));
   const groups = [...groupsByKey(lentReadingsOf(ledger), ({ group }) => group!)];
@@ -39,7 +40,10 @@ export function clusterPartOf(ledger: Ledger, directory: ClusterDirectory): Clus
   const brokers = `${unasked.length > 1 ? "brokers" : "broker"} ${listed(unasked)}`;
   return {
     fromCluster: lines.length > 0 ? lines : ["Nothing: the cluster has no topic name or group that the capture lacks."],
-    notChecked: unasked.length > 0 ? [`The groups of clients: kwire couldn't get the groups of ${brokers}.`] : [],
+    gaps:
+      unasked.length > 0
+        ? [{ text: `The groups of clients: kwire couldn't get the groups of ${brokers}.`, allows: "incomplete" }]
+        : [],
   };
 }
 

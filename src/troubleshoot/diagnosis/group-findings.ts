@@ -21,7 +21,7 @@ export function groupFindings(found: readonly Described[]): FindingGroup[] {
   for (const one of found) if (roots.get(one) === one) groups.set(one, { root: one, related: namesOf(one) });
   for (const [one, root] of roots) {
     if (one === root) continue;
-    if (one.isUndecided) root.isUndecided = true;
+    if (one.allows === "unproven") root.allows = one.allows;
     for (const name of [...namesOf(one), ...one.subjects]) if (name) groups.get(root)!.related.add(name);
     if (one.kind.id === root.kind.id || isToldBefore(one, roots)) continue;
     const link = isKnownCause(causes.get(one)!, one) ? "As a result" : "At the same time";

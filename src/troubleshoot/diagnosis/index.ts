@@ -28,6 +28,7 @@ export { plotHtml } from "./plot-html.ts";
 export { mostTelling } from "./profiles/events.ts";
 export { type ClientProfile, eventText, type ShownEvent, type ShownProfile } from "./profiles/profile.ts";
 export { profilesOf } from "./profiles/profiles.ts";
-export { reportOf, toDiagnosis } from "./report.ts";
+export { reportOf, toDiagnosis, toPlainFinding } from "./report.ts";
+export type { DiagnosisResult, Gap } from "./result.ts";
 export { listUnseenLosses } from "./unseen-losses.ts";
 export { cited, theBroker, theClient } from "./words.ts";

@@ -3,6 +3,7 @@ import { amount, amountOf, counted, listed, named } from "../../core/text/index.
 import type { Blindspot } from "../../traffic/analysis/index.ts";
 import { type Ledger, type Partition, type SeenClient, unseenBrokersOf } from "../ledger/index.ts";
 import { undecidedWrites } from "./checks/writes/dropped-writes.ts";
+import { type Gap, minorGap } from "./result.ts";
 import { listUnseenLosses } from "./unseen-losses.ts";
 import { theClients } from "./words.ts";
 
@@ -10,28 +11,42 @@ import { theClients } from "./words.ts";
 const TREND_SECONDS = 15;
 /** With default settings, a slow consumer only leaves its group after 5 minutes. */
 const REBALANCE_SECONDS = 600;
-/** Every capture has edges, and mistakes are findings. */
-const NOT_LISTED = ["edges", "mistake"];
+/** Every capture has edges, mistakes are findings, and other TLS is no concern of the user's. */
+const NOT_LISTED: readonly Blindspot["kind"][] = ["edges", "mistake", "other-tls"];
 
 /** What a report calls its traffic. A run is a test behind the tap. */
 export type TrafficSource = "capture" | "run";
 
 /** Says what the traffic doesn't show. A run's verdict adds the known losses itself, for its own test and topics. */
-export function notCheckedIn(
-  ledger: Ledger,
-  notRead: readonly Blindspot[],
-  source: TrafficSource = "capture",
-): string[] {
-  // TLS without a connection to name is an alert to a plain client. No key would help.
-  const relevant = notRead.filter(
-    ({ kind, details }) => !NOT_LISTED.includes(kind) && (kind !== "tls" || details.length > 0),
+export function listTrafficGaps(ledger: Ledger, notRead: readonly Blindspot[], source: TrafficSource): Gap[] {
+  const unread = notRead.map(toGap);
+  if (ledger.exchanges === 0) return unread;
+  const losses = source === "capture" ? listUnseenLosses(ledger) : [];
+  return [
+    ...unread,
+    ...losses.map(minorGap),
+    ...listMajorGaps(ledger, source),
+    ...missingIn(ledger, source).map(minorGap),
+  ];
+}
+
+function toGap({ kind, text, details, isFault, mayHideClient }: Blindspot): Gap {
+  const line = (details.length > 0 ? `${text} (${details[0]})` : text).replace(
+    "Use --tree",
+    "Use kwire capture --tree",
   );
-  const unread = relevant.map(({ text, details }) =>
-    (details.length > 0 ? `${text} (${details[0]})` : text).replace("Use --tree", "Use kwire capture --tree"),
-  );
-  return ledger.exchanges === 0
-    ? unread
-    : [...unread, ...(source === "capture" ? listUnseenLosses(ledger) : []), ...missingIn(ledger, source)];
+  // A mistake that breaks a frame is a fault: what follows it may not have been read.
+  const isMajor = mayHideClient || (kind === "mistake" && isFault);
+  return { text: NOT_LISTED.includes(kind) ? undefined : line, allows: isMajor ? "incomplete" : "clean" };
+}
+
+function* listMajorGaps(ledger: Ledger, source: TrafficSource): Generator<Gap> {
+  const { overflows, gaps } = ledger;
+  if (overflows.length > 0) {
+    const text = `There were too many ${listed(overflows)} to follow them all, so later ones were left out.`;
+    yield { text: source === "capture" ? `${text} Capture fewer hosts.` : text, allows: "incomplete" };
+  }
+  if (gaps.has()) yield { text: gapsText(ledger), allows: "incomplete" };
 }
 
 /** Returns the topic IDs that have no name in the traffic, but fit only one topic. */
@@ -40,12 +55,15 @@ export function matchedIdsIn({ twins }: Ledger): Set<string> {
 }
 
 /** Names the rejected records that would otherwise hide behind "No problems found". */
-export function* undecidedIn(ledger: Ledger, source: TrafficSource): Generator<string> {
+export function* undecidedIn(ledger: Ledger, source: TrafficSource): Generator<Gap> {
   const deliveries = undecidedWrites(ledger);
   if (deliveries.length === 0) return;
   const clients = theClients(deliveries.map(({ tries }) => tries[0].client));
   const count = sumOf(deliveries, (delivery) => delivery.count);
-  yield `Whether ${clients} gave up ${amountOf(count, "rejected record")}: a retry may come after the ${source}, or go to another broker.`;
+  yield {
+    text: `Whether ${clients} gave up ${amountOf(count, "rejected record")}: a retry may come after the ${source}, or go to another broker.`,
+    allows: "unproven",
+  };
 }
 
 function gapsText({ gaps, clients }: Ledger): string {
@@ -69,7 +87,7 @@ function listSharedIds({ clients, readers, failures }: Ledger): SeenClient[] {
 }
 
 function* missingIn(ledger: Ledger, source: TrafficSource): Generator<string> {
-  const { start, end, readers, producers, groups, overflows, gaps, cluster, damage } = ledger;
+  const { start, end, readers, producers, groups, gaps, cluster, damage } = ledger;
   const advise = (advice: string): string => (source === "capture" ? ` ${advice}` : "");
   const writers = [...producers.writes.all.values()];
   const { electionApis, leaderId } = ledger.quorum;
@@ -79,9 +97,6 @@ function* missingIn(ledger: Ledger, source: TrafficSource): Generator<string> {
   }
   if (ledger.probe.exchanges > 0)
     yield `The requests of kwire diagnose in this ${source}. Diagnose their recording on its own.`;
-  if (overflows.length > 0)
-    yield `There were too many ${listed(overflows)} to follow them all, so later ones were left out.${advise("Capture fewer hosts.")}`;
-  if (gaps.has()) yield gapsText(ledger);
   const inferred = [...new Set(Array.from(ledger.twins.values(), ({ topic }) => topic))];
   if (inferred.length > 0)
     yield `kwire matched ${named("topic", inferred)} to ${inferred.length > 1 ? "their IDs" : "its ID"} by partitions and offsets. No message confirms the match.`;

@@ -1,7 +1,7 @@
 import { highest, type Some, sumOf } from "../../core/collections/index.ts";
 import { amount, amountOf, capital, counted, duration, listed, named, quoted, times } from "../../core/text/index.ts";
-import { formatTime } from "../../traffic/analysis/index.ts";
-import { CLOSED, type ClientFailure, type Ledger, mayBe, type SeenClient } from "../ledger/index.ts";
+import { formatTime, mayBe } from "../../traffic/analysis/index.ts";
+import { CLOSED, type ClientFailure, type Ledger, type SeenClient } from "../ledger/index.ts";
 
 /** Goes with `moveOffset`. Only a consumer's log shows which record fails, so kwire never fills in the offset of a skip. */
 export const SKIP_ADVICE =

@@ -4,7 +4,7 @@ import { checkKeys } from "../../core/error/index.ts";
 import type { Faults } from "../../live/faults/index.ts";
 import { Summarizer } from "../../traffic/analysis/index.ts";
 import type { ClientConnection, TopicNames, TrafficEvent } from "../../traffic/dissect/index.ts";
-import { reportOf, toDiagnosis } from "../diagnosis/index.ts";
+import { reportOf, toPlainFinding } from "../diagnosis/index.ts";
 import { Ledger } from "../ledger/index.ts";
 import { ClientRoles } from "./client-roles.ts";
 import { GroupWatch } from "./groups/group-watch.ts";
@@ -116,17 +116,17 @@ export class TapWatch {
     const elapsedMs = elapsedIn(run);
     await this.writes.drain(access.pause, false);
     const log = await lastRead(run, access, this.#clientsLogIn);
-    return judge(run, reportOf(this.ledger, [], undefined, "run"), { rules, seed, nodeIds }, { elapsedMs, log });
+    return judge(run, reportOf(this.ledger, [], { source: "run" }), { rules, seed, nodeIds }, { elapsedMs, log });
   }
 
   /** Judges the traffic so far, from the wire alone. */
   judge(trial: Trial): Judgement {
-    return judge(this.run, reportOf(this.ledger, [], undefined, "run"), trial, { elapsedMs: elapsedIn(this.run) });
+    return judge(this.run, reportOf(this.ledger, [], { source: "run" }), trial, { elapsedMs: elapsedIn(this.run) });
   }
 
   /** Returns the same for programs. */
   report(trial: Trial, judgement: Judgement = this.judge(trial)): TapReport {
-    const { verdict, reasons, warnings, basis, checked, expectations, records, ...diagnosis } = judgement;
+    const { verdict, reasons, warnings, basis, checked, expectations, records, notChecked, flows } = judgement;
     const { seed } = trial;
     const faults = trial.rules.map(({ id, rule, hits, hitsByClient }) => ({
       id,
@@ -134,7 +134,7 @@ export class TapWatch {
       hits,
       clients: Array.from(hitsByClient, ([clientId, count]) => ({ clientId, hits: count })),
     }));
-    const { findings, notChecked, flows } = toDiagnosis(diagnosis);
+    const findings = judgement.findings.map(toPlainFinding);
     return {
       verdict,
       reasons,

@@ -4,7 +4,7 @@ import { packetsOf } from "../../e2e/tools/wireshark/pcap.ts";
 interface Piece {
   bytes: Buffer;
   /** Undefined if it isn't a packet. */
-  packet?: Route & { time: number };
+  packet?: Route & { microseconds: number; ip: Buffer };
 }
 
 interface Route {
@@ -28,15 +28,19 @@ export class WholeCapture {
     this.#pieces = bytes.readUInt32LE(0) === PCAPNG_SECTION ? blocksOf(bytes) : recordsOf(bytes);
   }
 
+  get packets(): NonNullable<Piece["packet"]>[] {
+    return this.#pieces.flatMap(({ packet }) => packet ?? []);
+  }
+
   get brokerPorts(): number[] {
     return [...new Set(this.#pieces.flatMap(({ packet }) => packet?.brokerPort ?? []))];
   }
 
   only(keeps: Sieve): Buffer {
-    const start = this.#pieces.find(({ packet }) => packet)?.packet?.time ?? 0;
-    const end = this.#pieces.findLast(({ packet }) => packet)?.packet?.time ?? 0;
+    const start = this.#pieces.find(({ packet }) => packet)?.packet?.microseconds ?? 0;
+    const end = this.#pieces.findLast(({ packet }) => packet)?.packet?.microseconds ?? 0;
     const kept = this.#pieces.filter(
-      ({ packet }) => !packet || keeps({ ...packet, share: (packet.time - start) / (end - start) }),
+      ({ packet }) => !packet || keeps({ ...packet, share: (packet.microseconds - start) / (end - start) }),
     );
     return Buffer.concat(kept.map(({ bytes }) => bytes));
   }
@@ -60,8 +64,9 @@ export function randomSieves(random: () => number): [title: string, keeps: Sieve
 
 function recordsOf(capture: Buffer): Piece[] {
   const packets = packetsOf(capture).map((bytes) => {
-    const time = bytes.readUInt32LE(0) + bytes.readUInt32LE(4) / 1e6;
-    return { bytes, packet: { ...routeOf(bytes.subarray(16 + ETHERNET_BYTES)), time } };
+    const microseconds = bytes.readUInt32LE(0) * 1e6 + bytes.readUInt32LE(4);
+    const ip = bytes.subarray(16 + ETHERNET_BYTES);
+    return { bytes, packet: { ...routeOf(ip), microseconds, ip } };
   });
   return [{ bytes: capture.subarray(0, 24) }, ...packets];
 }
@@ -72,8 +77,9 @@ function blocksOf(capture: Buffer): Piece[] {
     const bytes = capture.subarray(at, at + capture.readUInt32LE(at + 4));
     if (bytes.readUInt32LE(0) !== PCAPNG_PACKET) pieces.push({ bytes });
     else {
-      const time = bytes.readUInt32LE(12) * 2 ** 32 + bytes.readUInt32LE(16);
-      pieces.push({ bytes, packet: { ...routeOf(bytes.subarray(28)), time } });
+      const ip = bytes.subarray(28);
+      const microseconds = bytes.readUInt32LE(12) * 2 ** 32 + bytes.readUInt32LE(16);
+      pieces.push({ bytes, packet: { ...routeOf(ip), microseconds, ip } });
     }
   }
   return pieces;

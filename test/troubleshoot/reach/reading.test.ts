@@ -242,12 +242,12 @@ test.each([
   const closed = await startListener();
   closed[Symbol.dispose]();
   const broker = { configFile: file(text.replace("TO", `${closed.to},${listener.to}`)) };
-  const { headline, findings, isIncomplete } = await probeCluster({ broker, topics: [], groups: [] });
+  const { headline, findings, result } = await probeCluster({ broker, topics: [], groups: [] });
   expect(headline).toMatch(/^With the tested settings, the login of user `a` with PLAIN is refused/);
   expect(findings.filter(({ id }) => id === "auth-failed")).toMatchObject([
     { severity: "note", fix: expect.stringMatching(`^Check the user, and the password in \`${key}\``) },
   ]);
-  expect(isIncomplete).toBe(true);
+  expect(result).toBe("incomplete");
 });
 
 const COMPOSE = "services:\n  app:\n    environment:\n      SPRING_KAFKA_BOOTSTRAP_SERVERS: a:1\n";
@@ -285,6 +285,6 @@ test.each([
   [WORKER, "`consumer.security.protocol` isn't set"],
   [`${SPRING}spring.kafka.ssl.trust-store-location=${STORES}/root-a.pem`, "without `file:`"],
 ])("a setting that may fail in the application gets a note: %#", (text, summary) => {
-  const { found, isDoubtful } = resultOf([], setupOf({ configFile: file(text) }, {}), undefined);
-  expect([found[0], isDoubtful]).toMatchObject([{ isNote: true, summary: expect.stringContaining(summary) }, true]);
+  const { found, allows } = resultOf([], setupOf({ configFile: file(text) }, {}), undefined);
+  expect([found[0], allows]).toMatchObject([{ isNote: true, summary: expect.stringContaining(summary) }, "unproven"]);
 });

@@ -3,6 +3,7 @@ import { amountOf, capital, delay } from "../../../../src/core/text/index.ts";
 import {
   type Blindspot,
   Coverage,
+  faultOf,
   listedRowOf,
   Summarizer,
   type Summary,
@@ -14,10 +15,17 @@ import {
   subjectOf,
   TopicNames,
 } from "../../../../src/traffic/dissect/index.ts";
-import { matchedIdsIn, profilesOf, reportOf } from "../../../../src/troubleshoot/diagnosis/index.ts";
+import { type Gap, matchedIdsIn, profilesOf, reportOf } from "../../../../src/troubleshoot/diagnosis/index.ts";
 import { flowOverviewOf, Ledger, seenBrokersOf } from "../../../../src/troubleshoot/ledger/index.ts";
 import { entryOf } from "./exchange-entry.ts";
 import type { Entry, EntryMessage, Source } from "./listing.ts";
+
+/** A key log can help with these. */
+const TLS_KINDS: readonly Blindspot["kind"][] = ["tls", "tls-refused"];
+const UNREAD_REST: Gap = {
+  text: "The traffic after the end of the list. kwire diagnose reads the whole file.",
+  allows: "incomplete",
+};
 
 /** Reads the exchanges of a packet capture, and diagnoses them. It samples the keys of a compressed batch if its codec is loaded. */
 export const captureSource: Source = async (reading) => {
@@ -25,7 +33,7 @@ export const captureSource: Source = async (reading) => {
   const summarizer = new Summarizer();
   const names = new TopicNames();
   const ledger = new Ledger(defaultCatalog(), names);
-  const warnings: string[] = [];
+  const errors: Blindspot[] = [];
   const traffic = new CaptureFiles([{ ...reading, isPipe: false }], {
     catalog: defaultCatalog(),
     bytes: "owned",
@@ -34,7 +42,7 @@ export const captureSource: Source = async (reading) => {
     findsNames: true,
     namesOwnTopics: true,
     onError: ({ message, location }) =>
-      warnings.push(location ? `Reading stopped at ${message}.` : `${capital(message)}.`),
+      errors.push(faultOf("file", location ? `Reading stopped at ${message}.` : `${capital(message)}.`)),
     onEvent(event) {
       if (event.kind === "exchange")
         reading.found(
@@ -52,24 +60,24 @@ export const captureSource: Source = async (reading) => {
     if (reading.hasEnough) break;
   }
   const { dissection } = traffic;
+  const warnings = errors.map(({ text }) => text);
   if (coverage.exchanges === 0 && !dissection.counts.foreign.has("TLS"))
     warnings.push(`No Kafka requests found in ${amountOf(dissection.capture.counts.packets, "packet")}.`);
   let sum = coverage.sum(dissection);
   let unreadTls: string[] | undefined;
   const notes: Blindspot[] = [];
-  for (const blindspot of coverage.blindspots(dissection, matchedIdsIn(ledger))) {
+  const blindspots = coverage.blindspots(dissection, { matchedIds: matchedIdsIn(ledger) });
+  for (const blindspot of blindspots) {
     const { kind, text, details, isFault } = blindspot;
     if (kind === "edges") sum += ` ${text}`;
-    else if (kind === "tls") unreadTls = details;
+    else if (TLS_KINDS.includes(kind)) unreadTls = [...(unreadTls ?? []), ...details];
     else if (!isFault && coverage.exchanges > 0) notes.push(blindspot);
     // Each damaged message has a row that says so.
     else if (kind !== "damaged") warnings.push(details.length > 0 ? `${text} (${details[0]})` : text);
   }
   return (entries) => {
-    const report = reportOf(ledger, notes);
+    const report = reportOf(ledger, [...errors, ...blindspots], { gaps: reading.hasEnough ? [UNREAD_REST] : [] });
     Object.assign(report, profilesOf(ledger, report.findings));
-    if (reading.hasEnough)
-      report.notChecked.unshift("The traffic after the end of the list. kwire diagnose reads the whole file.");
     const { summary } = summarizer;
     putOnTimeLine(entries);
     const overview = flowOverviewOf(ledger, notes);

@@ -2,7 +2,7 @@ import type { Catalog } from "../../../core/catalog/index.ts";
 import { loadCodecs } from "../../../core/compression/index.ts";
 import type { RecordContent } from "../../../core/payload/index.ts";
 import { counted } from "../../../core/text/index.ts";
-import type { RecordSearch } from "../../../traffic/analysis/index.ts";
+import type { CommandFilter, RecordSearch } from "../../../traffic/analysis/index.ts";
 import {
   CoveredFiles,
   createBatchScreen,
@@ -43,7 +43,7 @@ export async function runCapture(
   if (options.records || options.parquet !== undefined || search || options.offset) await loadCodecs();
   const damage = story && new story.DamageCount();
   // The number of an exchange doesn't depend on the filters.
-  const filter = options.tree === undefined ? options : {};
+  const filter: CommandFilter = options.tree === undefined ? options : {};
   const isWanted = matcherOf(filter, catalog, (exchange: Exchange) => placesOf(catalog, names, exchange));
   const keylog = readKeyLog(options.keylog);
   const output = await openOutput(paths, options, {
@@ -118,7 +118,7 @@ export async function runCapture(
   // An empty result would look like an answer.
   if (!traffic.hasPackets && terminal.exitCode !== 0) return;
   const { coverage } = traffic;
-  const notRead = traffic.blindspots();
+  const notRead = traffic.blindspots({ address: filter.address });
   if (notRead.some(({ isFault }) => isFault)) terminal.exitCode = BAD_INPUT;
   await output.end(notRead);
   if (coverage.exchanges > 0 && !hasMatch)

@@ -46,7 +46,8 @@ export class StoryOutput implements CaptureOutput {
     const stories = this.#finder.stories();
     const out = terminal.buffered();
     const isWhole =
-      unreadCount === 0 && !notRead.some(({ isFault, kind }) => isFault || kind === "tls" || kind === "stand-ins");
+      unreadCount === 0 &&
+      !notRead.some(({ isFault, mayHideClient, kind }) => isFault || mayHideClient || kind === "stand-ins");
     const isComplete = isWhole && !isFull && !hasUndecoded && reasons.length === 0 && metadataGaps.length === 0;
     if (this.#isJson) writeJson(out, stories, this.#schemas, isComplete);
     else for (const [i, story] of stories.entries()) out.text((i > 0 ? "\n" : "") + this.#textOf(story));

@@ -46,9 +46,11 @@ export class UpgradeOutput implements CaptureOutput {
   end(notRead: readonly Blindspot[]): Promise<void> {
     const { report } = this.#check;
     const { json } = this.#options;
-    // A check that saw no client must not pass.
-    if (report.clients.length === 0 || report.isShortened) this.#terminal.exitCode = BAD_INPUT;
-    if (report.clients.some(({ verdict }) => verdict === "breaks")) this.#terminal.exitCode = CHECK_FAILED;
+    const verdicts = new Set(report.clients.map(({ verdict }) => verdict));
+    const isIncomplete =
+      verdicts.size === 0 || verdicts.has("cant-tell") || report.isShortened || mayLackClients(notRead);
+    if (verdicts.has("breaks")) this.#terminal.exitCode = CHECK_FAILED;
+    else if (isIncomplete) this.#terminal.exitCode = BAD_INPUT;
     return json ? this.#terminal.writeJson({ ...report, notRead }) : this.#terminal.print(reportText(report, notRead));
   }
 }
@@ -59,7 +61,7 @@ function reportText({ release, clients, isShortened }: UpgradeReport, notRead: r
   const title =
     clients.length === 0
       ? "No clients were checked: no Kafka requests were found"
-      : `${those("breaks").length} of ${counted(clients.length, "client")} would break with Kafka ${release}${unsure > 0 ? `. Can't tell for ${unsure}` : ""}`;
+      : `${those("breaks").length} of ${counted(clients.length, "client")} would break with Kafka ${release}${unsure > 0 ? `. Can't tell for ${unsure}` : ""}${mayLackClients(notRead) ? ". Some traffic wasn't read" : ""}`;
   const parts = [style("bold", title)];
   for (const [verdict, heading, advice] of SECTIONS) {
     if (those(verdict).length > 0) parts.push(`${style("bold", heading)}: ${advice}`);
@@ -67,8 +69,12 @@ function reportText({ release, clients, isShortened }: UpgradeReport, notRead: r
   }
   if (isShortened) parts.push("Further clients weren't checked, because there were too many. Add a filter.");
   if (notRead.some(({ kind }) => kind === "tls"))
-    parts.push("Clients that use TLS weren't checked, unless you gave their keys.");
+    parts.push("Clients that use TLS weren't checked. They need --keylog.");
   return `${parts.join("\n\n")}\n`;
+}
+
+function mayLackClients(notRead: readonly Blindspot[]): boolean {
+  return notRead.some(({ mayHideClient }) => mayHideClient);
 }
 
 function clientText({ clientId, software, hosts, apis, skipsSaslHandshake }: CheckedClient, release: string): string {

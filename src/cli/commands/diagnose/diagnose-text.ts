@@ -1,6 +1,7 @@
 import {
   type ClusterAdvice,
   type DiagnosisReport,
+  type DiagnosisResult,
   type RecordPlace,
   type Status,
   toDiagnosis,
@@ -18,10 +19,16 @@ import { renderGroup } from "./group-text.ts";
 /** Goes with the table of a diagnosis whose findings were selected by time. */
 export const WHOLE_TIME = "The table covers the whole capture. --since and --until only select findings.";
 
+const EXIT_CODES: Record<DiagnosisResult, number> = {
+  problems: CHECK_FAILED,
+  incomplete: BAD_INPUT,
+  unproven: 0,
+  clean: 0,
+};
+
 /** Prints the text of a diagnosis, or else its JSON, and sets the exit code. */
 export function printReport(terminal: Terminal, report: DiagnosisReport, text: string | undefined): Promise<void> {
-  if (report.findings.some(({ severity }) => severity === "problem")) terminal.exitCode = CHECK_FAILED;
-  else if (report.isIncomplete) terminal.exitCode = BAD_INPUT;
+  terminal.exitCode ||= EXIT_CODES[report.result];
   return text === undefined ? terminal.writeJson(toDiagnosis(report)) : terminal.print(text);
 }
 

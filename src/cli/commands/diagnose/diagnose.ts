@@ -4,7 +4,7 @@ import { type Command, InvalidArgumentError } from "commander";
 import { capital } from "../../../core/text/index.ts";
 import { type CommandFilter, parseDuration } from "../../../traffic/analysis/index.ts";
 import { TopicNames } from "../../../traffic/dissect/index.ts";
-import { clusterAdviceOf, diagnoseFiles } from "../../../troubleshoot/diagnosis/index.ts";
+import { clusterAdviceOf, diagnoseFiles, type Gap } from "../../../troubleshoot/diagnosis/index.ts";
 import { checkOutput } from "../../io/output-file.ts";
 import { readLive } from "../../io/read-live.ts";
 import { shellWord } from "../../io/shell-word.ts";
@@ -31,7 +31,7 @@ With --config or --to, kwire asks the cluster. It changes nothing there. --topic
 
 FILE    pcap or pcapng, also in gzip or zstd; - is standard input. From a pipe, findings are printed as they appear. Record a minute or more while the problem occurs. Filters select findings: those about that name or time, or with such an exchange as evidence.
 
-The exit code is 3 if there is a problem. Otherwise it is 1 if kwire couldn't check all that you asked for: traffic is missing or malformed, a filter matches nothing, or a part of the cluster didn't respond.
+The exit code is 3 if there is a problem. Otherwise it is 1 if kwire couldn't check all that you asked for: traffic is missing, malformed or encrypted, a filter matches nothing, or a part of the cluster didn't respond.
 
 Examples:
   kwire diagnose --config client.properties                    can I connect?
@@ -122,13 +122,17 @@ async function diagnoseCaptures(
     terminal.noteOnScreen("Watching the traffic in the pipe. Press Ctrl-C for the report.");
   const live = !options.json && hasPipe ? new PipeFindings(terminal) : undefined;
   const onProgress = live?.add.bind(live);
-  const report = await diagnoseFiles(files, { ...source, filter: options, directory, onExchange, onProgress }).finally(
-    () => live?.stop(),
-  );
-  if (failure) {
-    report.notChecked.unshift(`Names and groups from the cluster: kwire couldn't ask it. ${failure}`);
-    report.isIncomplete = true;
-  }
+  const gaps: Gap[] = failure
+    ? [{ text: `Names and groups from the cluster: kwire couldn't ask it. ${failure}`, allows: "incomplete" }]
+    : [];
+  const report = await diagnoseFiles(files, {
+    ...source,
+    filter: options,
+    directory,
+    gaps,
+    onExchange,
+    onProgress,
+  }).finally(() => live?.stop());
   const input = [...paths, ...(options.schemas === undefined ? [] : ["--schemas", options.schemas])];
   if (options.addSchemas !== undefined) input.push("--add-schemas", options.addSchemas);
   if (options.keylog !== undefined) input.push("--keylog", options.keylog);
@@ -145,7 +149,7 @@ async function diagnoseCaptures(
     options.json ? undefined : reportText(report, input, isTimed, nextSteps) + profiles,
   );
   // Without a known request, a connection that was already open isn't recognized as Kafka.
-  if (report.isIncomplete && !report.clients?.length) terminal.hintAtUnknownMessage();
+  if (report.result === "incomplete" && !report.clients?.length) terminal.hintAtUnknownMessage();
   if (options.html === undefined) return;
   await rows.complete(
     report.findings.flatMap(({ evidence }) => evidence),

@@ -1,5 +1,5 @@
 import { BoundedMap } from "../../../core/collections/index.ts";
-import { Latencies } from "../../../traffic/analysis/index.ts";
+import { addressOf, Latencies } from "../../../traffic/analysis/index.ts";
 import {
   bodiesOf,
   type ClientConnection,
@@ -9,7 +9,6 @@ import {
 } from "../../../traffic/dissect/index.ts";
 import { Occurrences, timeOf } from "../measures/occurrences.ts";
 import { Series } from "../measures/series.ts";
-import { addressOf } from "../partitions/cluster.ts";
 import { BOOTSTRAP_APIS, type SeenClient } from "./clients.ts";
 import type { OpenConnection } from "./connections.ts";
 import { Silences } from "./silences.ts";

@@ -1,8 +1,8 @@
 import { groupsByKey } from "../../../core/collections/index.ts";
+import { mayBe } from "../../../traffic/analysis/index.ts";
 import { cached } from "../cached.ts";
 import type { Call } from "../connections/calls.ts";
 import type { Ledger } from "../ledger.ts";
-import { mayBe } from "../partitions/cluster.ts";
 
 /** The brokers whose clients a capture shows. All numbers are node IDs, in rising order. */
 export interface SeenBrokers {

@@ -1,4 +1,5 @@
 import { BoundedMap } from "../../../core/collections/index.ts";
+import { addressOf } from "../../../traffic/analysis/index.ts";
 import { bodiesOf, type Exchange } from "../../../traffic/dissect/index.ts";
 import { type Sighting, timeOf } from "../measures/occurrences.ts";
 
@@ -111,18 +112,6 @@ export class ClusterLayout {
     this.#leaderCount += more;
     topic.leaders = new Array<number>(length).fill(-1);
   }
-}
-
-/** Writes an advertised host and port like the addresses of a capture. */
-export function addressOf({ host, port }: { host: string; port: number }): string {
-  return `${host.includes(":") ? `[${host}]` : host}:${port}`;
-}
-
-/** Whether an advertised address can be one in the capture. A capture has no host names, so a name can be any address with its port. */
-export function mayBe(advertised: string, address: string): boolean {
-  if (/^(?:[\d.]+|\[.*\]):\d+$/.test(advertised)) return advertised === address;
-  if (advertised.startsWith("localhost:") && !/^(?:127\.|\[::1\])/.test(address)) return false;
-  return address.endsWith(advertised.slice(advertised.lastIndexOf(":")));
 }
 
 function setLeader(topic: ListedTopic, index: number, leader: number): void {

@@ -1,8 +1,8 @@
 import { BoundedMap, groupsOf } from "../../../core/collections/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
+import { addressOf } from "../../../traffic/analysis/index.ts";
 import { bodiesOf, type Exchange } from "../../../traffic/dissect/index.ts";
 import { type Sighting, sightingOf, startOf, timeOf } from "../measures/occurrences.ts";
-import { addressOf } from "../partitions/cluster.ts";
 
 /** What a probe got at the address that a broker advertises. */
 export interface AskedBroker {

@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import { listed, quoted } from "../../../core/text/index.ts";
 import { describeWithheldLogin, WITHHELD_HINTS } from "../../../live/client/index.ts";
-import type { Described, Status } from "../../diagnosis/index.ts";
+import type { Described, Gap, Status } from "../../diagnosis/index.ts";
 import { type DialOutcome, type DialStep, isSound, mayOnlyStopKwire } from "../obstacle.ts";
 import type { DialSetup } from "../setup.ts";
 import { addressOf, placeOf } from "./account.ts";
@@ -18,8 +18,8 @@ export interface DialResult {
   settingsStatus?: Status | undefined;
   /** What kwire saw, if it reached no cluster and no finding counts as a problem. */
   observation?: string | undefined;
-  /** Whether the application may connect in another way than kwire did. */
-  isDoubtful?: boolean | undefined;
+  /** `unproven` if the application may connect in another way than kwire did. */
+  allows: Gap["allows"];
   notChecked: string[];
 }
 
@@ -33,7 +33,7 @@ export function resultOf(all: readonly DialOutcome[], setup: DialSetup, user: st
     found: [...failures, ...flaws],
     settingsStatus: describeReading(setup, flaws, hasWorked),
     observation: describeObservation(outcomes, failures),
-    isDoubtful: setup.file && isDoubtful(setup.file),
+    allows: setup.file && isDoubtful(setup.file) ? "unproven" : "clean",
     status: { part: "Connection", ...statusOf(outcomes, setup, user) },
     notChecked: [...notCheckedOf(outcomes, setup), ...describeUnused(setup)],
   };

@@ -174,7 +174,7 @@ describe("names and rights", () => {
 
   test("fewer rights cause no problem for a healthy group", () => {
     const findings = HEALTHY.flatMap((group) => findingsAbout(watched.monitor, group));
-    expect(problemsOf({ findings, notChecked: [] })).toEqual([]);
+    expect(problemsOf({ ...watched.monitor, findings })).toEqual([]);
   });
 
   test("the lag of a share group isn't checked without ClusterAction", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { mayBe } from "../../../../src/troubleshoot/ledger/index.ts";
+import { mayBe } from "../../../../src/traffic/analysis/index.ts";
 import { range } from "../../diagnosis/script.ts";
 import { ledgerOf, plain } from "../plain-facts.ts";
 

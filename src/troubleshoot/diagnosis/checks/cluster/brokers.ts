@@ -1,7 +1,8 @@
 import { errorCodes } from "../../../../core/messages/index.ts";
 import { amountOf, capital, duration, listed, named, quoted } from "../../../../core/text/index.ts";
+import { addressOf } from "../../../../traffic/analysis/index.ts";
 import { command } from "../../../advice/index.ts";
-import { type AskedBroker, addressOf, type Ledger, type UnansweredRequest } from "../../../ledger/index.ts";
+import type { AskedBroker, Ledger, UnansweredRequest } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
 import { NO_PICTURE } from "../../picture.ts";
 import { theBrokers, toolTarget } from "./common.ts";

@@ -3,9 +3,9 @@
 import { closestNames } from "../../../../core/catalog/index.ts";
 import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital, listed, named } from "../../../../core/text/index.ts";
+import { addressOf } from "../../../../traffic/analysis/index.ts";
 import { type CommandTarget, frameworkIn, type LibraryUser, libraryNamed } from "../../../advice/index.ts";
 import {
-  addressOf,
   cached,
   type DescribedGroup,
   type DescribedMember,

@@ -20,6 +20,7 @@ export const malformedMessage: Check<{ call: Call; direction: "request" | "respo
     return {
       // A fork of Kafka may have other fields, which both sides agree on.
       isNote: true,
+      allows: "unproven",
       subjects: [direction === "request" ? client.name : broker],
       during: [messages.first, messages.last],
       summary: `${capital(direction === "request" ? theClient(client) : theBroker(broker, ledger))} sent ${amountOf(messages.count, `malformed ${api} ${direction}`)}`,

@@ -1,7 +1,8 @@
 import { errorCodes } from "../../../../core/messages/index.ts";
 import { capital } from "../../../../core/text/index.ts";
+import { mayBe } from "../../../../traffic/analysis/index.ts";
 import { adjustServer, command, serverSetting } from "../../../advice/index.ts";
-import { CLOSED, type ClientFailure, type Ledger, mayBe } from "../../../ledger/index.ts";
+import { CLOSED, type ClientFailure, type Ledger } from "../../../ledger/index.ts";
 import { timestampFix, timestampText } from "../writes/wrong-timestamps.ts";
 import { closingOf, type Reason } from "./closings.ts";
 import { quorumReasonOf } from "./quorum-errors.ts";

@@ -1,8 +1,8 @@
 import { groupsOf, highest, type Some, sumOf } from "../../../../core/collections/index.ts";
 import { amount, amountOf, capital, named } from "../../../../core/text/index.ts";
+import { mayBe } from "../../../../traffic/analysis/index.ts";
 import {
   type Ledger,
-  mayBe,
   type Partition,
   type PartitionReading,
   type PartitionWriter,

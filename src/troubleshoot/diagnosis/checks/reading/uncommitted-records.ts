@@ -37,7 +37,7 @@ export const uncommittedRecords: Check<Standstill> = {
     const count = sumOf(all, (standstill) => standstill.count);
     return {
       isNote: true,
-      isUndecided: true,
+      allows: "unproven",
       subjects: [group, client.name, ...all.map((standstill) => standstill.reading.named.topic)],
       during: [since, last.time],
       summary: `A member of ${named("group", group)} fetched nothing and committed nothing new for ${duration(last.time - since)}`,

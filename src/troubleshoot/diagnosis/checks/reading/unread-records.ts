@@ -121,7 +121,7 @@ export const unreadRecords: Check<UnreadPartition> = {
     return {
       // A job may end on purpose.
       isNote: isFirstPoll || isUnwanted || backlog !== undefined || owner === "left",
-      isUndecided: !isUnwanted && owner !== "left",
+      allows: isUnwanted || owner === "left" ? "clean" : "unproven",
       subjects: [reading.named.topic, group, ...all.map((own) => own.assignment.client.name)],
       dependsOn: all.map((own) => own.reading.partition.watermark?.broker),
       during: [since, until],

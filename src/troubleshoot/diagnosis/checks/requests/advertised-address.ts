@@ -1,6 +1,7 @@
 import { capital, counted, quoted } from "../../../../core/text/index.ts";
+import { mayBe } from "../../../../traffic/analysis/index.ts";
 import { command, serverSetting } from "../../../advice/index.ts";
-import { type Broker, mayBe, type Occurrences, type SeenClient } from "../../../ledger/index.ts";
+import type { Broker, Occurrences, SeenClient } from "../../../ledger/index.ts";
 import type { Check, Description } from "../../check.ts";
 import { countPicture } from "../../picture.ts";
 import { theClients } from "../../words.ts";

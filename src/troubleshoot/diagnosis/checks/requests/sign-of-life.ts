@@ -1,4 +1,5 @@
-import { type Broker, type Ledger, mayBe } from "../../../ledger/index.ts";
+import { mayBe } from "../../../../traffic/analysis/index.ts";
+import type { Broker, Ledger } from "../../../ledger/index.ts";
 
 /** Responses that were on their way have arrived by then. */
 const SETTLED_SECONDS = 3;
