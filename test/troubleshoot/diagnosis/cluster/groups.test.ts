@@ -220,6 +220,22 @@ describe("an offset outside the log", () => {
   test("is a problem if it is beyond the end", async () => {
     expect(await idsOf(() => ({ ends: [100], commits: [101] }))).toEqual(["wrong-commits"]);
   });
+
+  test("beyond the end is a note without members, unless you name the group", async () => {
+    const at = (offset: number) => (): State => ({ ends: [300], commits: [offset], members: {} });
+    expect(await idsOf(at(301))).toEqual(["wrong-commits"]);
+    expect(await idsOf(at(300), { isNamed: false })).toEqual([]);
+    expect((await watch(at(301), { isNamed: false })).findings).toMatchObject([
+      {
+        severity: "note",
+        summary: "Group `billing` has committed an offset beyond the end of partition `orders-0`",
+        details: expect.arrayContaining([
+          "The group is at offset 301 of partition `orders-0`, which ends at 300.",
+          "The partition isn't assigned to any member.",
+        ]),
+      },
+    ]);
+  });
 });
 
 describe("an open transaction", () => {

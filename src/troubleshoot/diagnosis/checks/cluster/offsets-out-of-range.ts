@@ -38,24 +38,27 @@ export const deletedRecords: Check<PartitionLag> = {
   },
 };
 
-/** A group's offset is after the end of its partition. */
+/** A group's offset is after the end of its partition. All offsets that aren't in use share a note. */
 export const offsetsBeyondEnd: Check<PartitionLag> = {
   id: "wrong-commits",
   // A new leader's end can be behind for a moment.
   find: (ledger) =>
     committedLagsIn(ledger).filter(
-      (lag) => isInUse(lag) && !lag.partition.hasMoved && lag.samples.every(({ offset, end }) => offset > end),
+      ({ partition, samples }) => !partition.hasMoved && samples.every(({ offset, end }) => offset > end),
     ),
-  keyOf: ({ group }) => group,
+  keyOf: (lag) => (isInUse(lag) ? lag.group : undefined),
   describe(lags, ledger) {
     const [first] = lags;
     const { group, partition, last } = first;
+    const groups = [...new Set(lags.map((lag) => lag.group.id))];
     return {
-      subjects: [group.id, ...lags.map((lag) => lag.partition.topic)],
-      affects: [group.id],
-      summary: `${theGroup(group)} has committed an offset beyond the end of ${thePartitions(lags)}`,
+      isNote: !isInUse(first),
+      subjects: [...groups, ...lags.map((lag) => lag.partition.topic)],
+      affects: isInUse(first) ? groups : [],
+      summary: `${capital(named("group", groups))} ${groups.length > 1 ? "have" : "has"} committed an offset beyond the end of ${thePartitions(lags)}`,
       details: [
-        `The group is at offset ${amount(last.offset)} of ${named("partition", partition.name)}, which ends at ${amount(last.end)}.`,
+        `${groups.length > 1 ? theGroup(group) : "The group"} is at offset ${amount(last.offset)} of ${named("partition", partition.name)}, which ends at ${amount(last.end)}.`,
+        !isInUse(first) && "The partition isn't assigned to any member.",
         "The application commits a wrong offset, the offsets come from another cluster, or the log was truncated.",
         "A consumer that starts there skips records or reads them again.",
       ],
