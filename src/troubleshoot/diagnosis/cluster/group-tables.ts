@@ -1,5 +1,5 @@
 import { type Ledger, lagIn } from "../../ledger/index.ts";
-import { memberLagsIn } from "../checks/cluster/common.ts";
+import { allLagsIn } from "../checks/cluster/common.ts";
 
 /** The members and partitions of a group in a probe's last sample. */
 export interface GroupTable {
@@ -16,7 +16,7 @@ export function listGroupTables(ledger: Ledger, filtered: readonly string[] | un
   return ledger.probe.chosenGroups.flatMap((group) => {
     if (!group.latest || !(filtered?.includes(group.id) ?? group.isNamed)) return [];
     const indexById = new Map(group.members.map(({ id }, index) => [id, index]));
-    const partitions = memberLagsIn(ledger)
+    const partitions = allLagsIn(ledger)
       .flatMap((member) => (member.group === group ? member.lags : []))
       .sort((a, b) => a.partition.topic.localeCompare(b.partition.topic, "en") || a.partition.index - b.partition.index)
       .map(({ partition, hasCommit, last, owner }) => ({

@@ -3,6 +3,7 @@ import {
   type DescribedGroup,
   type Ledger,
   lagIn,
+  type MemberLag,
   movesOf,
   type PartitionLag,
   type Point,
@@ -10,7 +11,7 @@ import {
   sumAt,
   type TopicFlow,
 } from "../../ledger/index.ts";
-import { memberLagsIn } from "../checks/cluster/common.ts";
+import { allLagsIn, memberLagsIn } from "../checks/cluster/common.ts";
 import { isSlow } from "../checks/cluster/slow-members.ts";
 import { TRAIL_SECONDS } from "../checks/cluster/standstills.ts";
 import type { Picture } from "../picture.ts";
@@ -26,32 +27,31 @@ export function lagFlowsOf(ledger: Ledger): TopicFlow[] {
       .filter(isSlow)
       .flatMap(({ lags }) => lags),
   );
-  const byTopic = groupsByKey(rowsIn(ledger), (lags) => lags[0]!.partition.topic);
+  const former = new Set(allLagsIn(ledger).flatMap(({ isFormer, lags }) => (isFormer ? lags : [])));
+  const byTopic = groupsByKey(rowsIn(allLagsIn(ledger)), (lags) => lags[0]!.partition.topic);
   const unread = probe.isNarrow ? probe.topics.filter((topic) => !byTopic.has(topic)) : [];
   const read = [...byTopic].flatMap(([topic, rows]) => {
     const empty = emptyFlowOf(topic, isWatched, ledger);
-    return rows.map((lags) =>
-      flowOf(
-        empty,
-        lags,
-        lags.some((lag) => slow.has(lag)),
-        ledger,
-      ),
-    );
+    return rows.map((lags) => {
+      const isFallingBehind = lags.some((lag) => slow.has(lag));
+      const flow = flowOf(empty, lags, isFallingBehind, ledger);
+      // A group doesn't fall behind in a topic that it no longer reads.
+      return former.has(lags[0]!) ? { ...flow, trend: null } : flow;
+    });
   });
   return [...read, ...unread.map((topic) => emptyFlowOf(topic, isWatched, ledger))];
 }
 
 /** The groups that are in use, and whose lag in a topic is rising. */
 export function findRisingGroups(ledger: Ledger): DescribedGroup[] {
-  return rowsIn(ledger)
+  return rowsIn(memberLagsIn(ledger))
     .filter((lags) => lags[0]!.group.members.length > 0 || movesOf(lags).length > 0)
     .flatMap((lags) => (trendOf(lags, false) === "rising" ? lags[0]!.group : []));
 }
 
 /** Draws the highest lags over time. Undefined without a group, or with a single sample. */
 export function lagsPictureOf(ledger: Ledger): Picture | undefined {
-  const rows = rowsIn(ledger).filter((lags) => lags[0]!.samples.length > 1);
+  const rows = rowsIn(allLagsIn(ledger)).filter((lags) => lags[0]!.samples.length > 1);
   const lines = rows.slice(0, MAX_LINES).map((lags) => ({
     label: `${lags[0]!.group.id}: ${lags[0]!.partition.topic}`,
     points: lags[0]!.samples.map(({ time, exchange }): Point => [time, sumAt(lags, time, lagIn), exchange]),
@@ -61,8 +61,8 @@ export function lagsPictureOf(ledger: Ledger): Picture | undefined {
 }
 
 /** The partitions of each group in each topic, by falling lag. */
-function rowsIn(ledger: Ledger): PartitionLag[][] {
-  const all = memberLagsIn(ledger).flatMap(({ lags }) => lags);
+function rowsIn(readers: readonly MemberLag[]): PartitionLag[][] {
+  const all = readers.flatMap(({ lags }) => lags);
   return groupsOf(all, ({ group, partition }) => `${partition.topic} ${group.id}`)
     .map((lags) => ({
       lags,

@@ -62,12 +62,26 @@ export class DescribedGroup {
 
   /** The topics that it has offsets for, subscribes to, or has partitions of. */
   get topics(): string[] {
+    return [...new Set([...Array.from(this.offsets.keys(), ({ topic }) => topic), ...this.#memberTopics])];
+  }
+
+  /** Whether each member shows all that it reads. During a rebalance, those of a classic group show nothing. */
+  get showsAllTopics(): boolean {
+    return this.members.every(({ topics, assigned }) => assigned && (topics.length > 0 || !this.rebalancingSince));
+  }
+
+  /** The topics that it only keeps old offsets for, while its members read other topics. */
+  get formerTopics(): Set<string> {
+    const current = new Set(this.#memberTopics);
+    if (this.members.length === 0 || current.size === 0 || !this.showsAllTopics) return new Set();
+    for (const [{ topic }, { points, last }] of this.offsets)
+      if (points.some(([, offset]) => offset !== last)) current.add(topic);
+    return new Set(this.topics.filter((topic) => !current.has(topic)));
+  }
+
+  get #memberTopics(): string[] {
     const members = new Set([...this.members, ...this.lastOwners]);
-    const subscribed = [...members].flatMap(({ topics, assigned = [] }) => [
-      ...topics,
-      ...assigned.map(({ topic }) => topic),
-    ]);
-    return [...new Set([...Array.from(this.offsets.keys(), ({ topic }) => topic), ...subscribed])];
+    return [...members].flatMap(({ topics, assigned = [] }) => [...topics, ...assigned.map(({ topic }) => topic)]);
   }
 
   add({ groupState, groupEpoch, members }: GroupDescription, sighting: Sighting): void {

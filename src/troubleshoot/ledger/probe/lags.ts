@@ -34,6 +34,8 @@ export interface PartitionLag {
 export interface MemberLag {
   group: DescribedGroup;
   member: DescribedMember | undefined;
+  /** Whether the partitions are in topics that no member subscribes to any more. */
+  isFormer: boolean;
   lags: PartitionLag[];
   /** The times of the samples that show a new commit. */
   moves: number[];
@@ -66,9 +68,11 @@ export function memberLagsOf({ probe, partitions }: Ledger): MemberLag[] {
       ({ topic }) => probe.namedTopics.has(topic) || !probe.relatedTopics.has(topic),
     );
     const lags = all.flatMap((partition) => lagOf(group, partition, owners.get(partition)) ?? []);
-    return groupsOf(lags, ({ owner }) => owner).map((own) => ({
+    const { formerTopics } = group;
+    return groupsOf(lags, ({ owner, partition }) => owner ?? formerTopics.has(partition.topic)).map((own) => ({
       group,
       member: own[0].owner,
+      isFormer: formerTopics.has(own[0].partition.topic),
       lags: own,
       moves: movesOf(own),
     }));

@@ -18,8 +18,13 @@ import {
 import { lookup } from "../../lookups.ts";
 import { type Picture, partitionPicture } from "../../picture.ts";
 
-/** The lags of all members of the chosen groups. */
-export const memberLagsIn: (ledger: Ledger) => readonly MemberLag[] = cached(memberLagsOf);
+/** The lags of the chosen groups, also in the topics that they no longer read. */
+export const allLagsIn: (ledger: Ledger) => readonly MemberLag[] = cached(memberLagsOf);
+
+/** The lags of all members of the chosen groups, in the topics that the groups still read. */
+export const memberLagsIn: (ledger: Ledger) => readonly MemberLag[] = cached((ledger) =>
+  allLagsIn(ledger).filter(({ isFormer }) => !isFormer),
+);
 
 /** The lags of a group's members. */
 export const memberLagsOfGroup: (group: DescribedGroup, ledger: Ledger) => readonly MemberLag[] = lookup(
@@ -27,7 +32,7 @@ export const memberLagsOfGroup: (group: DescribedGroup, ledger: Ledger) => reado
   ({ group }) => group,
 );
 
-/** The lags of all partitions of a group. */
+/** The lags of all partitions that a group still reads. */
 export function lagsOfGroup(group: DescribedGroup, ledger: Ledger): PartitionLag[] {
   return memberLagsOfGroup(group, ledger).flatMap(({ lags }) => lags);
 }

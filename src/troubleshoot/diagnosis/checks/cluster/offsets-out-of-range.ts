@@ -3,7 +3,7 @@ import { amount, amountOf, capital, named } from "../../../../core/text/index.ts
 import { command } from "../../../advice/index.ts";
 import type { Ledger, PartitionLag } from "../../../ledger/index.ts";
 import type { Check } from "../../check.ts";
-import { lagPicture, memberLagsIn, theGroup, theMember, thePartitions, toolTarget } from "./common.ts";
+import { allLagsIn, lagPicture, theGroup, theMember, thePartitions, toolTarget } from "./common.ts";
 
 /** A group that has read everything can stop before the marker of a transaction. */
 const MIN_DELETED = 2;
@@ -80,7 +80,7 @@ export const offsetsBeyondEnd: Check<PartitionLag> = {
 
 /** The coordinator of a share group doesn't store a start that only retention has moved. */
 function committedLagsIn(ledger: Ledger): PartitionLag[] {
-  return memberLagsIn(ledger).flatMap(({ group, lags }) =>
+  return allLagsIn(ledger).flatMap(({ group, lags }) =>
     group.type === "share" ? [] : lags.filter(({ hasCommit }) => hasCommit),
   );
 }

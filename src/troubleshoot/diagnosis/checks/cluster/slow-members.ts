@@ -77,7 +77,7 @@ export function hasSlowMembers(ledger: Ledger): boolean {
 
 /** Whether a member falls behind during the whole watch, or since it last kept up. */
 export function isSlow({ group, member, lags, moves }: MemberLag): boolean {
-  // A group keeps the offsets of topics that it no longer reads.
+  // Partitions that no member has don't make a member slow.
   const own =
     member || group.members.length === 0 || group.type === "share" ? lags : lags.filter((lag) => lag.moves.length > 0);
   if (fallsBehind(own, moves)) return true;
