@@ -26,7 +26,7 @@ export class DescribedGroup {
   /** The node ID. Undefined until a broker lists or describes it, and after that broker has given it up. */
   coordinator: number | undefined;
   /** The latest description. */
-  latest: (Sighting & Pick<GroupDescription, "groupState" | "groupEpoch" | "members">) | undefined;
+  latest: (Sighting & Pick<GroupDescription, "groupState" | "groupEpoch" | "protocolType" | "members">) | undefined;
   /** The latest members that had partitions. During a rebalance, a classic group shows none. */
   lastOwners: readonly DescribedMember[] = [];
   readonly memberCounts: Series = new Series();
@@ -84,7 +84,7 @@ export class DescribedGroup {
     return [...members].flatMap(({ topics, assigned = [] }) => [...topics, ...assigned.map(({ topic }) => topic)]);
   }
 
-  add({ groupState, groupEpoch, members }: GroupDescription, sighting: Sighting): void {
+  add({ groupState, groupEpoch, protocolType, members }: GroupDescription, sighting: Sighting): void {
     const before = this.latest;
     const isRebalancing = !SETTLED_STATES.includes(groupState);
     if (before) {
@@ -97,7 +97,7 @@ export class DescribedGroup {
       if (isNew) this.rebalances.addAt(sighting.time, sighting.exchange);
     }
     this.rebalancingSince = isRebalancing ? (this.rebalancingSince ?? sighting) : undefined;
-    this.latest = { ...sighting, groupState, members, ...(groupEpoch !== undefined && { groupEpoch }) };
+    this.latest = { ...sighting, groupState, protocolType, members, ...(groupEpoch !== undefined && { groupEpoch }) };
     if (members.some(({ assigned }) => assigned?.length)) this.lastOwners = members;
     this.memberCounts.add(sighting.time, members.length, sighting.exchange);
     this.error = undefined;

@@ -31,6 +31,8 @@ export interface GroupDescription {
   groupState: string;
   /** Classic groups don't show theirs. */
   groupEpoch?: number;
+  /** Only for a classic group: `consumer`, `connect` or another. It's empty if no member has ever joined. */
+  protocolType?: string | undefined;
   authorizedOperations?: number | undefined;
   members: DescribedMember[];
 }
