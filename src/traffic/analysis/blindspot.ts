@@ -7,6 +7,8 @@ const HIDES_CLIENT = {
   "lost-bytes": true,
   "one-direction": true,
   damaged: true,
+  /** A wrong size or correlation ID, with which the other side can't find a message. */
+  "framing-mistake": true,
   /** TLS that may carry Kafka. */
   tls: true,
   /** Bytes without a request, at an address that is known as a broker's. */

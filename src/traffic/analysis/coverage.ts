@@ -101,7 +101,7 @@ export class Coverage {
 
   *#inExchanges({ counts }: Dissection, matchedIds: ReadonlySet<string>): Generator<Blindspot> {
     for (const { text, details, isFault } of this.#mistakes.notes())
-      yield (isFault ? faultOf : noteOf)("mistake", text, details);
+      yield isFault ? faultOf("framing-mistake", text, details) : noteOf("mistake", text, details);
     if (this.#damaged > 0) {
       const more = this.#damaged > MAX_LISTED ? [`and ${this.#damaged - MAX_LISTED} more`] : [];
       yield faultOf(

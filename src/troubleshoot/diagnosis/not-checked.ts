@@ -11,8 +11,8 @@ import { theClients } from "./words.ts";
 const TREND_SECONDS = 15;
 /** With default settings, a slow consumer only leaves its group after 5 minutes. */
 const REBALANCE_SECONDS = 600;
-/** Every capture has edges, mistakes are findings, and other TLS is no concern of the user's. */
-const NOT_LISTED: readonly Blindspot["kind"][] = ["edges", "mistake", "other-tls"];
+/** Every capture has edges, mistakes are findings, and other TLS isn't what the user asked about. */
+const NOT_LISTED: readonly Blindspot["kind"][] = ["edges", "mistake", "framing-mistake", "other-tls"];
 
 /** What a report calls its traffic. A run is a test behind the tap. */
 export type TrafficSource = "capture" | "run";
@@ -30,14 +30,12 @@ export function listTrafficGaps(ledger: Ledger, notRead: readonly Blindspot[], s
   ];
 }
 
-function toGap({ kind, text, details, isFault, mayHideClient }: Blindspot): Gap {
+function toGap({ kind, text, details, mayHideClient }: Blindspot): Gap {
   const line = (details.length > 0 ? `${text} (${details[0]})` : text).replace(
     "Use --tree",
     "Use kwire capture --tree",
   );
-  // A mistake that breaks a frame is a fault: what follows it may not have been read.
-  const isMajor = mayHideClient || (kind === "mistake" && isFault);
-  return { text: NOT_LISTED.includes(kind) ? undefined : line, allows: isMajor ? "incomplete" : "clean" };
+  return { text: NOT_LISTED.includes(kind) ? undefined : line, allows: mayHideClient ? "incomplete" : "clean" };
 }
 
 function* listMajorGaps(ledger: Ledger, source: TrafficSource): Generator<Gap> {

@@ -8,18 +8,21 @@ export const PCAP_HEAD: Buffer = Buffer.from("d4c3b2a1020004000000000000000000ff
 export class TcpScript {
   readonly #next: Record<"client" | "broker", number>;
   readonly #port: number;
+  readonly #brokerPort: number;
   /** In microseconds since 1970. Connections can share it. */
   readonly clock: { time: number };
 
   constructor(
-    { port = 50_000, sequence = 1000 + 7919 * port, clock = { time: 1.7e15 } } = {} as {
+    { port = 50_000, brokerPort = 9092, sequence = 1000 + 7919 * port, clock = { time: 1.7e15 } } = {} as {
       port?: number;
+      brokerPort?: number;
       sequence?: number;
       clock?: { time: number };
     },
   ) {
     this.#next = { client: sequence, broker: sequence };
     this.#port = port;
+    this.#brokerPort = brokerPort;
     this.clock = clock;
   }
 
@@ -48,7 +51,7 @@ export class TcpScript {
     packet.writeUInt32BE(0x4500_0000 + 40 + data.length, 16);
     packet.set([64, 6, 0, 0, 10, 0, 0, isClient ? 7 : 1, 10, 0, 0, isClient ? 1 : 7], 24);
     packet.writeUInt16BE(this.#port, isClient ? 36 : 38);
-    packet.writeUInt16BE(9092, isClient ? 38 : 36);
+    packet.writeUInt16BE(this.#brokerPort, isClient ? 38 : 36);
     packet.writeUInt32BE(this.#next[from] >>> 0, 40);
     if (flags & ACK) packet.writeUInt32BE(this.#next[isClient ? "broker" : "client"] >>> 0, 44);
     packet.set([0x50, flags, 0xff, 0xff], 48);

@@ -119,7 +119,8 @@ export async function runCapture(
   if (!traffic.hasPackets && terminal.exitCode !== 0) return;
   const { coverage } = traffic;
   const notRead = traffic.blindspots({ address: filter.address });
-  if (notRead.some(({ isFault }) => isFault)) terminal.exitCode = BAD_INPUT;
+  // The check of an upgrade knows which traffic matters to it.
+  if (options.upgradeTo === undefined && notRead.some(({ isFault }) => isFault)) terminal.exitCode = BAD_INPUT;
   await output.end(notRead);
   if (coverage.exchanges > 0 && !hasMatch)
     terminal.note(["No exchange matches the filters.", ...nearNames.questions()].join(" "));

@@ -49,11 +49,7 @@ export function clusterReportOf(
     ...fileGaps,
     ...choiceGaps,
     ...(connection ? listConnectionGaps(connection) : []),
-    ...(hasCluster
-      ? [...gapsIn(ledger, withProblem, undecided)].map(
-          ({ text, isMajor }): Gap => ({ text, allows: isMajor ? "incomplete" : "clean" }),
-        )
-      : [explainMissingCluster(ledger)]),
+    ...(hasCluster ? gapsIn(ledger, withProblem, undecided) : [explainMissingCluster(ledger)]),
   ];
   if (hasBacklog || undecided.length > 0) gaps.push({ allows: "unproven" });
   const result = decideResult([...findings, ...gaps]);
