@@ -2,11 +2,12 @@
 
 export { recordsError } from "./check-records.ts";
 export { type LogEvent, type LogNote, noteText } from "./log-event.ts";
-export { checkFolderName, isPartitionName, type LogFile, parseLogName, TRANSIENT } from "./log-file.ts";
+export { checkFolderName, isPartitionName, type LogFile, type LogFolder, parseLogName, TRANSIENT } from "./log-file.ts";
 export { isFiltering, type LogFilter, type LogMatcher, logMatcher, parseProducerId } from "./log-filter.ts";
 export { readFile, readFolder } from "./read-folder.ts";
 export { type LogBatch, readLog } from "./read-log.ts";
 export { type LogOptions, readPartition } from "./read-partition.ts";
 export { RecordDecoder } from "./record-decoder.ts";
+export { RecoveryPoints } from "./recovery-points.ts";
 export { isDamaged, markerOf, PROBLEM_NAMES, type SegmentBatch } from "./segment-batch.ts";
 export type { SegmentTotals } from "./segment-totals.ts";

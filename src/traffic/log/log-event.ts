@@ -1,6 +1,6 @@
 import type { KwireError } from "../../core/error/index.ts";
 import { counted } from "../../core/text/index.ts";
-import type { LogFile } from "./log-file.ts";
+import { type LogFile, RECOVERY_POINTS } from "./log-file.ts";
 import type { LogMatcher } from "./log-filter.ts";
 import type { RecordDecoder } from "./record-decoder.ts";
 import type { SegmentBatch } from "./segment-batch.ts";
@@ -27,15 +27,26 @@ export type LogNote =
         | "unfinished-index"
         | "uncompared-index"
         | "unused-index"
+        | "unread-checkpoint"
         | "many-transactions";
     }
   | { kind: "changed"; error: KwireError }
   | { kind: "unusual-index" | "unknown-record"; offset: bigint }
+  | { kind: "missing-folders"; partitions: readonly string[] }
+  | ({ kind: "short-partition" } & Shortfall)
   | { kind: "assumed-topic"; topic: string }
   | { kind: "open-transaction"; producerId: bigint; offset: bigint; others: number; isFolder: boolean }
   | { kind: "future-timestamp"; offset: bigint; timestamp: bigint };
 
+/** A partition that ends before its recovery point. Without segments, it has no `endOffset`. */
+type Shortfall = { endOffset: bigint | undefined; recoveryPoint: bigint };
+
 const YEAR_MS = 31_556_952_000n;
+
+/** Says where a partition ends, and where it should. */
+export function shortfallText({ endOffset, recoveryPoint }: Shortfall): string {
+  return `expected the end offset ${recoveryPoint} from ${RECOVERY_POINTS}, got ${endOffset ?? "no segments"}`;
+}
 
 /** Returns the sentences for a note. */
 export function noteText(note: LogNote): string {
@@ -52,6 +63,14 @@ export function noteText(note: LogNote): string {
       return "Its indexes weren't compared with it after the damage.";
     case "unused-index":
       return "Read from its start, because its offset index is missing or doesn't fit.";
+    case "unread-checkpoint":
+      return "Can't be read, so kwire may miss lost records at the end of a partition.";
+    case "missing-folders": {
+      const others = note.partitions.length > 1 ? ` and ${counted(note.partitions.length - 1, "other partition")}` : "";
+      return `No folder for \`${note.partitions[0]}\`${others} that this file lists. Records may be missing, unless you copied only some folders, or the broker has just moved or deleted them.`;
+    }
+    case "short-partition":
+      return `Records may be missing: ${shortfallText(note)}. That isn't an error without .kafka_cleanshutdown, because the files of a running broker can be inconsistent. Compare the partition with another replica or a backup.`;
     case "many-transactions":
       return `Only ${MAX_TRANSACTIONS} open transactions were followed. The others have an unknown outcome.`;
     case "changed":

@@ -40,6 +40,18 @@ export interface LogFile extends LogName, CaptureFile {
   sibling?(ending: string): LogFile;
 }
 
+/** A folder, such as a log directory or a partition in it. */
+export interface LogFolder {
+  /** The folder itself, for the events that concern it as a whole. */
+  self: LogFile;
+  /** Sorted by name. */
+  files: readonly LogFile[];
+  /** The names of all that is in it, including folders. */
+  names: readonly string[];
+  /** Returns a file next to the folder, whether it exists or not. */
+  sibling(name: string): LogFile;
+}
+
 const KINDS: readonly [name: RegExp, kind: LogKind][] = [
   [/^\d+\.log$/, "segment"],
   [/^(?:\d{20}-\d{10}|bootstrap)\.checkpoint$/, "snapshot"],
@@ -63,6 +75,9 @@ const COMPRESSED_BATCHES =
 
 /** Tiered storage keeps indexes here, without their segments. */
 export const REMOTE_CACHE = "remote-log-index-cache";
+
+/** This file of a log directory says how far each partition was flushed. */
+export const RECOVERY_POINTS = "recovery-point-offset-checkpoint";
 
 /** An index of a full segment has 10 MB by default. */
 const MAX_WHOLE_BYTES = 1 << 26;

@@ -1,14 +1,33 @@
 import { readEntries } from "./log-entries.ts";
 import type { LogEvent } from "./log-event.ts";
-import { asDamage, damageAt, findUncompressedName, type LogFile, REMOTE_CACHE, readWhole } from "./log-file.ts";
+import {
+  asDamage,
+  damageAt,
+  findUncompressedName,
+  type LogFile,
+  type LogFolder,
+  REMOTE_CACHE,
+  readWhole,
+} from "./log-file.ts";
 import { isFiltering } from "./log-filter.ts";
 import { type LogOptions, readPartition } from "./read-partition.ts";
+import type { RecoveryPoints } from "./recovery-points.ts";
 
 /** Entries are passed on in lists of this length. */
 const MAX_EVENTS = 1000;
 
 /** Reads the segments and snapshots of one folder, and checks its other files. With a filter, it only reads batches. */
-export async function* readFolder(files: readonly LogFile[], options: LogOptions): AsyncGenerator<LogEvent[]> {
+export async function* readFolder(
+  folder: LogFolder,
+  options: LogOptions,
+  recoveryPoints: RecoveryPoints,
+): AsyncGenerator<LogEvent[]> {
+  if (isFiltering(options.filter ?? {})) return yield* readFiles(folder.files, options);
+  yield* recoveryPoints.checkEnd(folder, readFiles(folder.files, options));
+  yield* recoveryPoints.findMissingFolders(folder);
+}
+
+async function* readFiles(files: readonly LogFile[], options: LogOptions): AsyncGenerator<LogEvent[]> {
   const isChecking = !isFiltering(options.filter ?? {});
   const segments = files.filter(({ kind, baseOffset }) => kind === "segment" && baseOffset !== undefined);
   const numbers = new Set(segments.map(({ baseOffset }) => baseOffset));

@@ -264,6 +264,21 @@ describe("next to a running broker", () => {
     },
   );
 
+  const flushed = { "recovery-point-offset-checkpoint": "0\n1\norders 0 3\n", 0: batchAt(0) };
+
+  test("missing records are only a note if the broker starts during the check", async () => {
+    const folder = folderWith({ ...flushed, ".kafka_cleanshutdown": "" });
+    beforeOpening("0.log", () => fs.rmSync(join(folder, ".kafka_cleanshutdown")));
+    expect(await log(folder)).toEqual({ code: 0, text: expect.stringContaining("Records may be missing") });
+  });
+
+  test("a newest segment that changes in the middle of a batch has no known end", async () => {
+    const folder = folderWith(flushed);
+    const path = join(folder, "orders-0", `${"0".repeat(20)}.log`);
+    beforeOpening("0.log", () => fs.appendFileSync(path, batchAt(1).subarray(0, 40)));
+    expect(await log(folder)).toEqual({ code: 0, text: expect.not.stringContaining("Records may be missing") });
+  });
+
   test("compaction replaces a segment after its indexes were read", async () => {
     const path = join(copyOf("java-txn-0"), `${TWO}.log`);
     beforeOpening("2.log", () => fs.writeFileSync(path, fs.readFileSync(path).subarray(0, 78)));

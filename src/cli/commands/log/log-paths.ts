@@ -2,7 +2,14 @@ import { type Dirent, lstatSync, realpathSync, type Stats, statSync } from "node
 import { dirname, join, resolve } from "node:path";
 import { KwireError } from "../../../core/error/index.ts";
 import { listFolderEntries } from "../../../live/folders/index.ts";
-import { checkFolderName, isPartitionName, type LogFile, parseLogName, TRANSIENT } from "../../../traffic/log/index.ts";
+import {
+  checkFolderName,
+  isPartitionName,
+  type LogFile,
+  type LogFolder,
+  parseLogName,
+  TRANSIENT,
+} from "../../../traffic/log/index.ts";
 import { limitZeros } from "../../io/endless-zeros.ts";
 import { expectKind } from "../../io/file-kind.ts";
 import { fileError } from "../../io/input.ts";
@@ -10,7 +17,7 @@ import { readChunks } from "../../io/read-chunks.ts";
 import type { Terminal } from "../../io/terminal.ts";
 
 /** The files of one folder, or why it can't be used. */
-export type Listed = { path: string; files: LogFile[] } | { path: string; error: KwireError };
+export type Listed = LogFolder | { path: string; error: KwireError };
 
 /** Whether a path is a folder. */
 export function isFolder(path: string): boolean {
@@ -32,7 +39,12 @@ export function* walk(terminal: Terminal, path: string, seen: Set<string> = new 
     return;
   }
   const files = filesOf(terminal, path, entries);
-  yield { path, files };
+  yield {
+    self: logFile(terminal, path),
+    files,
+    names: entries.map(({ name }) => name),
+    sibling: (name) => unnamedFile(terminal, join(path, "..", name)),
+  };
   for (const entry of entries) {
     const folder = join(path, entry.name);
     if (isLostPartition(path, entry)) yield { path: folder, error: brokenLinkError(folder) };
@@ -73,11 +85,7 @@ export function logFile(terminal: Terminal, path: string): LogFile {
       if (isPipe || stats === null) return "";
       return stats && `${stats.ino} ${stats.size} ${stats.mtimeMs}`;
     },
-    sibling(ending) {
-      const file = logFile(terminal, path.replace(TRANSIENT, "").replace(/\.\w{1,9}$/, `.${ending}`));
-      // Opening a named pipe would wait forever.
-      return file.isPipe ? { ...file, stamp: () => undefined, chunks: () => [] } : file;
-    },
+    sibling: (ending) => unnamedFile(terminal, path.replace(TRANSIENT, "").replace(/\.\w{1,9}$/, `.${ending}`)),
     async *chunks(start) {
       let isUnknown = start === 0 && named.kind === undefined;
       const chunks = readChunks(terminal, path, "a log segment", start);
@@ -88,6 +96,12 @@ export function logFile(terminal: Terminal, path: string): LogFile {
       }
     },
   };
+}
+
+/** Describes a file that the user didn't name. A named pipe counts as missing, because opening it would wait forever. */
+function unnamedFile(terminal: Terminal, path: string): LogFile {
+  const file = logFile(terminal, path);
+  return file.isPipe ? { ...file, stamp: () => undefined, chunks: () => [] } : file;
 }
 
 function entriesIn(path: string): Dirent[] {

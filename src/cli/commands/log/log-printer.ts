@@ -15,6 +15,7 @@ import {
   noteText,
   type LogOptions as ReadOptions,
   RecordDecoder,
+  RecoveryPoints,
   readFile,
   readFolder,
   recordsError,
@@ -56,6 +57,7 @@ export class LogPrinter {
   readonly #out: OutputBuffer;
   readonly #damaged = new Set<string>();
   readonly #routine = new Map<string, { text: string; others: number }>();
+  readonly #recoveryPoints = new RecoveryPoints();
   #isFolder = false;
   #output: BatchOutput | undefined;
   #batches = 0;
@@ -124,7 +126,7 @@ export class LogPrinter {
       if ("error" in folder) this.#report(folder.path, folder.error);
       else {
         count += folder.files.filter(({ kind }) => kind !== undefined).length;
-        await this.#printEvents(readFolder(folder.files, this.#reading));
+        await this.#printEvents(readFolder(folder, this.#reading, this.#recoveryPoints));
       }
     if (count === 0 && this.#damaged.size === 0)
       throw new KwireError("no Kafka log files in this folder", {

@@ -18,6 +18,9 @@ or don't fit the file's name, incomplete batches. Indexes are compared with thei
 checked. The exit code is 1 if a file is damaged or can't be read. Offset gaps, open transactions, timestamps in the
 future and files that a running broker removes are only pointed out.
 
+Each partition's end is compared with recovery-point-offset-checkpoint. After a clean shutdown, missing records are an
+error. Otherwise they are only pointed out, and so is a missing folder.
+
 With a filter, the output is the batches that have a matching record. --offset and --tree use the segment's index.
 
 Keys and values of Kafka's own topics are decoded, also in a segment that was copied to another folder. There, --key also
