@@ -3,6 +3,10 @@ import { asDamage, damageAt, type LogFile } from "./log-file.ts";
 import { type IndexEntry, type IndexKind, REBUILD, readIndex } from "./log-index.ts";
 import type { SegmentBatch } from "./segment-batch.ts";
 
+/** What to do about an entry after the end of its segment. The index may be the only evidence of a loss. */
+const KEEP =
+  "records may be missing at the end of the segment. Keep its indexes, and compare it with another replica or a backup";
+
 /** Compares an index with the batches of its segment while they are read. */
 export class IndexCheck {
   readonly file: LogFile;
@@ -50,8 +54,9 @@ export class IndexCheck {
     if (entry && this.#isComparing) {
       const position = entry === this.#next ? entry.position : undefined;
       const found = lastOffset === undefined ? "it is empty" : `it ends at offset ${lastOffset}`;
-      if (position === undefined) this.#fail(entry, `expected this offset in ${this.#segment}, but ${found}`);
-      else this.#failPosition(entry, position < size ? "got other bytes" : `but it has ${size} bytes`);
+      if (position === undefined) this.#fail(entry, `expected this offset in ${this.#segment}, but ${found}`, KEEP);
+      else if (position < size) this.#failPosition(entry, "got other bytes");
+      else this.#failPosition(entry, `but it has ${size} bytes`, KEEP);
     }
     while (this.#next && !this.error) this.#advance();
   }
@@ -113,11 +118,11 @@ export class IndexCheck {
     return this.#next;
   }
 
-  #failPosition(entry: IndexEntry, found: string): void {
-    this.#fail(entry, `expected its batch at position ${entry.position} of ${this.#segment}, ${found}`);
+  #failPosition(entry: IndexEntry, found: string, hint = REBUILD): void {
+    this.#fail(entry, `expected its batch at position ${entry.position} of ${this.#segment}, ${found}`, hint);
   }
 
-  #fail({ offset, lastOffset }: IndexEntry, reason: string): void {
-    this.error ??= damageAt(`entry for offset ${offset ?? lastOffset}`, reason, REBUILD);
+  #fail({ offset, lastOffset }: IndexEntry, reason: string, hint = REBUILD): void {
+    this.error ??= damageAt(`entry for offset ${offset ?? lastOffset}`, reason, hint);
   }
 }

@@ -118,3 +118,13 @@ test("a filter compares nothing", async () => {
   const folder = folderWith({ ...STOPPED, ...checkpoint("orders 0 3", "pay 0 1"), 0: batchesAt(0, 1) });
   expect(await log(folder, "--offset", "0")).toEqual({ code: 0, text: expect.not.stringContaining(CHECKPOINT) });
 });
+
+test.each([
+  ["0.timeindex", "00000000000003e800000002", "Keep its indexes"],
+  ["0.index", "0000000200000092", "Keep its indexes"],
+  ["0.index", "0000000200000091", "delete the segment's .index"],
+])("only an index that points past the end is evidence: %s with %s", async (name, entry, advice) => {
+  const { text, code } = await log(folderWith({ 0: batchesAt(0, 1), [name]: Buffer.from(entry, "hex") }));
+  expect(text.match(/Keep its indexes|delete the segment's \.index/g)).toEqual([advice]);
+  expect(code).toBe(1);
+});
