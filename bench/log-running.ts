@@ -1,5 +1,5 @@
 // `node bench/log-running.ts [RUNS]`: runs `kwire log` on the folder of a running broker with 1 MB segments, retention,
-// compaction and transactions. Every run should exit with 0. You need the built package, Java and Maven.
+// compaction and transactions. No run should find damage or a loss. You need the built package, Java and Maven.
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,11 +16,12 @@ const SETTINGS = [
   "log.initial.task.delay.ms=0",
   "log.cleaner.backoff.ms=100",
   "log.segment.delete.delay.ms=100",
+  "log.flush.offset.checkpoint.interval.ms=100",
 ];
 writeFileSync(extra, SETTINGS.join("\n"));
 const env = { ...process.env, KAFKA_EXTRA: extra, KAFKA_HEAP: "384m", KAFKA_REQUEST_LOG: "0" };
 
-/** Returns whether kwire called something damaged. */
+/** Returns whether kwire called something damaged or missing. */
 function check(title: string): boolean {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
@@ -34,8 +35,9 @@ function check(title: string): boolean {
   console.log(
     `${title}: exit ${status}, ${total}; ${gone ? 1 + Number(others) : 0} went away, ${changed} changed, ${gaps} with gaps`,
   );
-  if (status !== 0) console.log(stderr);
-  return status !== 0;
+  const isAlarm = status !== 0 || stderr.includes("Records may be missing");
+  if (isAlarm) console.log(stderr);
+  return isAlarm;
 }
 
 execFileSync(BROKER, ["start", directory, "--port", "0"], { env, stdio: "inherit" });

@@ -12,6 +12,7 @@ export const SHORT_SESSION: readonly string[] = ["broker.session.timeout.ms=2000
 export interface FreshKafka extends Disposable {
   address: string;
   command: string[];
+  logDirectory: string;
 }
 
 /** Chooses free ports and an empty folder. `settings` are more lines for the broker's properties. */
@@ -24,6 +25,7 @@ export async function prepareKafka(version: string, settings: readonly string[] 
   return {
     address: `127.0.0.1:${port}`,
     command: ["env", ...variables, BROKER_SCRIPT, "run", directory, "--port", `${port}`],
+    logDirectory: join(directory, "data"),
     [Symbol.dispose]: () => rmSync(directory, { recursive: true, force: true }),
   };
 }

@@ -1,5 +1,7 @@
 // kwire starts a real Kafka, stops it with both signals, and reads its data back.
 
+import { readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { prepareKafka, SHORT_SESSION } from "../../../bench/durability/fresh-kafka.ts";
 import { NEWEST_RELEASE } from "../../../scripts/catalog/releases.ts";
@@ -21,4 +23,13 @@ test("keep-records, continue-offsets, keep-topics, keep-commits, keep-sequences,
   const { checks, restarts } = JSON.parse(stdout);
   expect(checks).toEqual([...DURABILITY_CHECKS, ...RESTARTED_USES].map(({ id }) => ({ id, result: "pass" })));
   expect({ code, restarts }).toEqual({ code: 0, restarts: 4 });
+
+  // These restarts leave a real log directory, in which `kwire log` must tell a loss from what the broker did itself.
+  const sound = await kwire(["log", kafka.logDirectory]);
+  expect(sound).toMatchObject({ code: 0, stderr: expect.not.stringContaining("recovery-point") });
+  const offsets = readdirSync(kafka.logDirectory).filter((name) => name.startsWith("__consumer_offsets-"));
+  for (const folder of offsets.map((name) => join(kafka.logDirectory, name)))
+    for (const name of readdirSync(folder)) rmSync(join(folder, name));
+  const emptied = await kwire(["log", kafka.logDirectory]);
+  expect(emptied).toMatchObject({ code: 1, stderr: expect.stringContaining("checkpoint, got no segments") });
 }, 300_000);
