@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { encodeBatch } from "../../../src/core/records/index.ts";
@@ -112,6 +113,12 @@ test.each([
   const { text, code } = await log(join(folder, path));
   expect(text.match(/Can't be read|end offset|No folder/g)).toEqual(["Can't be read"]);
   expect(code).toBe(expected);
+});
+
+test.skipIf(process.platform === "win32")("a named pipe isn't opened as the checkpoint", async () => {
+  const folder = folderWith({ 0: batchesAt(0) });
+  execFileSync("mkfifo", [join(folder, CHECKPOINT)]);
+  expect(await log(folder)).toEqual({ code: 0, text: expect.not.stringContaining(CHECKPOINT) });
 });
 
 test("a filter compares nothing", async () => {
