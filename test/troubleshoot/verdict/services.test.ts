@@ -133,10 +133,13 @@ describe("the verdict on a group's results", () => {
     [{}, "start commit10", "passed"],
     [{ faults: [`${KILL} skip=9 optional`, FAILED_COMMIT] }, SAFE, "passed"],
     [{ faults: [KILL], expect: [EACH] }, RESTARTED, "passed"],
-    [{ faults: [KILL], expect: ["lag billing = 0"] }, "start commit5 start commit10", "passed"],
+    [{ faults: [KILL], expect: ["lag billing = 0"] }, "start commit5 start commit10", "unknown"],
+    [{ faults: [KILL], expect: ["lag billing = 0"] }, RESTARTED, "unknown"],
+    [{ expect: ["count invoices <= 10"] }, "start 0-9 commit10", "unknown"],
+    [{ expect: ["lag billing = 0"] }, SAFE, "passed"],
     [{ expect: ["count inv* >= 1"] }, "start 0-9 commit10", "passed"],
     [{ expect: ["keys invoices = 9"] }, "start 0-9 commit10", "passed"],
-    [{ expect: ["lag bill* = 0"] }, "start 0-9 commit10", "passed"],
+    [{ expect: ["lag bill* = 0"] }, "start 0-9 commit10", "unknown"],
     [{ expect: ["count orders = 10"] }, "start 0-9 commit10", "unknown"],
     [{ onlyTopics: ["invoices"] }, "start 0-9 commit10", "unknown"],
     [{}, "start 0-6 dlq6-10 commit10", "passed"],
@@ -208,7 +211,9 @@ test.each([
   ["crash-before-delivery", "start commit5 start commit10", "passed"],
   ["unknown-producer", SAFE, "unknown"],
 ])("if a rule of %s doesn't hit in %s, the verdict is %s", async (scenario, steps, verdict) => {
-  expect((await play(steps, { scenario, expect: ["lag billing <= 10"] }).finalReport()).verdict).toBe(verdict);
+  const { watch, finalReport } = play(steps, { scenario, expect: ["lag billing <= 10"] });
+  watch.run.hasCheckResult = true;
+  expect((await finalReport()).verdict).toBe(verdict);
 });
 
 test("a test that exceeds its time limit fails", () => {

@@ -1,7 +1,7 @@
 import { sumOf } from "../../../core/collections/index.ts";
 import { amount, amountOf, capital, named } from "../../../core/text/index.ts";
 import { shellQuoted } from "../../advice/index.ts";
-import { listOutputs } from "../plan/expectation.ts";
+import { isDemanded } from "../plan/expectation.ts";
 import { fitsAny } from "../plan/name-patterns.ts";
 import type { Evidence, Remark } from "../remarks.ts";
 import { type GroupWork, inputCountOf } from "./group-work.ts";
@@ -24,7 +24,7 @@ export function* outputRemarks(work: GroupWork, evidence: Evidence, wasEnded: bo
     else if (!hasCheckResult) yield ["limit", describeSink(work)];
     return;
   }
-  const outputs = work.outputs.filter((topic) => !isExpected(topic, evidence));
+  const outputs = needsProof ? work.outputs : work.outputs.filter((topic) => !isExpected(topic, evidence));
   if (outputs.length === 0) return;
   const topics = named("topic", outputs);
   if (outputs.length < work.outputs.length)
@@ -44,12 +44,13 @@ export function* outputRemarks(work: GroupWork, evidence: Evidence, wasEnded: bo
   else yield ["limit", `Whether each input of ${group} has its output. ${details}`];
 }
 
-/** Whether the tester has said how to judge a group's results, or has left its topics out. */
-function isCovered({ group, topics, outputs }: GroupWork, { criteria, hasCheckResult, isJudged }: Evidence): boolean {
+/**
+ * Whether the tester has said how to judge a group's results, or has left its topics out.
+ * A `lag` expectation doesn't count, because a service that commits too early always has a lag of 0.
+ */
+function isCovered({ topics, outputs }: GroupWork, { criteria, hasCheckResult, isJudged }: Evidence): boolean {
   if (hasCheckResult || ![...topics, ...outputs].some(isJudged)) return true;
-  return criteria.expectations.some((one) =>
-    one.kind === "lag" ? fitsAny(group, [one.group]) : outputs.some((topic) => fitsAny(topic, listOutputs(one))),
-  );
+  return outputs.some((topic) => isDemanded(topic, criteria.expectations));
 }
 
 function suggestExpectation(work: GroupWork, { tally, criteria }: Evidence): string {

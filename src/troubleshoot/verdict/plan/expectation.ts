@@ -1,4 +1,5 @@
 import { KwireError } from "../../../core/error/index.ts";
+import { fitsAny } from "./name-patterns.ts";
 
 /** What a tester expects at the end of a run. Names can have `*`. */
 export type Expectation = { text: string } & (
@@ -52,6 +53,11 @@ export function listOutputs(expectation: Expectation): string[] {
 export function listDemandedTopics(expectation: Expectation): string[] {
   if (expectation.kind === "each") return expectation.outputs;
   return expectation.kind === "count" && expectation.range[0] > 0 ? expectation.topics : [];
+}
+
+/** Whether an expectation would notice missing records in a topic. A lag, an upper limit and the input of `each` don't. */
+export function isDemanded(topic: string, expectations: readonly Expectation[]): boolean {
+  return fitsAny(topic, expectations.flatMap(listDemandedTopics));
 }
 
 function expectationIn(text: string): Expectation | undefined {
