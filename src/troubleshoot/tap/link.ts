@@ -331,6 +331,7 @@ export class Link {
       case "next-request":
         return this.#pause(ms);
       case "silence":
+        return this.#io.observer?.silence?.();
       case "message":
         return;
       default:

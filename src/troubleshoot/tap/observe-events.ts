@@ -15,6 +15,7 @@ export interface TapListener extends TrafficListener {
   /** Returns what watches the broker's side of a new connection. Only one listener can have it. */
   watchWrites?(connection: ClientConnection): WriteObserver;
   addOutage?(time: number): void;
+  addUnreachable?(): void;
 }
 
 /** Limits the copies of requests that wait for their response, in all connections together. */
@@ -38,7 +39,11 @@ export function observeEvents(listeners: readonly TapListener[], names: TopicNam
     for (const kafka of [...open].sort((a, b) => b.heldBytes - a.heldBytes))
       if (dissector.waitingBytes > MAX_WAITING_BYTES / 2) kafka.dropWaiting();
   };
+  const unreachable = (): void => {
+    for (const listener of listeners) listener.addUnreachable?.();
+  };
   return {
+    unreachable,
     refuse: dissector.refuse.bind(dissector),
     outage(time) {
       for (const listener of listeners) listener.addOutage?.(time);
@@ -49,6 +54,7 @@ export function observeEvents(listeners: readonly TapListener[], names: TopicNam
       open.add(kafka);
       return {
         writes: listeners.find(({ watchWrites }) => watchWrites)?.watchWrites?.(connection),
+        silence: unreachable,
         frame(piece, time, rule) {
           connection.sentBytes[piece.direction === "request" ? "client" : "broker"] += piece.bytes.length;
           if (piece.kind === "token") for (const listener of listeners) listener.addToken?.(connection, piece, time);

@@ -10,6 +10,8 @@ export interface TapObserver {
   refuse(client: Endpoint, broker: Endpoint, time: number, how: "reset" | "silence"): void;
   /** A rule keeps a port closed, so the tap doesn't see who tries to connect. Called repeatedly during the outage. */
   outage?(time: number): void;
+  /** A rule has taken a broker down, even if its port is still open. Called repeatedly during the outage. */
+  unreachable?(): void;
 }
 
 /** Watches one connection. If it throws, the connection is closed. */
@@ -21,6 +23,8 @@ export interface ConnectionObserver {
    * @param rule the rule that hit the exchange, or `sequence guard`. For Fetch and Metadata, only the response may have it.
    */
   frame(piece: RequestPiece | ResponsePiece | TokenPiece, time: number, rule: string | undefined): void;
+  /** A rule has silenced the connection, so its broker never responds again. */
+  silence?(): void;
   /** If the tap closes a connection, that counts as the broker. */
   close(closing: {
     how: "closed" | "reset" | "capture-ended";

@@ -28,8 +28,10 @@ export interface OutageOptions {
   links(): Iterable<Victim>;
   /** The brokers that a port leads to. An ID is undefined if the tap doesn't know it. */
   nodeIdsOf(port: string): (number | undefined)[];
-  /** Runs again and again while a broker is down. */
+  /** Runs again and again while a port is closed. */
   onOutage(time: number): void;
+  /** Runs again and again while a broker is down, even if no client has met the outage. */
+  onUnreachable(): void;
 }
 
 /**
@@ -75,14 +77,17 @@ export class Outages {
   }
 
   #check(): void {
-    const { ports, links, nodeIdsOf, onOutage } = this.#options;
+    const { ports, links, nodeIdsOf, onOutage, onUnreachable } = this.#options;
     const time = microseconds();
     this.#started = this.#started.filter(({ end }) => end > time);
     if (this.#started.length > 0 || this.#rules.some((rule) => rule.parsed.isInTime(time, rule.start)))
       for (const link of links()) if (link.isOpen && this.refuses(link.nodeId(), link.clientId)) link.cut();
     const isDown = (nodeId: number | undefined): boolean =>
       this.#hasStarted(nodeId) || this.#rulesFor(nodeId, time).some(({ hits }) => hits > 0);
+    const isSelected = (nodeId: number | undefined): boolean =>
+      this.#hasStarted(nodeId) || this.#rulesFor(nodeId, time).length > 0;
     ports.setAccepting((name) => {
+      if (nodeIdsOf(name).some(isSelected)) onUnreachable();
       const isClosed = nodeIdsOf(name).every(isDown);
       if (isClosed) onOutage(time);
       return !isClosed;

@@ -55,7 +55,7 @@ export async function startTap(options: TapOptions): Promise<Tap> {
   const views =
     options.watch === false ? undefined : { watch: new TapWatch(names), recent: new RecentExchanges(names) };
   if (views) await loadCodecs();
-  views?.watch.begin(criteria);
+  views?.watch.begin(criteria, "keys");
   const observer = views && observeEvents([views.watch, views.recent], names, false);
   const tap = await startObservedTap({ ...options, faults: rules }, observer);
   const watched = (): NonNullable<typeof views> => {

@@ -91,6 +91,7 @@ export class TapServer {
       links: () => this.#pool.links,
       nodeIdsOf: (name) => this.#targetsOf(name).map((to) => this.#nodeIdAt(name, to)),
       onOutage: (time) => observer?.outage?.(time),
+      onUnreachable: () => observer?.unreachable?.(),
     });
   }
 

@@ -4,10 +4,15 @@ const ONLY_PRODUCERS_AND_CONSUMERS =
   /^(?:Produce|InitProducerId|TxnOffsetCommit|\w*Heartbeat|JoinGroup|(?:Share)?Fetch)$/;
 const BEFORE_FIRST_RECORD = /^(?:ApiVersions|Sasl\w+|Metadata|FindCoordinator|OffsetFetch|ListOffsets)$/;
 const TOPIC_LOOKUP = "Metadata of named topics";
+const MAX_TOPICS = 20_000;
 
 /** Tells admin clients from producers and consumers, also from those that a fault stops before their first record. */
 export class ClientRoles {
   hasProducerOrConsumer = false;
+  /** `started` means that a producer has asked for its ID, and none has sent a write. */
+  producers: "none" | "started" | "writing" = "none";
+  /** The topics that Metadata requests have named. */
+  readonly lookedUp: Set<string> = new Set();
   #endsInOutage = false;
   /** The steps before a first record that clients have tried, and whether any try got past the faults. */
   readonly #steps = new Map<string, boolean>();
@@ -16,10 +21,14 @@ export class ClientRoles {
     const { outcome, injected, errors } = exchange;
     const apiName = exchange.apiName ?? "";
     this.hasProducerOrConsumer ||= ONLY_PRODUCERS_AND_CONSUMERS.test(apiName);
+    if (apiName === "Produce") this.producers = "writing";
+    else if (apiName === "InitProducerId" && this.producers === "none") this.producers = "started";
+    const topics = bodiesOf(exchange, "Metadata").request?.topics ?? [];
+    for (const { name } of topics) if (name && this.lookedUp.size < MAX_TOPICS) this.lookedUp.add(name);
     const hasResponse = stage === "exchange" && outcome === "response";
     if (hasResponse) this.#endsInOutage = false;
     if (this.hasProducerOrConsumer || !BEFORE_FIRST_RECORD.test(apiName)) return;
-    const step = bodiesOf(exchange, "Metadata").request?.topics?.length ? TOPIC_LOOKUP : apiName;
+    const step = topics.length > 0 ? TOPIC_LOOKUP : apiName;
     const hasPassed = hasResponse && (injected === undefined || errors.length === 0);
     this.#steps.set(step, this.#steps.get(step) || hasPassed);
   }

@@ -10,6 +10,7 @@ import { Replays } from "./groups/replays.ts";
 import { contradictsFix, followsFromDamage, harmFindingsOf } from "./harm-findings.ts";
 import type { LogComparison } from "./log/log-comparison.ts";
 import { logRemarks, restsOnLog } from "./log-remarks.ts";
+import { outageRemarks } from "./outage-remarks.ts";
 import { unusedName } from "./plan/name-patterns.ts";
 import { countsOf, recordRemarks } from "./record-remarks.ts";
 import type { Evidence, Remark, TestRun } from "./remarks.ts";
@@ -62,6 +63,7 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
       mayBeMet.flatMap(({ expectation }) => (expectation.kind === "each" ? expectation.inputs : [])),
       hasEndedProgram(trial),
     ),
+    ...outageRemarks(evidence),
     ...unseenLossRemarks(evidence),
     ...logRemarks(evidence),
     ...ruleRemarks(trial, evidence),

@@ -4,6 +4,7 @@ import { HARMS, type Harm, theClient } from "../diagnosis/index.ts";
 import { flowsOf, type Ledger } from "../ledger/index.ts";
 import type { Substitutes } from "./expectations/given-up.ts";
 import { restsOnLog } from "./log-remarks.ts";
+import { isDemanded } from "./plan/expectation.ts";
 import type { Evidence, Remark } from "./remarks.ts";
 import type { TapReport } from "./tap-report.ts";
 
@@ -111,8 +112,11 @@ function* doubtsIn({ history, tally, criteria }: Evidence): Generator<string> {
 function* limitsOf(evidence: Evidence): Generator<string> {
   const { history, tally, criteria } = evidence;
   const { hadTrouble, tooLarge, batches } = history;
-  const isCounted = criteria.expectations.some(({ kind }) => kind !== "lag");
-  if (hadTrouble && tally.sent > 0 && !isCounted)
+  const isCounted = [...history.writers.values()].some(({ partition }) =>
+    isDemanded(partition.topic, criteria.expectations),
+  );
+  // After an outage, `outageRemarks` makes a doubt of this.
+  if (hadTrouble && tally.sent > 0 && !isCounted && !evidence.hadOutage)
     yield "Records that a producer gave up or reordered before it sent them. Let your program fail if a send fails, or expect a count.";
   if (tooLarge)
     yield `The content of batches that have more than 8 MiB after decompression. The first is from ${theClient(tooLarge.client)} for ${tooLarge.partition.name}.`;

@@ -6,6 +6,7 @@ import type { GroupWork } from "./groups/group-work.ts";
 import type { Replays } from "./groups/replays.ts";
 import type { LogComparison } from "./log/log-comparison.ts";
 import type { TopicEnds } from "./log/read-ends.ts";
+import type { PlanSyntax } from "./plan/plan-syntax.ts";
 import type { Criteria } from "./plan/read-plan.ts";
 import type { RecordHistory } from "./records/record-history.ts";
 import type { Tally } from "./records/tally.ts";
@@ -28,6 +29,7 @@ export type Remark = readonly [
 /** What the tap has seen since a verdict began. */
 export interface TestRun {
   criteria: Criteria;
+  syntax: PlanSyntax;
   isJudged(topic: string): boolean;
   /** It also has the earlier tests of this tap. */
   ledger: Ledger;
@@ -36,6 +38,8 @@ export interface TestRun {
   roles: ClientRoles;
   /** By API key, the last request that the verdict needed, but couldn't read. */
   unread: Map<number, UnreadRequest>;
+  /** Whether a broker couldn't be reached at some time, even if no client tried, or the rule is gone. */
+  hadOutage: boolean;
   /** Whether the tester's own check has passed or failed. */
   hasCheckResult?: boolean;
   /** When it began, in seconds since 1970. */

@@ -12,6 +12,7 @@ import { groupWorkOf } from "./groups/group-work.ts";
 import { Replays } from "./groups/replays.ts";
 import { type Judgement, judge } from "./judge.ts";
 import { type LogAccess, lastRead, readOutputEnds } from "./last-read.ts";
+import type { PlanSyntax } from "./plan/plan-syntax.ts";
 import { type Criteria, compileTopicFilter, readPlan, type TypedPlan } from "./plan/read-plan.ts";
 import { PLAN_KEYS } from "./plan/test-plan.ts";
 import { truncationsIn } from "./record-remarks.ts";
@@ -25,6 +26,8 @@ import type { WriteObserver } from "./write-observer.ts";
 
 /** A slow broker must not hold up a test. If the offsets come late, the tap only finds fewer bypasses. */
 const MAX_NOTE_WAIT_MS = 1000;
+/** Without a response to these, a client can't use a broker. */
+const CONNECTING_APIS = /^(?:ApiVersions|Sasl\w+|Metadata)$/;
 
 /** Keeps what a verdict needs of a tap's traffic. To read compressed records, call `loadCodecs` first. */
 export class TapWatch {
@@ -40,7 +43,7 @@ export class TapWatch {
   constructor(names: TopicNames, hasSummary = true) {
     this.#hasSummary = hasSummary;
     this.ledger = new Ledger(defaultCatalog(), names, { seesBrokers: true });
-    this.run = newRun(this.ledger, readPlan({}).criteria);
+    this.run = newRun(this.ledger, readPlan({}).criteria, "flags");
     this.writes = new WriteLog(this.ledger, this.run.history);
     this.writes.isFollowed = (topic) => this.run.isJudged(topic);
     this.ledger.commits.onAccept = (entry, client) => this.run.consumers.addCommit(entry, client);
@@ -53,12 +56,15 @@ export class TapWatch {
     this.ledger.add(event);
     this.writes.add(event);
     if (event.kind === "refused") {
+      this.addUnreachable();
       this.run.consumers.addOutage(event.time / 1e6);
       this.run.roles.addOutage();
     }
     if ("exchange" in event) this.run.roles.add(event.kind, event.exchange);
     if (event.kind === "request") noteUnread(this.run, event.exchange);
     if (event.kind !== "exchange") return;
+    const { apiName, injected, received } = event.exchange;
+    if (injected !== undefined && !received && CONNECTING_APIS.test(apiName ?? "")) this.addUnreachable();
     this.run.consumers.addExchange(event.exchange);
     this.#clientsLogIn ||= event.exchange.apiName === "SaslHandshake" && event.exchange.errors.length === 0;
     if (this.#hasSummary) this.summarizer.add(event.exchange);
@@ -68,15 +74,21 @@ export class TapWatch {
     return this.writes.watch(connection);
   }
 
+  /** Notes that clients can't reach a broker, whether or not one of them tries. */
+  addUnreachable(): void {
+    this.run.hadOutage = true;
+  }
+
   addOutage(time: number): void {
+    this.addUnreachable();
     this.writes.addOutage(time / 1e6);
     this.run.roles.addOutage();
     this.run.consumers.addOutage(time / 1e6);
   }
 
   /** Starts a new verdict. */
-  begin(criteria: Criteria): void {
-    this.run = newRun(this.ledger, criteria);
+  begin(criteria: Criteria, syntax: PlanSyntax = "flags"): void {
+    this.run = newRun(this.ledger, criteria, syntax);
     this.writes.history = this.run.history;
   }
 
@@ -84,7 +96,7 @@ export class TapWatch {
    * Replaces the rules, and starts a new verdict.
    * @throws KwireError if the plan is wrong. Nothing changes then.
    */
-  startTest(faults: Faults, plan: TypedPlan): void {
+  startTest(faults: Faults, plan: TypedPlan, syntax: PlanSyntax = "keys"): void {
     checkKeys(plan, PLAN_KEYS);
     const { rules, criteria } = readPlan(plan);
     const former = faults.list();
@@ -95,7 +107,7 @@ export class TapWatch {
       throw error;
     }
     for (const fault of former) fault.remove();
-    this.begin(criteria);
+    this.begin(criteria, syntax);
   }
 
   /** Notes where the expected outputs end, to find the records that bypass the tap later. It never rejects. */
@@ -153,18 +165,20 @@ export class TapWatch {
   }
 }
 
-function newRun(ledger: Ledger, criteria: Criteria): TestRun {
+function newRun(ledger: Ledger, criteria: Criteria, syntax: PlanSyntax): TestRun {
   const consumers = new GroupWatch(ledger);
   const history: RecordHistory = new RecordHistory(() => new Replays(groupWorkOf(ledger, consumers, history.batches)));
   const start = Date.now() / 1000;
   return {
     criteria,
+    syntax,
     isJudged: compileTopicFilter(criteria),
     ledger,
     history,
     consumers,
     roles: new ClientRoles(),
     unread: new Map(),
+    hadOutage: false,
     start,
     exchangesBefore: ledger.exchanges,
     endsBefore: new Map(ledger.partitions.all.map((partition) => [partition, partition.end.last])),

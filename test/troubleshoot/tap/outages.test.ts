@@ -87,7 +87,14 @@ test("a new test ends an outage, even if it has the same rule", async () => {
 test("an outage lasts when the tap learns the node ID of its broker", () => {
   const rules = new RuleBook(1);
   const ports = { setAccepting() {} } as never;
-  const outages = new Outages({ rules, ports, links: () => [], nodeIdsOf: () => [], onOutage() {} });
+  const outages = new Outages({
+    rules,
+    ports,
+    links: () => [],
+    nodeIdsOf: () => [],
+    onOutage() {},
+    onUnreachable() {},
+  });
   let nodeId: number | undefined;
   outages.start(() => nodeId, 600_000, rules.add("Produce outage=600s").id);
   outages.close();
@@ -136,24 +143,66 @@ test("broker= selects the requests to one broker", async () => {
   expect(tap.exchanges().flatMap((one) => (one.is("Produce") ? one.decode().request!.acks : []))).toEqual([1, 1]);
 });
 
-test.each(["an outage", "a reset by the client"])(
-  "after %s, the tap still reads what the broker stored",
-  async (cause) => {
-    const held = Promise.withResolvers<Socket>();
-    using slow = await startServer((socket) => socket.once("data", () => held.resolve(socket)));
-    await using tap = await startTap({ to: slow.to, onWarning() {} });
-    const client = dial(tap.address).resume();
-    client.write(produce(1));
-    const socket = await held.promise;
-    if (cause === "an outage") tap.faults.add("down");
-    else client.resetAndDestroy();
-    await expect.poll(() => tap.exchanges(), POLL).toHaveLength(1);
-    expect(tap.report().verdict).toBe("unknown");
-    socket.write(produced(1));
-    await once(socket, "close");
-    expect(tap.report()).toMatchObject({ verdict: "passed", records: { stored: 1, unconfirmed: 1 } });
-  },
-);
+const EXPIRED =
+  "A broker couldn't be reached, so records for topic `orders` may have expired inside a producer. " +
+  'Add an expectation such as "expect": ["count orders = N"].';
+
+async function write(address: string): Promise<void> {
+  const topicData = [{ name: "orders", partitionData: [{ records: batch() }] }];
+  await ask(address, requests.Produce(9), { acks: 1, topicData });
+}
+
+test.each([
+  ["broker=2 down", [EXPIRED]],
+  ["broker=2 down since=+600s", []],
+  ["broker=7 down", []],
+])("after `%s` was added and removed without a hit, a write has the reasons %j", async (rule, reasons) => {
+  await using tap = await startTap({ to: nodes[0]!.to });
+  const [one] = await portsOf(tap);
+  const fault = tap.faults.add(rule);
+  fault.remove();
+  await write(one!);
+  expect([fault.hits, tap.report().reasons]).toEqual([0, reasons]);
+});
+
+test("an outage counts for a producer that only looks its topic up, and not for the next test", async () => {
+  await using tap = await startTap({ to: nodes[0]!.to });
+  const [one, two] = await portsOf(tap);
+  tap.startTest({ faults: ["Metadata outage=600s times=1"] });
+  await stateOf(two!);
+  await ask(one!, requests.Metadata(12), { topics: [{ name: "orders" }] });
+  expect(tap.report().reasons).toContain(EXPIRED);
+  tap.startTest();
+  await write(one!);
+  expect(tap.report().verdict).toBe("passed");
+});
+
+test("a real broker that refuses connections is an outage", async () => {
+  const gone = await startScripted(respond);
+  gone[Symbol.dispose]();
+  await using tap = await startTap({ to: `${gone.to},${nodes[0]!.to}`, onWarning() {} });
+  await write(tap.address);
+  expect(tap.report().reasons).toEqual([EXPIRED]);
+});
+
+test.each([
+  ["an outage", [EXPIRED]],
+  ["a reset by the client", []],
+])("after %s, the tap still reads what the broker stored", async (cause, reasons) => {
+  const held = Promise.withResolvers<Socket>();
+  using slow = await startServer((socket) => socket.once("data", () => held.resolve(socket)));
+  await using tap = await startTap({ to: slow.to, onWarning() {} });
+  const client = dial(tap.address).resume();
+  client.write(produce(1));
+  const socket = await held.promise;
+  if (cause === "an outage") tap.faults.add("down");
+  else client.resetAndDestroy();
+  await expect.poll(() => tap.exchanges(), POLL).toHaveLength(1);
+  expect(tap.report().verdict).toBe("unknown");
+  socket.write(produced(1));
+  await once(socket, "close");
+  expect(tap.report()).toMatchObject({ reasons, records: { stored: 1, unconfirmed: 1 } });
+});
 
 test("the report outlives the tap, and needs its watch", async () => {
   const tap = await startTap({ to: nodes[0]!.to, faults: ["Fetch silence"], seed: 7 });

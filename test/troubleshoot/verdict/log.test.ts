@@ -31,13 +31,16 @@ test("without a record, there is nothing to pass", async () => {
   expect(await finalReport()).toMatchObject({ verdict: "unknown", reasons: [expect.stringMatching(/^No record/)] });
 });
 
-test("a client that looks up a topic may be a producer, so it only passes if it outlasts an outage", async () => {
+test("a client that looks up a topic may be a producer, so it only passes an outage with a check", async () => {
   const { connect, finalReport, watch, clock } = scene(["Metadata delay=1"]);
   connect().metadata();
   watch.addOutage(clock.ms * 1000);
+  watch.run.hasCheckResult = true;
   expect((await finalReport()).verdict).toBe("unknown");
   connect().metadata();
   expect((await finalReport()).verdict).toBe("passed");
+  watch.run.hasCheckResult = false;
+  expect((await finalReport()).verdict).toBe("unknown");
 });
 
 test.each(["delay=1", "error=5 times=1"])("an admin client passes %s, and no records are checked", async (fault) => {

@@ -212,7 +212,7 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
   const trial = () => ({ rules: book.list(), seed, nodeIds: [1] });
   const report = () => watch.report(trial());
   const finalReport = async () => watch.report(trial(), await watch.conclude(trial(), broker.access));
-  const startTest = (plan: TestPlan) => watch.startTest(book, plan);
+  const startTest = (plan: TestPlan) => watch.startTest(book, plan, "flags");
   return { connect, pass, report, finalReport, startTest, broker, book, clock, watch };
 }
 

@@ -28,7 +28,9 @@ describe("after a failure that the client can't tell apart", () => {
     ["silence after", 2],
     ["error=REQUEST_TIMED_OUT after", 2],
   ])("a retry after `%s` writes %i records twice", (rule, count) => {
-    const { connect, report, broker } = scene([`Produce ${rule} times=1`]);
+    const { connect, report, broker, watch } = scene([`Produce ${rule} times=1`]);
+    // Silence is an outage, which only passes with a check.
+    watch.run.hasCheckResult = rule.startsWith("silence");
     connect().send(["a", "b"], { compression: "gzip" }).close("client");
     connect().send(["a", "b", "c"], { compression: "gzip" });
     expect([broker.logs[0]!.length - 3, report().records.writtenTwice]).toEqual([count, count]);

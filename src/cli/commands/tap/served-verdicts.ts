@@ -48,9 +48,9 @@ export class ServedVerdicts {
   /** Starts a new verdict with the same rules and expectations. The rules count from 0 again. */
   restartTest(): Promise<void> {
     return this.#inTurn(() => {
-      const { criteria } = this.#watch.run;
+      const { criteria, syntax } = this.#watch.run;
       this.#start({ faults: this.#tap.rules.map(({ rule }) => rule) });
-      this.#watch.begin(criteria);
+      this.#watch.begin(criteria, syntax);
       return this.#watch.noteOutputEnds(this.#logAccess);
     });
   }

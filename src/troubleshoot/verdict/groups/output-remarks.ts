@@ -1,8 +1,8 @@
 import { sumOf } from "../../../core/collections/index.ts";
 import { amount, amountOf, capital, named } from "../../../core/text/index.ts";
-import { shellQuoted } from "../../advice/index.ts";
 import { isDemanded } from "../plan/expectation.ts";
 import { fitsAny } from "../plan/name-patterns.ts";
+import { spellExpectation } from "../plan/plan-syntax.ts";
 import type { Evidence, Remark } from "../remarks.ts";
 import { type GroupWork, inputCountOf } from "./group-work.ts";
 
@@ -11,7 +11,7 @@ import { type GroupWork, inputCountOf } from "./group-work.ts";
  * @param wasEnded whether a rule has killed or stopped the program
  */
 export function* outputRemarks(work: GroupWork, evidence: Evidence, wasEnded: boolean): Generator<Remark> {
-  const { tally, criteria, hasCheckResult } = evidence;
+  const { tally, criteria, hasCheckResult, syntax } = evidence;
   const group = named("group", work.group);
   const needsProof = !isCovered(work, evidence);
   const ended = `A rule ended the program, so ${group} may have skipped work.`;
@@ -38,7 +38,7 @@ export function* outputRemarks(work: GroupWork, evidence: Evidence, wasEnded: bo
   else if (needsProof && written < read)
     yield [
       "doubt",
-      `${capital(group)} may have skipped work. ${details} If it filters records, say how many must remain: ${toFlag(`count ${outputs.join(",")} = N`)}.`,
+      `${capital(group)} may have skipped work. ${details} If it filters records, say how many must remain: ${spellExpectation(`count ${outputs.join(",")} = N`, syntax)}.`,
     ];
   else if (needsProof && wasEnded) yield ["doubt", `${ended} ${details}`];
   else yield ["limit", `Whether each input of ${group} has its output. ${details}`];
@@ -53,24 +53,20 @@ function isCovered({ topics, outputs }: GroupWork, { criteria, hasCheckResult, i
   return outputs.some((topic) => isDemanded(topic, criteria.expectations));
 }
 
-function suggestExpectation(work: GroupWork, { tally, criteria }: Evidence): string {
+function suggestExpectation(work: GroupWork, { tally, criteria, syntax }: Evidence): string {
   const first = work.outputs[0]!;
   // A tester who counts keys has a service that filters, which would fail `each`.
   const countsKeys = criteria.expectations.some(
     (expectation) => expectation.kind === "count" && expectation.isByKey && fitsAny(first, expectation.topics),
   );
   if (countsKeys)
-    return `Keys don't show duplicates, so add an expectation such as ${toFlag(`count ${first} = N`)}, or --allow duplicates.`;
+    return `Keys don't show duplicates, so add an expectation such as ${spellExpectation(`count ${first} = N`, syntax)}, or --allow duplicates.`;
   const read = Math.max(inputCountOf(work), 1);
   // A service either routes each input to one of its topics, or writes to all of them.
   const isRouter = sumOf(work.outputs, (topic) => tally.storedIn(topic)) <= read;
   const fanOut = Math.round(tally.storedIn(first) / read);
   const outputs = isRouter ? work.outputs.join(",") : `${fanOut > 1 ? `${fanOut} ` : ""}${first}`;
-  return `Add an expectation such as ${toFlag(`each ${work.topics.join(",")} -> ${outputs}`)}.`;
-}
-
-function toFlag(expectation: string): string {
-  return `--expect ${shellQuoted(expectation)}`;
+  return `Add an expectation such as ${spellExpectation(`each ${work.topics.join(",")} -> ${outputs}`, syntax)}.`;
 }
 
 function describeSink(work: GroupWork): string {

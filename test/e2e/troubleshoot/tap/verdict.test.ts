@@ -25,12 +25,21 @@ afterAll(() => cluster[Symbol.asyncDispose]());
 test.concurrent.each([
   ["Java", "idempotent", "lost-responses"],
   ["librdkafka", "transactional", "moved-coordinator"],
-  ["franz-go", "idempotent", "broker-restart"],
   ["kafkajs", "idempotent", "leader-change"],
 ] as const)("%s (%s) passes %s", async (client, style, scenario) => {
   const trial = await runTrial(cluster, programs, { client, style, scenario, seed: 1 });
   expect(harmsIn(trial.truth)).toEqual([]);
   expect(trial).toMatchObject({ report: { verdict: "passed" }, exitCode: EXIT_CODES.passed });
+  expect(wrongCounts(trial)).toEqual([]);
+});
+
+test.concurrent.each([
+  ["franz-go", "idempotent", ["--expect", "count broker-restart.franz-go.* = 270"], "passed"],
+  ["Java", "idempotent", [], "unknown"],
+] as const)("%s (%s) with the flags %j ends an outage as %s", async (client, style, flags, verdict) => {
+  const trial = await runTrial(cluster, programs, { client, style, scenario: "broker-restart", seed: 1 }, [...flags]);
+  expect(harmsIn(trial.truth)).toEqual([]);
+  expect(trial).toMatchObject({ report: { verdict }, exitCode: EXIT_CODES[verdict] });
   expect(wrongCounts(trial)).toEqual([]);
 });
 

@@ -23,11 +23,16 @@ export function folderOf(cluster: Cluster, one: Case): string {
 }
 
 /** Runs a case through `kwire tap`, on a new topic. Throws if the program doesn't get to its end. */
-export async function runTrial(cluster: Cluster, programs: Programs, one: Case): Promise<Trial> {
+export async function runTrial(
+  cluster: Cluster,
+  programs: Programs,
+  one: Case,
+  moreFlags: string[] = [],
+): Promise<Trial> {
   const settings = settingsOf(one);
   const folder = folderOf(cluster, one);
   await createSpreadTopic(cluster, settings["app.topic"]);
-  const flags = ["--to", cluster.address(), "--scenario", one.scenario, "--seed", `${one.seed}`];
+  const flags = ["--to", cluster.address(), "--scenario", one.scenario, "--seed", `${one.seed}`, ...moreFlags];
   const run = await runTap(folder, flags, [...programs[one.client], ...argumentsOf(settings)]);
   const confirmed = confirmedIn(run.stdout);
   if (!confirmed) throw new Error(`the program didn't finish, exit code ${run.exitCode}\n${run.stderr.slice(-1000)}`);
