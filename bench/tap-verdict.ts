@@ -55,6 +55,7 @@ async function judge(one: Case, trial: Trial): Promise<Result> {
   }
   if (outcome !== "right") notes.push(`the tap says ${report.verdict}`, ...report.reasons);
   if (isSafe(one) && harms.length > 0) notes.push(`safe settings, but the log shows ${harms.join(", ")}`);
+  else if (outcome === "unknown") notes.push(`the log shows ${harms.join(", ") || "no harm"}`);
   return { one, outcome, isHarmed: harms.length > 0, isExact, notes };
 }
 
