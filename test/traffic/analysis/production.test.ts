@@ -163,7 +163,7 @@ test.each([
 test.each([
   ["gssapi-no-handshake", "4.4", ["breaks"], 3],
   ["gssapi-no-handshake", "3.9", [], 0],
-  ["old-broker", "4.4", ["cant-tell"], 0],
+  ["old-broker", "4.4", ["cant-tell"], 1],
   ["join-v1", "4.0.0", ["breaks"], 3],
   ["join-v1", "4.0", [], 0],
   ["test/traffic/dissect/data/java-none.pcap.gz", "4.0", ["will-negotiate", "will-negotiate"], 0],

@@ -243,7 +243,11 @@ describe("the handshake", () => {
       wire.keys.add(`${label} ${"0a".repeat(32)} ${"00".repeat(32)}`);
       const hello = clientHello("k-1.example");
       const reply = join(serverHello(suite, version), record(20, hex("01")), record(23, Buffer.alloc(20)));
-      expect(wire.send(0, hello).send(1, reply).send(0, hex("41")).end()).toEqual({ problem, keptBytes: 0 });
+      expect(wire.send(0, hello).send(1, reply).send(0, hex("41")).end()).toEqual({
+        problem,
+        keptBytes: 0,
+        protocols: [],
+      });
       expect([wire.got, wire.ends.length]).toEqual([[asGot(0, hello), asGot(1, reply), "0 A"], 1]);
     },
   );

@@ -54,7 +54,11 @@ describe("the first line", () => {
       ],
       ONE.replace("1 client", "2 clients"),
     ],
-    ["lost packets", (app) => app.lose(21), `${ALL.replace(" in ", " on 1 broker, in ")}. Not seen: some packets`],
+    [
+      "lost packets",
+      (app) => app.lose(21),
+      "No problem proven on 1 broker, in 21 s of traffic from 1 client. Not seen: some packets",
+    ],
     [
       "fetches alone",
       (app) => threeLeaders(app).read(21, 0, 1),

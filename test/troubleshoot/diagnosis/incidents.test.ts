@@ -137,7 +137,7 @@ describe("the command", () => {
   test("prints JSON, also for a pipe", async () => {
     const json = JSON.parse((await kwire(["diagnose", "-", "--json"], read("throttled-java.pcap.gz"))).stdout);
     expect([Object.keys(json), Object.keys(json.findings[0])]).toEqual([
-      ["findings", "notChecked", "flows", "clients"],
+      ["result", "findings", "notChecked", "flows", "clients"],
       ["id", "severity", "subjects", "summary", "details", "fix", "commands", "evidence"],
     ]);
   });

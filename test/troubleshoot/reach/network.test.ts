@@ -23,6 +23,7 @@ test("a healthy cluster has no finding, and its channels take requests", async (
     found: [],
     status: { part: "Connection", result: "ok", text: "plaintext, without a login" },
     notChecked: [],
+    allows: "clean",
   });
 });
 

@@ -92,7 +92,7 @@ test("an unused key comes after the result, and the settings are neither approve
   const text = `bootstrap.servers=${listener.to}\nconsumer.security.protocol=PLAINTEXT\n`;
   expect(await dial({ configFile: file(text) })).toMatchObject({
     ids: [],
-    isDoubtful: true,
+    allows: "unproven",
     settingsStatus: { result: "unknown" },
   });
   const { headline, findings, notChecked } = await probeCluster({

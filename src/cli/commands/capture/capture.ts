@@ -22,7 +22,7 @@ A Fetch waits for new records on purpose: it is a long poll. A broker works on o
 
 You can repeat each filter that takes a name, a number or a text. One of its values must then match.
 
-With --upgrade-to, the exit code is 3 if a client would break. The exit code is 1 if a part of the traffic is missing or malformed. Standard error says where. A capture that begins or ends in the middle of a connection is normal, and so is a peer that hangs up.
+With --upgrade-to, the exit code is 3 if a client would break, and 1 if kwire can't tell, as for unread TLS. The exit code is also 1 if a part of the traffic is missing or malformed. Standard error says where. A capture that begins or ends in the middle of a connection is normal, and so is a peer that hangs up.
 
 Examples:
   kwire capture broker.pcap

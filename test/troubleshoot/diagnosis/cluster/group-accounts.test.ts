@@ -44,7 +44,7 @@ test.for<Scope>([{}, { topic: "orders" }])("with %j, each group is either judged
     const dice = new Dice(seed);
     // A line names up to four groups.
     const groups = [HEALTHY, ...["a", "b", "c", "d"].map((id) => generateGroup(id, dice))];
-    const { notChecked, flows, findings, isIncomplete } = await watchGroups(groups, scope);
+    const { notChecked, flows, findings, result } = await watchGroups(groups, scope);
     for (const group of groups) {
       const place = `seed ${seed}: ${JSON.stringify(group)}`;
       const isPassed = isJudged(group, scope) || (scope.topic !== undefined && isElsewhere(group));
@@ -58,7 +58,7 @@ test.for<Scope>([{}, { topic: "orders" }])("with %j, each group is either judged
         expect(flows, place).toContainEqual(expect.objectContaining({ group: group.id, lag: expect.any(Number) }));
     }
     const hasFailed = groups.some(({ failure }) => failure === "description" || failure === "offsets");
-    expect(isIncomplete, `seed ${seed}`).toBe(hasFailed);
+    expect(result === "incomplete", `seed ${seed}`).toBe(hasFailed);
   }
 });
 
@@ -83,8 +83,9 @@ test.for<[Partial<Group>, string]>([
     "The lag of group `a`: the coordinator responds with GROUP_ID_NOT_FOUND, as it does after a group has expired.",
   ],
 ])("a group with %j is a minor gap that says why", async ([traits, text]) => {
-  const { notChecked, isIncomplete } = await watchGroups([HEALTHY, { ...HEALTHY, id: "a", ...traits }]);
-  expect({ notChecked, isIncomplete }).toEqual({ notChecked: expect.arrayContaining([text]), isIncomplete: false });
+  const { notChecked, result } = await watchGroups([HEALTHY, { ...HEALTHY, id: "a", ...traits }]);
+  expect(notChecked).toContainEqual(text);
+  expect(result).not.toBe("incomplete");
 });
 
 describe("many groups", () => {
@@ -111,9 +112,9 @@ describe("many groups", () => {
 
   test("beyond the limit make the result incomplete", async () => {
     const groups = repeat(20_001, { failure: "silence" });
-    const { notChecked, isIncomplete } = await watchGroups(groups, {}, [0]);
+    const { notChecked, result } = await watchGroups(groups, {}, [0]);
     expect(notChecked.join()).toContain("There were too many groups to follow them all.");
-    expect(isIncomplete).toBe(true);
+    expect(result).toBe("incomplete");
   });
 });
 
@@ -150,8 +151,8 @@ describe("a topic that no member subscribes to any more", () => {
   });
 
   test("doesn't make a named group incomplete before its first commit in the new topic", async () => {
-    const { notChecked, isIncomplete } = await watchGroups([{ ...MOVED, commits: ["refunds"] }], { group: "billing" });
+    const { notChecked, result } = await watchGroups([{ ...MOVED, commits: ["refunds"] }], { group: "billing" });
     expect(notChecked).toContain("The lag of group `billing`: nothing has been committed.");
-    expect(isIncomplete).toBe(false);
+    expect(result).not.toBe("incomplete");
   });
 });
