@@ -37,7 +37,7 @@ const HIDES_CLIENT = {
   "topic-ids": false,
   "stand-ins": false,
   nat: false,
-} satisfies Record<string, boolean>;
+} as const;
 
 /** A part of the traffic that couldn't be read: what, why, and what to do. */
 export interface Blindspot {

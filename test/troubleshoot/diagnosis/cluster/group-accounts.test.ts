@@ -58,7 +58,8 @@ test.for<Scope>([{}, { topic: "orders" }])("with %j, each group is either judged
         expect(flows, place).toContainEqual(expect.objectContaining({ group: group.id, lag: expect.any(Number) }));
     }
     const hasFailed = groups.some(({ failure }) => failure === "description" || failure === "offsets");
-    expect(result === "incomplete", `seed ${seed}`).toBe(hasFailed);
+    const hasProblems = findings.some(({ severity }) => severity === "problem");
+    expect(result === "incomplete", `seed ${seed}`).toBe(hasFailed && !hasProblems);
   }
 });
 
