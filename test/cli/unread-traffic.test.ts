@@ -1,4 +1,7 @@
 import { once } from "node:events";
+import { mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { connect } from "node:tls";
 import { describe, expect, test } from "vitest";
@@ -31,13 +34,29 @@ describe("a capture whose failing client uses TLS", () => {
     expect(JSON.parse((await kwire(["diagnose", MIXED, "--json", ...flags])).stdout).result).toBe(result);
   });
 
+  test.each([
+    [[], 1],
+    [["--address", ":26700"], 0],
+  ])("has a copy that, made with %j, gives exit code %i", async (flags, code) => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), "kwire-copy-"));
+    const copy = join(folder.path, "copy.pcapng");
+    await kwire(["capture", MIXED, "--write", copy, ...flags]);
+    for (const command of CHECKS) expect((await kwire([...command, copy])).code, command[0]).toBe(code);
+  });
+
+  test("names the connections that a filter leaves out", async () => {
+    expect((await kwire(["diagnose", MIXED, "--address", ":26700"])).stdout).toMatch(
+      /Not checked\n.*leaves it out.*:26702/,
+    );
+  });
+
   test("is listed with exit code 0", async () => {
     expect((await kwire(["capture", MIXED])).code).toBe(0);
   });
 });
 
 test("an upgrade doesn't pass if kwire can't tell for a client", async () => {
-  const file = "test/traffic/capture/data/late-list-groups.pcapng";
+  const file = "test/cli/data/late-list-groups.pcapng";
   const { code, stdout } = await kwire(["capture", file, "--upgrade-to", "3.0"]);
   expect([code, stdout]).toEqual([1, expect.stringContaining("Can't tell for 1")]);
 });
@@ -62,13 +81,14 @@ async function helloWith(ALPNProtocols: string[]): Promise<Buffer> {
 }
 
 const RECORD = Buffer.concat([Buffer.of(0x17, 3, 3, 0, 40), Buffer.alloc(40, 0x9c)]);
+const HTTP = Buffer.from("GET /index.html HTTP/1.1\r\n\r\n");
 const NOISE = Buffer.alloc(60, 0x9c);
 
 function connection(
   brokerPort: number,
   first: Buffer | undefined,
   data: Buffer,
-  senders = ["client", "broker"],
+  senders: ("client" | "broker")[] = ["client", "broker"],
 ): Buffer[] {
   const tcp = new TcpScript({ port: 50_001, brokerPort });
   const start = first ? [...tcp.handshake(), ...tcp.send("client", first)] : [];
@@ -81,6 +101,7 @@ test.each([
   ["Istio's tunnel", 1, async () => connection(9093, await helloWith(["istio-peer-exchange", "istio"]), RECORD)],
   ["Linkerd's tunnel", 1, async () => connection(4143, await helloWith(["transport.l5d.io/v1"]), RECORD)],
   ["HTTP through Istio", 0, async () => connection(8080, await helloWith(["istio-h2", "istio", "h2"]), RECORD)],
+  ["TLS that offers Kafka and HTTP", 1, async () => connection(9094, await helloWith(["kafka", "h2"]), RECORD)],
   ["HTTPS", 0, async () => connection(8443, await helloWith(["h2", "http/1.1"]), RECORD)],
   ["TLS without a handshake", 1, () => connection(9093, undefined, RECORD)],
   ["TLS without a handshake on port 443", 0, () => connection(443, undefined, RECORD)],
@@ -88,6 +109,9 @@ test.each([
   ["unidentified bytes on port 22", 0, () => connection(22, undefined, NOISE)],
   ["unidentified bytes to a broker", 1, () => connection(9092, undefined, NOISE)],
   ["unidentified bytes to a port in Metadata", 1, () => connection(9094, undefined, NOISE)],
+  ["bytes to a broker that look like HTTP", 1, () => connection(9092, undefined, HTTP)],
+  ["HTTP without a handshake", 0, () => connection(8080, undefined, HTTP)],
+  ["a keepalive with one byte", 0, () => connection(9092, undefined, Buffer.of(0), ["client"])],
   ["only the end of a broker's response", 0, () => connection(9092, undefined, NOISE, ["broker"])],
 ])("next to a healthy client, %s gives exit code %i", async (_, code, makePackets) => {
   const capture = Buffer.concat([PCAP_HEAD, ...(await makePackets()), ...healthyPackets()]);
@@ -109,4 +133,15 @@ test('"Not checked" names TLS on port 443', async () => {
     result: "clean",
     notChecked: expect.arrayContaining([expect.stringMatching(/^TLS on port 443 wasn't read.*10\.0\.0\.1:443/)]),
   });
+});
+
+test("one refused handshake proves no problem, and hides its client's versions", async () => {
+  const alert = Buffer.of(0x15, 3, 3, 0, 2, 2, 40);
+  const capture = Buffer.concat([
+    PCAP_HEAD,
+    ...healthyPackets(),
+    ...connection(9092, await helloWith([]), alert, ["broker"]),
+  ]);
+  expect(JSON.parse((await kwire(["diagnose", "-", "--json"], capture)).stdout).result).toBe("unproven");
+  expect((await kwire(["capture", "-", "--upgrade-to", "4.0"], capture)).code).toBe(1);
 });

@@ -1,8 +1,9 @@
 import { defaultCatalog } from "../../core/catalog/index.ts";
-import { type Filter, matcherOf, timeMatcher } from "../../traffic/analysis/index.ts";
+import { type Blindspot, type Filter, matcherOf, timeMatcher } from "../../traffic/analysis/index.ts";
 import {
   type ClientConnection,
   type CopyNote,
+  commentOf,
   type Exchange,
   messagesOf,
   type TopicNames,
@@ -12,7 +13,7 @@ import {
 import { BatchBlanker } from "./blanked-batches.ts";
 import { CopiedConnection, type CopyTarget } from "./copied-connection.ts";
 import { copiedFrame } from "./copied-frame.ts";
-import { fileHead } from "./pcapng-blocks.ts";
+import { commentBlock, fileHead } from "./pcapng-blocks.ts";
 import { StepQueue } from "./step-queue.ts";
 
 /** Options of a copy. */
@@ -100,6 +101,12 @@ export class CaptureCopy {
   end(): void {
     this.#settle?.();
     this.#settle = undefined;
+  }
+
+  /** Notes at the copy's end whether the original had traffic that can hide a client. Otherwise the copy could pass. */
+  noteUnread(notRead: readonly Blindspot[]): void {
+    if (notRead.some(({ mayHideClient }) => mayHideClient))
+      this.#options.write(commentBlock(commentOf({ lacksUnread: true })));
   }
 
   /** Whether a connection belongs to the copy even without an exchange, as one that a broker refuses does. */

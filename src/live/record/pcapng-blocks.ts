@@ -3,6 +3,7 @@ const RAW_IP = 101;
 const SECTION = 0x0a0d0d0a;
 const INTERFACE = 1;
 const NAMES = 4;
+const STATISTICS = 5;
 const PACKET = 6;
 /** The code of a packet's comment, and of an IPv4 address among names. */
 const FIRST_OPTION = 1;
@@ -15,6 +16,11 @@ export function fileHead(): Uint8Array {
 /** Tells Wireshark the host name of an IPv4 address. */
 export function nameBlock(address: Uint8Array, name: string): Uint8Array {
   return block(NAMES, [option(Buffer.concat([address, Buffer.from(`${name}\0`)]))]);
+}
+
+/** A comment on the whole capture, which can come at its end. */
+export function commentBlock(comment: string): Uint8Array {
+  return block(STATISTICS, [words(0, 0, 0), option(Buffer.from(comment))]);
 }
 
 /**

@@ -15,6 +15,8 @@ const HIDES_CLIENT = {
   "unidentified-at-broker": true,
   /** A copy that lacks single exchanges. */
   "some-exchanges": true,
+  /** A copy of a capture that had one of these. */
+  "unread-in-original": true,
 
   /** A copy of the clients that the user chose. */
   "some-clients": false,
@@ -25,7 +27,7 @@ const HIDES_CLIENT = {
   unidentified: false,
   /** Parts of exchanges, at the start and the end of every capture. */
   edges: false,
-  // Checks judge these.
+  // The checks of a diagnosis judge these.
   mistake: false,
   refused: false,
   "tls-refused": false,

@@ -154,6 +154,11 @@ function* inPackets({ capture, counts, dissector }: Dissection): Generator<Blind
   const { leftOut } = dissector.notes;
   if (leftOut)
     yield noteOf(`some-${leftOut}`, `This file is a filtered copy: it has only some ${leftOut} of a capture.`);
+  if (dissector.notes.lacksUnread)
+    yield noteOf(
+      "unread-in-original",
+      "This file is a copy of a capture that couldn't be read completely. Check the original.",
+    );
   if (dissector.notes.hasStandIns)
     yield noteOf("stand-ins", "This file is a copy whose keys and values were overwritten.");
   const { losses, unread, missing, atEdges, droppedConnections } = counts;

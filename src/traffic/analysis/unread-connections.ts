@@ -74,7 +74,7 @@ function* describeUnidentified(
   const { atBroker = [], others = [] } = Object.groupBy(first, (one) =>
     isChosen(one) && hasUnreadRequests(one) ? "atBroker" : "others",
   );
-  const brokerBytes = sumOf(atBroker, ({ bytes }) => bytes);
+  const brokerBytes = sumOf(atBroker.filter(isUnknown), ({ bytes }) => bytes);
   if (atBroker.length > 0)
     yield noteOf(
       "unidentified-at-broker",
@@ -87,8 +87,12 @@ function* describeUnidentified(
     yield noteOf(
       "unidentified",
       `${grouped(counts.unidentified - brokerBytes)} bytes are on connections that were already open and show no Kafka request. They use another protocol, or the capture is too short.`,
-      describeLargest(others),
+      describeLargest(others.filter(isUnknown)),
     );
+}
+
+function isUnknown({ protocol }: UnidentifiedConnection): boolean {
+  return protocol === undefined;
 }
 
 /** Names the filter that keeps all traffic that was read, and none of these connections. There may be none. */

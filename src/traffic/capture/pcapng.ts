@@ -6,6 +6,7 @@ const SECTION = 0x0a0d0d0a;
 const INTERFACE = 1;
 const OBSOLETE_PACKET = 2;
 const SIMPLE_PACKET = 3;
+const STATISTICS = 5;
 const PACKET = 6;
 const SECRETS = 10;
 const TLS_KEY_LOG = 0x544c534b;
@@ -23,7 +24,7 @@ const TIME_OFFSET = 14;
 /** Gets what a pcapng file has besides packets. */
 export interface PcapngNotes {
   onKeys(log: Uint8Array): void;
-  /** Gets the comment of a packet before the packet, and undefined after it. */
+  /** Gets the comment of a packet before the packet, and undefined after it. An interface's statistics can have one too. */
   onComment(comment: string | undefined): void;
 }
 
@@ -90,6 +91,9 @@ export class Pcapng implements RecordFormat {
         return this.#readPacket(bytes, view, body, end, body + 2 <= end ? view.getUint16(body, little) : -1);
       case SIMPLE_PACKET:
         return this.#readSimplePacket(bytes, view, body, end);
+      case STATISTICS:
+        if (this.#readComment(bytes, view, body + 12, end)) this.notes?.onComment(undefined);
+        return;
       case SECRETS:
         if (body + 8 <= end && view.getUint32(body, little) === TLS_KEY_LOG)
           this.notes?.onKeys(bytes.subarray(body + 8, Math.min(end, body + 8 + view.getUint32(body + 4, little))));
@@ -107,14 +111,17 @@ export class Pcapng implements RecordFormat {
     const length = view.getUint32(at + 12, this.#isLittleEndian);
     const time = timeOf(from, high, low);
     const isDate = time >= 0 && time <= Number.MAX_SAFE_INTEGER;
-    const option = start + length + (-length & 3);
-    const hasComment = option + 8 <= end && view.getUint16(option, this.#isLittleEndian) === COMMENT;
-    if (hasComment) {
-      const size = Math.min(view.getUint16(option + 2, this.#isLittleEndian), MAX_COMMENT, end - option - 8);
-      this.notes?.onComment(new TextDecoder().decode(bytes.subarray(option + 4, option + 4 + size)));
-    }
+    const hasComment = this.#readComment(bytes, view, start + length + (-length & 3), end);
     this.#onPacket(bytes, view, start, Math.min(start + length, end), from.linkType, isDate ? time : Number.NaN);
     if (hasComment) this.notes?.onComment(undefined);
+  }
+
+  /** Passes a block's first option on if it's a comment, and returns whether it is. */
+  #readComment(bytes: Uint8Array, view: DataView, option: number, end: number): boolean {
+    if (option + 8 > end || view.getUint16(option, this.#isLittleEndian) !== COMMENT) return false;
+    const size = Math.min(view.getUint16(option + 2, this.#isLittleEndian), MAX_COMMENT, end - option - 8);
+    this.notes?.onComment(new TextDecoder().decode(bytes.subarray(option + 4, option + 4 + size)));
+    return true;
   }
 
   #readSimplePacket(bytes: Uint8Array, view: DataView, at: number, end: number): void {

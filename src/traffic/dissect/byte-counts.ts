@@ -22,6 +22,8 @@ export interface UnreadTls extends Pick<ConnectionInfo, "endpoints"> {
 /** A connection that began before the capture, and has no request in it. */
 export interface UnidentifiedConnection extends Pick<ConnectionInfo, "endpoints"> {
   bytes: number;
+  /** The protocol that one of its packets looks like. That packet could also have the value of a record. */
+  protocol: string | undefined;
   /** Whether each side has sent bytes during the capture, even if the capture lacks them. */
   hasSent: readonly [boolean, boolean];
 }
@@ -35,8 +37,8 @@ interface Connections<Connection> {
 /** Further losses are only counted. */
 const MAX_LOSSES = 10;
 const MAX_CONNECTIONS = 50_000;
-/** The names in ALPN under which Kafka can travel: its own, and the tunnels of Istio and Linkerd. */
-const KAFKA_CARRIER = /kafka|^istio(?:-peer-exchange)?$|^transport\.l5d\.io\//i;
+/** The names in ALPN of the tunnels of Istio and Linkerd, which can carry any protocol. */
+const TUNNEL = /^istio(?:-peer-exchange)?$|^transport\.l5d\.io\//;
 
 /** Where the bytes of all connections went. Each byte counts once, so the sum is what the capture has. */
 export class ByteCounts {
@@ -96,7 +98,8 @@ export class ByteCounts {
   }
 
   addUnidentified(connection: UnidentifiedConnection): void {
-    this.unidentified += connection.bytes;
+    if (connection.protocol === undefined) this.unidentified += connection.bytes;
+    else this.addForeign(connection.protocol, connection.bytes);
     if (connection.hasSent.includes(true)) addConnection(this.unidentifiedConnections, connection, MAX_CONNECTIONS);
   }
 
@@ -104,14 +107,18 @@ export class ByteCounts {
     if (keptBytes > 0) this.addForeign(problem ? "TLS" : "TLS overhead", keptBytes);
     if (!problem) return;
     const connection = { endpoints, problem, hasHandshake: hasStart };
-    if (alert) addConnection(this.refusedTls, connection, MAX_LOSSES);
-    else if (protocols.some((name) => !KAFKA_CARRIER.test(name))) addConnection(this.otherTls, connection, MAX_LOSSES);
+    if (namesOtherProtocol(protocols)) addConnection(this.otherTls, connection, MAX_LOSSES);
+    else if (alert) addConnection(this.refusedTls, connection, MAX_LOSSES);
     else addConnection(this.unreadTls, connection, MAX_CONNECTIONS);
   }
 
   addForeign(what: string, count: number): void {
     this.foreign.set(what, (this.foreign.get(what) ?? 0) + count);
   }
+}
+
+function namesOtherProtocol(protocols: readonly string[]): boolean {
+  return protocols.some((name) => !TUNNEL.test(name)) && !protocols.some((name) => /kafka/i.test(name));
 }
 
 function addConnection<Connection>(connections: Connections<Connection>, connection: Connection, limit: number): void {

@@ -36,7 +36,8 @@ export class ClientFinder implements ConnectionReader {
     const found = this.#found ?? this.#fromStart();
     if (found) return found.data(side, bytes, time);
     this.#lastTime = time;
-    this.#hasSent[side] ||= bytes.length > 0;
+    // A keepalive of TCP can have one byte (RFC 1122, 4.2.3.6).
+    this.#hasSent[side] ||= bytes.length > 1;
     this.#foreign ??= foreignProtocol(bytes);
     // Text that looks like another protocol can be the value of a record.
     if (this.#foreign === "TLS") this.#skippedBytes += bytes.length;
@@ -64,11 +65,10 @@ export class ClientFinder implements ConnectionReader {
         { problem: "TLS, the capture lacks the start of the connection", keptBytes: this.#skippedBytes },
         this.#info,
       );
-    else if (this.#foreign !== undefined) counts.addForeign(this.#foreign, this.#skippedBytes);
     else {
       // The side that the capture lacks has sent bytes too: the other one has confirmed them.
       const hasSent = ending.isOneWay ? ([true, true] as const) : this.#hasSent;
-      counts.addUnidentified({ endpoints, bytes: this.#skippedBytes, hasSent });
+      counts.addUnidentified({ endpoints, bytes: this.#skippedBytes, protocol: this.#foreign, hasSent });
     }
   }
 

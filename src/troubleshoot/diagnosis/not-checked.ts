@@ -11,8 +11,8 @@ import { theClients } from "./words.ts";
 const TREND_SECONDS = 15;
 /** With default settings, a slow consumer only leaves its group after 5 minutes. */
 const REBALANCE_SECONDS = 600;
-/** Every capture has edges, mistakes are findings, and other TLS isn't what the user asked about. */
-const NOT_LISTED: readonly Blindspot["kind"][] = ["edges", "mistake", "framing-mistake", "other-tls"];
+/** Every capture has edges, and mistakes are findings. */
+const NOT_LISTED: readonly Blindspot["kind"][] = ["edges", "mistake", "framing-mistake"];
 
 /** What a report calls its traffic. A run is a test behind the tap. */
 export type TrafficSource = "capture" | "run";

@@ -6,7 +6,9 @@ import { RECORDINGS } from "./recorded.ts";
 
 /** These culprits use TLS already, and get no further than their first message. */
 const WITHOUT_REQUESTS = ["tls-mismatch-kafkajs.pcap.gz", "tls-mismatch-franz.pcap.gz"];
-const INCIDENTS = RECORDINGS.filter(({ file, finding, severity }) => finding && !severity && !WITHOUT_REQUESTS.includes(file));
+const INCIDENTS = RECORDINGS.filter(
+  ({ file, finding, severity }) => finding && !severity && !WITHOUT_REQUESTS.includes(file),
+);
 const FILES = [...new Set(INCIDENTS.map(({ file }) => file))];
 
 test.for(sample(FILES, { slow: 12 }))("%s never passes if its culprit is unreadable", async (file) => {

@@ -40,11 +40,9 @@ export class Incident {
     const bytes = read(file);
     const problems = (await diagnose(bytes)).findings.filter(({ severity }) => severity === "problem");
     const evidence = new Set(problems.flatMap((problem) => problem.evidence));
-    const rows = await Array.fromAsync(readCapture(bytes), ({ number, client, clientId }) => ({
-      number,
-      clientId: clientId ?? undefined,
-      port: Number(client.split(":").at(-1)),
-    }));
+    const rows = [];
+    for await (const { number, client, clientId } of readCapture(bytes))
+      rows.push({ number, clientId: clientId ?? undefined, port: Number(client.split(":").at(-1)) });
     const names = new Set(rows.filter(({ number }) => evidence.has(number)).map(({ clientId }) => clientId));
     const culprits = new Map(rows.filter((row) => names.has(row.clientId)).map((row) => [row.port, row.clientId]));
     if (culprits.size === 0) throw new Error(`${file}: expected a request as evidence, got none`);
@@ -63,8 +61,12 @@ export class Incident {
 
   /** A real client's first exchange, with the broker that the culprit uses most. */
   #healthyPackets(): IpPacket[] {
-    const sent = this.#packets.filter((one) => one.isRequest && one.data.length > 0 && this.#culprits.has(one.clientPort));
-    const [{ route }] = [...Map.groupBy(sent, (one) => one.route.brokerPort).values()].sort((a, b) => b.length - a.length)[0] as [IpPacket];
+    const sent = this.#packets.filter(
+      (one) => one.isRequest && one.data.length > 0 && this.#culprits.has(one.clientPort),
+    );
+    const [{ route }] = [...Map.groupBy(sent, (one) => one.route.brokerPort).values()].sort(
+      (a, b) => b.length - a.length,
+    )[0] as [IpPacket];
     const { time } = this.#packets[0]!;
     return FIRST_EXCHANGE.map((packet) => ({ ...packet, route, clientPort: HEALTHY_PORT, time, order: -1 }));
   }

@@ -21,7 +21,9 @@ const RAW_IP = 101;
 export function readPackets(capture: Buffer): IpPacket[] {
   return new WholeCapture(capture).packets.map(({ ip, microseconds, isRequest, brokerPort, clientPort }, order) => {
     const isV6 = ip[0]! >> 4 === 6;
-    const [source, target] = isV6 ? [ip.subarray(8, 24), ip.subarray(24, 40)] : [ip.subarray(12, 16), ip.subarray(16, 20)];
+    const [source, target] = isV6
+      ? [ip.subarray(8, 24), ip.subarray(24, 40)]
+      : [ip.subarray(12, 16), ip.subarray(16, 20)];
     const tcp = isV6 ? ip.subarray(40, 40 + ip.readUInt16BE(4)) : ip.subarray(20, ip.readUInt16BE(2) || ip.length);
     const dataStart = 4 * (tcp[12]! >> 4);
     return {

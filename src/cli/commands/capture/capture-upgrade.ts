@@ -69,12 +69,13 @@ function reportText({ release, clients, isShortened }: UpgradeReport, notRead: r
   }
   if (isShortened) parts.push("Further clients weren't checked, because there were too many. Add a filter.");
   if (notRead.some(({ kind }) => kind === "tls"))
-    parts.push("Clients that use TLS weren't checked. They need --keylog.");
+    parts.push("Some connections with TLS weren't checked. They need their keys in --keylog.");
   return `${parts.join("\n\n")}\n`;
 }
 
 function mayLackClients(notRead: readonly Blindspot[]): boolean {
-  return notRead.some(({ mayHideClient }) => mayHideClient);
+  // A client whose handshake fails never shows its versions.
+  return notRead.some(({ kind, mayHideClient }) => mayHideClient || kind === "tls-refused");
 }
 
 function clientText({ clientId, software, hosts, apis, skipsSaslHandshake }: CheckedClient, release: string): string {

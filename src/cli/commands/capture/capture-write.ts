@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { counted, grouped } from "../../../core/text/index.ts";
 import { CaptureCopy } from "../../../live/record/index.ts";
-import { type CommandFilter, FILTERS } from "../../../traffic/analysis/index.ts";
+import { type Blindspot, type CommandFilter, FILTERS } from "../../../traffic/analysis/index.ts";
 import type { CopyNote, Exchange, TopicNames, TrafficEvent } from "../../../traffic/dissect/index.ts";
 import { createRecording, type LargeOutput } from "../../io/large-output.ts";
 import { BAD_INPUT } from "../../io/report.ts";
@@ -56,8 +56,9 @@ export class WriteOutput implements CaptureOutput {
     this.#copy.add(exchange);
   }
 
-  async end(): Promise<void> {
+  async end(notRead: readonly Blindspot[]): Promise<void> {
     this.#copy.end();
+    this.#copy.noteUnread(notRead);
     if (this.#copy.connections > 0) {
       this.#file.finish();
       return await this.#terminal.print(this.#contents());

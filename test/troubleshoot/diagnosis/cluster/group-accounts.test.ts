@@ -151,6 +151,11 @@ describe("a topic that no member subscribes to any more", () => {
     expect(headline).not.toMatch(/^No problems found/);
   });
 
+  test("leaves the result open if you name both it and the group", async () => {
+    const resultFor = async (topic: string) => (await watchGroups([MOVED], { group: "billing", topic })).result;
+    expect([await resultFor("orders"), await resultFor("refunds")]).toEqual(["clean", "unproven"]);
+  });
+
   test("doesn't make a named group incomplete before its first commit in the new topic", async () => {
     const { notChecked, result } = await watchGroups([{ ...MOVED, commits: ["refunds"] }], { group: "billing" });
     expect(notChecked).toContain("The lag of group `billing`: nothing has been committed.");

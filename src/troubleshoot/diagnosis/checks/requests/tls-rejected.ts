@@ -18,6 +18,7 @@ export const tlsRejected: Check<Rejection & { address: string }> = {
     return {
       // A client that can't connect tries again. A single attempt may be a scan or a test.
       isNote: attempts.count === 1,
+      allows: "unproven",
       subjects: [address, ...hosts],
       summary:
         by === "client"
