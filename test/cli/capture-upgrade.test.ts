@@ -45,7 +45,7 @@ test("names the clients and versions that a 3.9 broker marks as deprecated", asy
 test.each([
   ["a new version of ApiVersions breaks no client", "raw-version99", /^0 of 2 clients/],
   ["requests to a controller break no client", "sweep-controller-min", /^0 of /],
-  ["says that TLS hides clients", "java-tls", /Clients that use TLS weren't checked/],
+  ["says that TLS hides clients", "java-tls", /Some connections with TLS weren't checked/],
 ])("%s", async (_, name, expected) => {
   const { stdout } = await kwire(["capture", `test/traffic/dissect/data/${name}.pcap.gz`, "--upgrade-to", "4.4"]);
   expect(stdout).toMatch(expected);
