@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { addStopRemarks } from "../../../src/cli/commands/tap/stop-remarks.ts";
+import { responses } from "../../../src/core/messages/index.ts";
 import type { TestPlan } from "../../../src/troubleshoot/verdict/index.ts";
 import { numbered, resultOf, scene } from "./scene.ts";
 import { BY_KEY, EACH, FAILED_COMMIT, play, REPEATING, SAFE } from "./service.ts";
@@ -62,6 +63,27 @@ describe("a group with input left", () => {
       verdict: "failed",
       reasons: [`Group \`billing\` stopped with ${reason}.`],
     });
+  });
+
+  test.each([
+    ["before", "failed"],
+    ["after", "passed"],
+  ])("whose last fetch fails %s it leaves has the verdict %s", async (when, verdict) => {
+    const { connect, pass, broker, finalReport } = scene(["Fetch delay=1s skip=1 times=1"]);
+    connect("test").send(numbered(10));
+    const coordinator = connect("reader");
+    const reader = connect("reader").join().commit(3);
+    // FETCH_SESSION_ID_NOT_FOUND, as after the client has closed its session.
+    const respond = broker.respond.bind(broker);
+    broker.respond = (frame) =>
+      frame.readInt16BE(4) === 1
+        ? responses.Fetch(12).encodeFrame({ correlationId: frame.readInt32BE(8) }, { errorCode: 70 })
+        : respond(frame);
+    reader.fetch(10);
+    pass(when === "before" ? 1500 : 0);
+    coordinator.leave();
+    pass(1500);
+    expect((await finalReport()).verdict).toBe(verdict);
   });
 
   test.each<[string, TestPlan, string, string]>([
