@@ -1,8 +1,7 @@
-import { once } from "node:events";
 import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { PassThrough } from "node:stream";
+import { Duplex } from "node:stream";
 import { connect } from "node:tls";
 import { describe, expect, test } from "vitest";
 import { PCAP_HEAD, TcpScript } from "../traffic/capture/tcp-script.ts";
@@ -73,11 +72,10 @@ function healthyPackets(): Buffer[] {
 }
 
 async function helloWith(ALPNProtocols: string[]): Promise<Buffer> {
-  const socket = new PassThrough();
+  const { promise, resolve } = Promise.withResolvers<Buffer>();
+  const socket = new Duplex({ read() {}, write: (hello) => resolve(Buffer.from(hello)) });
   const client = connect({ socket, ALPNProtocols }).on("error", () => {});
-  const [hello] = await once(socket, "data");
-  client.destroy();
-  return hello;
+  return promise.finally(() => client.destroy());
 }
 
 const RECORD = Buffer.concat([Buffer.of(0x17, 3, 3, 0, 40), Buffer.alloc(40, 0x9c)]);

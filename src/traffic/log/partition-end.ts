@@ -16,7 +16,7 @@ export class PartitionEnd {
   constructor(files: readonly LogFile[]) {
     // An index or a compressed file can be all that is left of the newest segment.
     const names = files.map((file) => findUncompressedName(file) ?? file.base);
-    this.#newest = names.findLast((name) => /^\d{20}\.(?:log|\w*index)$/.test(name))?.replace(/\w+$/, "log");
+    this.#newest = names.findLast((name) => /^\d{20}\.(?:log|\w*index)$/.test(name))?.replace(/\.\w+/, ".log");
     this.offset = this.#newest === undefined ? "no-segments" : "unknown";
   }
 

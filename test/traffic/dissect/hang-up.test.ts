@@ -47,7 +47,8 @@ test.each(ENDINGS)("if a %s ends with flag %i after a lost packet, the exit code
 
 test("a client that dies in the middle of a request does no damage", async () => {
   const result = await read((tcp) => [...tcp.send("client", REQUEST.subarray(0, 18)), tcp.packet("client", RST | ACK)]);
-  expect(result).toMatchObject({ outcome: "closed-by-client", codes: [0, 0] });
+  // The diagnosis has no whole message to check, so it doesn't pass.
+  expect(result).toMatchObject({ outcome: "closed-by-client", codes: [0, 1] });
 });
 
 test.each(["fffffffb", "7fffffff"])("the count %s is damage, although the broker hangs up after it", async (count) => {
