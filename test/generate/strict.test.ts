@@ -73,7 +73,8 @@ test("a strict compiler accepts generated code, also with int64 as numbers and f
   const target = {
     module: "nodenext",
     target: "es2023",
-    lib: ["es2024"],
+    // The generated code imports the source here, and not its declarations.
+    lib: ["es2025", "es2026.typedarrays"],
     types: ["node"],
     allowUnreachableCode: false,
   };

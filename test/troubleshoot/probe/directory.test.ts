@@ -114,7 +114,7 @@ describe("with --to next to a capture", () => {
   test("the file is diagnosed although the cluster can't be reached", async () => {
     const args = ["diagnose", "-", "--to", `127.0.0.1:${await freePort()}`];
     const { stdout, stderr, code } = await kwire(args, captureOf({ isStuck: false }));
-    expect(stdout).toMatch(/^No problems found/);
+    expect(stdout).toMatch(/^No problem proven/);
     expect(stdout.match(/kwire couldn't ask it\. .*127\.0\.0\.1/g)).toHaveLength(1);
     expect([stderr, code]).toEqual([
       expect.stringMatching(/^warning: kwire couldn't ask the cluster.*127\.0\.0\.1/),
