@@ -8,7 +8,8 @@ export { distinguishedName } from "./distinguished-name.ts";
 /** @internal Their types need @types/node. */
 export { type ListenOptions, listen, type OpenPort } from "./listen.ts";
 /** @internal Its type needs @types/node. */
-export { certificatesOf, cleanPem, type PemKind } from "./pem.ts";
+export { certificatesOf } from "./parse-certificates.ts";
+export { cleanPem, type PemKind } from "./pem.ts";
 export { describeSocketError, isUntrusted, socketFailureOf, timeoutError } from "./socket-error.ts";
 export { startsLikeTls } from "./starts-like-tls.ts";
 export type { Identity } from "./stores/key-store.ts";

@@ -35,16 +35,6 @@ export function cleanPem(text: string, kind: PemKind): string {
   return blocks.join("");
 }
 
-/**
- * Parses the certificates of PEM text.
- * @throws KwireError as {@link cleanPem} does
- * @internal Its type needs @types/node.
- */
-export function certificatesOf(text: string): X509Certificate[] {
-  const blocks = cleanPem(text, "certificate").split(/(?=-----BEGIN)/);
-  return blocks.map((block) => new X509Certificate(block));
-}
-
 function linesOf(body: string): string[] {
   // Text from JSON or an environment file has its line ends as escapes.
   const text = body.replace(/\\[rn]/g, "\n");
