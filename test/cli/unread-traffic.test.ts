@@ -49,6 +49,10 @@ describe("a capture whose failing client uses TLS", () => {
     );
   });
 
+  test("has its problem in the first line if you give the keys", async () => {
+    expect((await kwire(["diagnose", MIXED, ...KEYS])).stdout).toMatch(/^1 problem in /);
+  });
+
   test("is listed with exit code 0", async () => {
     expect((await kwire(["capture", MIXED])).code).toBe(0);
   });
@@ -61,8 +65,8 @@ test("an upgrade doesn't pass if kwire can't tell for a client", async () => {
 });
 
 /** A client that asks 10.0.0.1:9092 for Metadata v1, which names the broker `kafka:9094`. */
-function healthyPackets(): Buffer[] {
-  const tcp = new TcpScript();
+function healthyPackets(brokerPort = 9092): Buffer[] {
+  const tcp = new TcpScript({ port: 40_000 + brokerPort, brokerPort });
   const hex = (text: string) => Buffer.from(text.replaceAll(" ", ""), "hex");
   return [
     ...tcp.handshake(),
@@ -142,4 +146,10 @@ test("one refused handshake proves no problem, and hides its client's versions",
   ]);
   expect(JSON.parse((await kwire(["diagnose", "-", "--json"], capture)).stdout).result).toBe("unproven");
   expect((await kwire(["capture", "-", "--upgrade-to", "4.0"], capture)).code).toBe(1);
+});
+
+test("no filter is advised that would keep the unread traffic", async () => {
+  const packets = [...healthyPackets(9092), ...healthyPackets(9095), ...connection(9095, undefined, NOISE)];
+  const { code, stdout } = await kwire(["diagnose", "-"], Buffer.concat([PCAP_HEAD, ...packets]));
+  expect([code, stdout]).toEqual([1, expect.not.stringContaining("--address")]);
 });
