@@ -106,7 +106,7 @@ export class CaptureCopy {
   /** Notes at the copy's end whether the original had traffic that can hide a client. Otherwise the copy could pass. */
   noteUnread(notRead: readonly Blindspot[]): void {
     if (notRead.some(({ mayHideClient }) => mayHideClient))
-      this.#options.write(commentBlock(commentOf({ lacksUnread: true })));
+      this.#options.write(commentBlock(commentOf({ hadUnreadTraffic: true })));
   }
 
   /** Whether a connection belongs to the copy even without an exchange, as one that a broker refuses does. */

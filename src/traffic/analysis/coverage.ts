@@ -154,7 +154,7 @@ function* inPackets({ capture, counts, dissector }: Dissection): Generator<Blind
   const { leftOut } = dissector.notes;
   if (leftOut)
     yield noteOf(`some-${leftOut}`, `This file is a filtered copy: it has only some ${leftOut} of a capture.`);
-  if (dissector.notes.lacksUnread)
+  if (dissector.notes.hadUnreadTraffic)
     yield noteOf(
       "unread-in-original",
       "This file is a copy of a capture that couldn't be read completely. Check the original.",

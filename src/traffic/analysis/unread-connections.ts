@@ -42,7 +42,6 @@ function* describeTls(
   const { https = [], kafka = [] } = Object.groupBy(chosen, (one) => (mayBeHttps(one, known) ? "https" : "kafka"));
   const kafkaCount = kafka.length + unreadTls.count - unreadTls.first.length;
   const advice = `from before the client connects, and ${keys.isEmpty ? "pass its keys with --keylog" : "check that the keys in --keylog are from the same run"}`;
-  // TLS without a connection to name is an alert to a plain client, which a check judges. No key would help.
   if (kafkaCount > 0) {
     const text = `Some TLS traffic wasn't read. Capture ${advice}.${adviseFilter(kafka, known)}`;
     yield describe("tls", text, listReasons(kafka, kafkaCount));
@@ -82,7 +81,10 @@ function* describeUnidentified(
       describeLargest(atBroker),
     );
   if (count > first.length)
-    yield noteOf("limit", "Too many connections show no Kafka request to tell them apart. Capture fewer hosts.");
+    yield noteOf(
+      "limit",
+      "Too many connections had no Kafka request, so kwire didn't check them all. Capture fewer hosts.",
+    );
   if (counts.unidentified > brokerBytes)
     yield noteOf(
       "unidentified",

@@ -16,7 +16,7 @@ export interface CopyNote {
   /** Whether keys and values were overwritten. */
   hasStandIns?: boolean | undefined;
   /** Whether the original had unread traffic that can hide a client. */
-  lacksUnread?: boolean;
+  hadUnreadTraffic?: boolean;
   /** In the recording of a probe, on the packet that ends a response. */
   probe?: ProbeNote;
   topicId?: string;
@@ -40,7 +40,7 @@ export function commentOf(note: CopyNote): string {
 export class CopyNotes {
   leftOut: CopyNote["leftOut"];
   hasStandIns = false;
-  lacksUnread = false;
+  hadUnreadTraffic = false;
   /** Waits for its response. */
   probe: ProbeNote | undefined;
   readonly #names: TopicNames;
@@ -58,7 +58,7 @@ export class CopyNotes {
     const note = comment.startsWith(PREFIX) ? parse(comment.slice(PREFIX.length)) : {};
     const { leftOut, topicId, topic, connection, resends } = note;
     this.hasStandIns ||= note.hasStandIns === true;
-    this.lacksUnread ||= note.lacksUnread === true;
+    this.hadUnreadTraffic ||= note.hadUnreadTraffic === true;
     if (note.probe) this.probe = checkedProbeNote(note.probe);
     if (leftOut === "exchanges") this.leftOut = leftOut;
     else if (leftOut === "clients") this.leftOut ??= leftOut;

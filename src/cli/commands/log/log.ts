@@ -19,7 +19,7 @@ checked. The exit code is 1 if a file is damaged or can't be read. Offset gaps, 
 future and files that a running broker removes are only pointed out.
 
 Each partition's end is compared with recovery-point-offset-checkpoint. After a clean shutdown, missing records are an
-error. Otherwise they are only pointed out, and so is a missing folder.
+error. Otherwise they get a note, and so does a missing folder.
 
 With a filter, the output is the batches that have a matching record. --offset and --tree use the segment's index.
 
