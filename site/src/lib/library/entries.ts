@@ -30,11 +30,11 @@ export interface Home {
 }
 
 const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as {
-  exports: Record<string, string>;
+  exports: Record<string, string | object>;
 };
 
 const sources = Object.entries(manifest.exports)
-  .filter(([, file]) => file.startsWith("./dist/public/"))
+  .filter((entry): entry is [string, string] => typeof entry[1] === "string" && entry[1].startsWith("./dist/public/"))
   .map(([path, file]) => ({
     slug: path === "." ? "kafka-wire" : path.slice(2),
     name: path.replace(/^\./, "kafka-wire"),
