@@ -4,8 +4,8 @@ root.classList.add("js");
 try {
   root.dataset.theme = localStorage.getItem("theme") ?? "";
   // The workbench is about to open a message, so its first view stays hidden.
-  if (location.hash.includes("=") || sessionStorage.getItem("workbench") || sessionStorage.getItem("pasted"))
-    root.classList.add("restores");
+  const hasInput = sessionStorage.getItem("workbench") || sessionStorage.getItem("pasted");
+  if (history.state || location.hash.includes("=") || hasInput) root.classList.add("restores");
 } catch {
   // Without storage, the system's colours are used.
 }

@@ -1,7 +1,8 @@
 import type { Catalog } from "../../../src/core/catalog/index.ts";
-import { type Anatomy, anatomyOf, bytesAt, type Place, type View } from "../../../src/inspect/edit/index.ts";
+import { type Anatomy, anatomyOf, bytesAt, idOf, type Place, type View } from "../../../src/inspect/edit/index.ts";
 import { explainNode } from "../../../src/inspect/render/index.ts";
 import { make } from "./dom.ts";
+import { createFold } from "./view-options.ts";
 
 const TITLES: Record<Anatomy["kind"], string> = {
   varint: "How the varint works",
@@ -17,13 +18,10 @@ export function anatomyDetails(catalog: Catalog, view: View, place: Place): HTML
   const about = explainNode(place.node, place.parent?.node);
   const rows = rowsOf(anatomy).map(([label, value]) => make("div", {}, make("dt", {}, label), make("dd", {}, value)));
   const notes = [about, "note" in anatomy ? anatomy.note : ""].filter(Boolean).map((text) => make("p", {}, text));
-  return make(
-    "details",
-    { className: "anatomy" },
-    make("summary", {}, TITLES[anatomy.kind]),
-    make("dl", {}, ...rows),
-    ...notes,
-  );
+  const fold = createFold(`anatomy ${idOf(place)}`, make("summary", {}, TITLES[anatomy.kind]));
+  fold.className = "anatomy";
+  fold.append(make("dl", {}, ...rows), ...notes);
+  return fold;
 }
 
 function rowsOf(anatomy: Anatomy): [label: string, value: string][] {

@@ -8,8 +8,6 @@ export { convertVersion } from "./convert-version.ts";
 export { formatDecodeCommand } from "./decode-command.ts";
 export { findRepair } from "./find-repair.ts";
 export { namedValuesMenu } from "./named-values.ts";
-export { openDropped } from "./open-dropped.ts";
 export { withRuleNotes } from "./rule-verdict.ts";
-export { fetchServedFile } from "./served-file.ts";
 export { openShareDialog } from "./share-dialog.ts";
 export { tagDetails } from "./tag-details.ts";

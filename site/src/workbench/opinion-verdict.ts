@@ -63,14 +63,7 @@ export function opinionVerdict(
     isChosen: other === opinion,
     choose: () => choose(other),
   });
-  if (frames.length > 1) {
-    const choices = frames.map((frame) => ({
-      ...choice(frame.opinion, `${frame.end - frame.start} bytes at 0x${formatOffset(frame.start)}`),
-      hasFault: hasFault(frame.opinion),
-    }));
-    const legend = `${frames.length} messages${faultyCount > 0 ? `, ${faultyCount} with a fault` : ""}`;
-    return { ...verdict, readings: createReadingList(legend, choices) };
-  }
+  if (frames.length > 1) return verdict;
   const certain = opinions.filter((other) => other.certainty === "certain");
   if (certain.length > 1) {
     const choices = certain.map((other) => choice(other, ""));
@@ -84,6 +77,28 @@ export function opinionVerdict(
     return choice(other, otherFraming ? `As ${otherFraming}: ${problem ?? "valid"}` : (problem ?? other.why[0] ?? ""));
   });
   return { ...verdict, readings: createReadingList("Possible readings", choices) };
+}
+
+/**
+ * Lists the messages of an input that has several.
+ * @param open the index of the one that is shown
+ */
+export function listFrames(
+  { frames }: Recognized,
+  open: number,
+  isEdited: (index: number) => boolean,
+  choose: (other: Opinion) => void,
+): HTMLElement {
+  const choices = frames.map(({ opinion, start, end }, i) => ({
+    title: opinion.title,
+    about: isEdited(i) ? "Edited" : `${end - start} bytes at 0x${formatOffset(start)}`,
+    isChosen: i === open,
+    hasFault: !isEdited(i) && hasFault(opinion),
+    choose: () => choose(opinion),
+  }));
+  const faultyCount = choices.filter((choice) => choice.hasFault).length;
+  const legend = `${frames.length} messages${faultyCount > 0 ? `, ${faultyCount} with a fault` : ""}`;
+  return createReadingList(legend, choices);
 }
 
 /** Returns the opinion to open. Of several messages, that is the first one with a fault. */

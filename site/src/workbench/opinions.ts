@@ -9,7 +9,7 @@ import { toKnownMistakes } from "./mistakes/known-mistakes.ts";
 import type { Opinion } from "./recognition.ts";
 import type { VerdictText } from "./verdict.ts";
 
-export { chooseFirstOpinion, opinionVerdict } from "./opinion-verdict.ts";
+export { chooseFirstOpinion, listFrames, opinionVerdict } from "./opinion-verdict.ts";
 
 /** Creates an editor that shows the mistakes of an opinion. */
 export function createEditor(catalog: Catalog, doc: Doc, owner: EditorOwner, opinion: Opinion): Editor {

@@ -2,6 +2,7 @@ import { TAGGED_FIELDS } from "../../../src/core/codec/index.ts";
 import { type Edit, ghostsOf, idOf, type Place } from "../../../src/inspect/edit/index.ts";
 import { button, make } from "./dom.ts";
 import { readBytes } from "./typed-field.ts";
+import { createFold } from "./view-options.ts";
 
 /** The tagged fields that could be added, closed at first. */
 export function tagDetails(place: Place, edit: (edit: Edit) => string | undefined): HTMLElement | undefined {
@@ -23,7 +24,8 @@ export function tagDetails(place: Place, edit: (edit: Edit) => string | undefine
     tag.setCustomValidity(wrong ?? "");
     if (wrong) tag.reportValidity();
   };
-  const box = make("details", { className: "tags" }, make("summary", {}, "Add a tagged field"));
+  const box = createFold(`tags ${id}`, make("summary", {}, "Add a tagged field"));
+  box.className = "tags";
   for (const { tag, name, type, standard } of known)
     box.append(
       make(

@@ -30,10 +30,10 @@ const REVEAL_MARGIN = 60;
 /** The object tree. Rows open and close, and one is selected. */
 export class TreePane {
   readonly element: HTMLElement = make("div", { className: "scrolls" });
+  /** The rows that were opened or closed. */
+  opened: Map<string, boolean> = new Map();
   readonly #catalog: Catalog;
   readonly #events: TreeEvents;
-  /** The rows that were opened or closed. */
-  readonly #opened = new Map<string, boolean>();
   #state: TreeState | undefined;
 
   constructor(catalog: Catalog, events: TreeEvents) {
@@ -88,8 +88,8 @@ export class TreePane {
       body,
       isOpen: ({ key, isOpenAtFirst, hasSelected }) => {
         // It stays open when something else is selected.
-        if (hasSelected && reveals) this.#opened.set(key, true);
-        return this.#opened.get(key) ?? isOpenAtFirst;
+        if (hasSelected && reveals) this.opened.set(key, true);
+        return this.opened.get(key) ?? isOpenAtFirst;
       },
       selected: keyOf(selected),
       wrong: (node) => wrong.get(node),
@@ -115,7 +115,7 @@ export class TreePane {
 
   #toggle(row: HTMLElement, open: boolean): void {
     const key = row.dataset.k!;
-    this.#opened.set(key, open);
+    this.opened.set(key, open);
     this.#draw(false);
     this.element.querySelector<HTMLElement>(`[data-k="${key}"]`)?.focus({ preventScroll: true });
   }

@@ -1,5 +1,6 @@
 import type { RuleNote } from "../../../src/core/rules/index.ts";
 import { make, withCode } from "./dom.ts";
+import { createFold } from "./view-options.ts";
 
 /** What the page says about the input. */
 export interface VerdictText {
@@ -59,9 +60,9 @@ export function showVerdict(box: HTMLElement, verdict: VerdictText): void {
   words.append(...(verdict.remarks ?? []));
   const rest = others.map((sentence) => make("p", {}, ...withCode(sentence)));
   if (faultList && page) rest.push(text);
-  if (hasMessage && rest.length > 0)
-    words.append(make("details", {}, make("summary", {}, faultList ? "Details" : "Why"), ...rest));
-  else words.append(...rest);
+  const isFolded = hasMessage && rest.length > 0;
+  const summary = make("summary", {}, faultList ? "Details" : "Why");
+  (isFolded ? words.appendChild(createFold("verdict", summary)) : words).append(...rest);
   if (answer) words.append(answer.advice, ...answer.notes.map((note) => make("p", {}, ...withCode(note))));
   const focused = document.activeElement?.closest(".do, .readings")?.className;
   removeControls(box);

@@ -10,7 +10,7 @@ interface Step<T> {
   at: number;
 }
 
-/** States for undo and redo. The oldest are dropped if all together have more than 64 MiB. */
+/** States for undo and redo. The oldest edits are dropped if all states together have more than 64 MiB. */
 export class History<T> {
   #steps: Step<T>[];
   #index = 0;
@@ -22,6 +22,11 @@ export class History<T> {
 
   get state(): T {
     return this.#steps[this.#index]!.state;
+  }
+
+  /** The states after the first one, and how many of them are applied. */
+  get edits(): { states: T[]; applied: number } {
+    return { states: this.#steps.slice(1).map(({ state }) => state), applied: this.#index };
   }
 
   get canUndo(): boolean {
@@ -46,7 +51,7 @@ export class History<T> {
     this.#index = this.#steps.length - 1;
     let total = this.#steps.reduce((sum, step) => sum + step.size, 0);
     while (total > MAX_BYTES && this.#steps.length > 2) {
-      total -= this.#steps.shift()!.size;
+      total -= this.#steps.splice(1, 1)[0]!.size;
       this.#index -= 1;
     }
   }

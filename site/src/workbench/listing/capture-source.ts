@@ -87,7 +87,8 @@ export const captureSource: Source = async (reading) => {
     );
     const mayLackBrokers = seenBrokersOf(ledger).mayLackAny;
     const figures = { ...overview, clients: summary.clients, mayLackBrokers, partialTopics };
-    return { kind: "capture", entries, facts, warnings, sum, report, figures, unreadTls };
+    const usesKeyLog = reading.keylog !== undefined && dissection.counts.foreign.has("TLS overhead");
+    return { kind: "capture", entries, facts, warnings, sum, report, figures, unreadTls, usesKeyLog };
   };
 };
 

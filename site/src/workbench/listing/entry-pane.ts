@@ -10,7 +10,7 @@ import { pageOf } from "../subjects.ts";
 import { aboutExchange } from "./exchange-entry.ts";
 import { findField, type WantedField } from "./find-field.ts";
 import type { Entry, EntryMessage } from "./listing.ts";
-import { MessagePane, type OpenMessage } from "./message-pane.ts";
+import { MessagePane, type MessagePlace, type OpenMessage } from "./message-pane.ts";
 import type { Scope } from "./scope.ts";
 
 /** What the selected entry tells its owner. */
@@ -18,6 +18,16 @@ export interface EntryPaneEvents {
   open: OpenMessage;
   /** Shows only the exchanges of a connection. */
   follow?(connection: NonNullable<Scope["connection"]>): void;
+}
+
+/** How an entry is shown. */
+export interface PanePlace {
+  /** The field to select. Without it, that is the error code or the first value. */
+  marked?: WantedField | undefined;
+  /** Whether the reader has just followed a link to that field, so that the page scrolls to it. */
+  isFollowed?: boolean;
+  /** The index of the open message, with the work on it. */
+  open?: [message: number, place: MessagePlace];
 }
 
 const catalog = defaultCatalog();
@@ -31,13 +41,16 @@ export class EntryPane {
   readonly #message: MessagePane;
   /** The message that the reader chose last: 0 for the request, 1 for the response. */
   #chosen: number | undefined;
-  /** The entry that the reader made this choice for. It stays when new schemas draw the entry again. */
-  #chosenFor: Entry | undefined;
-  #wanted: WantedField | undefined;
+  #open = 0;
+  #marked: WantedField | undefined;
 
   constructor(events: EntryPaneEvents, topicNameOf: TopicNameOf) {
     this.#events = events;
     this.#message = new MessagePane(events.open, topicNameOf);
+  }
+
+  get place(): PanePlace {
+    return { marked: this.#marked, open: [this.#open, this.#message.place] };
   }
 
   /** Shows a sentence instead of an entry. */
@@ -50,25 +63,25 @@ export class EntryPane {
     if (this.#message.element.isConnected) this.#message.reveal();
   }
 
-  /** Shows an entry. The wanted field is selected, or else the error code of the response. */
-  show(entry: Entry, messages: readonly EntryMessage[], wanted?: WantedField): void {
+  show(entry: Entry, messages: readonly EntryMessage[], { marked, isFollowed, open }: PanePlace): void {
     const pane = this.#message;
     const found =
-      wanted &&
+      marked &&
       findField(
         messages.map(({ subject, bytes }) => subject && openDoc(catalog, { subject, bytes, locks: [] })),
-        wanted,
+        marked,
       );
     const likeliest = faultyMessageOf(entry) ?? this.#chosen ?? Number(entry.row?.apiName !== "Produce");
-    const keepsChoice = entry === this.#chosenFor && wanted === this.#wanted;
-    const first = keepsChoice ? this.#chosen! : (found?.message ?? Math.min(likeliest, messages.length - 1));
-    this.#wanted = wanted;
-    if (!keepsChoice) this.#chosenFor = undefined;
-    const showMessage = (index: number): void =>
-      pane.show(messages[index]!, (view) => (index === found?.message ? idOf(found.place) : firstField(view, entry)));
+    const first = Math.min(open?.[0] ?? found?.message ?? likeliest, messages.length - 1);
+    this.#marked = marked;
+    const showMessage = (index: number, place?: MessagePlace): void => {
+      const select = (view: View): string | undefined =>
+        index === found?.message ? idOf(found.place) : firstField(view, entry);
+      this.#open = index;
+      pane.show(messages[index]!, `message ${entry.number} ${index}`, select, place);
+    };
     const choose = (index: number): void => {
       this.#chosen = index;
-      this.#chosenFor = entry;
       showMessage(index);
     };
     const labels = messages.map(({ label, bytes }) => `${label}, ${amountOf(bytes.length, "byte")}`);
@@ -82,7 +95,8 @@ export class EntryPane {
       pane.element,
       pane.tools,
     );
-    showMessage(first);
+    showMessage(first, open?.[1]);
+    if (isFollowed) pane.scrollPageToField();
   }
 
   #headOf({ number, title, row }: Entry, { subject }: EntryMessage): HTMLElement {

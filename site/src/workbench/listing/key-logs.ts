@@ -1,14 +1,5 @@
 import { KeyLog, MAX_KEY_LOG_BYTES } from "../../../../src/traffic/tls/index.ts";
 import { readFileText } from "../file-text.ts";
-import type { VerdictText } from "../verdict.ts";
-
-/** What the page says about a key log that comes before its capture. */
-export const KEY_LOG_VERDICT: VerdictText = {
-  state: "fits",
-  title: "TLS key log",
-  sentences: ["Now drop the capture on this page, or choose New to open it."],
-  hasMessage: false,
-};
 
 const HEAD_BYTES = 1 << 16;
 

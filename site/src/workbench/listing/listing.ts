@@ -23,6 +23,8 @@ export interface Listing {
   figures?: Figures | undefined;
   /** The TLS connections that weren't read, each with its reason. */
   unreadTls?: string[] | undefined;
+  /** Whether TLS was read with the reader's key log. */
+  usesKeyLog?: boolean;
 }
 
 /** The numbers in the overview of a capture. */

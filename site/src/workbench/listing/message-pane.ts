@@ -2,7 +2,7 @@ import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
 import { idOf, type Subject, type View } from "../../../../src/inspect/edit/index.ts";
 import { MessageLines, type PlaceOf, type TopicNameOf } from "../../../../src/inspect/values/index.ts";
 import { button, make, switchOf } from "../dom.ts";
-import { Editor } from "../editor.ts";
+import { Editor, type EditorWork } from "../editor.ts";
 import { createMistakeList } from "../mistakes/mistake-list.ts";
 import { pageSchemas } from "../schemas/page-schemas.ts";
 import { exportTools } from "../tools.ts";
@@ -10,7 +10,14 @@ import type { EntryMessage } from "./listing.ts";
 import { ValueTree } from "./value-tree.ts";
 
 /** Opens a message in the full editor. */
-export type OpenMessage = (message: Pick<EntryMessage, "subject" | "bytes">, selected?: string) => void;
+export type OpenMessage = (message: Pick<EntryMessage, "subject" | "bytes">, work?: EditorWork) => void;
+
+/** How a message is shown, and the work on it. */
+export interface MessagePlace {
+  showsBytes: boolean;
+  hasSelection: boolean;
+  work: EditorWork | undefined;
+}
 
 const catalog = defaultCatalog();
 
@@ -29,6 +36,7 @@ export class MessagePane {
   #values: ValueTree<PlaceOf> | undefined;
   /** Whether the selected field means something, and isn't only the first one. */
   #hasSelection = false;
+  #key = "";
 
   constructor(open: OpenMessage, topicNameOf: TopicNameOf) {
     this.#topicNameOf = topicNameOf;
@@ -36,13 +44,19 @@ export class MessagePane {
     this.#open = open;
   }
 
+  get place(): MessagePlace {
+    return { showsBytes: !this.#values, hasSelection: this.#hasSelection, work: this.#editor?.work };
+  }
+
   /**
    * Shows a message. A damaged one opens with its bytes.
+   * @param key tells it from others in the options of the view
    * @param select finds the field to look at first
    */
-  show(message: EntryMessage, select: (view: View) => string | undefined): void {
+  show(message: EntryMessage, key: string, select: (view: View) => string | undefined, place?: MessagePlace): void {
+    this.#key = key;
     this.switch.hidden = !message.subject;
-    if (message.subject) return this.#showKnown(message.subject, message.bytes, select);
+    if (message.subject) return this.#showKnown(message.subject, message.bytes, select, place);
     const identify = button("Identify these bytes", () => this.#open(message), { className: "link" });
     this.#editor = undefined;
     this.mistakes.replaceChildren();
@@ -56,7 +70,17 @@ export class MessagePane {
     else this.#editor?.show();
   }
 
-  #showKnown(subject: Subject, bytes: Uint8Array, select: (view: View) => string | undefined): void {
+  /** On a phone, the message is below the list. */
+  scrollPageToField(): void {
+    this.element.querySelector("[role=treeitem][aria-selected=true]")?.scrollIntoView({ block: "nearest" });
+  }
+
+  #showKnown(
+    subject: Subject,
+    bytes: Uint8Array,
+    select: (view: View) => string | undefined,
+    place?: MessagePlace,
+  ): void {
     const selectFirst = (view: View): string | undefined => {
       const id = select(view);
       this.#hasSelection = id !== undefined;
@@ -64,11 +88,14 @@ export class MessagePane {
     };
     const editor = new Editor(catalog, { subject, bytes, locks: [] }, { changed() {} }, selectFirst);
     const said = make("output");
-    const edit = button("Edit these bytes", () => this.#open(editor.doc, editor.selected), { className: "link" });
+    const open = (): void => this.#open(editor.doc, { selected: editor.selected });
+    const edit = button("Edit these bytes", open, { className: "link" });
+    if (place?.work) editor.returnTo(place.work);
+    this.#hasSelection = place?.hasSelection ?? this.#hasSelection;
     this.#editor = editor;
     this.mistakes.replaceChildren(createMistakeList(editor));
     this.tools.replaceChildren(edit, ...exportTools(catalog, editor, said), said);
-    this.#draw(this.#wantsBytes || editor.hasFault || editor.view.error?.code === "leftover");
+    this.#draw(place?.showsBytes ?? (this.#wantsBytes || editor.hasFault || editor.view.error?.code === "leftover"));
   }
 
   #choose(wantsBytes: boolean): void {
@@ -92,8 +119,11 @@ export class MessagePane {
       payloads: pageSchemas.payloads,
       topicNameOf: this.#topicNameOf,
     });
-    return new ValueTree("Values", lines, {
-      select: (placeOf) => editor.preselect(idOf(placeOf())),
+    return new ValueTree("Values", this.#key, lines, {
+      select: (placeOf) => {
+        this.#hasSelection = true;
+        editor.preselect(idOf(placeOf()));
+      },
       activate: () => {
         this.#choose(true);
         editor.focus();

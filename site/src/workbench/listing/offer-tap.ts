@@ -1,5 +1,6 @@
 import { button, make } from "../dom.ts";
 import { byId } from "../page.ts";
+import { go } from "../tab-history.ts";
 import { loadListingStyles } from "./listing-styles.ts";
 import { askTap } from "./tap-client.ts";
 
@@ -15,6 +16,7 @@ export async function offerTap(token: string): Promise<void> {
   const [response] = await Promise.all([setup.catch(() => undefined), loadListingStyles()]);
   document.getElementById(OFFER_ID)?.remove();
   if (!response) return;
-  const back = button("Back to the tap", () => location.replace(`#tap=${token}`), { className: "button main" });
+  const open = (): void => go({ kind: "list", source: { kind: "tap", id: token } }, `#tap=${token}`);
+  const back = button("Back to the tap", open, { className: "button main" });
   byId("begin").prepend(make("p", { id: OFFER_ID }, "Your tap is still running.", back));
 }

@@ -8,8 +8,6 @@ import { type ListingEvents, ListingView } from "./listing-view.ts";
 import type { Reply, Request } from "./listing-worker.ts";
 import { workerSearch } from "./search-worker.ts";
 
-export { sortFiles } from "./sort-files.ts";
-
 /** The page around a listing. */
 export interface ListingHost
   extends Omit<ListingEvents, "load" | "search" | "searchBatches" | "emptyText" | "unlistedText"> {
@@ -18,7 +16,7 @@ export interface ListingHost
   /** Files that came with this one, and aren't read. */
   skipped: readonly File[];
   /** Gets how much of the file was read, between 0 and 1. */
-  progress(share: number): void;
+  progress(share?: number): void;
   /** Shows the element for the listing, and returns it. */
   show(): HTMLElement;
 }

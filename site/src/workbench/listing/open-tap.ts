@@ -5,6 +5,7 @@ import type { DiagnosisReport } from "../../../../src/troubleshoot/diagnosis/ind
 import { button } from "../dom.ts";
 import { loadSchemas } from "../schemas/load-schemas.ts";
 import { withStatus } from "../status.ts";
+import { followOptions, optionOf, setOption } from "../view-options.ts";
 import { loadWords } from "../words.ts";
 import { loadAvailableCodecs } from "./available-codecs.ts";
 import { entryOf } from "./exchange-entry.ts";
@@ -61,15 +62,17 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
   host.signal.throwIfAborted();
   const verdict = new VerdictPanel(token, host.signal);
   const rows = new LiveRows();
-  let isPaused = false;
-  const pause = button(
-    "Pause",
-    () => {
-      isPaused = !isPaused;
-      pause.textContent = isPaused ? "Resume" : "Pause";
-    },
-    { className: "button" },
-  );
+  const isPaused = (): boolean => optionOf("paused", false);
+  const showPause = (): void => {
+    pause.textContent = isPaused() ? "Resume" : "Pause";
+  };
+  const togglePause = (): void => {
+    setOption("paused", !isPaused());
+    showPause();
+  };
+  const pause = button("", togglePause, { className: "button" });
+  followOptions(pause, showPause);
+  showPause();
   const load = (number: number): void =>
     void withStatus("Loading the selected row", ask<SentMessage[]>(`exchange/${number}`)).then(
       (messages) =>
@@ -98,9 +101,9 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
   let known = "";
   const poll = async (): Promise<void> => {
     await Promise.all([rules.refresh(), verdict.refresh()]);
-    const news = isPaused ? undefined : await ask<News>(`rows-after/${rows.last}?figures-after=${rows.figuresEnd}`);
+    const news = isPaused() ? undefined : await ask<News>(`rows-after/${rows.last}?figures-after=${rows.figuresEnd}`);
     const state = news && JSON.stringify([news.last, news.report.end]);
-    if (!news || isPaused || (state === known && news.report.end === rows.listing.report?.end)) return;
+    if (!news || isPaused() || (state === known && news.report.end === rows.listing.report?.end)) return;
     known = state!;
     view.update(rows.add(news));
   };

@@ -1,5 +1,5 @@
 import { make } from "../dom.ts";
-import { partsOf, type Scope } from "./scope.ts";
+import { isSameScope, partsOf, type Scope } from "./scope.ts";
 
 const REPLICATION_HINT = "Show the requests with which brokers copy records from each other.";
 
@@ -41,6 +41,8 @@ export class ScopeBar {
   }
 
   returnTo({ scope, showsReplication }: ScopePlace): void {
+    // Another scope starts the search of the records again.
+    if (isSameScope(scope, this.#scope) && showsReplication === this.#replication.checked) return;
     this.#replication.checked = showsReplication;
     this.set(scope);
   }

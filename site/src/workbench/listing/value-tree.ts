@@ -1,6 +1,7 @@
 import { grouped } from "../../../../src/core/text/index.ts";
 import type { ValueLine } from "../../../../src/inspect/values/index.ts";
 import { make } from "../dom.ts";
+import { optionOf, setOption } from "../view-options.ts";
 
 /** What a tree of values tells its owner. */
 export interface ValueTreeEvents<Target> {
@@ -11,6 +12,8 @@ export interface ValueTreeEvents<Target> {
 
 interface Drawn<Target> {
   level: number;
+  /** The tree's key, and then the index of each line on the way to this one. */
+  path?: string;
   line?: ValueLine<Target>;
   /** Makes the rows that replace a row which says "Show more". */
   more?: () => HTMLElement[];
@@ -26,19 +29,22 @@ export class ValueTree<Target> {
   readonly element: HTMLElement = make("div", { className: "values", role: "tree" });
   readonly #events: ValueTreeEvents<Target>;
   readonly #drawn = new WeakMap<Element, Drawn<Target>>();
+  readonly #key: string;
   #budget = OPEN_LINES;
   #current: HTMLElement | undefined;
 
-  constructor(label: string, lines: readonly ValueLine<Target>[], events: ValueTreeEvents<Target>) {
+  /** @param key tells its content from others in the options of the view */
+  constructor(label: string, key: string, lines: readonly ValueLine<Target>[], events: ValueTreeEvents<Target>) {
     const { element } = this;
     this.#events = events;
+    this.#key = key;
     element.ariaLabel = label;
-    element.append(...this.#rowsOf(lines, 1, 0));
+    element.append(...this.#rowsOf(lines, key, 1, 0));
     this.#current ??= (element.firstElementChild as HTMLElement | null) ?? undefined;
     if (this.#current) this.#current.tabIndex = 0;
     element.addEventListener("click", (event) => this.#clicked(rowUnder(event)));
     element.addEventListener("dblclick", (event) => this.#activate(rowUnder(event)));
-    element.addEventListener("keydown", (event) => this.#key(event));
+    element.addEventListener("keydown", (event) => this.#press(event));
   }
 
   /** Scrolls to the selected line. */
@@ -49,31 +55,46 @@ export class ValueTree<Target> {
       element.scrollTop = row.offsetTop - element.clientHeight / 2;
   }
 
-  #rowsOf(lines: readonly ValueLine<Target>[], level: number, from: number, to = lines.length): HTMLElement[] {
+  /** Selects the line that the reader chose last, without taking the focus. */
+  selectAgain(): void {
+    const path = optionOf(`selected in ${this.#key}`, "");
+    const row = [...this.element.children].find((other) => this.#drawn.get(other)!.path === path);
+    if (row) this.#mark(row as HTMLElement);
+  }
+
+  #rowsOf(
+    lines: readonly ValueLine<Target>[],
+    path: string,
+    level: number,
+    from: number,
+    to = lines.length,
+  ): HTMLElement[] {
     const selected = lines.findIndex(({ leadsToSelected }) => leadsToSelected);
     const start = selected >= from + PAGE && selected < to ? selected - PAGE / 2 : from;
     const end = Math.min(start + PAGE, to);
     const moreRow = (first: number, last: number): HTMLElement[] => {
       if (first === last) return [];
-      const row = this.#rowOf({ level, more: () => this.#rowsOf(lines, level, first, last) });
+      const row = this.#rowOf({ level, more: () => this.#rowsOf(lines, path, level, first, last) });
       row.append(make("u", {}, `Show more (${grouped(last - first)} left)`));
       return [row];
     };
-    const rows = lines.slice(start, end).flatMap((line) => this.#linesOf(line, level));
+    const rows = lines.slice(start, end).flatMap((line, i) => this.#linesOf(line, `${path}.${start + i}`, level));
     return [...moreRow(from, start), ...rows, ...moreRow(end, to)];
   }
 
-  #linesOf(line: ValueLine<Target>, level: number): HTMLElement[] {
-    const row = this.#rowOf({ level, line });
-    const isOpen = --this.#budget > 0 && !line.isClosedAtFirst;
+  #linesOf(line: ValueLine<Target>, path: string, level: number): HTMLElement[] {
+    const row = this.#rowOf({ level, path, line });
     const isWanted = line.leadsToSelected === true && !this.#current;
-    const parts = line.parts && (isOpen || isWanted) ? line.parts() : undefined;
-    if (isWanted && !parts?.some(({ leadsToSelected }) => leadsToSelected)) {
+    const isOpen = optionOf(path, (--this.#budget > 0 && !line.isClosedAtFirst) || isWanted);
+    const parts = isOpen || isWanted ? line.parts?.() : undefined;
+    const hasSelected = isWanted && parts?.some(({ leadsToSelected }) => leadsToSelected) === true;
+    if (isWanted && !hasSelected) {
       this.#current = row;
       row.ariaSelected = "true";
     }
-    fill(row, line, parts !== undefined);
-    return parts ? [row, ...this.#rowsOf(parts, level + 1, 0)] : [row];
+    const shown = isOpen || hasSelected ? parts : undefined;
+    fill(row, line, shown !== undefined);
+    return shown ? [row, ...this.#rowsOf(shown, path, level + 1, 0)] : [row];
   }
 
   #rowOf(drawn: Drawn<Target>): HTMLElement {
@@ -102,25 +123,31 @@ export class ValueTree<Target> {
     this.#select(rows[0]!);
   }
 
-  #select(row: HTMLElement): void {
+  #mark(row: HTMLElement): void {
     if (this.#current) Object.assign(this.#current, { ariaSelected: "false", tabIndex: -1 });
     this.#current = Object.assign(row, { ariaSelected: "true", tabIndex: 0 });
     const { line } = this.#drawn.get(row)!;
     if (line) this.#events.select(line.target);
+  }
+
+  #select(row: HTMLElement): void {
+    this.#mark(row);
+    setOption(`selected in ${this.#key}`, this.#drawn.get(row)!.path);
     row.focus({ preventScroll: true });
     row.scrollIntoView({ block: "nearest" });
   }
 
   #toggle(row: HTMLElement): void {
-    const { level, line } = this.#drawn.get(row)!;
+    const { level, path, line } = this.#drawn.get(row)!;
     const opens = row.ariaExpanded === "false";
     this.#budget = OPEN_LINES;
+    setOption(path!, opens);
     fill(row, line!, opens);
-    if (opens) row.after(fragmentOf(this.#rowsOf(line!.parts!(), level + 1, 0)));
+    if (opens) row.after(fragmentOf(this.#rowsOf(line!.parts!(), path!, level + 1, 0)));
     else while (levelOf(row.nextElementSibling) > level) row.nextElementSibling!.remove();
   }
 
-  #key(event: KeyboardEvent): void {
+  #press(event: KeyboardEvent): void {
     const row = rowUnder(event);
     if (!row || event.ctrlKey || event.metaKey || event.altKey) return;
     const { key } = event;

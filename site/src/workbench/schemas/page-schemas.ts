@@ -11,13 +11,14 @@ import { hasRecordBatch, placesIn, rootOf, type View } from "../../../../src/ins
 import { button, choice, make } from "../dom.ts";
 import { readFileText } from "../file-text.ts";
 import { byId, chooseSchemas, SCHEMAS_CHANGED } from "../page.ts";
+import { recall, remember } from "../tab-history.ts";
 import { payloadSchemasOf } from "./payload-schemas-of.ts";
 
 const ID_FILE = /^(?:\d{1,10}|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})\.(?:avsc|proto|json)$/i;
 const HEAD_BYTES = 1 << 12;
 const MAX_BYTES = 32 << 20;
 
-/** The schema files that this tab was given. They are only kept in memory. */
+/** The schema files that this tab was given. They last as long as the tab, if its storage has room. */
 export class PageSchemas {
   files: readonly PayloadSchemaFile[] = [];
   /** A line for each schema that was needed, and is missing or broken. */
@@ -27,6 +28,10 @@ export class PageSchemas {
   /** Gives the names of topic IDs. The subject of a schema has the name. */
   topicNameOf: ((topicId: string) => string | undefined) | undefined;
   payloads: PayloadSchemas = new PayloadSchemas({ onProblem: (line) => this.#problems.push(line) });
+  /** The names of the files that a tap has sent. */
+  #ofTap: readonly string[] = [];
+  /** Resolves when the schemas from before a reload are in use. */
+  readonly restored: Promise<void> = this.#restore();
 
   /**
    * Adds files, and returns a sentence on what they are for. A single one without an ID is the schema for values without one.
@@ -45,20 +50,25 @@ export class PageSchemas {
       forValues: isValueSchema ? { message: undefined } : undefined,
     }));
     await this.#use([...kept, ...(await Promise.all(read))]);
-    dispatchEvent(new Event(SCHEMAS_CHANGED));
+    this.#ofTap = this.#ofTap.filter((name) => !added.some((file) => file.name === name));
+    const loss = this.#publish()
+      ? ""
+      : " The tab's storage has no room for your schemas, so add them again after a reload.";
     const message = this.payloads.valueMessages?.chosen;
     const use = message === undefined ? "" : ` kwire decodes those values as the Protobuf message ${message}.`;
-    if (isValueSchema) return `${added[0]!.name} is now the schema for values without an ID.${use}`;
+    if (isValueSchema) return `${added[0]!.name} is now the schema for values without an ID.${use}${loss}`;
     const advice = hasIds
       ? ""
       : " None has an ID as its name. To use one for values without an ID, add it again alone.";
-    return `Added ${amountOf(added.length, "schema file")}.${advice}`;
+    return `Added ${amountOf(added.length, "schema file")}.${advice}${loss}`;
   }
 
   /** Takes the schemas of a tap. The reader's own files win. Call it again when `find` knows more. */
   async useTap(files: readonly PayloadSchemaFile[], find: (key: SchemaKey) => SchemaSource | undefined): Promise<void> {
+    await this.restored;
     this.#find = find;
-    await this.#use([...new Set([...files, ...this.files])]);
+    this.#ofTap = [...this.#ofTap, ...files.map(({ name }) => name)];
+    await this.#use([...files, ...this.files]);
   }
 
   /** Returns the lines above a record: a problem with one of its schemas, and the choice of a Protobuf message. */
@@ -98,11 +108,25 @@ export class PageSchemas {
     if (!messages || messages.names.length < 2) return undefined;
     const choose = async (message: string): Promise<void> => {
       await this.#use(this.files.map((file) => (file.forValues ? { ...file, forValues: { message } } : file)));
-      dispatchEvent(new Event(SCHEMAS_CHANGED));
+      this.#publish();
     };
     const options = messages.names.map((name) => [name, name] as const);
     const menu = choice("Read values without a schema ID as", options, messages.chosen, choose);
     return make("p", { className: "schema-note" }, menu);
+  }
+
+  async #restore(): Promise<void> {
+    const files = recall<PayloadSchemaFile[]>("schemas");
+    if (files) await this.#use(files);
+  }
+
+  /** Draws the records again, and stores the reader's files. Returns whether there was room. */
+  #publish(): boolean {
+    dispatchEvent(new Event(SCHEMAS_CHANGED));
+    return remember(
+      "schemas",
+      this.files.filter(({ name }) => !this.#ofTap.includes(name)),
+    );
   }
 
   async #use(files: readonly PayloadSchemaFile[]): Promise<void> {

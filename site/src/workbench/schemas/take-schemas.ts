@@ -1,7 +1,7 @@
 import { ERROR_MS, NOTICE_MS, showNotice } from "../notice.ts";
 import { isKafkaSchemaFile } from "../other-file.ts";
 import { byId } from "../page.ts";
-import { loadSchemas, noteAddedSchemas } from "./load-schemas.ts";
+import { loadSchemas } from "./load-schemas.ts";
 import { isSchemaFile, pageSchemas } from "./page-schemas.ts";
 
 /**
@@ -19,10 +19,7 @@ export async function takeSchemas(files: readonly File[], areSchemas: boolean): 
   await loadSchemas();
   if (schemas.length > 0)
     await pageSchemas.add(schemas).then(
-      (text) => {
-        noteAddedSchemas();
-        showNotice(text, NOTICE_MS);
-      },
+      (text) => showNotice(text, NOTICE_MS),
       (error: Error) => showNotice(`No schema was added. ${error.message}`, ERROR_MS),
     );
   return files.filter((_, i) => !verdicts[i]);

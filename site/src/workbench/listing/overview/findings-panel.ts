@@ -10,6 +10,7 @@ import {
 import { commandBlock } from "../../../troubleshoot/command-block.ts";
 import { button, make, withCode } from "../../dom.ts";
 import { withStatus } from "../../status.ts";
+import { createFold } from "../../view-options.ts";
 import type { WantedField } from "../find-field.ts";
 import type { Chart } from "./chart.ts";
 import { clusterParts } from "./cluster-parts.ts";
@@ -42,8 +43,6 @@ export class FindingsPanel {
   readonly element: HTMLElement = make("section", { className: "findings", ariaLabel: "Findings" });
   readonly #links: EvidenceLinks | undefined;
   readonly #fileName: string;
-  /** What the reader has opened or closed. */
-  readonly #isOpen = new Map<string, boolean>();
   #charts: Chart[] = [];
 
   /** Leave the arguments out if the page doesn't have the traffic. */
@@ -105,7 +104,7 @@ export class FindingsPanel {
     const place = make("div");
     const title = make("h3", {}, ...withCode(severity === "note" ? `Note: ${summary}` : summary));
     const fold = this.#fold(
-      `${id} ${subjects[0]}`,
+      `${report ? "" : "verdict "}${id} ${subjects[0]}`,
       isFirst && severity === "problem",
       [title],
       hasPicture ? make("div", {}, text, place) : make("div", { className: "text-only" }, text),
@@ -153,14 +152,9 @@ export class FindingsPanel {
   }
 
   #fold(key: string, isOpenAtFirst: boolean, title: readonly Node[], content: Node): HTMLDetailsElement {
-    const fold = make(
-      "details",
-      { open: this.#isOpen.get(key) ?? isOpenAtFirst },
-      make("summary", {}, ...title),
-      content,
-    );
+    const fold = createFold(`finding ${key}`, make("summary", {}, ...title), isOpenAtFirst);
+    fold.append(content);
     fold.dataset.key = key;
-    fold.addEventListener("toggle", () => this.#isOpen.set(key, fold.open));
     return fold;
   }
 }

@@ -8,6 +8,7 @@ import {
   type TopicOverview,
 } from "../../../../../src/troubleshoot/ledger/index.ts";
 import { button, make } from "../../dom.ts";
+import { followOptions, optionOf, setOption } from "../../view-options.ts";
 import type { Figures } from "../listing.ts";
 import { longName } from "../long-name.ts";
 import type { Scope } from "../scope.ts";
@@ -37,15 +38,15 @@ export class FlowPicture {
   readonly #buttons: ScopeButtons;
   #overview: Drawn = { seconds: 0, topics: [] };
   #troubled: ReadonlySet<string> = new Set();
-  #topicCount = FIRST_TOPICS;
 
   constructor(buttons: ScopeButtons) {
     this.#buttons = buttons;
+    followOptions(this.element, () => this.show(this.#overview, this.#troubled));
   }
 
   /** @param troubled the names that a problem is about */
   show(overview: Drawn, troubled: ReadonlySet<string>): void {
-    const shown = overview.topics.slice(0, this.#topicCount);
+    const shown = overview.topics.slice(0, optionOf("topics", FIRST_TOPICS));
     const flows = shown.flatMap((topic) => topic.flows);
     const counts = flows.flatMap((flow) => [seenCount(flow, "written") ?? 0, seenCount(flow, "read") ?? 0]);
     const most = counts.reduce((a, b) => Math.max(a, b), 1);
@@ -70,8 +71,8 @@ export class FlowPicture {
   }
 
   #showMore(): void {
-    const first = this.#topicCount;
-    this.#topicCount += MORE_TOPICS;
+    const first = optionOf("topics", FIRST_TOPICS);
+    setOption("topics", first + MORE_TOPICS);
     this.show(this.#overview, this.#troubled);
     this.element.querySelectorAll<HTMLElement>(".topic")[first]!.focus();
   }

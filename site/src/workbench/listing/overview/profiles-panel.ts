@@ -1,6 +1,7 @@
 import { amountOf } from "../../../../../src/core/text/index.ts";
 import type { DiagnosisReport, ShownProfile } from "../../../../../src/troubleshoot/diagnosis/index.ts";
 import { button, make, withCode } from "../../dom.ts";
+import { createFold, followOptions, optionOf, setOption } from "../../view-options.ts";
 import type { Scope } from "../scope.ts";
 import { eventLegend, eventTimeline } from "./event-timeline.ts";
 
@@ -10,14 +11,12 @@ const PAGE = 10;
 export class ProfilesPanel {
   readonly element: HTMLElement = make("section", { className: "profiles", ariaLabel: "Profiles", hidden: true });
   readonly #showExchange: (number: number) => void;
-  /** What the reader has opened or closed, by title. */
-  readonly #isOpen = new Map<string, boolean>();
   #report: DiagnosisReport | undefined;
   #scope: Scope = {};
-  #limit = PAGE;
 
   constructor(showExchange: (number: number) => void) {
     this.#showExchange = showExchange;
+    followOptions(this.element, () => this.#draw());
   }
 
   show(report: DiagnosisReport): void {
@@ -34,7 +33,7 @@ export class ProfilesPanel {
     const { clients = [], omittedClients = 0, start = 0, end = 0 } = this.#report ?? {};
     const chosen = clients.filter((profile) => isIn(profile, this.#scope));
     const folds = chosen
-      .slice(0, this.#limit)
+      .slice(0, optionOf("all profiles", false) ? undefined : PAGE)
       .map((profile) => this.#foldOf(profile, end - start, chosen.length === 1));
     this.element.hidden = chosen.length + omittedClients === 0;
     this.element.replaceChildren(make("h2", {}, "Profiles"), ...folds);
@@ -48,10 +47,9 @@ export class ProfilesPanel {
   }
 
   #showAll(): void {
-    const firstNew = this.#limit;
-    this.#limit = Number.POSITIVE_INFINITY;
+    setOption("all profiles", true);
     this.#draw();
-    this.element.querySelectorAll("summary")[firstNew]?.focus();
+    this.element.querySelectorAll("summary")[PAGE]?.focus();
   }
 
   /** Its content is made when it is first opened. */
@@ -59,11 +57,10 @@ export class ProfilesPanel {
     const { title, work } = profile;
     const summary = make("summary", {}, ...withCode(title));
     if (work.some(({ limit }) => limit)) summary.append(" ", make("b", {}, "Limited"));
-    const fold = make("details", { open: this.#isOpen.get(title) ?? isOnly }, summary);
+    const fold = createFold(`profile ${title}`, summary, isOnly);
     const fill = (): void => {
       if (fold.open && !summary.nextSibling) fold.append(...this.#contentOf(profile, seconds));
     };
-    summary.addEventListener("click", () => this.#isOpen.set(title, !fold.open));
     fold.addEventListener("toggle", fill);
     fill();
     return fold;

@@ -1,5 +1,6 @@
 import { grouped } from "../../../../../src/core/text/index.ts";
 import { button, make } from "../../dom.ts";
+import { followOptions, optionOf, setOption } from "../../view-options.ts";
 import { nextSorting, type Sorting, type SortKey, sortedBy } from "../sorting.ts";
 
 /** A column of a table. */
@@ -23,14 +24,15 @@ export class SortableTable<Row> {
   readonly #head = make("tr");
   readonly #body = make("tbody");
   readonly #more = button("", () => this.#showMore(), { className: "link" });
+  readonly #title: string;
+  readonly #firstSorting: Sorting;
   #rows: readonly Row[] = [];
-  #rowCount = FIRST_ROWS;
-  #sorting: Sorting;
 
   /** @param sortedTitle the column with amounts that it's sorted by at first */
   constructor(title: string, columns: readonly TableColumn<Row>[], sortedTitle: string) {
     this.#columns = columns;
-    this.#sorting = { column: columns.findIndex(({ title }) => title === sortedTitle), direction: "descending" };
+    this.#title = title;
+    this.#firstSorting = { column: columns.findIndex(({ title }) => title === sortedTitle), direction: "descending" };
     for (const [i, { title, isAmount }] of columns.entries()) {
       const sort = button(title, () => this.#sortBy(i));
       this.#head.append(make("th", { scope: "col", className: isAmount ? "amount" : "" }, sort));
@@ -38,6 +40,15 @@ export class SortableTable<Row> {
     const table = make("table", { ariaLabel: title }, make("thead", {}, this.#head), this.#body);
     const className = `figures ${title.toLowerCase()}`;
     this.element = make("div", { className, hidden: true }, make("h2", {}, title), make("div", {}, table), this.#more);
+    followOptions(this.element, () => this.show(this.#rows));
+  }
+
+  get #sorting(): Sorting {
+    return optionOf(`order of ${this.#title}`, this.#firstSorting);
+  }
+
+  get #rowCount(): number {
+    return optionOf(`rows of ${this.#title}`, FIRST_ROWS);
   }
 
   show(rows: readonly Row[]): void {
@@ -58,13 +69,13 @@ export class SortableTable<Row> {
   }
 
   #sortBy(column: number): void {
-    this.#sorting = nextSorting(this.#sorting, column, this.#columns[column]!.isAmount ?? false);
+    setOption(`order of ${this.#title}`, nextSorting(this.#sorting, column, this.#columns[column]!.isAmount ?? false));
     this.show(this.#rows);
   }
 
   #showMore(): void {
     const first = this.#rowCount;
-    this.#rowCount += MORE_ROWS;
+    setOption(`rows of ${this.#title}`, first + MORE_ROWS);
     this.show(this.#rows);
     this.#body.children[first]!.querySelector("button")?.focus();
   }

@@ -5,6 +5,7 @@ import { headerLine, payloadLine, type ValueLine } from "../../../../../src/insp
 import type { RecordStory, StoryStep } from "../../../../../src/troubleshoot/story/index.ts";
 import { button, make, withCode } from "../../dom.ts";
 import { pageSchemas } from "../../schemas/page-schemas.ts";
+import { createFold } from "../../view-options.ts";
 import { ValueTree } from "../value-tree.ts";
 import { HexDump, type MarkedBytes } from "./hex-dump.ts";
 import { ownRecordJson } from "./own-record.ts";
@@ -15,13 +16,13 @@ const NO_BYTES = new Uint8Array();
 export class RecordPane {
   readonly element: HTMLElement = make("section", { className: "entry", ariaLabel: "Selected record" });
   readonly #showExchange: (number: number) => void;
-  #showsSteps = true;
 
   constructor(showExchange: (number: number) => void) {
     this.#showExchange = showExchange;
   }
 
-  show(story: RecordStory | undefined): void {
+  /** @param key tells the record from others in the options of the view */
+  show(story: RecordStory | undefined, key: string): void {
     if (!story) return this.element.replaceChildren();
     const dump = new HexDump();
     const sideLine = (side: Side): ValueLine<MarkedBytes> =>
@@ -36,7 +37,7 @@ export class RecordPane {
     const isMetadata = story.topic === METADATA_TOPIC;
     const valueLine = isMetadata ? { ...sideLine("value"), remark: "Kafka's own format" } : sideLine("value");
     const lines = [sideLine("key"), ...headerLines(story), valueLine];
-    const values = new ValueTree("Key, headers and value", lines, { select: (marked) => dump.show(marked) });
+    const values = new ValueTree("Key, headers and value", key, lines, { select: (marked) => dump.show(marked) });
     const note = pageSchemas.noteOn([schemaIdOf(story, "value"), schemaIdOf(story, "key")]);
     this.element.replaceChildren(
       headOf(story),
@@ -46,6 +47,7 @@ export class RecordPane {
       isMetadata ? "" : dump.element,
     );
     dump.show({ ...lines.at(-1)!.target, end: 0 }, "Click a field to mark its bytes.");
+    values.selectAgain();
   }
 
   #storyOf({ verdict, steps, time }: RecordStory): HTMLElement {
@@ -53,10 +55,9 @@ export class RecordPane {
     const summary = make("summary", { className: hasProblem ? "no" : "" }, ...withCode(verdict));
     const start = steps[0]?.time ?? time;
     const list = make("ol", {}, ...steps.map((step) => this.#stepOf(step, start)));
-    const story = make("details", { className: "story", open: this.#showsSteps }, summary, list);
-    story.addEventListener("toggle", () => {
-      this.#showsSteps = story.open;
-    });
+    const story = createFold("story", summary, true);
+    story.className = "story";
+    story.append(list);
     return story;
   }
 

@@ -83,7 +83,8 @@ export class RecordsTab implements TabPanel {
 
   returnTo({ query, selected }: RecordsPlace): void {
     this.#selectedId = selected;
-    this.setQuery(query);
+    if (query !== this.#query.value) this.setQuery(query);
+    else if (this.#count.ariaBusy === "false" && !this.#isOutdated) this.#selectAgain();
   }
 
   shown(): void {
@@ -168,7 +169,11 @@ export class RecordsTab implements TabPanel {
     this.#remark.textContent = remark;
     this.#remark.hidden = remark === "";
     this.#stories = stories;
-    this.#select(stories.find((story) => idOf(story) === this.#selectedId) ?? stories[0]);
+    this.#selectAgain();
+  }
+
+  #selectAgain(): void {
+    this.#select(this.#stories.find((story) => idOf(story) === this.#selectedId) ?? this.#stories[0]);
   }
 
   #remarkOn(found: FoundRecords, scope: Scope, wasStopped: boolean): string {
@@ -194,7 +199,7 @@ export class RecordsTab implements TabPanel {
     this.#selected = story;
     this.#selectedId = story && idOf(story);
     this.#list.show(this.#stories, story);
-    this.#pane.show(story);
+    this.#pane.show(story, `record ${this.#selectedId}`);
   }
 }
 

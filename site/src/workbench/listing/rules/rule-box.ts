@@ -98,6 +98,6 @@ export class RuleBox {
     this.input.setSelectionRange(cursor, cursor);
     // A browser doesn't scroll to a cursor that a script has moved.
     if (cursor === text.length) this.input.scrollLeft = this.input.scrollWidth;
-    this.#open();
+    this.input.dispatchEvent(new Event("input"));
   }
 }

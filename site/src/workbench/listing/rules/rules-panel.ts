@@ -2,6 +2,7 @@ import { defaultCatalog } from "../../../../../src/core/catalog/index.ts";
 import { withCopyButton } from "../../../troubleshoot/copy-button.ts";
 import { make } from "../../dom.ts";
 import { withStatus } from "../../status.ts";
+import { followOptions, optionOf, setOption } from "../../view-options.ts";
 import { RuleBox } from "./rule-box.ts";
 import { RuleList } from "./rule-list.ts";
 import type { SeenValues, TapRule, TapSetup } from "./rule-terms.ts";
@@ -47,8 +48,14 @@ export class RulesPanel {
     // If the tap has stopped, the next refresh says so.
     input.addEventListener("focus", () => this.#loadSeen().catch(() => {}));
     input.addEventListener("input", () => {
+      setOption("rule", input.value);
       if (input.value === "") this.#showError("");
     });
+    const showDraft = (): void => {
+      input.value = optionOf("rule", "");
+    };
+    followOptions(input, showDraft);
+    showDraft();
   }
 
   /**
@@ -93,6 +100,7 @@ export class RulesPanel {
       this.#showError("");
       for (const rule of rules) await withStatus("Adding the rule", this.#client.add(rule));
       if (input.value.trim() === text) input.value = "";
+      setOption("rule", input.value);
       this.#status.textContent = `Added ${text}`;
       await this.refresh();
     } catch (error) {

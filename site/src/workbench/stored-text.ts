@@ -1,0 +1,31 @@
+// The tab's storage only takes text.
+import { deflateSync, inflateSync } from "fflate";
+import { fromBase64, toBase64 } from "../../../src/core/wire/index.ts";
+import type { EditorWork } from "./editor.ts";
+
+/** Bytes never change, and each edit stores all of them again. */
+const texts = new WeakMap<Uint8Array, string>();
+
+/** Writes a value that has only JSON and bytes. */
+export function toStoredText(value: unknown, undo: "with Undo" | "without Undo" = "with Undo"): string {
+  return JSON.stringify(value, (key, part) => {
+    if (key === "undo" && undo === "without Undo") return withoutUndo(part);
+    if (!(part instanceof Uint8Array)) return part;
+    if (!texts.has(part)) texts.set(part, toBase64(deflateSync(part, { level: 1 })));
+    return { deflated: texts.get(part) };
+  });
+}
+
+/** Reads the result of {@link toStoredText}. */
+export function fromStoredText<Value>(text: string): Value {
+  return JSON.parse(text, (_, part) => {
+    if (part?.deflated === undefined) return part;
+    const bytes = inflateSync(fromBase64(part.deflated)!);
+    texts.set(bytes, part.deflated);
+    return bytes;
+  });
+}
+
+function withoutUndo({ states, applied }: NonNullable<EditorWork["undo"]>): EditorWork["undo"] {
+  return applied === 0 ? undefined : { states: [states[applied - 1]!], applied: 1 };
+}
