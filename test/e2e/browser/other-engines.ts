@@ -12,6 +12,13 @@ export interface Engine {
   goto(url: string): Promise<unknown>;
   /** Evaluates an expression whose value is a string, or a promise of one. */
   evaluate(expression: string): Promise<string>;
+  /** Chooses files from the disk in the workbench. */
+  chooseFiles(paths: string[]): Promise<unknown>;
+}
+
+/** An engine whose page can be replaced by one with an empty history and storage. */
+interface EngineWithTabs extends Engine {
+  newTab(): Promise<unknown>;
 }
 
 /** Takes what has to be stopped at the end. */
@@ -21,7 +28,7 @@ const START = { timeout: 60_000, interval: 100 };
 /** Without names, Firefox can only reach the site's address. */
 const FIREFOX_PREFERENCES = `user_pref("network.dns.disabled", true);\nuser_pref("network.proxy.type", 0);\n`;
 
-export async function startWebKit(home: string, defer: Defer): Promise<Engine> {
+export async function startWebKit(home: string, defer: Defer): Promise<EngineWithTabs> {
   const screen = spawn("Xvfb", ["-displayfd", "1", "-nolisten", "tcp"], { stdio: ["ignore", "pipe", "ignore"] });
   defer(() => screen.kill());
   const [display] = await once(createInterface(screen.stdout), "line");
@@ -29,8 +36,8 @@ export async function startWebKit(home: string, defer: Defer): Promise<Engine> {
   // With the language C, WebKit can't format the numbers of a chart.
   const env = { HOME: home, DISPLAY: `:${display}`, LANG: "en_US.UTF-8", LANGUAGE: "en_US", NO_AT_BRIDGE: "1" };
   await startProgram(["WebKitWebDriver", `--port=${port}`, "--host=127.0.0.1"], env, defer);
-  const post = async (path: string, body: object) => {
-    const response = await fetch(`http://127.0.0.1:${port}/${path}`, { method: "POST", body: JSON.stringify(body) });
+  const post = async (path: string, body?: object, method = "POST") => {
+    const response = await fetch(`http://127.0.0.1:${port}/${path}`, { method, body: JSON.stringify(body) });
     const { value } = await response.json();
     if (!response.ok) throw new Error(`${value.error}: ${value.message}`);
     return value;
@@ -40,10 +47,19 @@ export async function startWebKit(home: string, defer: Defer): Promise<Engine> {
   return {
     goto: (url) => post(`session/${sessionId}/url`, { url }),
     evaluate: (expression) => post(`session/${sessionId}/execute/sync`, { script: `return ${expression}`, args: [] }),
+    async chooseFiles(paths) {
+      const input = await post(`session/${sessionId}/element`, { using: "css selector", value: "#file" });
+      await post(`session/${sessionId}/element/${Object.values(input)[0]}/value`, { text: paths.join("\n") });
+    },
+    async newTab() {
+      const { handle } = await post(`session/${sessionId}/window/new`, { type: "window" });
+      await post(`session/${sessionId}/window`, undefined, "DELETE");
+      await post(`session/${sessionId}/window`, { handle });
+    },
   };
 }
 
-export async function startFirefox(home: string, defer: Defer): Promise<Engine> {
+export async function startFirefox(home: string, defer: Defer): Promise<EngineWithTabs> {
   writeFileSync(`${home}/user.js`, FIREFOX_PREFERENCES);
   const port = await freePort();
   const command = ["firefox-esr", "--headless", "--profile", home, `--remote-debugging-port=${port}`];
@@ -61,11 +77,20 @@ export async function startFirefox(home: string, defer: Defer): Promise<Engine> 
     return result;
   };
   await call("session.new", { capabilities: {} });
-  const { context } = await call("browsingContext.create", { type: "tab" });
+  let { context } = await call("browsingContext.create", { type: "tab" });
   return {
     goto: (url) => call("browsingContext.navigate", { context, url, wait: "complete" }),
     evaluate: async (expression) =>
       (await call("script.evaluate", { expression, target: { context }, awaitPromise: true })).result.value,
+    async chooseFiles(files) {
+      const expression = 'document.getElementById("file")';
+      const { result } = await call("script.evaluate", { expression, target: { context }, awaitPromise: false });
+      await call("input.setFiles", { context, element: { sharedId: result.sharedId }, files });
+    },
+    async newTab() {
+      await call("browsingContext.close", { context });
+      ({ context } = await call("browsingContext.create", { type: "tab" }));
+    },
   };
 }
 

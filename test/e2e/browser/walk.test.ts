@@ -1,0 +1,115 @@
+// No step in the workbench may lose work. `KWIRE_WALK` repeats one walk, and `KWIRE_FUZZ_SEED` chooses others.
+import { type ChildProcess, spawn } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import type { Browser, BrowserContextOptions } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { startExample } from "../../live/client/brokers.ts";
+import { SEED } from "../../random.ts";
+import { chooseByTier, sample } from "../../sample.ts";
+import { TIER } from "../../tiers.ts";
+import { launchBrowser, PHONE } from "./open-site.ts";
+import { startFirefox, startWebKit } from "./other-engines.ts";
+import { metadata, POLL, write } from "./tap-ui.ts";
+import type { Links } from "./walk/actions.ts";
+import { chromiumTab, scriptedTab, type Tab } from "./walk/tab.ts";
+import { fixedSteps, randomSteps, walk } from "./walk/walk.ts";
+
+const { KWIRE_WALK, KWIRE_WALK_COUNT = chooseByTier({ all: 60, slow: 6 }) } = process.env;
+const DESKTOP = { viewport: { width: 1400, height: 900 } };
+const STEP_COUNT = 20;
+const WALKS = KWIRE_WALK
+  ? [KWIRE_WALK]
+  : [
+      "paste:0 edit:1 cutLink back reload undo reload redo",
+      "paste:0 edit:1 link edit:2 reload back",
+      "paste:0 edit:1 drop:0 drop:1 back back",
+      "paste:0 edit:1 expect:3 back",
+      "paste:0 convert:11 reload editText reload cancel",
+      "paste:1 edit:1 choose edit:2 reload choose",
+      "type:3 decode reload back",
+      "paste:0 served back forward back reload",
+      "served tab:1 filter:0 tab:0 evidence:1 back back",
+      "served fold:1 scope:1 reload evidence:0 pane reload",
+      "served tab:1 open reload expect:3 toList forward",
+      "chooseFile:0 tab:1 row:2 reload",
+      "drop:2 filter:2 leave back",
+      "chooseFile:1 tab:1 open reload back back back",
+      "withKeyLog tab:1 row:3 reload",
+      "schemas chooseFile:0 tab:0 row:1 reload",
+      "tap rule pause tab:0 reload back",
+    ];
+
+const stops: (() => unknown)[] = [];
+let browser: Browser;
+let links: Links;
+
+beforeAll(async () => {
+  const broker = await startExample();
+  stops.push(() => broker[Symbol.dispose]());
+  const [served, tap] = await Promise.all([
+    start(["serve", "examples/rebalances.pcap.gz", "--port", "0", "--no-open"], /http\S+#file=\w+(?=\s)/),
+    start(["tap", "--to", broker.to, "--listen", "0", "--quiet", "--ui"], /Listening on (\S+).*\n(http\S+)\n/s),
+  ]);
+  await metadata(tap[1]!);
+  for (let i = 0; i < 4; i++) await write(tap[1]!);
+  links = { served: served[0], tap: tap[2]! };
+  browser = await launchBrowser();
+  stops.push(() => browser.close());
+});
+afterAll(async () => {
+  for (const stop of stops.reverse()) await stop();
+}, 60_000);
+
+/** Starts the command, and waits for its address. */
+async function start(args: string[], address: RegExp): Promise<RegExpExecArray> {
+  const child: ChildProcess = spawn(process.execPath, ["dist/bin/kwire.cjs", ...args]);
+  stops.push(() => child.kill());
+  let output = "";
+  for (const stream of [child.stdout!, child.stderr!]) stream.on("data", (chunk) => (output += chunk));
+  return vi.waitUntil(() => address.exec(output), POLL);
+}
+
+async function inChromium<Result>(options: BrowserContextOptions, use: (tab: Tab) => Promise<Result>): Promise<Result> {
+  await using context = await browser.newContext({ serviceWorkers: "block", ...options });
+  return await use(chromiumTab(await context.newPage()));
+}
+
+async function expectWalk(tab: Tab, steps: string): Promise<void> {
+  expect((await walk(tab, links, fixedSteps(steps))).steps.join(" ")).toBe(steps);
+}
+
+describe.concurrent("each entry of the history keeps its view", { timeout: 240_000 }, () => {
+  test.each(WALKS)("on a desktop, after %s", (steps) => inChromium(DESKTOP, (tab) => expectWalk(tab, steps)));
+  test.each(sample(WALKS, { slow: 2 }))("on a phone, after %s", (steps) =>
+    inChromium(PHONE, (tab) => expectWalk(tab, steps)),
+  );
+  const seeds = Array.from({ length: KWIRE_WALK ? 0 : Number(KWIRE_WALK_COUNT) }, (_, i) => SEED + i);
+  test.each(seeds)("in the random walk %d", async (seed) => {
+    const device = seed % 4 === 0 ? PHONE : DESKTOP;
+    const { steps } = await inChromium(device, (tab) => walk(tab, links, randomSteps(seed, STEP_COUNT)));
+    expect(steps.length).toBeGreaterThan(STEP_COUNT / 3);
+  });
+});
+
+for (const [name, startEngine, isChosen] of [
+  ["WebKit", startWebKit, true],
+  ["Firefox", startFirefox, TIER === "all"],
+] as const)
+  describe.runIf(isChosen)(`in ${name}, each entry of the history keeps its view`, { timeout: 240_000 }, () => {
+    let newTab: () => Promise<unknown>;
+    let tab: Tab;
+
+    beforeAll(async () => {
+      const home = mkdtempSync(`${tmpdir()}/kwire-engine-`);
+      stops.push(() => rmSync(home, { recursive: true, maxRetries: 5 }));
+      const engine = await startEngine(home, (stop) => stops.push(stop));
+      newTab = engine.newTab;
+      tab = scriptedTab(engine);
+    }, 180_000);
+
+    test.each(sample(WALKS, { slow: 2 }))("after %s", async (steps) => {
+      await newTab();
+      await expectWalk(tab, steps);
+    });
+  });
