@@ -1,4 +1,5 @@
-import type { Node } from "../../../src/core/trace/index.ts";
+import type { FieldLayout } from "../../../src/core/layout/index.ts";
+import { type Node, typeOfValue } from "../../../src/core/trace/index.ts";
 import {
   type ByteRow,
   type DiffLeaf,
@@ -37,8 +38,7 @@ export function diffListHtml({ older, newer, bytes }: MessageDiff, id: string): 
     const row = rows[i]!;
     const next = rows[i + 1];
     if (typeof row === "string") items.push(row);
-    else if (row.kind === "removed" && typeof next === "object" && next.kind === "added" && isSamePlace(row, next)) {
-      // A field that took the place of another.
+    else if (row.kind === "removed" && typeof next === "object" && next.kind === "added" && isReplaced(row, next)) {
       items.push(itemHtml("changed", row.older, next.newer, context));
       i++;
     } else items.push(itemHtml(row.kind, row.older, row.newer, context));
@@ -53,9 +53,17 @@ interface Context {
   versions: readonly [older: number, newer: number];
 }
 
-function isSamePlace({ older }: ByteRow, { newer }: ByteRow): boolean {
-  const parentOf = (path = ""): string => path.slice(0, path.lastIndexOf("."));
-  return parentOf(older?.path) === parentOf(newer?.path);
+/** Whether a new field is the counterpart of a removed one, as `TopicId` is for `Topic`. */
+function isReplaced({ older }: ByteRow, { newer }: ByteRow): boolean {
+  const isCounterpart = (absent: DiffLeaf, { node, parent }: DiffLeaf): boolean => {
+    const struct = parent && typeOfValue(parent);
+    if (struct?.kind !== "struct") return false;
+    const isAbsent = ({ schemaPath }: FieldLayout): boolean =>
+      absent.node.of.kind === "field" && absent.node.of.schemaPath === schemaPath;
+    return struct.struct.absentFields.find(isAbsent)?.counterpart === node.of;
+  };
+  // Only ignorable fields know their counterpart, so either version can have the link.
+  return isCounterpart(older!, newer!) || isCounterpart(newer!, older!);
 }
 
 const WORDS: Readonly<Record<ByteRow["kind"], string>> = {
