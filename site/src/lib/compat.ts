@@ -4,8 +4,8 @@ import { apiGroups } from "./api-groups.ts";
 /** Kafka's releases. A catalogue of one's own schemas has none, so this is always the shipped one. */
 export const history = apiHistory(defaultCatalog().history!);
 
-/** The releases that the page shows, oldest first. `kwire compat` knows the older ones too. */
-export const releases: readonly string[] = history.releases.filter((release) => !release.startsWith("0."));
+/** All releases, oldest first. */
+export const releases: readonly string[] = history.releases;
 
 const rows = new Map(releaseMatrix(history, releases, { listeners: BROKERS }).map((row) => [row.name, row]));
 

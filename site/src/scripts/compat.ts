@@ -1,5 +1,7 @@
 // Marks the columns of the client and the broker that you choose, and fills in the version that they use.
 
+import { toMinorRelease } from "../../../src/core/text/index.ts";
+import { describeUse, type Versions } from "../lib/describe-use.ts";
 import { make } from "../workbench/dom.ts";
 import { keepWork } from "./kept-work.ts";
 import { NOT_LOADED } from "./not-loaded.ts";
@@ -12,11 +14,14 @@ const response = byId<HTMLTextAreaElement>("response");
 const table = document.querySelector<HTMLTableElement>(".releases")!;
 /** Columns before the first release. */
 const BEFORE = 2;
+const releases = [...client.options].map(({ value }) => value).reverse();
+/** The client's and the broker's release, as the address names them. */
+let names = readDefaults();
 
-for (const select of [client, broker])
+for (const [i, select] of [client, broker].entries())
   select.addEventListener("change", () => {
-    history.replaceState(null, "", `#${nameOf(client)}-${nameOf(broker)}`);
-    compare();
+    history.replaceState(null, "", `#${names.with(i, select.value).join("-")}`);
+    restore();
   });
 response.addEventListener("input", () => void readResponse());
 addEventListener("hashchange", restore);
@@ -24,62 +29,57 @@ response.value = keepWork("response", () => response.value) ?? response.value;
 if (response.value) byId<HTMLDetailsElement>("paste").open = true;
 restore();
 
-function nameOf(select: HTMLSelectElement): string {
-  return select.selectedOptions[0]!.text.replace("Kafka ", "");
+function readDefaults(): string[] {
+  return [client, broker].map((select) => select.querySelector<HTMLOptionElement>("[selected]")!.value);
 }
 
-/** `#2.8-4.4`. */
+/** Shows the releases of an address such as `#2.8-4.4`. A link to a part of the page keeps them. */
 function restore(): void {
-  const names = location.hash.slice(1).split("-");
-  for (const [i, select] of [client, broker].entries()) {
-    const option = [...select.options].find(({ text }) => text === `Kafka ${names[i]}`);
-    if (option) select.value = option.value;
-  }
+  const fragment = location.hash.slice(1);
+  if (!byId(fragment)) names = readDefaults().map((name, i) => fragment.split("-")[i] || name);
+  // An unknown release leaves its list empty.
+  for (const [i, select] of [client, broker].entries()) select.value = toMinorRelease(names[i]!);
   compare();
 }
 
 function compare(): void {
-  const columns = [client, broker].map((select) => Number(select.value) + BEFORE) as [number, number];
+  const unknown = names.find((name) => !releases.includes(toMinorRelease(name)));
+  const columns = unknown ? [] : [client, broker].map(({ value }) => releases.indexOf(value) + BEFORE);
   let count = 0;
   for (const row of table.rows) {
-    if (row.cells.length < client.options.length) continue;
     for (const [i, cell] of [...row.cells].entries()) {
+      if (cell.getAttribute("scope") === "colgroup") continue;
       cell.classList.toggle("client", i === columns[0]);
       cell.classList.toggle("broker", i === columns[1]);
     }
     const use = row.querySelector(".use");
     if (!use) continue;
-    const [a, b] = columns.map((column) => rangeIn(row.cells[column]!)) as [Range, Range];
-    const highest = Math.min(a.highest, b.highest);
-    const isShared = highest >= Math.max(a.lowest, b.lowest);
-    use.textContent = isShared ? `v${highest}` : "none";
-    if (isShared) count++;
+    const [ours, theirs] = columns.map((column) => versionsIn(row.cells[column]!));
+    const text = unknown ? "" : describeUse(ours, theirs);
+    use.textContent = text;
+    use.classList.toggle("lost", text === "lost");
+    if (text.startsWith("v")) count++;
   }
-  const title = document.createElement("b");
-  title.textContent = `Client ${nameOf(client)}, broker ${nameOf(broker)}:`;
-  byId("meets").replaceChildren(title, ` ${count} APIs in common`);
+  const [title, text] = unknown
+    ? [`Unknown Kafka release "${unknown}".`, "Choose one from the list."]
+    : [`Client ${client.value}, broker ${broker.value}:`, `${count} APIs in common`];
+  byId("meets").replaceChildren(make("b", {}, title), ` ${text}`);
   void readResponse();
 }
 
-interface Range {
-  lowest: number;
-  highest: number;
-}
-
-/** The versions in a cell. An empty one has none. */
-function rangeIn({ textContent, dataset }: HTMLTableCellElement): Range {
-  return { lowest: Number(dataset.l ?? 0), highest: textContent ? Number(textContent) : -1 };
+function versionsIn({ textContent, dataset }: HTMLTableCellElement): Versions | undefined {
+  return textContent ? { lowest: Number(dataset.l ?? 0), highest: Number(textContent) } : undefined;
 }
 
 async function readResponse(): Promise<void> {
   const text = response.value;
-  const release = nameOf(client);
+  const release = client.value;
   const answer = byId("answer");
-  if (!text.trim()) return answer.replaceChildren();
+  if (!text.trim() || !release) return answer.replaceChildren();
   const parts = await import("./pasted-response.ts")
     .then(({ meetResponse }) => meetResponse(release, text))
     .then(partsOf, () => [make("p", { className: "note" }, NOT_LOADED)]);
-  if (response.value === text && nameOf(client) === release) answer.replaceChildren(...parts);
+  if (response.value === text && client.value === release) answer.replaceChildren(...parts);
 }
 
 /** A damaged response can have a warning for every second byte. */

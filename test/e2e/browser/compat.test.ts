@@ -1,7 +1,9 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
+import { apiHistory, BROKERS, defaultCatalog, negotiate, supportedVersions } from "../../../src/core/catalog/index.ts";
 import { responses } from "../../core/protocol/api-versions-data.ts";
+import { sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
 
@@ -36,11 +38,46 @@ describe("a client and a broker", () => {
 
   test("say if they share no version, and have room for their ranges", async () => {
     const page = await open("compat/#1.0-4.0");
-    expect((await rowOf(page, ".releases", "DescribeConfigs"))[0]).toBe("none");
+    expect((await rowOf(page, ".releases", "DescribeConfigs"))[0]).toBe("lost");
     const overflows = await page
       .locator(".releases td")
       .evaluateAll((cells) => cells.map(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth));
     expect(Math.max(...overflows)).toBe(0);
+  });
+
+  test("of any release use the versions that the command finds, and lost APIs are marked", async () => {
+    const history = apiHistory(defaultCatalog().history!);
+    const { releases } = history;
+    const page = await open("compat/");
+    // Each release is a client once, and a broker once.
+    const pairs = releases.map((release, i) => [release, releases.at(-1 - i)!] as const);
+    for (const [client, broker] of sample(pairs, { slow: 8 })) {
+      const [ours, theirs] = [client, broker].map((name) => supportedVersions(history, name, { listeners: BROKERS }));
+      const expected = negotiate(history, ours!, theirs!).flatMap(({ name, client, version }) =>
+        client ? `${name} ${version === undefined ? "lost" : `v${version}`}` : [],
+      );
+      await page.goto(new URL(`#${client}-${broker}`, page.url()).href);
+      await page.getByText(`Client ${client}, broker ${broker}:`).waitFor();
+      const uses = await page.$$eval(".releases .use", (cells) =>
+        cells.map((cell) => `${cell.previousElementSibling!.textContent} ${cell.textContent}`),
+      );
+      expect(uses.filter((use) => !use.endsWith(" none")).sort(), `${client}-${broker}`).toEqual(expected.sort());
+      const heads = await page.locator(".releases th:is(.client, .broker):visible").allTextContents();
+      expect(new Set(heads)).toEqual(new Set([client, broker]));
+    }
+  });
+
+  test("can have a patch number", async () => {
+    const page = await open("compat/#0.10.2.1-v4.4.0");
+    expect(await page.textContent("#meets")).toBe("Client 0.10.2, broker 4.4: 13 APIs in common");
+  });
+
+  test.each(["9.9-4.0", "3.0-9.9"])("get no answer for #%s, until you choose a known release", async (names) => {
+    const page = await open(`compat/#${names}`);
+    expect(await page.textContent("#meets")).toBe('Unknown Kafka release "9.9". Choose one from the list.');
+    expect((await page.locator(".releases .use").allTextContents()).join("")).toBe("");
+    await (names.startsWith("9.9") ? page.selectOption("#client", "3.0") : page.selectOption("#broker", "4.0"));
+    expect(await page.textContent("#meets")).toContain("Client 3.0, broker 4.0");
   });
 
   test("2.8 and 4.4 have 53 APIs in common", async () => {

@@ -1,5 +1,6 @@
 import { KwireError } from "../../error/index.ts";
 import { VersionRange } from "../../schema/index.ts";
+import { toMinorRelease } from "../../text/index.ts";
 import { API_KEYS } from "../api-keys.ts";
 import type { ApiHistory, ApiSpan, Listener } from "./api-history.ts";
 
@@ -22,7 +23,7 @@ export const BROKERS: readonly Listener[] = ["broker", "zkBroker"];
  * @throws KwireError `unknown-release`, with the known releases
  */
 export function findRelease({ releases }: ApiHistory, text: string): string {
-  const minor = text.replace(/^v/, "").replace(/^(0\.\d+\.\d+|[1-9]\d*\.\d+)\..*$/, "$1");
+  const minor = toMinorRelease(text);
   if (releases.includes(minor)) return minor;
   const hint = `known releases: ${releases.join(", ")}`;
   throw new KwireError(`unknown Kafka release "${text}"`, { code: "unknown-release", hint });
