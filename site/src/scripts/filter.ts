@@ -17,7 +17,7 @@ function matches(row: HTMLElement, word: string): boolean {
 }
 
 function toPlain(text: string): string {
-  return text.toLowerCase().replaceAll("_", "");
+  return text.toLowerCase().replace(/[_-]/g, "");
 }
 
 function update(): void {

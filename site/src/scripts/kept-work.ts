@@ -13,11 +13,16 @@ export function keepWork<Work>(name: string, current: () => Work): Work | undefi
       // The tab's storage is full or blocked. The page then starts afresh.
     }
   });
-  const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-  if (navigation?.type === "navigate") return undefined;
+  if (isNewVisit()) return undefined;
   try {
     return JSON.parse(sessionStorage.getItem(key) ?? "null") ?? undefined;
   } catch {
     return undefined;
   }
+}
+
+/** Whether a link or an address opened the page. After a reload and Back, the browser restores the scroll position. */
+export function isNewVisit(): boolean {
+  const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+  return navigation?.type === "navigate";
 }

@@ -2,17 +2,19 @@
 import { addCopying } from "./copy.ts";
 import { parseDeepLink, rangeLink } from "./deep-link.ts";
 import { type MessageFields, messagesOf, rangeOf } from "./fields.ts";
+import { isNewVisit } from "./kept-work.ts";
 import { onKey } from "./shortcuts.ts";
 import { revealSelected, startSplits } from "./split.ts";
 
 const versionLinks = [...document.querySelectorAll<HTMLAnchorElement>(".ruler a")];
 const messages = messagesOf(document, selected);
+const missingNote = Object.assign(document.createElement("p"), { className: "note", role: "status" });
 let active = messages[0]!;
 
 addCopying();
 startSplits(messages);
-followLink();
-addEventListener("hashchange", followLink);
+followLink(isNewVisit());
+addEventListener("hashchange", () => followLink(true));
 
 function selected(by: MessageFields, row: HTMLElement | undefined): void {
   active = by;
@@ -27,8 +29,9 @@ function linkVersionsTo(link: string): void {
   for (const version of versionLinks) version.hash = link.includes(".") ? link : "";
 }
 
-/** Opens the page where its address points. */
-function followLink(): void {
+/** Selects the field that the address points to, or says that the page lacks it. */
+function followLink(mayScroll: boolean): void {
+  missingNote.remove();
   // Stored links can have the made-up sample in their anchor.
   const page = document.querySelector("main")!.dataset;
   if (/^#(?:\w+-tree-)?realistic\b/.test(location.hash) && !document.getElementById(location.hash.slice(1)))
@@ -45,12 +48,17 @@ function followLink(): void {
     if (!isAbsent(row)) message.select("path" in link ? rangeOf(row) : { start: link.first, end: link.last + 1 });
     active = message;
     linkVersionsTo(row.id);
+    if (!mayScroll) return;
     reveal(message, row);
     // The browser scrolls to the row itself until the page has loaded.
     if (document.readyState !== "complete")
       addEventListener("load", () => requestAnimationFrame(() => reveal(message, row)));
     return;
   }
+  if (link.id === undefined || !("path" in link)) return;
+  missingNote.textContent = `This v${page.version} ${link.id} has no field ${link.path}.`;
+  document.querySelector(".title .facts")!.before(missingNote);
+  linkVersionsTo(`${link.id}.${link.path}`);
 }
 
 function reveal(message: MessageFields, row: HTMLElement): void {

@@ -50,7 +50,7 @@ const areas = [...document.querySelectorAll<HTMLDetailsElement>(".areas details"
 const wereOpen = keepWork("areas", () => areas.map(({ open }) => open));
 for (const [i, area] of areas.entries()) if (wereOpen?.[i]) area.open = true;
 addEventListener("hashchange", unfoldTarget);
-unfoldTarget();
+if (!wereOpen) unfoldTarget();
 
 box.addEventListener("focus", () => recognizer.prepare());
 box.addEventListener("input", () => {

@@ -22,6 +22,18 @@ describe("keys", () => {
     await page.waitForURL(/v2\/#.*ReplicaId$/);
   });
 
+  test("[ says if the older version lacks the selected field, and ] returns to the field", async () => {
+    const field = "Topics[0].Partitions[0].PreVote";
+    const page = await open(`Vote/v2/#request.${field}`);
+    await page.keyboard.press("[");
+    await page.waitForURL("**/Vote/v1/*");
+    expect(await page.textContent(".title [role=status]")).toBe(`This v1 request has no field ${field}.`);
+    expect(await isInView(page, ".title [role=status]")).toBe(true);
+    await page.keyboard.press("]");
+    await page.waitForURL("**/Vote/v2/*");
+    expect(await page.locator(".n.lit").first().textContent()).toContain("PreVote");
+  });
+
   test("r goes to the response and back", async () => {
     const page = await open("Vote/v2/");
     const isAtTop = (id: string): Promise<boolean> =>
@@ -306,6 +318,25 @@ test("a table keeps its filter after Back and a reload", async () => {
   }
 });
 
+test.each([
+  "Vote/v2/#request.Topics[0].TopicName",
+  "Vote/v2/#response.NodeEndpoints[0].Host",
+  "errors/#UNSUPPORTED_VERSION",
+  "guides/election/#main",
+])("a reload of %s keeps the scroll position", async (path) => {
+  const page = await open(path);
+  const readPosition = (): Promise<number> =>
+    page.evaluate(async () => {
+      for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+      return scrollY;
+    });
+  await readPosition();
+  await page.evaluate(() => scrollBy(0, 900));
+  const position = await readPosition();
+  await page.reload();
+  expect(await readPosition()).toBe(position);
+});
+
 test("an address in lower case redirects to its page", async () => {
   const page = await open("vote/v2");
   await page.waitForURL("**/Vote/v2/");
@@ -362,6 +393,18 @@ test.each([
   await page.fill("#filter [name=q]", text);
   expect(await page.locator("tr[data-kind]:visible th").allTextContents()).toEqual([name]);
   expect(await page.locator("main tbody:visible").count()).toBe(1);
+});
+
+test.each(["kip848", "KIP-848", "kip 848"])("the filter of the KIPs takes %s", async (text) => {
+  const page = await open("kips/");
+  await page.fill("#filter [name=q]", text);
+  expect(await page.locator("#KIP-848").isVisible()).toBe(true);
+});
+
+test("the home page's topics lead to the versions of each release", async () => {
+  const page = await open("");
+  await page.locator(".topics").getByRole("link", { name: "Kafka releases" }).click();
+  await page.waitForURL("**/compat/");
 });
 
 test("the home page leads to all APIs in the order of their keys", async () => {

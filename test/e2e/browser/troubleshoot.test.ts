@@ -57,6 +57,16 @@ test("the box explains a log, with its other situations and what it doesn't know
   expect(page.url()).toBe(address);
 });
 
+test("a reload doesn't return to an area that you have folded again", async () => {
+  const page = await open("troubleshoot/");
+  const id = await page.locator(".areas dl").last().getAttribute("id");
+  await page.evaluate((id) => location.assign(`#${id}`), id);
+  await page.locator(".areas details[open] summary").click();
+  await page.evaluate(() => scrollTo(0, 100));
+  await page.reload();
+  expect([await page.locator(".areas details[open]").count(), await page.evaluate(() => scrollY)]).toEqual([0, 100]);
+});
+
 test("a reload keeps the pasted log and the unfolded areas", async () => {
   const page = await open("troubleshoot/");
   await page.fill("#error", LOG);
