@@ -51,9 +51,9 @@ function createDialog(root: string): HTMLDialogElement {
   own.setAttribute("aria-label", "Search");
   own.innerHTML = `<form role="search"><label class="sr" for="query">Search, or paste an error or bytes</label>
 <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><circle cx="6" cy="6" r="4.3"/><path d="m9.3 9.3 3.4 3.4"/></svg>
-<input id="query" type="text" autocomplete="off" spellcheck="false" role="combobox" aria-expanded="true" aria-controls="results" placeholder="Search, or paste an error or bytes">
+<input id="query" type="text" autocomplete="off" spellcheck="false" role="combobox" aria-expanded="true" aria-controls="search-results" placeholder="Search, or paste an error or bytes">
 <button class="button" type="button">Close</button></form>
-<div class="results" id="results" role="listbox" aria-label="Results"></div>
+<div class="results" id="search-results" role="listbox" aria-label="Results"></div>
 <p class="keys"><span><kbd>↑</kbd> <kbd>↓</kbd> Move</span><span><kbd>Enter</kbd> Open</span><span><kbd>Esc</kbd> Close</span><output></output></p>`;
   const input = own.querySelector("input")!;
   own.querySelector("button")!.addEventListener("click", () => own.close());

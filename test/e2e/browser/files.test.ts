@@ -76,6 +76,17 @@ test("every link has a target", () => {
   expect(broken).toEqual([]);
 });
 
+test("no page has an ID twice, even with the search open", () => {
+  const listIds = (html: string): string[] => Array.from(html.matchAll(/<\w[^<>]*? id="([^"]*)"/g), ([, id]) => id!);
+  const searchIds = listIds(readFileSync(join(DIST, "../src/scripts/search.ts"), "utf8"));
+  expect(searchIds).toContain("query");
+  const repeated = pages.flatMap((page) => {
+    const seen = new Set(searchIds);
+    return listIds(read(page)).flatMap((id) => (seen.size === seen.add(id).size ? `${page}#${id}` : []));
+  });
+  expect(repeated).toEqual([]);
+});
+
 test("every search result has its page and its anchor", () => {
   const entries = JSON.parse(read("search.json")) as Entry[];
   // The script of compat/ reads two releases from the address.
