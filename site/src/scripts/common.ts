@@ -48,6 +48,12 @@ for (const toc of document.querySelectorAll(".toc, .sections ul")) {
     for (const { link } of contents) link.ariaCurrent = link === now.link ? "true" : null;
   };
   if (contents.length > 0) addEventListener("scroll", follow, { passive: true });
+  // Browsers don't scroll sideways to a focused link if a part of it shows.
+  toc.addEventListener("focusin", ({ target }) => {
+    const link = target as HTMLElement;
+    const overflow = link.getBoundingClientRect().right - toc.getBoundingClientRect().right;
+    if (overflow > 0 && link.matches(":focus-visible")) link.closest(".toc > div, .sections ul")?.scrollBy(overflow, 0);
+  });
 }
 
 // The list next to the page shows where you are.

@@ -10,18 +10,22 @@ const steps = new IntersectionObserver(
       if (!isIntersecting) continue;
       const { a, e } = (target as HTMLElement).dataset;
       messages.get(target.closest<HTMLElement>("[data-m]")!.dataset.m!)!.select({ start: Number(a), end: Number(e) });
+      copyHiddenBytes(target);
     }
   },
   { rootMargin: "-35% 0px -60% 0px" },
 );
 for (const step of document.querySelectorAll(".step")) steps.observe(step);
 
-// If the bytes that a click lights up are out of sight, the step shows its own copy.
 document.addEventListener("click", ({ target }) => {
   const step = (target as HTMLElement).closest(".step");
-  if (!step) return;
+  if (step) copyHiddenBytes(step);
+});
+
+/** If the bytes that a step lights up are out of sight, the step shows its own copy. */
+function copyHiddenBytes(step: Element): void {
   const bytes = step.closest(".talks")!.querySelectorAll<HTMLElement>(".layout .f:is(.lit, .in)");
   if (bytes.length === 0 || ![...bytes].every(isOnScreen)) step.classList.add("far");
-});
+}
 
 startExercises(document);

@@ -1,6 +1,8 @@
 /// <reference lib="dom" />
+
 import { describe, expect, test } from "vitest";
-import { sample } from "../../sample.ts";
+import { guides } from "../../../site/src/guides/index.ts";
+import { chooseByTier, sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { isInView, open, PHONE, useSite } from "./open-site.ts";
 
@@ -59,6 +61,19 @@ describe("an exercise", () => {
     expect(await input.inputValue()).toBe("");
   });
 
+  test("keeps its verdict after a reload, also if you have typed on", async () => {
+    const page = await open("guides/build-a-broker/");
+    for (const text of ["zz", "00 00 00 13", "00 00 00 13 ff"]) {
+      await page.fill("#respond textarea", text);
+      await page.keyboard.press("Enter");
+      const verdict = await page.innerHTML("#respond .checked");
+      await page.fill("#respond textarea", `${text} 0`);
+      await page.reload();
+      expect(await page.innerHTML("#respond .checked"), text).toBe(verdict);
+      expect(await page.inputValue("#respond textarea")).toBe(`${text} 0`);
+    }
+  });
+
   test("shows its solution without a script", async () => {
     const page = await open("guides/build-a-broker/", { javaScriptEnabled: false });
     const exercise = page.locator("#respond");
@@ -88,3 +103,35 @@ test("a click on a step shows a copy of its bytes if the layout is out of sight"
   await page.click(`${step} >> b >> nth=0`);
   expect(await isInView(page, `${step} >> .f`)).toBe(true);
 });
+
+test.each(chooseByTier({ all: guides.map(({ slug }) => slug), slow: ["read-records", "build-a-broker"] }))(
+  "on a laptop, each step of %s has its bytes in view, and so has each focused link",
+  async (slug) => {
+    const page = await open(`guides/${slug}/`, { viewport: { width: 1280, height: 720 } });
+    const hidden = await page.evaluate(async () => {
+      const isShown = (element: Element): boolean => {
+        const [box] = element.getClientRects();
+        return (
+          box !== undefined &&
+          element.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2))
+        );
+      };
+      const listShown = (selector: string): HTMLElement[] =>
+        [...document.querySelectorAll<HTMLElement>(selector)].filter((element) => element.checkVisibility());
+      const hidden: string[] = [];
+      for (const step of listShown(".step:has(.below)")) {
+        scrollBy(0, step.getBoundingClientRect().top - innerHeight * 0.35 + 2);
+        while (!step.matches(".lit")) await new Promise(requestAnimationFrame);
+        const bytes = [...step.closest(".talks")!.querySelectorAll(".layout .f:is(.lit, .in)")];
+        if (!bytes.every(isShown) && !isShown(step.querySelector(".f")!)) hidden.push(step.textContent);
+      }
+      scrollTo(0, 0);
+      for (const link of listShown(".toc a, .talks a")) {
+        link.focus();
+        if (!isShown(link)) hidden.push(link.textContent);
+      }
+      return hidden;
+    });
+    expect(hidden).toEqual([]);
+  },
+);

@@ -15,27 +15,35 @@ function start(section: HTMLElement): void {
   const input = form.querySelector("textarea")!;
   const output = form.querySelector<HTMLElement>(".checked")!;
   const done = form.querySelector<HTMLElement>(".done")!;
-  const kept = keepWork(section.id, () => ({ id, text: input.value }));
+  /** The hex that the verdict is about. The reader may have typed on since. */
+  let checked: string | undefined;
+  const kept = keepWork(section.id, () => ({ id, text: input.value, checked }));
   const id: number = kept?.id ?? 256 + Math.floor(Math.random() * 65000);
   const fields = withOwnId(JSON.parse(section.dataset.fields!) as Field[], section.querySelector(".asked"), id);
   if (kept?.text) input.value = kept.text;
   form.hidden = false;
-  form.addEventListener("submit", (event) => {
-    event.preventDefault();
-    const hex = input.value.replace(/0x|[\s,:]/gi, "");
+  const showVerdict = (hex: string): Marking | undefined => {
+    checked = hex;
     const problem = problemWith(hex);
     if (problem !== undefined) {
       output.innerHTML = `<p>${problem}</p>`;
       done.hidden = true;
-      return;
+      return undefined;
     }
     const bytes = hexBytes(hex);
     const marking = check(fields, bytes);
     output.innerHTML = verdictHtml(marking, bytes);
     done.hidden = marking.kind !== "right";
-    input.value = spaced(hex);
+    return marking;
+  };
+  if (kept?.checked !== undefined) showVerdict(kept.checked);
+  form.addEventListener("submit", (event) => {
+    event.preventDefault();
+    const hex = input.value.replace(/0x|[\s,:]/gi, "");
+    const marking = showVerdict(hex);
+    if (marking) input.value = spaced(hex);
     // The wrong bytes are selected, so that the reader can type over them.
-    if (marking.kind === "wrong") {
+    if (marking?.kind === "wrong") {
       input.focus();
       input.setSelectionRange(3 * marking.start, Math.max(3 * marking.start, 3 * marking.end - 1));
     }
