@@ -2,7 +2,7 @@ import { duration, named } from "../../../core/text/index.ts";
 import type { Ledger } from "../../ledger/index.ts";
 import type { Described } from "../check.ts";
 import { CLUSTER_CHECKS } from "../checks/cluster/all.ts";
-import { standstillsIn } from "../checks/cluster/standstills.ts";
+import { MIN_STILL_SECONDS, standstillsIn } from "../checks/cluster/standstills.ts";
 import type { ShownFinding, Status } from "../finding.ts";
 import { chosenFindings, type DiagnosisReport, problemsIn, type ReportChoice } from "../findings-of.ts";
 import { type DiagnosisResult, decideResult, type Gap, listNotChecked, minorGap, nameResult } from "../result.ts";
@@ -42,9 +42,11 @@ export function clusterReportOf(
   );
   const undecided = findUndecidedGroups(ledger);
   const flows = lagFlowsOf(ledger);
+  // Clusters are full of old groups. It takes a longer watch to see that their lag doesn't rise.
+  const isShortWatch = probe.watchedSeconds < MIN_STILL_SECONDS;
   const hasBacklog =
     flows.some(({ trend }) => trend === "rising") ||
-    standstillsIn(ledger).some(({ group, hasReaderStopped }) => group.isNamed && hasReaderStopped);
+    standstillsIn(ledger).some(({ group, hasReaderStopped }) => (group.isNamed || isShortWatch) && hasReaderStopped);
   const gaps: Gap[] = [
     ...fileGaps,
     ...choiceGaps,

@@ -303,3 +303,14 @@ describe("rebalances", () => {
     ]);
   });
 });
+
+test("a watch that is too short to see a lag rise doesn't pass a stopped consumer, named or not", async () => {
+  for (const seconds of [0, 1.5, 4.5])
+    for (const members of [{ a: [0] }, {}])
+      for (const perSecond of [0, 20])
+        for (const isNamed of [true, false]) {
+          const stateAt = (t: number): State => ({ ends: [500 + perSecond * t], commits: [100], members });
+          const { result } = await watch(stateAt, { seconds, isNamed });
+          expect.soft(result, JSON.stringify({ seconds, members, perSecond, isNamed })).toBe("unproven");
+        }
+});
