@@ -1,8 +1,10 @@
 import { expect, onTestFinished, test } from "vitest";
 import { relayTo } from "../../src/cli/server/broker-relay.ts";
+import { wordForPage } from "../../src/cli/server/diagnosis-route.ts";
 import { startLocalServer } from "../../src/cli/server/local-server.ts";
 import { type BrokerOptions, pinTarget, targetOf } from "../../src/live/client/index.ts";
 import { startExample, startServer } from "../live/client/brokers.ts";
+import { watch } from "../troubleshoot/diagnosis/cluster/watch.ts";
 import { startShop } from "../troubleshoot/probe/shop.ts";
 
 async function serve(broker: BrokerOptions) {
@@ -46,6 +48,14 @@ test("a diagnosis sends its progress, then the report on the chosen topic", asyn
   const { statuses, findings } = lines.at(-1).report;
   expect(statuses[0]).toMatchObject({ part: "Connection", result: "ok" });
   expect(findings[0].summary).toContain("`missing`");
+});
+
+test.each([{ a: [0] }, {}])("advice names the page's field instead of --for, with the members %o", async (members) => {
+  const report = await watch((t) => ({ ends: [500 + 20 * t], commits: [100], members }));
+  expect(JSON.stringify(report)).toContain("--for 70");
+  const text = JSON.stringify(report, wordForPage);
+  expect(text).toContain('set \\"Seconds to watch\\" to 70');
+  expect(text).not.toContain("--for");
 });
 
 test("a cluster that can't be reached is a finding", async () => {

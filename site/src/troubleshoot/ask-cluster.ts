@@ -12,7 +12,10 @@ export interface Choice {
 type Result = { report: DiagnosisReport } | { error: string };
 
 const ROUTE = "/broker/diagnose";
-const STOPPED = { error: "The server has stopped. Start kwire serve again, and open the link that it prints." };
+/** The result if the response breaks off. Some browsers also break it off before a reload. */
+export const STOPPED: Result = {
+  error: "The server has stopped. Start kwire serve again, and open the link that it prints.",
+};
 
 /** Has `kwire serve` diagnose its cluster. It never rejects. */
 export async function askCluster(choice: Choice, onProgress: (line: string) => void): Promise<Result> {

@@ -167,6 +167,14 @@ test("a reload keeps the diagnosis, and says that it isn't new", async () => {
   expect(await page.textContent("#ask-cluster output")).toMatch(/^This is your last diagnosis/);
 });
 
+test("a reload during a diagnosis says that it has stopped", async () => {
+  using silent = await startServer((socket) => socket.resume());
+  const page = await visit("troubleshoot/", "--to", silent.to);
+  await press(page, "Diagnose");
+  await page.reload();
+  await expect.poll(() => page.textContent("#ask-cluster output"), POLL).toMatch(/^The diagnosis stopped/);
+});
+
 test("a double click on Diagnose doesn't stop the diagnosis", async () => {
   const page = await visit("troubleshoot/", "--to", broker.to);
   const methods: string[] = [];
