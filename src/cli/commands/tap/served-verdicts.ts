@@ -55,11 +55,15 @@ export class ServedVerdicts {
     });
   }
 
-  /** Judges the current test. With `log`, it reads the log first. */
+  /**
+   * Judges the current test. With `log`, it reads the log first. With `wire`, a final verdict stays, because a page asks
+   * for that whenever it opens.
+   */
   give(basis: TapReport["basis"]): Promise<GivenVerdict> {
     return this.#inTurn(async () => {
       const [tap, watch, lastExchange] = [this.#tap, this.#watch, this.#exchanges.last];
       const isFinal = basis === "log";
+      if (!isFinal && this.latest?.isFinal) return this.latest;
       const judgement = isFinal ? await watch.conclude(tap, this.#logAccess) : watch.judge(tap);
       this.latest = { number: ++this.#count, isFinal, judgement, report: watch.report(tap, judgement), lastExchange };
       return this.latest;

@@ -30,6 +30,8 @@ export class VerdictPanel {
   #verdict: ShownVerdict | undefined;
   #action: keyof typeof WAIT_TEXTS | undefined;
   #requestCount = 0;
+  /** The number of the request whose response is shown. */
+  #shownTurn = 0;
   #hasStopped = false;
 
   constructor(token: string, signal: AbortSignal) {
@@ -94,7 +96,8 @@ export class VerdictPanel {
     const turn = ++this.#requestCount;
     const news: VerdictNews = await (await askTap(`verdict?${query}`, this.#token, this.#signal, method)).json();
     // The response to an earlier request may have an older verdict.
-    if (turn !== this.#requestCount) return;
+    if (turn < this.#shownTurn) return;
+    this.#shownTurn = turn;
     if (news.number !== this.#news.number) this.#show(news.shown);
     this.#news = news;
     this.#showState();
