@@ -52,11 +52,16 @@ export function toolsOf(catalog: Catalog, editor: Editor, getExpected: GetExpect
   if (subject.kind !== "records") {
     const name = subject.kind === "message" ? subject.name : catalog.api(subject.api)[subject.direction].name;
     const versions = catalog.versions(name).map((version) => [String(version), `v${version}`] as const);
-    const convert = (text: string): void =>
-      whenLoaded(`Converting to v${text}`, import("./later.ts"), ({ convertVersion }) =>
+    const menu = choice("Convert to", versions, String(subject.version), (text) => {
+      // The menu only shows another version once the message has it. Then the tools are drawn again.
+      const loading = import("./later.ts").finally(() => {
+        menu.querySelector("select")!.value = String(subject.version);
+      });
+      whenLoaded(`Converting to v${text}`, loading, ({ convertVersion }) =>
         attempt(said, () => convertVersion(catalog, editor, Number(text))),
       );
-    tools.push(choice("Convert to", versions, String(subject.version), convert));
+    });
+    tools.push(menu);
   }
   const fill = (preset: string): void => {
     if (preset)

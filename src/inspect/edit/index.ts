@@ -6,6 +6,7 @@
 
 export { type Anatomy, anatomyOf } from "./anatomy.ts";
 export { applyEdit } from "./apply.ts";
+export { atVersion } from "./at-version.ts";
 export { chooseCarefulValue, REQUIRED } from "./careful-values.ts";
 export { completeRequest, type UnsetField } from "./complete-request.ts";
 export { type Doc, openDoc, type Subject, type View } from "./doc.ts";
@@ -14,7 +15,6 @@ export { type Editing, editingOf, ghostsOf } from "./editing.ts";
 export type { Edit } from "./edits.ts";
 export { excuseHiddenRecords, FILLER, restoreFaults } from "./hidden-records.ts";
 export { History } from "./history.ts";
-export { atVersion } from "./new-doc.ts";
 export { openBroken } from "./open-broken.ts";
 export { bytesAt, hasRecordBatch, idOf, type Place, partsOf, placeAt, placeOf, placesIn, rootOf } from "./place.ts";
 export {

@@ -15,10 +15,8 @@ export function presetDoc(catalog: Catalog, subject: Subject, preset: Preset): D
   const name = messageName(catalog, subject);
   const layout = catalog.layout(name, subject.version);
   const value = withOwnVersion(layout, presetValue(catalog, layout, preset));
-  const header =
-    preset === "realistic" || preset === "everything"
-      ? { correlationId: 42, clientId: "my-client" }
-      : { correlationId: 0 };
+  const client = subject.kind === "frame" && subject.direction === "request" && { clientId: "my-client" };
+  const header = preset === "realistic" || preset === "everything" ? { correlationId: 42, ...client } : {};
   const own: typeof subject = { ...subject };
   if (own.kind === "frame") delete own.headerVersion;
   return { subject: own, bytes: bytesOf(catalog, own, header, value), locks: [] };
