@@ -59,22 +59,30 @@ export function shareFragment({ doc, select, expected }: Shared, maxBytes: numbe
  * Parses a fragment.
  * @param maxBytes maximum size of the message; 256 KiB by default
  * @returns undefined if it isn't a share link
- * @throws KwireError `syntax` or `limit` if the link is invalid
+ * @throws KwireError `truncated`, `syntax` or `limit` if the link is invalid
  */
 export function readShare(fragment: string, maxBytes: number = MAX_LINK_BYTES): Shared | undefined {
   const text = fragment.replace(/^#/, "");
   if (!text.startsWith("m=")) return undefined;
   if (text.length > 2 * maxBytes) throw new KwireError("the link is too long", { code: "limit" });
-  const [form, subject, bytes, locks, select, expected] = text.slice(2).split(".");
-  if (form !== FORM)
-    throw new KwireError(`expected link version ${FORM}, got ${String(form).slice(0, 10)}`, {
-      code: "syntax",
+  const parts = text.slice(2).split(".", 6);
+  if (parts[1] && parts[0] !== FORM)
+    throw new KwireError(`expected link version ${FORM}, got ${parts[0]!.slice(0, 10)}`, { code: "syntax" });
+  const fail = (index: number): never => {
+    if (parts.slice(index + 1).some(Boolean))
+      throw new KwireError("the link is damaged: copy it again, or ask for a new one", { code: "syntax" });
+    throw new KwireError("the link is truncated: copy all of it, or ask for the message as a file", {
+      code: "truncated",
     });
-  const ids = textOf(locks).split("\n").filter(Boolean);
+  };
+  // Chat programs drop the dots at the end of a link, so only the parts up to the bytes must be there.
+  const bytesAt = (index: number): Uint8Array => fromBase64Url(parts[index] ?? "") ?? fail(index);
+  const textAt = (index: number): string => new TextDecoder().decode(bytesAt(index));
+  const bytes = inflated(bytesAt(2), maxBytes) ?? fail(2);
   return {
-    doc: { subject: subjectOf(textOf(subject)), bytes: inflated(fromUrl(bytes), maxBytes), locks: ids.slice(0, 1000) },
-    select: textOf(select) || undefined,
-    expected: expectedOf(textOf(expected)),
+    doc: { subject: subjectOf(textAt(1)), bytes, locks: textAt(3).split("\n").filter(Boolean).slice(0, 1000) },
+    select: textAt(4) || undefined,
+    expected: expectedOf(textAt(5)),
   };
 }
 
@@ -125,8 +133,12 @@ function subjectOf(text: string): Subject {
   throw new KwireError("the link doesn't name its message", { code: "syntax" });
 }
 
-/** Decompresses in chunks. The output of a chunk can't exceed `maxBytes`, so the limit is noticed in time. */
-function inflated(bytes: Uint8Array, maxBytes: number): Uint8Array {
+/**
+ * Decompresses in chunks. The output of a chunk can't exceed `maxBytes`, so the limit is noticed in time.
+ * @returns undefined unless the bytes are a whole deflate stream
+ */
+function inflated(bytes: Uint8Array, maxBytes: number): Uint8Array | undefined {
+  if (bytes.length === 0) return undefined;
   const piece = Math.ceil(maxBytes / MAX_RATIO);
   const chunks: Uint8Array[] = [];
   let size = 0;
@@ -141,17 +153,7 @@ function inflated(bytes: Uint8Array, maxBytes: number): Uint8Array {
       stream.push(bytes.subarray(at, at + piece), at + piece >= bytes.length);
   } catch (error) {
     if (error instanceof KwireError) throw error;
-    throw new KwireError("the link's bytes can't be decompressed", { code: "syntax" });
+    return undefined;
   }
   return joinBytes(chunks);
-}
-
-function fromUrl(text: string | undefined): Uint8Array {
-  const bytes = fromBase64Url(text ?? "");
-  if (!bytes) throw new KwireError("the link is damaged: expected base64url", { code: "syntax" });
-  return bytes;
-}
-
-function textOf(text: string | undefined): string {
-  return new TextDecoder().decode(fromUrl(text));
 }
