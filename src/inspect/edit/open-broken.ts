@@ -1,9 +1,11 @@
 import type { Catalog } from "../../core/catalog/index.ts";
+import { WireError } from "../../core/error/index.ts";
 import type { PayloadOptions } from "../../core/protocol/index.ts";
 import { createNode, formatPart, type Node, type Part } from "../../core/trace/index.ts";
-import { type ByteEdit, joinBytes } from "../../core/wire/index.ts";
+import { type ByteEdit, joinBytes, Reader } from "../../core/wire/index.ts";
 import { type Doc, openDoc, type View } from "./doc.ts";
 import { writtenAs } from "./fields.ts";
+import { rangeOf } from "./typed-value.ts";
 
 /** Bytes that don't belong in a message. */
 const EXTRA: Part = formatPart("undecoded", "extra", "");
@@ -36,8 +38,7 @@ export function openBroken(
   const { bytes, applied } = applyInOnePass(doc.bytes, edits.toReversed());
   const view = openDoc(catalog, { ...doc, bytes }, options);
   const touched = moveBack(view.root, applied, doc.bytes.length - bytes.length);
-  const resized = new Set(touched.filter(({ edit }) => edit.remove !== edit.insert.length).map(({ node }) => node));
-  for (const { node } of touched) if (!resized.has(node)) node.value = numberAt(doc.bytes, node) ?? node.value;
+  for (const { node } of touched) node.value = integerAt(doc.bytes, node) ?? node.value;
   return { view: { ...view, doc }, touched };
 }
 
@@ -117,20 +118,16 @@ function countWhile(applied: readonly AppliedEdit[], passes: (edit: AppliedEdit)
   return low;
 }
 
-/** Returns the number in a node's bytes; undefined if it isn't a number of fixed size. */
-function numberAt(bytes: Uint8Array, node: Node): number | undefined {
-  const { buffer, byteOffset } = bytes;
-  const data = new DataView(buffer, byteOffset + node.start, node.end - node.start);
-  switch (writtenAs(node)) {
-    case "int8":
-      return data.getInt8(0);
-    case "int16":
-      return data.getInt16(0);
-    case "int32":
-      return data.getInt32(0);
-    case "uint32":
-      return data.getUint32(0);
-    default:
-      return undefined;
+/** Returns the integer in a node's bytes; undefined unless they are exactly one integer of its type. */
+function integerAt(bytes: Uint8Array, node: Node): number | bigint | undefined {
+  const type = writtenAs(node);
+  if (!rangeOf(type)) return undefined;
+  const reader = new Reader(bytes, node.start, node.end);
+  try {
+    const value = reader[type === "uvarint" ? "unsignedVarint" : (type as "int32" | "varlong")]();
+    return reader.remaining === 0 ? value : undefined;
+  } catch (error) {
+    if (error instanceof WireError) return undefined;
+    throw error;
   }
 }

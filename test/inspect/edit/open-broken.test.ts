@@ -81,3 +81,15 @@ test("without edits, it is what openDoc makes", () => {
   const doc = presetDoc(catalog, frame("Vote", "request", 2), "realistic");
   expect(openBroken(catalog, doc, []).view).toEqual(openDoc(catalog, doc));
 });
+
+test.each([
+  ["has the size of the right one", "14", 10],
+  ["is longer than the right one", "c801", 100],
+  ["is negative", "01", -1],
+])("a wrong record length that %s shows the value of its own bytes", (_, length, value) => {
+  const head = `${"00".repeat(8)} 00000038 00000000 02 ${"00".repeat(40)} 00000001`;
+  const bytes = fromHex(`${head} ${length} 00 00 00 01 01 00`.replaceAll(" ", ""))!;
+  const fix = { at: 61, remove: length.length / 2, insert: Uint8Array.of(0x0c) };
+  const { touched } = openBroken(catalog, { subject: { kind: "records" }, bytes, locks: [] }, [fix]);
+  expect(touched.map(({ node }) => [nameOf(node), node.value])).toEqual([["length", value]]);
+});
