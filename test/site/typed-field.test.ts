@@ -19,6 +19,7 @@ import {
   type View,
 } from "../../src/inspect/edit/index.ts";
 import { readInput } from "../../src/inspect/input/index.ts";
+import { fc } from "../fast-check.ts";
 
 const catalog = defaultCatalog();
 provideFormats(readInput);
@@ -95,7 +96,13 @@ test.each([
   [null, "", "test", "text 74657374"],
   ["\x00\x01", "0001", "2024", "hex 2024"],
   ["\xff", "ff", '"2024"', "text 32303234"],
-  ["a\nb", "610a62", "202", "expected two hex digits for each byte, or text in quotes"],
+  ["a\r\n\tb", String.raw`"a\r\n\tb"`, String.raw`"a\n\u00e9"`, "text 610ac3a9"],
+  ["\x00a", "0061", String.raw`"\0a\01"`, "text 00610031"],
+  [String.raw`"\n"`, String.raw`""\\n""`, String.raw`""\\n""`, "text 225c6e22"],
+  ["hi", '"hi"', String.raw`"\"\\0"`, "text 225c30"],
+  ["hi", '"hi"', String.raw`["\n"]`, "text 5b225c6e225d"],
+  ["hi", '"hi"', String.raw`"C:\dir"`, String.raw`expected an escape such as \n or \0. For a backslash, type \\`],
+  ["a\x01b", "610162", "202", "expected two hex digits for each byte, or text in quotes"],
   ["\xff", "ff", "hello, world", "expected hex, base64, a list of bytes, or text in quotes"],
 ])("a key, value or header of %j is shown as %s, and reads %s as: %s", (content, shown, text, expected) => {
   for (const part of [RECORD.key, RECORD.value, RECORD_HEADER.value]) {
@@ -104,4 +111,23 @@ test.each([
     expect(field.text).toBe(shown);
     expect("wrong" in typed ? typed.wrong : `${typed.format} ${toHex(typed.value as Uint8Array)}`).toBe(expected);
   }
+});
+
+test("what a control shows for a value reads as that value", () => {
+  const content = fc.string({ unit: fc.constantFrom(...'\\"\n\r\t\0\x7f nu0x'), minLength: 1 });
+  fc.assert(
+    fc.property(content, (text) => {
+      const field = recordField(RECORD.value, text);
+      expect(field.read(field.text)).toMatchObject({ value: new Uint8Array(Buffer.from(text)) });
+    }),
+  );
+});
+
+test.each(["", "n,,n=alice", "\0bob"])("AuthBytes of %j takes zero bytes, with and without quotes", (content) => {
+  const bytes = Uint8Array.of(0, 0, 0, content.length, ...Buffer.from(content));
+  const subject: Subject = { kind: "message", name: "SaslAuthenticateRequest", version: 0, stored: false };
+  const view = openDoc(catalog, { subject, bytes, locks: [] });
+  const { read } = fieldAt(view, placeOf(view, "authBytes")!);
+  for (const typed of [String.raw`\0al\0pw`, String.raw`"\0al\0pw"`])
+    expect(read(typed)).toMatchObject({ value: Uint8Array.of(0, 0x61, 0x6c, 0, 0x70, 0x77) });
 });

@@ -16,6 +16,7 @@ export interface TypedField {
   read(text: string): TypedValue;
 }
 
+const QUOTED = /^\s*"(.*)"\s*$/s;
 const BOOLEANS = ["false", "true"].map((value) => ({ value, label: value }));
 
 let readInput: typeof import("../../../src/inspect/input/index.ts").readInput | undefined;
@@ -33,21 +34,30 @@ export function typedFieldOf({ node }: Place, { input, text, choices }: Editing)
   const options = named.map(({ value, name }) => ({ value, label: `${value} ${name}` }));
   const field = { text, options, hasOnlyOptions: false, read };
   // An input drops line breaks.
-  if (/[\n\r]/.test(text)) return { ...field, text: JSON.stringify(text), read: readQuoted };
+  if (/[\n\r]/.test(text)) return { ...field, text: quote(text), read: readText };
   if (input !== "bytes") return field;
   const content = decodeUtf8(node.value instanceof Uint8Array ? node.value : new Uint8Array());
   // The parts of a record usually hold text, and the bytes fields of a message don't.
-  const isText = text === "" ? node.of.kind !== "field" : !content.broken && !/\p{Cc}/u.test(content.text);
-  const shown = isText && text !== "" ? `"${content.text}"` : text;
-  return { ...field, text: shown, read: (typed) => ({ format: "hex", ...readBytes(typed, isText) }) };
+  const isField = node.of.kind === "field";
+  const isText = text === "" ? !isField : !content.broken && !/[^\P{Cc}\t\n\r]/u.test(content.text);
+  const shown = isText && text !== "" ? quote(content.text) : text;
+  // In a field such as AuthBytes, `\0` is a separator even without quotes.
+  const isLiteral = (typed: string): boolean => isText && !(isField && typed.includes("\\0"));
+  return { ...field, text: shown, read: (typed) => ({ format: "hex", ...readBytes(typed, isLiteral(typed)) }) };
 }
 
-/** Reads a string in quotes, with the escapes of JSON. Text without quotes stands for itself. */
-function readQuoted(typed: string): TypedValue {
+/** Puts text in quotes, with the escapes of JSON. Quotes inside stay as they are, because values are often JSON. */
+function quote(text: string): string {
+  return `"${text.replace(/[\\\p{Cc}]/gu, (character) => JSON.stringify(character).slice(1, -1))}"`;
+}
+
+/** Reads text in quotes, with `\0` and the escapes of JSON. Text without quotes stands for itself. */
+function readText(typed: string): { value: string } | { wrong: string } {
+  const unescaped = (code: string): string => (code === "\\0" ? "\0" : JSON.parse(`"${code}"`));
   try {
-    return { value: typed.startsWith('"') ? JSON.parse(typed) : typed };
+    return { value: QUOTED.exec(typed)?.[1]?.replace(/\\(?:u\w{4}|.?)/g, unescaped) ?? typed };
   } catch {
-    return { wrong: "expected a JSON string" };
+    return { wrong: String.raw`expected an escape such as \n or \0. For a backslash, type \\` };
   }
 }
 
@@ -56,9 +66,10 @@ function readQuoted(typed: string): TypedValue {
  * @param isText whether anything else is text
  */
 export function readBytes(typed: string, isText: boolean): { value: Uint8Array; format: string } | { wrong: string } {
-  const quoted = /^\s*"(.*)"\s*$/s.exec(typed)?.[1];
-  const isPlainText = isText && !typed.startsWith("0x");
-  if (quoted !== undefined || isPlainText) return { value: encodeUtf8(quoted ?? typed), format: "text" };
+  if (QUOTED.test(typed) || (isText && !typed.startsWith("0x"))) {
+    const text = readText(typed);
+    return "wrong" in text ? text : { value: encodeUtf8(text.value), format: "text" };
+  }
   const digits = typed.replace(/^0x|\s/g, "");
   const hex = fromHex(digits);
   if (hex) return { value: hex, format: "hex" };

@@ -24,7 +24,7 @@ export function valueControl(name: string, { text, options, hasOnlyOptions, read
   const showFormat = (): void => {
     const name = read(control.value).format;
     format.textContent = name ? ` as ${name}` : "";
-    if (name) control.title = 'Type text in quotes, or hex after 0x: "hello" or 0x68656c6c6f';
+    if (name) control.title = 'Type text in quotes, or hex after 0x: "a\\0b\\n" or 0x6100620a';
   };
   control.addEventListener("input", showFormat);
   showFormat();
