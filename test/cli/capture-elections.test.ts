@@ -13,8 +13,8 @@ test("each step of a real election fits in a row of 80 columns", async () => {
   const args = ["capture", ELECTION, "--api", "Vote", "--api", "BeginQuorumEpoch"];
   const { stdout } = await kwire(args, "", { isTTY: true, columns: 80 });
   expect(stripVTControlCharacters(stdout).match(/(?<= b1 )(?:Vote|Begin).*/g)).toEqual([
-    "Vote pre-vote for node 2, epoch 1: granted",
-    "Vote vote for node 2, epoch 2: granted",
+    "Vote pre-vote of 3 for 2, epoch 1: granted",
+    "Vote vote of 3 for 2, epoch 2: granted",
     "BeginQuorumEpoch leader 2, epoch 2: accepted",
   ]);
 });
@@ -35,6 +35,10 @@ test.each<[string, (app: Peer) => unknown]>([
   [
     "Vote v2 vote for node 3, epoch 7 still waiting when the capture ends",
     (app) => app.ask(0, "Vote", CANDIDATE, null),
+  ],
+  [
+    "Vote v2 vote of 0 for 3, epoch 7: refused",
+    (app) => app.ask(0, "Vote", { ...CANDIDATE, voterId: 0 }, topicsWith({})),
   ],
   ["Vote v2 INVALID_REQUEST", (app) => app.ask(0, "Vote", {}, { errorCode: 42 })],
   [

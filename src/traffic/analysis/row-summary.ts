@@ -72,7 +72,10 @@ const vote: Summarize = (exchange) => {
   const { request, response } = bodiesOf(exchange, "Vote");
   const asked = request!.topics[0]?.partitions[0];
   if (!asked) return undefined;
-  const text = `${asked.preVote ? "pre-vote" : "vote"} for node ${asked.replicaId}, epoch ${asked.replicaEpoch}`;
+  // v0 doesn't name the voter. With it, a row of 80 columns has no room for the word "node".
+  const { voterId = -1 } = request!;
+  const whose = voterId < 0 ? "for node" : `of ${voterId} for`;
+  const text = `${asked.preVote ? "pre-vote" : "vote"} ${whose} ${asked.replicaId}, epoch ${asked.replicaEpoch}`;
   const result = response?.topics[0]?.partitions[0];
   return result && exchange.errors.length === 0 ? `${text}: ${result.voteGranted ? "granted" : "refused"}` : text;
 };
