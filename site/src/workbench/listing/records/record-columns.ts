@@ -5,6 +5,7 @@ import { make } from "../../dom.ts";
 import { pageSchemas } from "../../schemas/page-schemas.ts";
 import { longName } from "../long-name.ts";
 import type { Column } from "../row-list.ts";
+import { fateOf } from "./fate.ts";
 import { ownRecordJson } from "./own-record.ts";
 
 /** About as many characters as the widest cell shows. */
@@ -21,7 +22,7 @@ export const RECORD_COLUMNS: readonly Column<RecordStory>[] = [
   },
   { title: "Offset", name: "number", cellOf: offsetCell },
   { title: "Key", name: "key", cellOf: (story) => previewOf(story, "key") },
-  { title: "Value", name: "payload", cellOf: (story) => previewOf(story, "value") },
+  { title: "Value", name: "payload", cellOf: valueCell },
 ];
 
 /** Writes a key or value on one line, and only its start. */
@@ -42,4 +43,10 @@ function previewOf(record: RecordStory, side: Side): string {
 function offsetCell({ offsets, steps }: RecordStory): Node[] {
   const text = offsets.join(", ") || "none";
   return [steps.some(({ tone }) => tone === "problem") ? make("em", { className: "no" }, text) : new Text(text)];
+}
+
+function valueCell(story: RecordStory): Node[] {
+  const preview = new Text(previewOf(story, "value"));
+  const fate = fateOf(story);
+  return fate ? [make("em", { className: "no" }, `${fate} `), preview] : [preview];
 }
