@@ -5,6 +5,7 @@ import type { TapRule } from "./rule-terms.ts";
 /** The rules of a tap, each with its hits and a button that removes it. */
 export class RuleList {
   readonly element: HTMLElement = make("ul", { className: "rules", ariaLabel: "Rules" });
+  readonly #removed = make("ul", { className: "removed-rules", ariaLabel: "Removed rules" });
   readonly #items = new Map<number, HTMLElement>();
   readonly #onRemove: (rule: TapRule) => void;
   readonly #lastStop: HTMLElement;
@@ -26,6 +27,13 @@ export class RuleList {
       if (count.textContent !== text) count.textContent = text;
       item.classList.toggle("unhit", rule.hits === 0);
     }
+  }
+
+  /** Keeps the count of a rule that you have removed, below the others. */
+  showRemoved({ rule, hits }: TapRule): void {
+    if (hits === 0) return;
+    this.#removed.prepend(make("li", {}, `Removed after ${amountOf(hits, "hit")}: `, make("code", {}, rule)));
+    this.element.after(this.#removed);
   }
 
   setDisabled(isDisabled: boolean): void {

@@ -29,9 +29,10 @@ export class RulesClient {
     if (!response.ok) throw new Error((await response.json()).error);
   }
 
-  /** It isn't an error if another page or a test has already removed the rule. */
-  async remove(id: number): Promise<void> {
-    await sendToTap(`faults/${id}`, this.#token, { method: "DELETE", signal: this.#signal });
+  /** Returns the rule with its last count; undefined if another page or a test has already removed it. */
+  async remove(id: number): Promise<TapRule | undefined> {
+    const response = await sendToTap(`faults/${id}`, this.#token, { method: "DELETE", signal: this.#signal });
+    return response.ok ? response.json() : undefined;
   }
 
   async #get<Body>(path: string): Promise<Body> {
