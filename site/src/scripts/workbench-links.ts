@@ -5,5 +5,5 @@ export const DROPPED_DATABASE = "kwire-dropped";
 
 /** Returns the fragment of a share link, if a text is one. */
 export function shareFragmentIn(text: string): string | undefined {
-  return /^\s*[^\s#]*(#m=\S+)\s*$/.exec(text)?.[1];
+  return /^\s*[^\s#]*(#m=\S*)\s*$/.exec(text)?.[1];
 }

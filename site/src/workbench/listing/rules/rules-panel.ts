@@ -113,7 +113,8 @@ export class RulesPanel {
 
   async #remove({ id, rule }: TapRule): Promise<void> {
     try {
-      await withStatus("Removing the rule", this.#client.remove(id));
+      const removed = await withStatus("Removing the rule", this.#client.remove(id));
+      if (removed) this.#list.showRemoved(removed);
       this.#status.textContent = `Removed ${rule}`;
       await this.refresh();
     } catch (error) {
