@@ -1,7 +1,7 @@
 import type { Opinion } from "../workbench/recognition.ts";
 import { Recognizer } from "../workbench/recognizer.ts";
 import type { Entry } from "./entry.ts";
-import { openTabWithText, openWithText } from "./hand-over.ts";
+import { openPage, openTabWithText, openWithText } from "./hand-over.ts";
 import { createNameSearch, createSearch } from "./results.ts";
 
 /** The recognizer waits for a pause in typing, since each new text restarts a busy worker. */
@@ -58,7 +58,7 @@ export function connectDialog(
     if (isForTab) return option.dataset.takesText ? openTabWithText(option.href, query()) : void open(option.href);
     dialog.close();
     if (option.dataset.takesText) openWithText(option.href, query());
-    else location.assign(option.href);
+    else openPage(option.href);
   };
   const show = (text: string, opinions?: readonly Opinion[]): void => {
     const { groups, count } = search(text, opinions);

@@ -6,10 +6,14 @@ import type { EditorWork } from "./editor.ts";
 /** Bytes never change, and each edit stores all of them again. */
 const texts = new WeakMap<Uint8Array, string>();
 
-/** Writes a value that has only JSON and bytes. */
+/** A pasted text can have a TLS secret. */
+const KEY_LOG_LINE = /(RANDOM|SECRET(?:_\d+)?)\s+[\da-f]{64}\s+[\da-f]+/gi;
+
+/** Writes a value that has only JSON and bytes. It leaves out the secrets of a key log. */
 export function toStoredText(value: unknown, undo: "with Undo" | "without Undo" = "with Undo"): string {
   return JSON.stringify(value, (key, part) => {
-    if (key === "undo" && undo === "without Undo") return withoutUndo(part);
+    if (key === "undo" && part && undo === "without Undo") return withoutUndo(part);
+    if (typeof part === "string") return part.replace(KEY_LOG_LINE, "$1 [not stored]");
     if (!(part instanceof Uint8Array)) return part;
     if (!texts.has(part)) texts.set(part, toBase64(deflateSync(part, { level: 1 })));
     return { deflated: texts.get(part) };

@@ -15,12 +15,14 @@ export function isSameSubject(a: Subject, b: Subject): boolean {
   return titleOf(a) === titleOf(b) && (headers.includes(undefined) || headers[0] === headers[1]);
 }
 
-/** Says so if a frame isn't read in the version that the reader expects. */
+/** Says so if a frame isn't read as the API and version that the reader expects. */
 export function describeMismatch(
   subject: Subject,
   { name, version, direction }: ExpectedMessage = {},
 ): string | undefined {
-  if (subject.kind !== "frame" || name === undefined || version === undefined) return undefined;
+  if (subject.kind !== "frame" || name === undefined) return undefined;
+  if (version === undefined)
+    return name === subject.api ? undefined : `Expected ${name}, but this is decoded as ${titleOf(subject)}.`;
   const expected = titleOf({ ...subject, api: name, version, direction: direction ?? subject.direction });
   return expected === titleOf(subject)
     ? undefined

@@ -1,7 +1,7 @@
 // The only module of the workbench that touches the tab's history, its address and its storage.
 //
 // An entry only has an ID, and its visit is in the storage: when Back is reported, the entry that it left can't be changed.
-import { takeText } from "../search/hand-over.ts";
+import { OPEN_PAGE, takeText } from "../search/hand-over.ts";
 import { ERROR_MS, showNotice } from "./notice.ts";
 import { fromStoredText, toStoredText } from "./stored-text.ts";
 import type { Visit } from "./visit.ts";
@@ -17,7 +17,7 @@ export interface VisitPage {
 
 /** What the browser keeps for an entry. */
 interface Entry {
-  /** It's the key in the storage too. Later entries have higher IDs. */
+  /** It's the key in the storage too. */
   id: string;
   files?: typeof chosenFiles;
 }
@@ -25,13 +25,11 @@ interface Entry {
 const PREFIX = "visit ";
 /** Has the ID of the last message, which a plain link to the workbench opens. `theme.js` reads this key too. */
 const LAST = "workbench";
-/** No browser has more entries for a tab. */
-const MAX_ENTRIES = 100;
 const LOSSES = {
-  all: "This input is too large for the tab's storage, so a reload loses it. Download your edits before you leave.",
+  all: "This input is too large for the tab's storage, so a reload loses it. Keep a copy before you leave.",
   undo: "The Undo steps are too large for the tab's storage. A reload only keeps the message as it is now.",
-  other: "The tab's storage is full. After a reload, Back and Forward no longer show your largest input.",
 };
+const STORAGE_FULL = "The tab's storage is full. After a reload, Back and Forward no longer show your largest inputs.";
 const LOST: Visit = { kind: "start", note: "This input was too large for the tab's storage. Paste or open it again." };
 
 /** The workbench's address, without a fragment. */
@@ -43,6 +41,8 @@ const chosenFiles = new Map<string, readonly File[]>();
 /** Only newer browsers have it. */
 const { navigation } = window as Partial<Pick<Window, "navigation">>;
 const visits = new Map<string, Visit>();
+/** The entries that this page has added, in the order of the history. */
+let added: string[] = [];
 let page: VisitPage;
 let id = "";
 let fragment = "";
@@ -57,6 +57,17 @@ export function followHistory(own: VisitPage): void {
     // A link to the same address replaces the entry.
     if (!readEntry() && location.hash === fragment) write("replaceState", fragment);
     else arrive(visits.get(id));
+  });
+  // A link to the page's own address would replace the current entry.
+  const openHere = (event: Event, address: string | undefined): void => {
+    if (address === undefined || new URL(address, PAGE_ADDRESS).href !== PAGE_ADDRESS) return;
+    event.preventDefault();
+    go(page.findAsked("", takeText()) ?? { kind: "start" });
+  };
+  addEventListener(OPEN_PAGE, (event) => openHere(event, (event as CustomEvent<string>).detail));
+  addEventListener("click", (event) => {
+    const isPlain = !(event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey);
+    if (isPlain) openHere(event, (event.target as Element).closest("a")?.href);
   });
   addEventListener("beforeunload", (event) => keep() === "all" && event.preventDefault());
   addEventListener("pagehide", keep);
@@ -88,8 +99,8 @@ export function show(visit: Visit): void {
   keepAndWarn();
 }
 
-/** Stores an edit. It removes a share link from the address, because that link doesn't have the edit. */
-export function keepEdit(): void {
+/** Stores a change, such as an edit. It removes the address's fragment, which no longer leads to what is shown. */
+export function keepChange(): void {
   if (fragment !== "") write("replaceState", "");
   keepAndWarn();
 }
@@ -127,7 +138,8 @@ function arrive(previous: Visit | undefined): void {
   for (const [source, files] of entry?.files ?? []) if (!chosenFiles.has(source)) chosenFiles.set(source, files);
   const known = findVisit(entry?.id);
   id = entry?.id ?? createId();
-  write("replaceState", location.hash);
+  fragment = location.hash;
+  if (!history.state) write("replaceState", fragment);
   if (known) return show(known);
   const fallback: Visit = entry ? LOST : { ...(previous ?? { kind: "start" }), stepsFromList: undefined };
   show(page.findAsked(fragment, takeText()) ?? fallback);
@@ -135,14 +147,15 @@ function arrive(previous: Visit | undefined): void {
 
 function push(address: string): void {
   keep();
-  const ids = [...new Set([...storedIds(), ...visits.keys()])].sort();
-  const reachable = ids.filter((other) => other <= id).slice(-MAX_ENTRIES);
-  for (const other of ids.filter((other) => !reachable.includes(other))) {
-    visits.delete(other);
-    sessionStorage.removeItem(other);
+  // The browser drops the entries after this one.
+  for (const later of added.filter((other) => other > id)) {
+    visits.delete(later);
+    sessionStorage.removeItem(later);
   }
+  added = added.filter((other) => visits.has(other));
   const visit = visits.get(id)!;
   id = createId();
+  added.push(id);
   visits.set(id, visit);
   write("pushState", address);
 }
@@ -167,10 +180,6 @@ function findVisit(wanted: string | null | undefined): Visit | undefined {
   return wanted ? (visits.get(wanted) ?? recall(wanted)) : undefined;
 }
 
-function storedIds(): string[] {
-  return Object.keys(sessionStorage).filter((key) => key.startsWith(PREFIX));
-}
-
 function keepAndWarn(): void {
   const loss = keep();
   if (loss && warned !== id + loss) showNotice(LOSSES[loss], ERROR_MS);
@@ -185,12 +194,20 @@ function keep(): keyof typeof LOSSES | undefined {
   if (store(id, toStoredText(visit))) return undefined;
   const text = toStoredText(visit, "without Undo");
   if (store(id, text)) return "undo";
-  // The largest input gives way.
-  const sizeOf = (key: string): number => sessionStorage.getItem(key)!.length;
-  const [largest] = storedIds().sort((a, b) => sizeOf(b) - sizeOf(a));
-  if (!largest || sizeOf(largest) < text.length) return "all";
-  sessionStorage.removeItem(largest);
-  return keep() ?? "other";
+  return makeRoom(text) ? keep() : "all";
+}
+
+/** Removes other visits, the largest first, until a text fits. If it never does, they all stay. */
+function makeRoom(text: string): boolean {
+  const others = Object.entries<string>(sessionStorage).filter(([key]) => key.startsWith(PREFIX));
+  for (const [key] of others.sort((a, b) => b[1].length - a[1].length)) {
+    sessionStorage.removeItem(key);
+    if (!store(id, text)) continue;
+    showNotice(STORAGE_FULL, ERROR_MS);
+    return true;
+  }
+  for (const [key, stored] of others) store(key, stored);
+  return false;
 }
 
 function store(key: string, text: string): boolean {

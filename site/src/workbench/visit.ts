@@ -36,6 +36,8 @@ export interface StartVisit extends AnyVisit {
 export interface InputVisit extends AnyVisit {
   kind: "input";
   pasted: Pasted;
+  /** The served file that it is from. A reload looks whether that has changed. */
+  source?: ListSource | undefined;
   expected?: ExpectedMessage;
   /** The index of the message or reading that the reader chose. Without it, the likeliest one opens. */
   chosen?: number | undefined;
@@ -76,4 +78,9 @@ export interface ListSource {
   /** A random ID for the reader's files, the token of a link, or a path from the site's root. */
   id: string;
   firstTab?: TabName;
+}
+
+/** Whether the reader has edited one of an input's messages. */
+export function hasEdits({ works = {} }: InputVisit): boolean {
+  return Object.values(works).some(({ undo }) => undo);
 }

@@ -82,7 +82,7 @@ export function readShare(fragment: string, maxBytes: number = MAX_LINK_BYTES): 
   return {
     doc: { subject: subjectOf(textAt(1)), bytes, locks: textAt(3).split("\n").filter(Boolean).slice(0, 1000) },
     select: textAt(4) || undefined,
-    expected: expectedOf(textAt(5)),
+    expected: parts[5] ? (expectedOf(textAt(5)) ?? fail(5)) : undefined,
   };
 }
 

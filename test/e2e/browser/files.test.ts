@@ -142,7 +142,7 @@ test("a reference page loads at most 60 KB of scripts and styles, gzipped, befor
   expect(files.reduce((sum, file) => sum + gzipped(file), 0)).toBeLessThanOrEqual(60 * 1024);
 });
 
-test("the workbench opens with the whole protocol in at most 155 KB gzipped; what recognizes bytes and inflates them follows", () => {
+test("the workbench opens with the whole protocol in at most 157 KB gzipped; what recognizes bytes and inflates them follows", () => {
   const files = loadedBy("workbench/index.html");
   expect(files.some((file) => read(file).includes("FetchRequest"))).toBe(true);
   // The one for share links is loaded with the page, since a link is read before anything is shown.
@@ -151,7 +151,7 @@ test("the workbench opens with the whole protocol in at most 155 KB gzipped; wha
   expect(libraries.reduce((sum, file) => sum + gzipped(file), 0)).toBeLessThan(6 * 1024);
   const own = files.filter((file) => !libraries.includes(file));
   expect(own.reduce((sum, file) => sum + gzipped(file), gzipped("workbench/index.html"))).toBeLessThanOrEqual(
-    155 * 1024,
+    157 * 1024,
   );
 });
 

@@ -116,9 +116,10 @@ test("a message opens in the editor, and the list keeps its place", async () => 
   await shows(page, ".entry h2", "Produce v13");
 });
 
-test("after a reload, the page names the file that was open", async () => {
+test("if the browser has lost a file, the page names it", async () => {
   const page = await dropped(CAPTURE);
-  await page.reload();
+  await page.goto(new URL("../offline/", page.url()).href);
+  await page.goBack();
   await shows(page, "#file-note", "Open dropped again");
 });
 

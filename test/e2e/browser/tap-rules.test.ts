@@ -141,7 +141,7 @@ test("after another page, the workbench offers the way back to the tap", async (
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain(link.split("=")[1]);
   await page.reload();
   await hasRules(page, ["Fetch silence"]);
-  await page.goBack();
+  await page.evaluate(() => history.go(-2));
   await page.waitForURL(/docs/);
 });
 

@@ -27,6 +27,7 @@ const WALKS = KWIRE_WALK
       "paste:0 edit:1 expect:3 back",
       "paste:0 convert:11 reload editText reload cancel",
       "paste:1 edit:1 choose edit:2 reload choose",
+      "paste:0 edit:1 ownLink back",
       "type:3 decode reload back",
       "paste:0 served back forward back reload",
       "served tab:1 filter:0 tab:0 evidence:1 back back",

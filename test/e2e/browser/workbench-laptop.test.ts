@@ -137,7 +137,8 @@ describe("Ctrl+Z and Ctrl+Shift+Z", () => {
     await page.keyboard.press("Escape");
     await page.click("#edit-input");
     await page.keyboard.press("Control+z");
-    expect(await bytesOf(page)).toBe(edited);
+    await page.click("#cancel-edit");
+    await expect.poll(() => bytesOf(page)).toBe(edited);
   });
 });
 

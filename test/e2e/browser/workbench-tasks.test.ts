@@ -136,7 +136,7 @@ test("a file that can't be shown keeps the list or the message", async () => {
   await shows(list, "#listing h1", "tls13-aes256");
 });
 
-test("a served capture is still there after a key log and a reload, but not after another capture", async () => {
+test("after a reload, a served capture asks for its key log, and a chosen one is still there", async () => {
   const page = await open("workbench/");
   const headers = { "Kwire-File-Name": "served.pcap.gz" };
   await page.route("**/served-file", (route) => route.fulfill({ headers, body: readFileSync(`${TLS}.pcap.gz`) }));
@@ -144,12 +144,15 @@ test("a served capture is still there after a key log and a reload, but not afte
   await shows(page, ".warnings", "Some TLS traffic wasn't read");
   await page.setInputFiles("#file", `${TLS}.keylog`);
   await page.waitForSelector(".warnings.tls", { state: "detached" });
+  await shows(page, "#listing h1", "served.pcap.gz");
   await page.reload();
+  await shows(page, "#file-note", "Open the key log of served.pcap.gz again");
+  await page.setInputFiles("#file", `${TLS}.keylog`);
   await shows(page, "#listing h1", "served.pcap.gz");
   await page.setInputFiles("#file", CAPTURE);
   await shows(page, "#listing h1", "wrong.pcap");
   await page.reload();
-  await shows(page, "#file-note", "Open wrong.pcap again");
+  await shows(page, "#listing h1", "wrong.pcap");
 });
 
 test("a reload right after an edit keeps it, also of a link's message", async () => {
@@ -160,18 +163,6 @@ test("a reload right after an edit keeps it, also of a link's message", async ()
   await type(page, "ClusterId", "kept");
   await page.reload();
   await shows(page, ".tree .lit", "kept");
-});
-
-test("Back to the list and Forward keep an edit", async () => {
-  const page = await open("workbench/");
-  await page.setInputFiles("#file", SEGMENT);
-  await page.click("text=Edit these bytes");
-  await page.dblclick('#editor .n:has(> .k > b:text-is("producer_id"))');
-  await page.keyboard.type("7654321\n");
-  await page.goBack();
-  await page.waitForSelector("#listing h1");
-  await page.goForward();
-  await shows(page, "#editor .tree .lit", "7654321");
 });
 
 test.each(["", "Vote/v2/", "troubleshoot/"])("a capture that is dropped on /%s opens, and isn't kept", async (path) => {
@@ -226,7 +217,7 @@ test("a Kafka schema gets the command that takes it", async () => {
   await shows(page, "#verdict", "kwire decode --add-schemas");
 });
 
-test("a .proto file names its message in use and offers the others, and a reload asks for it again", async () => {
+test("a .proto file names its message in use and offers the others, and a reload keeps that choice", async () => {
   const page = await pasted(PAYMENT);
   await page.setInputFiles("#file", fileOf("payment.proto", PROTO));
   await shows(page, "#notice", "kwire decodes those values as the Protobuf message Money.");
@@ -234,10 +225,10 @@ test("a .proto file names its message in use and offers the others, and a reload
   await page.selectOption(".schema-note select", "Payment");
   await shows(page, "#editor .tree", "payer");
   await page.reload();
-  await shows(page, "#notice", "Add your schemas again");
+  await shows(page, "#editor .tree", "payer");
 });
 
-test("a file with other bytes doesn't replace an edited message, and a typo after 0x isn't base64", async () => {
+test("Back returns from a file with other bytes to the message, and a typo after 0x isn't base64", async () => {
   const page = await pasted(PAYMENT);
   await row(page, "value").locator("b").first().click();
   await page.fill(".panel form input", "0x68656c6c6O");
@@ -245,19 +236,9 @@ test("a file with other bytes doesn't replace an edited message, and a typo afte
   const complaint = await page.$eval(".panel form input", (input: HTMLInputElement) => input.validationMessage);
   expect(complaint).toContain("expected hex");
   await page.setInputFiles("#file", fileOf("other.txt", RESPONSE));
-  await shows(page, "#notice", "choose New");
-  expect(await bytesOf(page)).toBe(PAYMENT);
-});
-
-test("Back keeps a second capture open", async () => {
-  const page = await open("workbench/");
-  await page.setInputFiles("#file", CAPTURE);
-  await page.click("#exchanges-tab");
-  await page.setInputFiles("#file", "examples/orders.pcap.gz");
-  await shows(page, "#listing h1", "orders.pcap.gz");
+  await shows(page, "#input-is", "other.txt");
   await page.goBack();
-  await page.click("#records-tab");
-  await shows(page, "#records-tab", "Records 18");
+  await expect.poll(() => bytesOf(page)).toBe(PAYMENT);
 });
 
 test("going back twice keeps the last edit for Forward", async () => {

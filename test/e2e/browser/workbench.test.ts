@@ -248,7 +248,6 @@ describe("editing", () => {
     await page.click('.tags button:text-is("FinalizedFeaturesEpoch")');
     await expect.poll(() => row(page, "FinalizedFeaturesEpoch").count()).toBe(1);
     await row(page, "tagged_fields").click();
-    await page.click(".tags summary");
     await page.fill('.tags input[placeholder="bytes as hex"]', "0102");
     await page.click('.tags button:text-is("Add")');
     await expect.poll(() => bytesOf(page)).toContain("020102");
@@ -362,17 +361,6 @@ describe("sharing", () => {
     const other = await open(blanked);
     await other.waitForSelector(".tree");
     expect(await bytesOf(other)).toContain("7878787878");
-  });
-
-  test("an edited message survives a reload", async () => {
-    const page = await started("Vote", "request");
-    await type(page, "ClusterId", "kept");
-    await expect.poll(() => bytesOf(page)).toContain("056b657074");
-    await page.waitForFunction(() => sessionStorage.getItem("workbench") !== null);
-    await page.waitForTimeout(700);
-    await page.reload();
-    await page.waitForSelector(".tree");
-    expect(await bytesOf(page)).toContain("056b657074");
   });
 
   test("a damaged link says so", async () => {

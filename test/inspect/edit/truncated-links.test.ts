@@ -44,6 +44,16 @@ test.each(LINKS)("wherever a link ends, it opens the same message or says that i
   expect(outcomes).toEqual(new Set([TRUNCATED, whole]));
 });
 
+test("a link that ends inside its expectation is truncated", () => {
+  const link = shareFragment({
+    doc: docOf(Uint8Array.of(1)),
+    select: undefined,
+    expected: { name: "Vote", version: 2 },
+  });
+  for (let end = link.lastIndexOf(".") + 2; end < link.length; end++)
+    expect(outcomeOf(link.slice(0, end))).toBe(TRUNCATED);
+});
+
 test("a link opens without the dots at its end", () => {
   const bytes = Uint8Array.of(1, 2, 3);
   expect(readShare(linkOf(bytes).slice(0, -"..".length))).toEqual({ doc: docOf(bytes) });

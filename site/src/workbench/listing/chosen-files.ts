@@ -5,7 +5,7 @@ import { otherFileVerdict } from "../other-file.ts";
 import { byId } from "../page.ts";
 import { takeSchemas } from "../schemas/take-schemas.ts";
 import { withStatus } from "../status.ts";
-import { currentVisit, filesOf, go, keepFiles, show } from "../tab-history.ts";
+import { currentVisit, filesOf, go, keepChange, keepFiles, show } from "../tab-history.ts";
 import type { RefusalVisit, Visit } from "../visit.ts";
 import { takeKeyLogs } from "./key-logs.ts";
 
@@ -37,6 +37,7 @@ export class ChosenFiles {
 
   /** Opens the files that were dropped on another page, or asks for them again. */
   async takeFromOtherPage(): Promise<void> {
+    keepChange();
     const files = await takeDroppedFiles();
     if (files.length > 0) await this.#open(files, "any", show);
     else showNotice("Your browser couldn't pass the file to this page. Open or drop it here.", ERROR_MS);
@@ -83,7 +84,8 @@ export class ChosenFiles {
     }
     const id = String(Math.random());
     keepFiles(id, files);
-    enter({ kind: "list", source: { kind: "chosen", id }, name: files[0]!.name });
+    const stepsFromList = byId("listing").hidden ? undefined : 1;
+    enter({ kind: "list", source: { kind: "chosen", id }, name: files[0]!.name, stepsFromList });
   }
 
   #useKeyLog(name: string, enter: Enter): void {
@@ -93,6 +95,12 @@ export class ChosenFiles {
     else if (visit.stepsFromList) showNotice(`kwire will use ${name} when you go back to the list.`, NOTICE_MS);
     else refuse(name, KEY_LOG, enter);
   }
+}
+
+/** Says why a served file has nothing to show, if so. It keeps a key log. */
+export async function findRefusal(file: File): Promise<Refusal | undefined> {
+  const [other] = await takeKeyLogs([file]);
+  return other ? otherFileVerdict(other) : KEY_LOG;
 }
 
 /** Says why a file has nothing to show. A message or a list stays open. */

@@ -7,15 +7,21 @@ interface IncomingFile {
   file: Promise<File>;
 }
 
+/** Returns the name of a source's file, if its ID has it. */
+export function findName({ kind, id }: ListSource): string | undefined {
+  return kind === "site" ? id.replace(/.*\//, "") : undefined;
+}
+
 /**
  * Fetches the file of `kwire serve FILE`, or a capture of the site.
  * @throws Error with a sentence for the page. So does `file`.
  */
-export async function fetchLinkedFile({ kind, id }: ListSource, signal: AbortSignal): Promise<IncomingFile> {
+export async function fetchLinkedFile(source: ListSource, signal: AbortSignal | null = null): Promise<IncomingFile> {
+  const { kind, id } = source;
   if (kind === "site") {
     const response = await fetch(SITE_ROOT + id, { signal });
     if (!response.ok) throw new Error(`The server responded with status ${response.status}.`);
-    const name = id.replace(/.*\//, "");
+    const name = findName(source)!;
     return { name, file: response.blob().then((blob) => new File([blob], name)) };
   }
   const headers = { Authorization: `Bearer ${id}` };

@@ -1,13 +1,14 @@
+import { isSameBytes } from "../../../../src/core/wire/index.ts";
 import type { Bench } from "../bench.ts";
 import { byId, showOnly } from "../page.ts";
 import { pastedFile } from "../pasted.ts";
 import type { StartView } from "../start-view.ts";
 import { Status } from "../status.ts";
-import { go, remember, show } from "../tab-history.ts";
-import type { ListVisit } from "../visit.ts";
-import { ChosenFiles } from "./chosen-files.ts";
+import { currentVisit, go, remember, show } from "../tab-history.ts";
+import { hasEdits, type InputVisit, type ListVisit } from "../visit.ts";
+import { ChosenFiles, findRefusal } from "./chosen-files.ts";
 import { allKeys } from "./key-logs.ts";
-import { fetchLinkedFile } from "./linked-file.ts";
+import { fetchLinkedFile, findName } from "./linked-file.ts";
 import type { ListingView } from "./listing-view.ts";
 import type { ListingHost } from "./open-listing.ts";
 
@@ -38,7 +39,7 @@ export class Lists {
 
   /** Shows a list at its place, or asks for the files that it needs. */
   async show(visit: ListVisit): Promise<void> {
-    const { source, name, place } = visit;
+    const { source, name = findName(source), place } = visit;
     const view = this.#viewOf(visit);
     if (view && place) {
       showOnly("listing");
@@ -71,6 +72,14 @@ export class Lists {
     return view ? { ...visit, name: this.#list!.name, place: view.place, needsKeyLog: view.usesKeyLog } : visit;
   }
 
+  /** Opens a served message again if its file has changed, unless the reader has edited it or gone on. */
+  async reopenIfChanged({ source, pasted }: InputVisit): Promise<void> {
+    const { input } = await pastedFile(await (await fetchLinkedFile(source!)).file);
+    const visit = currentVisit();
+    if (visit.kind !== "input" || visit.pasted !== pasted || hasEdits(visit)) return;
+    if (!isSameBytes(input as Uint8Array, pasted.input as Uint8Array)) show({ kind: "list", source: source! });
+  }
+
   /** Stops reading a source. An open list stays open. */
   leave(): void {
     if (!this.#list?.view) this.#close();
@@ -98,13 +107,17 @@ export class Lists {
     const lacksKeyLog = visit.needsKeyLog === true && !this.hasKeyLog;
     if (files.length === 0 || lacksKeyLog)
       return this.#start.show({ note: askFor(list.name!, files.length === 0, lacksKeyLog) });
+    const refusal = source.kind === "served" ? await findRefusal(files[0]!) : undefined;
+    host.signal.throwIfAborted();
+    if (refusal) return this.#bench.tell(refusal);
     for (const [i, file] of files.entries()) {
       const view = await openListing(file, { ...host, skipped: files.slice(i + 1) });
       if (view) return void Object.assign(list, { view, name: file.name });
     }
     const pasted = await pastedFile(files[0]!);
     host.signal.throwIfAborted();
-    show({ kind: "input", pasted });
+    const { stepsFromList } = visit;
+    show({ kind: "input", pasted, stepsFromList, source: source.kind === "served" ? source : undefined });
   }
 
   async #filesOf(list: OpenList, { signal, progress }: ListingHost): Promise<readonly File[]> {

@@ -3,6 +3,7 @@ import { fromBase64 } from "../../../../src/core/wire/index.ts";
 import type { ListedRow } from "../../../../src/traffic/analysis/index.ts";
 import type { DiagnosisReport } from "../../../../src/troubleshoot/diagnosis/index.ts";
 import { button } from "../dom.ts";
+import { byId } from "../page.ts";
 import { loadSchemas } from "../schemas/load-schemas.ts";
 import { withStatus } from "../status.ts";
 import { followOptions, optionOf, setOption } from "../view-options.ts";
@@ -62,12 +63,18 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
   host.signal.throwIfAborted();
   const verdict = new VerdictPanel(token, host.signal);
   const rows = new LiveRows();
-  const isPaused = (): boolean => optionOf("paused", false);
+  let wasPaused = false;
+  const isPaused = (): boolean => {
+    // While the page shows something else, the options are those of another visit.
+    if (!byId("listing").hidden) wasPaused = optionOf("paused", false);
+    return wasPaused;
+  };
   const showPause = (): void => {
-    pause.textContent = isPaused() ? "Resume" : "Pause";
+    pause.textContent = optionOf("paused", false) ? "Resume" : "Pause";
   };
   const togglePause = (): void => {
-    setOption("paused", !isPaused());
+    wasPaused = !isPaused();
+    setOption("paused", wasPaused);
     showPause();
   };
   const pause = button("", togglePause, { className: "button" });

@@ -65,7 +65,12 @@ const has = (control: string) => (view: View) => view.controls.includes(control)
 
 /** Opens a page of the server that the tab shows now. */
 function open(path: string): Action["run"] {
-  return async (tab) => tab.goto(`${await tab.evaluate("location.origin")}/${path}`);
+  return async (tab) => visit(tab, `${await tab.evaluate("location.origin")}/${path}`);
+}
+
+/** Browsers differ in whether the address that is open gets another entry. */
+async function visit(tab: Tab, address: string): Promise<unknown> {
+  return (await tab.evaluate("location.href")) !== address && tab.goto(address);
 }
 
 function click(selector: string, start = ""): Action["run"] {
@@ -143,13 +148,13 @@ export const ACTIONS: Record<string, Action> = {
   served: action(
     1,
     () => true,
-    (tab, _, { served }) => tab.goto(served),
+    (tab, _, { served }) => visit(tab, served),
     "replaces",
   ),
   tap: action(
     0.7,
     () => true,
-    (tab, _, { tap }) => tab.goto(tap),
+    (tab, _, { tap }) => visit(tab, tap),
     "replaces",
   ),
   tapOffer: action(2, isStart, click("#tap-offer button"), "replaces"),
@@ -159,6 +164,12 @@ export const ACTIONS: Record<string, Action> = {
   keyLog: action(0.4, isWorkbench, (tab) => tab.chooseFiles([KEY_LOG])),
   schemas: action(0.4, isWorkbench, (tab) => tab.chooseFiles(SCHEMAS)),
   skip: action(0.2, isWorkbench, (tab) => run(tab, () => document.querySelector<HTMLElement>(".skip")!.click())),
+  ownLink: action(
+    0.5,
+    isWorkbench,
+    (tab) => run(tab, () => document.querySelector<HTMLElement>("header a[href$='workbench/']")!.click()),
+    "replaces",
+  ),
   leave: action(0.5, isWorkbench, open("offline/")),
   return: action(4, (view) => !isWorkbench(view), open("workbench/")),
 
