@@ -25,6 +25,7 @@ interface Entry {
 const PREFIX = "visit ";
 /** Has the ID of the last message, which a plain link to the workbench opens. `theme.js` reads this key too. */
 const LAST = "workbench";
+const REWRITE_MS = 300;
 const LOSSES = {
   all: "This input is too large for the tab's storage, so a reload loses it. Keep a copy before you leave.",
   undo: "The Undo steps are too large for the tab's storage. A reload only keeps the message as it is now.",
@@ -139,7 +140,9 @@ function arrive(previous: Visit | undefined): void {
   const known = findVisit(entry?.id);
   id = entry?.id ?? createId();
   fragment = location.hash;
-  if (!history.state) write("replaceState", fragment);
+  if (!entry) write("replaceState", fragment);
+  // Chromium has dropped the files, which a reload needs. Writing them at once would disturb a second press of Back.
+  else if (!history.state) setTimeout(() => id === entry.id && write("replaceState", fragment), REWRITE_MS);
   if (known) return show(known);
   const fallback: Visit = entry ? LOST : { ...(previous ?? { kind: "start" }), stepsFromList: undefined };
   show(page.findAsked(fragment, takeText()) ?? fallback);
