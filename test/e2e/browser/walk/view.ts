@@ -9,7 +9,8 @@ export type Seen = NonNullable<ReturnType<typeof readPage>>;
 function readPage() {
   const status = document.getElementById("status")?.textContent ?? "Working…";
   const isBusy = status !== "Working…" || document.querySelector("[aria-busy=true]") !== null;
-  if (isBusy || "isLeaving" in window || document.readyState !== "complete") return null;
+  const lacksEntry = document.getElementById("begin") !== null && history.state === null;
+  if (isBusy || lacksEntry || "isLeaving" in window || document.readyState !== "complete") return null;
   // The tap's state and the results of the last action belong to no entry.
   const passing = "#tap-offer, .tap-verdict, .changes p, .tools output";
   const all = (selector: string) =>
