@@ -51,7 +51,7 @@ function quote(text: string): string {
   return `"${text.replace(/[\\\p{Cc}]/gu, (character) => JSON.stringify(character).slice(1, -1))}"`;
 }
 
-/** Reads text in quotes, with `\0` and the escapes of JSON. Text without quotes stands for itself. */
+/** Parses quoted text, which can have JSON escapes and `\0`. Unquoted text is used as it is. */
 function readText(typed: string): { value: string } | { wrong: string } {
   const unescaped = (code: string): string => (code === "\\0" ? "\0" : JSON.parse(`"${code}"`));
   try {

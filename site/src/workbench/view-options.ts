@@ -20,7 +20,7 @@ export function useOptions(options: ViewOptions = {}): void {
   for (const element of document.querySelectorAll("[data-has-options]")) element.dispatchEvent(new Event(CHANGED));
 }
 
-/** Returns what the reader has chosen, or else the standard. */
+/** Returns what the reader has chosen, or else the default. */
 export function optionOf<Value>(key: string, standard: Value): Value {
   return (current[key] as Value | undefined) ?? standard;
 }

@@ -16,7 +16,7 @@ interface AnyVisit {
   options?: ViewOptions;
   /** A key log is never stored, so after a reload the page asks for it first. */
   needsKeyLog?: boolean;
-  /** How many entries before this one is the list that its bytes are from. */
+  /** How many entries back its list is. */
   stepsFromList?: number | undefined;
 }
 
@@ -36,7 +36,7 @@ export interface StartVisit extends AnyVisit {
 export interface InputVisit extends AnyVisit {
   kind: "input";
   pasted: Pasted;
-  /** The served file that it is from. A reload looks whether that has changed. */
+  /** The served file, if any. A reload checks whether it has changed. */
   source?: ListSource | undefined;
   expected?: ExpectedMessage;
   /** The index of the message or reading that the reader chose. Without it, the likeliest one opens. */

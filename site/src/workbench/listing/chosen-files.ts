@@ -97,7 +97,7 @@ export class ChosenFiles {
   }
 }
 
-/** Says why a served file has nothing to show, if so. It keeps a key log. */
+/** Returns why a served file can't be shown, or undefined. A key log's keys are kept in memory. */
 export async function findRefusal(file: File): Promise<Refusal | undefined> {
   const [other] = await takeKeyLogs([file]);
   return other ? otherFileVerdict(other) : KEY_LOG;

@@ -50,7 +50,7 @@ export class MessagePane {
 
   /**
    * Shows a message. A damaged one opens with its bytes.
-   * @param key tells it from others in the options of the view
+   * @param key identifies the message in the view's options
    * @param select finds the field to look at first
    */
   show(message: EntryMessage, key: string, select: (view: View) => string | undefined, place?: MessagePlace): void {

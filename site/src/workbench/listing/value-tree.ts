@@ -33,7 +33,7 @@ export class ValueTree<Target> {
   #budget = OPEN_LINES;
   #current: HTMLElement | undefined;
 
-  /** @param key tells its content from others in the options of the view */
+  /** @param key identifies this tree in the view's options */
   constructor(label: string, key: string, lines: readonly ValueLine<Target>[], events: ValueTreeEvents<Target>) {
     const { element } = this;
     this.#events = events;

@@ -22,7 +22,7 @@ export async function run<Args extends unknown[], Result>(
   return JSON.parse(await tab.evaluate(`JSON.stringify((${work})(...${JSON.stringify(args)}) ?? null)`));
 }
 
-/** Chooses one of the visible elements that match and begin with a text. Returns false if there is none. */
+/** Marks the nth visible match of `selector` whose text starts with `start`. Returns false if nothing matches. */
 export function aim(tab: Engine, selector: string, start = "", n = 0): Promise<boolean> {
   return run(
     tab,

@@ -21,7 +21,7 @@ export class RecordPane {
     this.#showExchange = showExchange;
   }
 
-  /** @param key tells the record from others in the options of the view */
+  /** @param key identifies the record in the view's options */
   show(story: RecordStory | undefined, key: string): void {
     if (!story) return this.element.replaceChildren();
     const dump = new HexDump();
