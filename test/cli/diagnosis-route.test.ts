@@ -1,16 +1,14 @@
 import { expect, onTestFinished, test } from "vitest";
 import { relayTo } from "../../src/cli/server/broker-relay.ts";
-import { wordForPage } from "../../src/cli/server/diagnosis-route.ts";
 import { startLocalServer } from "../../src/cli/server/local-server.ts";
 import { type BrokerOptions, pinTarget, targetOf } from "../../src/live/client/index.ts";
 import { startExample, startServer } from "../live/client/brokers.ts";
-import { watch } from "../troubleshoot/diagnosis/cluster/watch.ts";
 import { startShop } from "../troubleshoot/probe/shop.ts";
 
-async function serve(broker: BrokerOptions) {
+async function serve(broker: BrokerOptions, onFinished = onTestFinished) {
   const { entry, listener } = relayTo(await pinTarget(targetOf(broker)), { broker });
   const { url, close } = await startLocalServer(listener, { port: 0 });
-  onTestFinished(close);
+  onFinished(close);
   const authorization = `Bearer ${/#(\w+)/.exec(entry)![1]}`;
   return (body?: string, { headers, ...init }: RequestInit = {}): Promise<Response> =>
     fetch(`${url}broker/diagnose`, {
@@ -50,13 +48,20 @@ test("a diagnosis sends its progress, then the report on the chosen topic", asyn
   expect(findings[0].summary).toContain("`missing`");
 });
 
-test.each([{ a: [0] }, {}])("advice names the page's field instead of --for, with the members %o", async (members) => {
-  const report = await watch((t) => ({ ends: [500 + 20 * t], commits: [100], members }));
-  expect(JSON.stringify(report)).toContain("--for 70");
-  const text = JSON.stringify(report, wordForPage);
-  expect(text).toContain('set \\"Seconds to watch\\" to 70');
-  expect(text).not.toContain("--for");
-});
+test.concurrent.for(["billing", "without-members"])(
+  "advice and progress name the page's controls instead of the command's, for group %s",
+  async (group, { onTestFinished }) => {
+    using shop = await startShop();
+    for (const [partition, commit] of shop.billing.offsets)
+      shop.cluster.getGroup("without-members").offsets.set(partition, commit);
+    shop.produce(5);
+    const ask = await serve({ to: shop.to }, onTestFinished);
+    const text = await (await ask(JSON.stringify({ group, seconds: 7 }))).text();
+    expect(text).toContain('set \\"Seconds to watch\\" to 70');
+    expect(text).toContain('of 7 s"');
+    expect(text).not.toMatch(/--for|Ctrl-C/);
+  },
+);
 
 test("a cluster that can't be reached is a finding", async () => {
   const { ask, stop } = await silentBroker();

@@ -31,11 +31,12 @@ export class DiagnosisRoute {
     if (this.#running) return refuse(response, 409, "Another diagnosis is running. Wait until it ends.");
     this.#running = running;
     response.writeHead(200, { "Content-Type": "application/x-ndjson" });
-    const send = (line: object): void => void response.write(`${JSON.stringify(line, wordForPage)}\n`);
+    const send = (line: object): void => void response.write(`${JSON.stringify(line)}\n`);
     const onProgress = (progress: string): void => send({ progress });
     try {
       const { probeCluster } = await import("../../troubleshoot/probe/index.ts");
-      send({ report: await probeCluster({ ...this.#access, ...choice, signal: running.signal, onProgress }) });
+      const { signal } = running;
+      send({ report: await probeCluster({ ...this.#access, ...choice, controls: "form", signal, onProgress }) });
     } catch (error) {
       send({ error: (error as Error).message });
     } finally {
@@ -49,18 +50,6 @@ export class DiagnosisRoute {
     this.#running?.abort();
     response.writeHead(204).end();
   }
-}
-
-/** Replaces the command's keys and flags in a text with the controls that the page has instead. */
-export function wordForPage(_key: string, value: unknown): unknown {
-  if (typeof value !== "string") return value;
-  return value
-    .replace(/\. Press Ctrl-C.*/, "")
-    .replace(
-      /\b(a)dd --for (\d+)/gi,
-      (_, a, seconds) => `${a === "A" ? "Set" : "set"} "Seconds to watch" to ${seconds}`,
-    )
-    .replace("Add --topic or --group", "Enter a topic or a group");
 }
 
 function choiceOf(body: Buffer | undefined): Choice | undefined {

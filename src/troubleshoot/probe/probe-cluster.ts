@@ -20,6 +20,8 @@ export interface ProbeOptions extends ProbeScope {
   secrets?: LoginParts | undefined;
   /** How long to watch groups. 15 by default. */
   seconds?: number | undefined;
+  /** How the user has chosen all this. `flags` by default. */
+  controls?: Ledger["probe"]["controls"];
   /** Ends the probe. The report then has what is known. */
   signal?: AbortSignal | undefined;
   /** Gets a line on what the probe does now. */
@@ -60,6 +62,7 @@ export async function probeCluster(options: ProbeOptions): Promise<DiagnosisRepo
   onProgress?.("Connecting");
   const bootstrap = await dialer.bootstrap(probeClientId());
   ledger.probe.user = dialer.user;
+  ledger.probe.controls = options.controls ?? "flags";
   ledger.probe.isCertificateUnused = dialer.isCertificateUnused;
   let limits = new Map<string, number>();
   if (bootstrap) {
@@ -110,7 +113,8 @@ async function askAll(connections: ClusterConnections, ledger: Ledger, options: 
 }
 
 /** Takes more samples, until the time since the first one is up. */
-async function watch(sampler: Sampler, seconds: number, { signal, onProgress }: ProbeOptions): Promise<void> {
+async function watch(sampler: Sampler, seconds: number, { signal, onProgress, controls }: ProbeOptions): Promise<void> {
+  const howToStop = controls === "form" ? "" : ". Press Ctrl-C to stop early.";
   const start = sampler.began;
   const end = start + 1000 * seconds;
   const interval = Math.max(
@@ -122,7 +126,7 @@ async function watch(sampler: Sampler, seconds: number, { signal, onProgress }: 
     const now = performance.now();
     const next = Math.max(sampler.began + interval, now + MIN_PAUSE_MS);
     isLast = next + interval / 2 > end;
-    onProgress?.(`Watching groups: ${Math.round((now - start) / 1000)} of ${seconds} s. Press Ctrl-C to stop early.`);
+    onProgress?.(`Watching groups: ${Math.round((now - start) / 1000)} of ${seconds} s${howToStop}`);
     await sleep(isLast ? Math.max(end - now, MIN_PAUSE_MS) : next - now, undefined, { signal }).catch(() => {});
     await sampler.sample(isLast);
   }

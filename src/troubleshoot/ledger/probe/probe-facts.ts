@@ -36,6 +36,8 @@ export class ProbeFacts {
   isCertificateUnused = false;
   /** Whether a login has failed after the first one worked. A recording lacks that. */
   hasFailedLogin: boolean | undefined;
+  /** How the user chooses what to watch. Advice names these controls. */
+  controls: "flags" | "form" = "flags";
   fetchQuotas: readonly FetchQuota[] | undefined;
   readonly queries: QueryResults = new QueryResults();
   readonly brokers: AskedBrokers = new AskedBrokers();

@@ -3,6 +3,7 @@ import type { Cause } from "../../check.ts";
 import { lagPicture, theGroup } from "./common.ts";
 import {
   ageOf,
+  describeLongerWatch,
   MIN_STILL_SECONDS,
   oddRecordText,
   RARE_COMMIT_SECONDS,
@@ -16,7 +17,7 @@ export const noMembers: Cause<Standstill> = {
   // A consumer that chooses its own partitions commits without being a member.
   fits: ({ group, hasReaderStopped }) => group.latest?.members.length === 0 && hasReaderStopped,
   keyOf: ({ group }) => (group.isNamed ? group : undefined),
-  describe(standstills) {
+  describe(standstills, ledger) {
     const [first] = standstills;
     const { group } = first;
     const groups = [...new Set(standstills.map((one) => one.group.id))];
@@ -42,7 +43,7 @@ export const noMembers: Cause<Standstill> = {
         "The application is down, uses another group ID, or can't join. For a job between two runs, this is normal.",
         mayNeverJoin &&
           "Flink and other programs that choose their own partitions aren't members either, and can commit rarely.",
-        mayNeverJoin && group.isNamed && isShortWatch && `To see such commits, add --for ${RARE_COMMIT_SECONDS + 5}.`,
+        mayNeverJoin && group.isNamed && isShortWatch && `To see such commits, ${describeLongerWatch(ledger)}.`,
       ],
       fix: "If the application should be running, start it. If it's already running, read its log, and check its group ID and its cluster.",
       evidence: [group.latest!.exchange, first.last.exchange],

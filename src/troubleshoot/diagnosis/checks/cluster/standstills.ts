@@ -149,3 +149,9 @@ export function oddRecordText(standstills: readonly Standstill[]): string | unde
   const place = `offset ${amount(offset)} of \`${odd.partition.name}\``;
   return `The ${amount(usualCount)} records before ${place} are ${usual}. The record at that offset is ${form}.`;
 }
+
+/** Says how to watch long enough to see rare commits: `add --for 70`. */
+export function describeLongerWatch({ probe }: Ledger): string {
+  const seconds = RARE_COMMIT_SECONDS + 5;
+  return probe.controls === "form" ? `set "Seconds to watch" to ${seconds}` : `add --for ${seconds}`;
+}
