@@ -35,7 +35,7 @@ export interface Shared {
  * Writes a message as the fragment of an address, without `#`. Browsers don't send fragments to servers.
  *
  * Format: `m=1.SUBJECT.BYTES.LOCKS.SELECT`, then `.EXPECTED` if there is one. All parts are in base64url, and the bytes are
- * deflated.
+ * deflated. SUBJECT can end with `tail=N`, the number of characters in the parts after BYTES.
  * @param maxBytes maximum size of the message; 256 KiB by default, which every reader accepts
  * @throws KwireError `limit` for a longer one
  */
@@ -45,13 +45,11 @@ export function shareFragment({ doc, select, expected }: Shared, maxBytes: numbe
     throw new KwireError(`expected a message of at most ${maxBytes} bytes for a link, got ${bytes.length}`, {
       code: "limit",
     });
-  const parts = [
-    toBase64Url(encodeUtf8(subjectText(subject))),
-    toBase64Url(deflateSync(bytes, { level: 9 })),
-    toBase64Url(encodeUtf8(locks.join("\n"))),
-    toBase64Url(encodeUtf8(select ?? "")),
-  ];
-  if (expected) parts.push(toBase64Url(encodeUtf8(expectedText(expected))));
+  const encode = (text: string): string => toBase64Url(encodeUtf8(text));
+  const tail = [locks.join("\n"), select ?? "", ...(expected ? [expectedText(expected)] : [])].map(encode);
+  const { length } = tail.join("");
+  const head = encode(subjectText(subject) + (length > 0 ? ` tail=${length}` : ""));
+  const parts = [head, toBase64Url(deflateSync(bytes, { level: 9 })), ...tail];
   return `m=${FORM}.${parts.join(".")}`;
 }
 
@@ -79,6 +77,8 @@ export function readShare(fragment: string, maxBytes: number = MAX_LINK_BYTES): 
   const bytesAt = (index: number): Uint8Array => fromBase64Url(parts[index] ?? "") ?? fail(index);
   const textAt = (index: number): string => new TextDecoder().decode(bytesAt(index));
   const bytes = inflated(bytesAt(2), maxBytes) ?? fail(2);
+  const [, tailLength = 0] = / tail=(\d+)$/.exec(textAt(1)) ?? [];
+  if (parts.slice(3).join("").length < Number(tailLength)) fail(5);
   return {
     doc: { subject: subjectOf(textAt(1)), bytes, locks: textAt(3).split("\n").filter(Boolean).slice(0, 1000) },
     select: textAt(4) || undefined,

@@ -44,14 +44,15 @@ test.each(LINKS)("wherever a link ends, it opens the same message or says that i
   expect(outcomes).toEqual(new Set([TRUNCATED, whole]));
 });
 
-test("a link that ends inside its expectation is truncated", () => {
-  const link = shareFragment({
-    doc: docOf(Uint8Array.of(1)),
-    select: undefined,
-    expected: { name: "Vote", version: 2 },
-  });
-  for (let end = link.lastIndexOf(".") + 2; end < link.length; end++)
-    expect(outcomeOf(link.slice(0, end))).toBe(TRUNCATED);
+test.each([
+  { locks: [":size"], select: undefined, expected: undefined },
+  { locks: [], select: "topics[0].partitions", expected: undefined },
+  { locks: [":size"], select: "voterId", expected: { name: "Vote", version: 2, direction: undefined } },
+])("a link that lacks a part of its locks, selection or expectation is truncated: %o", ({ locks, ...rest }) => {
+  const shared = { doc: { ...docOf(Uint8Array.of(1)), locks }, ...rest };
+  const link = shareFragment(shared).replace(/\.+$/, "");
+  expect(readShare(link)).toEqual(shared);
+  for (let end = "m=".length; end < link.length; end++) expect(outcomeOf(link.slice(0, end))).toBe(TRUNCATED);
 });
 
 test("a link opens without the dots at its end", () => {
