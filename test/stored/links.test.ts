@@ -12,7 +12,9 @@ interface StoredLink {
   select: string;
 }
 
-const LINKS: StoredLink[] = JSON.parse(readStored("links/995ee40/links.json"));
+const LINKS: StoredLink[] = ["995ee40", "df88185b"].flatMap((commit) =>
+  JSON.parse(readStored(`links/${commit}/links.json`)),
+);
 
 test.each(LINKS)("a link opens with its bytes and its lock, at $select", ({ fragment, subject, hex, select }) => {
   const shared = readShare(fragment)!;

@@ -1,16 +1,16 @@
 // No step in the workbench may lose work. `KWIRE_WALK` repeats one walk, and `KWIRE_FUZZ_SEED` chooses others.
-import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import type { Browser, BrowserContextOptions } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { startExample } from "../../live/client/brokers.ts";
 import { SEED } from "../../random.ts";
 import { chooseByTier, sample } from "../../sample.ts";
 import { TIER } from "../../tiers.ts";
 import { launchBrowser, PHONE } from "./open-site.ts";
 import { startFirefox, startWebKit } from "./other-engines.ts";
-import { metadata, POLL, write } from "./tap-ui.ts";
+import { serveFile, startCommand } from "./served-file.ts";
+import { metadata, write } from "./tap-ui.ts";
 import type { Links } from "./walk/actions.ts";
 import { chromiumTab, scriptedTab, type Tab } from "./walk/tab.ts";
 import { fixedSteps, randomSteps, walk } from "./walk/walk.ts";
@@ -42,6 +42,7 @@ const WALKS = KWIRE_WALK
     ];
 
 const stops: (() => unknown)[] = [];
+const defer = (stop: () => unknown) => void stops.push(stop);
 let browser: Browser;
 let links: Links;
 
@@ -49,27 +50,22 @@ beforeAll(async () => {
   const broker = await startExample();
   stops.push(() => broker[Symbol.dispose]());
   const [served, tap] = await Promise.all([
-    start(["serve", "examples/rebalances.pcap.gz", "--port", "0", "--no-open"], /http\S+#file=\w+(?=\s)/),
-    start(["tap", "--to", broker.to, "--listen", "0", "--quiet", "--ui"], /Listening on (\S+).*\n(http\S+)\n/s),
+    serveFile("examples/rebalances.pcap.gz", defer),
+    startCommand(
+      ["tap", "--to", broker.to, "--listen", "0", "--quiet", "--ui"],
+      /Listening on (\S+).*\n(http\S+)\n/s,
+      defer,
+    ),
   ]);
   await metadata(tap[1]!);
   for (let i = 0; i < 4; i++) await write(tap[1]!);
-  links = { served: served[0], tap: tap[2]! };
+  links = { served, tap: tap[2]! };
   browser = await launchBrowser();
   stops.push(() => browser.close());
 });
 afterAll(async () => {
   for (const stop of stops.reverse()) await stop();
 }, 60_000);
-
-/** Starts the command, and waits for its address. */
-async function start(args: string[], address: RegExp): Promise<RegExpExecArray> {
-  const child: ChildProcess = spawn(process.execPath, ["dist/bin/kwire.cjs", ...args]);
-  stops.push(() => child.kill());
-  let output = "";
-  for (const stream of [child.stdout!, child.stderr!]) stream.on("data", (chunk) => (output += chunk));
-  return vi.waitUntil(() => address.exec(output), POLL);
-}
 
 async function inChromium<Result>(options: BrowserContextOptions, use: (tab: Tab) => Promise<Result>): Promise<Result> {
   await using context = await browser.newContext({ serviceWorkers: "block", ...options });
@@ -104,7 +100,7 @@ for (const [name, startEngine, isChosen] of [
     beforeAll(async () => {
       const home = mkdtempSync(`${tmpdir()}/kwire-engine-`);
       stops.push(() => rmSync(home, { recursive: true, maxRetries: 5 }));
-      const engine = await startEngine(home, (stop) => stops.push(stop));
+      const engine = await startEngine(home, defer);
       newTab = engine.newTab;
       tab = scriptedTab(engine);
     }, 180_000);
