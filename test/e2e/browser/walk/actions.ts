@@ -110,6 +110,13 @@ function paste(tab: Tab, n: number): Promise<unknown> {
   return run(tab, dispatch, pick(TEXTS, n));
 }
 
+/** A real click would first scroll to the row, and the list then draws its rows again. */
+async function pressRow(tab: Tab, n: number): Promise<unknown> {
+  const press = () =>
+    document.querySelector("[data-aimed]")!.dispatchEvent(new MouseEvent("mousedown", { bubbles: true }));
+  return (await aim(tab, ".entries [aria-selected=false]", "", n % 4)) && run(tab, press);
+}
+
 async function editCorrelationId(tab: Tab, n: number): Promise<unknown> {
   if (!(await aim(tab, ".n > .k", "correlation_id"))) return false;
   await tab.click();
@@ -196,7 +203,7 @@ export const ACTIONS: Record<string, Action> = {
   filter: action(3, hasRows, fill(".filters input[type=search]", FILTERS, "Enter")),
   problems: action(0.7, hasRows, click(".filters label:not(:has(:checked))")),
   searchRecords: action(3, hasRows, click(".nothing button"), "replaces"),
-  row: action(2, hasRows, (tab, n, links) => click(".entries [aria-selected=false]")(tab, n % 4, links)),
+  row: action(2, hasRows, pressRow),
   pane: action(3, hasRows, click(".entry .choices label:not(:has(:checked))")),
   follow: action(0.7, hasRows, click(".entry button", "Follow this connection"), "replaces"),
   open: action(2, hasRows, click(".entry button", "Edit these bytes"), "replaces"),
