@@ -33,6 +33,7 @@ const WALKS = KWIRE_WALK
       "served tab:1 filter:0 tab:0 evidence:1 back back",
       "served fold:1 scope:1 reload evidence:0 pane reload",
       "served tab:1 open reload expect:3 toList forward",
+      "served tab:11 row:1 filter:8 treeFold:8 reload",
       "chooseFile:0 tab:1 row:2 reload",
       "drop:2 filter:2 leave back",
       "chooseFile:1 tab:1 open reload back back back",

@@ -82,7 +82,23 @@ export class ValueTree<Target> {
     return [...moreRow(from, start), ...rows, ...moreRow(end, to)];
   }
 
+  /** A line that the reader has opened or closed must not change which of the later ones open by themselves. */
   #linesOf(line: ValueLine<Target>, path: string, level: number): HTMLElement[] {
+    if (optionOf(path, undefined) === undefined) return this.#drawLine(line, path, level);
+    this.#spendBudget(line);
+    const left = this.#budget;
+    this.#budget = OPEN_LINES + 1;
+    const rows = this.#drawLine(line, path, level);
+    this.#budget = left;
+    return rows;
+  }
+
+  #spendBudget({ isClosedAtFirst, parts }: ValueLine<Target>): void {
+    if (--this.#budget > 0 && !isClosedAtFirst)
+      for (const part of parts?.().slice(0, PAGE) ?? []) this.#spendBudget(part);
+  }
+
+  #drawLine(line: ValueLine<Target>, path: string, level: number): HTMLElement[] {
     const row = this.#rowOf({ level, path, line });
     const isWanted = line.leadsToSelected === true && !this.#current;
     const isOpen = optionOf(path, (--this.#budget > 0 && !line.isClosedAtFirst) || isWanted);
