@@ -177,3 +177,14 @@ test.each<[string, Subject, string, number, string, string[]]>([
   const { doc, dropped } = atVersion(catalog, docOf(subject, hex), version);
   expect([toHex(doc.bytes), dropped]).toEqual([expected.replaceAll(" ", ""), names]);
 });
+
+test("a dropped field is only named if it differs from its own default", () => {
+  const subject = { kind: "message", name: "FetchRequest", version: 7, stored: false } as const;
+  // The defaults of sessionId and sessionEpoch are 0 and -1.
+  const droppedOf = (session: string): string[] => {
+    const bytes = Uint8Array.fromHex(`ffffffff00000000000000000000000000${session}0000000000000000`);
+    return atVersion(catalog, { subject, bytes, locks: [] }, 6).dropped;
+  };
+  expect(droppedOf("00000000ffffffff")).toEqual([]);
+  expect(droppedOf("0000000000000000")).toEqual(["sessionEpoch"]);
+});

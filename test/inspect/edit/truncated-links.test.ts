@@ -63,3 +63,7 @@ test("a link opens without the dots at its end", () => {
 test("a link that has its end isn't called truncated", () => {
   expect(outcomeOf("m=1.cmVjb3Jkcw.____..YQ")).toBe("the link is damaged: copy it again, or ask for a new one");
 });
+
+test("an error quotes only the start of an unknown version", () => {
+  expect(outcomeOf(`m=${"9".repeat(500)}.cmVjb3Jkcw`)).toBe("expected link version 1, got 9999999999");
+});
