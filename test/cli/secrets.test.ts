@@ -113,7 +113,7 @@ function variantsOf(frames: Uint8Array[]): Uint8Array[][] {
 
 test.each(sample(Object.entries(EXCHANGES), { fast: 1 }))(
   "a password in %s is in no output, however the message is damaged",
-  async (_, frames) => {
+  async (name, frames) => {
     expect(leaksIn(await printed(captureOf(frames), "--ndjson", "--show-secrets"))).toHaveLength(1);
     const variants = variantsOf(frames);
     const capture = captureOf(...variants);
@@ -133,8 +133,12 @@ test.each(sample(Object.entries(EXCHANGES), { fast: 1 }))(
     const file = new ListedFile(new File([new Uint8Array(capture)], "file"), () => {});
     for (const entry of (await file.list())!.entries) {
       outputs.push(JSON.stringify(entry));
-      // The bytes of a share link.
+      // If the damage has changed its API, the page shows the message as it is.
       for (const { subject, bytes } of await file.messagesOf(entry.number))
+        if (subject?.kind === "frame" && name.startsWith(`${subject.api} `))
+          outputs.push(Buffer.from(bytes).toString());
+      // The bytes of a share link.
+      for (const { subject, bytes } of await file.messagesOf(entry.number, true))
         if (subject)
           outputs.push(
             Buffer.from(blankSecrets(catalog, openDoc(catalog, { subject, bytes, locks: [] })).doc.bytes).toString(),

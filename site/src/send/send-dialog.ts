@@ -45,7 +45,7 @@ export function openSendDialog(bytes: Uint8Array, hasSize = true, notes: SampleN
     if (result.kind === "response") {
       const viewer = await import("./response-view.ts").catch(() => undefined);
       if (!viewer) return show("Sent", [said(`The broker responded. ${NOT_LOADED}`)]);
-      const { summary, editor } = await viewer.responseView(result.doc, placeholders !== "");
+      const { summary, editor } = await viewer.responseView(result.doc, frame, placeholders !== "");
       dialog.classList.add("sent", "bench");
       // The button comes first, because the tree can be long.
       dialog.replaceChildren(

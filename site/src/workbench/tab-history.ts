@@ -27,10 +27,12 @@ const PREFIX = "visit ";
 const LAST = "workbench";
 const REWRITE_MS = 300;
 const LOSSES = {
+  secrets: "kwire doesn't store secrets, so a reload loses this message.",
   all: "This input is too large for the tab's storage, so a reload loses it. Keep a copy before you leave.",
   undo: "The Undo steps are too large for the tab's storage. A reload only keeps the message as it is now.",
 };
 const STORAGE_FULL = "The tab's storage is full. After a reload, Back and Forward no longer show your largest inputs.";
+const UNSTORED: Visit = { kind: "start", note: "This message had secrets, so kwire didn't store it." };
 const LOST: Visit = { kind: "start", note: "This input was too large for the tab's storage. Paste or open it again." };
 
 /** The workbench's address, without a fragment. */
@@ -95,7 +97,9 @@ export function addEntry(): void {
 
 /** Shows something else in the current entry, or the same again. The entry's work must be in that visit. */
 export function show(visit: Visit): void {
-  visits.set(id, visit);
+  // Whatever the reader makes from a message can have its secrets.
+  const isDerived = visit.kind === "start" ? visit.text : visit.kind !== "list";
+  visits.set(id, isDerived && visits.get(id)?.hasSecrets ? { ...visit, hasSecrets: true } : visit);
   page.show(visit);
   keepAndWarn();
 }
@@ -194,6 +198,10 @@ function keep(): keyof typeof LOSSES | undefined {
   const visit = currentVisit();
   visits.set(id, visit);
   store(LAST, visit.kind === "input" || visit.kind === "message" ? id : "");
+  if (visit.hasSecrets) {
+    store(id, toStoredText(UNSTORED));
+    return "secrets";
+  }
   if (store(id, toStoredText(visit))) return undefined;
   const text = toStoredText(visit, "without Undo");
   if (store(id, text)) return "undo";

@@ -44,9 +44,7 @@ export function toolsOf(catalog: Catalog, editor: Editor, getExpected: GetExpect
   const tools = exportTools(catalog, editor, said, getExpected);
   if (subject.kind === "frame" && subject.direction === "request") {
     const send = (): void =>
-      whenLoaded("Preparing to send", import("../send/send-dialog.ts"), ({ openSendDialog }) =>
-        openSendDialog(editor.doc.bytes, subject.sizePrefix),
-      );
+      whenLoaded("Preparing to send", import("../send/send-message.ts"), ({ sendMessage }) => sendMessage(editor.view));
     tools.push(button("Send", send, { className: "link" }));
   }
   if (subject.kind !== "records") {

@@ -16,6 +16,8 @@ interface AnyVisit {
   options?: ViewOptions;
   /** A key log is never stored, so after a reload the page asks for it first. */
   needsKeyLog?: boolean;
+  /** Whether its bytes have secrets that the reader has revealed. It's then only kept in memory. */
+  hasSecrets?: boolean | undefined;
   /** How many entries back its list is. */
   stepsFromList?: number | undefined;
 }

@@ -40,8 +40,10 @@ export { type AnyRecord, readRecords } from "./read-records.ts";
 export { recordsAsJson, splitBatches } from "./records-json.ts";
 export { sampleOf, sampleValue } from "./sample.ts";
 export {
+  canHaveCredential,
   canHaveSecret,
   HIDDEN,
+  isCredential,
   LONGEST_NUMBER,
   mayBeText,
   mayShow,

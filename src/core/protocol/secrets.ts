@@ -64,6 +64,27 @@ export function mayShow(
   return field.key === "value" && isHarmlessConfig(around.name ?? "", value);
 }
 
+/** Keys of the fields that let their holder log in. An Envelope can carry any of them. */
+const CREDENTIAL_KEYS: ReadonlySet<string> = new Set(
+  "authBytes hmac salt saltedPassword requestData responseData".split(" "),
+);
+/** Names of configurations whose values let their holder log in. */
+const CREDENTIAL_CONFIGS = /password|secret|credential|jaas\.config|[._](?:key|token|user\.info)$/i;
+
+/** Whether a field is known to have a password, a token or a key. These are some of the values that {@link mayShow} refuses. */
+export function isCredential({ key }: FieldLayout, { name = "", requestHasSecret = false }: Surroundings): boolean {
+  if (/errorMessage$/i.test(key)) return requestHasSecret;
+  return CREDENTIAL_KEYS.has(key) || (key === "value" && CREDENTIAL_CONFIGS.test(name));
+}
+
+/** Whether a message has a field that is only for credentials. */
+export function canHaveCredential({ allFields }: StructLayout): boolean {
+  return allFields.some(({ key, type }) => {
+    const struct = structOf(type);
+    return struct ? canHaveCredential(struct) : CREDENTIAL_KEYS.has(key);
+  });
+}
+
 /**
  * Damage in the body can't reach the client ID, which comes before it. If the ID's own length is too large, it includes
  * the lengths and counts that begin the body, and those are control characters.

@@ -14,6 +14,7 @@ export { formatDocJson } from "./doc-json.ts";
 export { type Editing, editingOf, ghostsOf } from "./editing.ts";
 export type { Edit } from "./edits.ts";
 export { excuseHiddenRecords, FILLER, restoreFaults } from "./hidden-records.ts";
+export { hideCredentials, hideSecrets, isMetadataResponse } from "./hide-secrets.ts";
 export { History } from "./history.ts";
 export { openBroken } from "./open-broken.ts";
 export { bytesAt, hasRecordBatch, idOf, type Place, partsOf, placeAt, placeOf, placesIn, rootOf } from "./place.ts";
@@ -29,7 +30,7 @@ export {
 export { presetDoc } from "./preset-doc.ts";
 export { presetValue } from "./presets.ts";
 export { repaired } from "./repair.ts";
-export { type Blanked, blankSecrets } from "./secrets.ts";
+export { type Blanked, blankSecrets, findBlankedField } from "./secrets.ts";
 export {
   type ExpectedMessage,
   MAX_LARGE_LINK_BYTES,

@@ -1,5 +1,12 @@
 import type { Catalog } from "../../core/catalog/index.ts";
-import { LONGEST_NUMBER, mayBeText, mayShow, type Surroundings } from "../../core/protocol/index.ts";
+import {
+  isCredential,
+  LONGEST_NUMBER,
+  METADATA_TOPIC,
+  mayBeText,
+  mayShow,
+  type Surroundings,
+} from "../../core/protocol/index.ts";
 import { BATCH, TRUNCATED_BATCH } from "../../core/records/index.ts";
 import {
   CONTENT,
@@ -7,6 +14,7 @@ import {
   faultsIn,
   findingOf,
   hasPayload,
+  keyOf,
   kindOf,
   prefixOf,
   UNDECODED,
@@ -15,7 +23,7 @@ import { crcSplices } from "./crcs.ts";
 import type { Doc, View } from "./doc.ts";
 import { isDerived, writtenAs } from "./fields.ts";
 import { FILLER } from "./hidden-records.ts";
-import { idOf, type Place, partsOf, pathAt, placeAt, rootOf } from "./place.ts";
+import { hasRecordBatch, idOf, type Place, partsOf, pathAt, placeAt, rootOf } from "./place.ts";
 import { spliced } from "./splice.ts";
 
 /** Bytes that were blanked. The elements of an array are counted together: `topics[].configs[].value`. */
@@ -23,6 +31,18 @@ export interface Blanked {
   path: string;
   byteCount: number;
 }
+
+/** What {@link blankSecrets} may assume. */
+interface Assumptions {
+  /** For a response, whether its request had a secret that an error message could quote. */
+  requestHasSecret?: boolean | undefined;
+  /** Whether records that look like those of the metadata log are such records. Then only their secrets are overwritten. */
+  isMetadata?: boolean | undefined;
+  /** Whether to keep everything but credentials. */
+  onlyCredentials?: boolean | undefined;
+}
+
+type Around = Surroundings & Assumptions;
 
 /** Bytes that may contain a secret. */
 interface Secret {
@@ -38,12 +58,11 @@ interface Secret {
  * that weren't decoded. Sizes stay the same and CRCs are updated, so the message decodes as before. If compressed
  * records contain anything that may be a secret, all of their bytes are blanked, and they can't be decompressed
  * anymore. `hidden-records.ts` shows them without that error.
- * @param requestHasSecret for a response, whether its request had a secret that an error message could quote
  */
 export function blankSecrets(
   catalog: Catalog,
   view: View,
-  requestHasSecret?: boolean,
+  assumptions: Assumptions = {},
 ): { doc: Doc; blanked: Blanked[] } {
   const { doc } = view;
   const bytes = new Uint8Array(doc.bytes);
@@ -54,7 +73,7 @@ export function blankSecrets(
   };
   const isNumber = new Uint8Array(bytes.length);
   const isDamaged = doc.subject.kind !== "records" && view.error !== undefined;
-  findSecrets(catalog, doc.bytes, rootOf(view), { isDamaged, requestHasSecret }, (secret) => {
+  findSecrets(catalog, doc.bytes, rootOf(view), { ...assumptions, isDamaged }, (secret) => {
     const { place, start, end } = secret;
     if (secret.isNumber) return void isNumber.fill(1, start, end);
     bytes.fill(FILLER, start, end);
@@ -74,6 +93,19 @@ export function blankSecrets(
   return { doc: { ...doc, bytes: spliced(bytes, crcs).bytes }, blanked };
 }
 
+/** Returns the path of a value that may be a secret and has only x, as after {@link blankSecrets}. */
+export function findBlankedField(catalog: Catalog, view: View): string | undefined {
+  const root = rootOf(view);
+  // Load tests fill their records with x.
+  if (hasRecordBatch(root)) return undefined;
+  const { bytes } = view.doc;
+  let path: string | undefined;
+  findSecrets(catalog, bytes, root, { isDamaged: view.error !== undefined }, ({ place, start, end, isNumber }) => {
+    if (!isNumber && bytes.subarray(start, end).every((byte) => byte === FILLER)) path ??= pathAt(place) || idOf(place);
+  });
+  return path;
+}
+
 /**
  * Looks for secrets in a place and everything in it.
  * @param bytes bytes that contain the place
@@ -82,7 +114,7 @@ function findSecrets(
   catalog: Catalog,
   bytes: Uint8Array,
   place: Place,
-  outside: Surroundings,
+  outside: Around,
   found: (secret: Secret) => void,
 ): void {
   const { node } = place;
@@ -90,16 +122,21 @@ function findSecrets(
   const isDoubtful = outside.isDamaged || (kindOf(node) === "record-batch" && faultsIn(node).length > 0);
   const around = { ...outside, isDamaged: isDoubtful };
   // A record that only looks like one of Kafka's own can be user data.
-  if (children.length > 0 && !hasPayload(node) && findingOf(node, "assumed")?.topic === undefined) {
+  const assumed = findingOf(node, "assumed")?.topic;
+  const isTrusted = assumed === undefined || (around.isMetadata && assumed === METADATA_TOPIC);
+  if (children.length > 0 && !hasPayload(node) && isTrusted) {
     for (const part of partsOf(place)) findSecrets(catalog, bytes, part, around, found);
     return;
   }
+  if (around.onlyCredentials && !(node.of.kind === "field" && isCredential(node.of, withName(place, around)))) return;
   const type = writtenAs(node);
   if (type !== "string" && type !== "bytes") {
     if (isDoubtful && kindOf(node) === "value" && !isDerived(node)) found({ place, start, end, isNumber: true });
     return;
   }
-  if (notes?.inner ? !isDoubtful && isClean(catalog, notes.inner.bytes, place) : isKnown(catalog, place, around))
+  if (
+    notes?.inner ? !isDoubtful && isClean(catalog, notes.inner.bytes, place, around) : isKnown(catalog, place, around)
+  )
     return;
   const from = start + (prefixOf(node)?.size ?? 0);
   const head = Math.min(from + headSize(bytes, place), end);
@@ -108,10 +145,10 @@ function findSecrets(
 }
 
 /** Whether the decompressed bytes of a leaf have no possible secrets. */
-function isClean(catalog: Catalog, inflated: Uint8Array, leaf: Place): boolean {
+function isClean(catalog: Catalog, inflated: Uint8Array, leaf: Place, around: Around): boolean {
   let isClean = true;
   for (const part of partsOf(leaf))
-    findSecrets(catalog, inflated, part, { isDamaged: false }, () => {
+    findSecrets(catalog, inflated, part, around, () => {
       isClean = false;
     });
   return isClean;
@@ -133,10 +170,15 @@ function headSize(bytes: Uint8Array, { node, parent }: Place): number {
 }
 
 /** Whether a string or bytes are known to be harmless. */
-function isKnown(catalog: Catalog, { node: { of, value }, parent }: Place, around: Surroundings): boolean {
-  if (of.kind !== "field" || typeof value !== "string") return false;
-  const name = (of.key === "value" ? parent : undefined)?.node.children.find(
+function isKnown(catalog: Catalog, place: Place, around: Surroundings): boolean {
+  const { of, value } = place.node;
+  return of.kind === "field" && typeof value === "string" && mayShow(catalog, of, value, withName(place, around));
+}
+
+/** Adds the name of the configuration that a value belongs to. */
+function withName({ node, parent }: Place, around: Surroundings): Surroundings {
+  const name = (keyOf(node) === "value" ? parent : undefined)?.node.children.find(
     ({ of }) => of.kind === "field" && (of.key === "name" || of.key === "key"),
   );
-  return mayShow(catalog, of, value, { ...around, name: String(name?.value) });
+  return { ...around, name: String(name?.value) };
 }

@@ -6,6 +6,7 @@ import { encodeUtf8, Reader, type UnknownTag } from "../../core/wire/index.ts";
 import { blankSecrets, openDoc } from "../../inspect/edit/index.ts";
 import {
   type CapturedMessage,
+  carriesMetadata,
   type DissectedMessage,
   type Exchange,
   frameCodecOf,
@@ -21,20 +22,22 @@ const MAX_TREE_BYTES = 1 << 15;
 /** The byte that takes the place of secrets. */
 export const X = 0x78;
 
-/** Returns the frame of a message with its secrets overwritten. The records of an intact message stay as they are. */
+/** Returns the frame of a message with its secrets overwritten. Users' records in an intact message stay as they are. */
 export function blankedFrame(
-  { sent, clientId }: Pick<Exchange, "sent" | "clientId">,
+  exchange: Pick<Exchange, "sent" | "clientId" | "apiName" | "topics">,
   message: DissectedMessage,
 ): Uint8Array {
+  const { sent, clientId } = exchange;
   const catalog = defaultCatalog();
   const frame = message.frame!;
   const subject = subjectOf(catalog, frame);
   const bodyStart = message === sent && clientId === HIDDEN ? BEFORE_CLIENT_ID : frame.bodyStart;
   if (!subject) return blankedFrom(frame.bytes, bodyStart);
   const isSecret = hasSecret(catalog, message);
-  if (isSecret && frame.bytes.length <= MAX_TREE_BYTES) {
+  const isMetadata = message !== sent && carriesMetadata(exchange);
+  if (isMetadata || (isSecret && frame.bytes.length <= MAX_TREE_BYTES)) {
     const view = openDoc(catalog, { subject, bytes: frame.bytes, locks: [] });
-    return blankSecrets(catalog, view, hasSecret(catalog, sent)).doc.bytes;
+    return blankSecrets(catalog, view, { requestHasSecret: hasSecret(catalog, sent), isMetadata }).doc.bytes;
   }
   if (!isSecret && unknownTagsIn(message.value).next().done) return withBlankHeader(frame, frame.bytes);
   return withBlankHeader(frame, withBlankValues(message) ?? blankedFrom(frame.bytes, bodyStart));

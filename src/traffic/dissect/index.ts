@@ -36,6 +36,7 @@ export { KafkaConnection } from "./kafka-connection.ts";
 export { type Literal, toLiteral } from "./literal.ts";
 export {
   type CapturedMessage,
+  carriesMetadata,
   type DissectedMessage,
   hasSecret,
   isDamaged,

@@ -2,7 +2,7 @@ import { API_KEYS, type Catalog } from "../../core/catalog/index.ts";
 import type { RequestPiece, ResponsePiece } from "../../core/conversation/index.ts";
 import type { MessageLayout, StructValue } from "../../core/layout/index.ts";
 import type { SelfCount } from "../../core/mistakes/index.ts";
-import { type Subject, secretsIn } from "../../core/protocol/index.ts";
+import { METADATA_TOPIC, type Subject, secretsIn } from "../../core/protocol/index.ts";
 
 /** The frame of a request or a response. */
 export type CapturedMessage = RequestPiece | ResponsePiece;
@@ -73,4 +73,9 @@ export function subjectOf(catalog: Catalog, message: CapturedMessage): Subject |
   const api = catalog.findApi(request.apiKey);
   if (!api || headerVersion === undefined) return undefined;
   return { kind: "frame", api: api.name, direction, version: bodyVersionOf(message)!, sizePrefix: true };
+}
+
+/** Whether the response of an exchange can have records of the metadata log. */
+export function carriesMetadata({ apiName, topics }: { apiName: string | null; topics: readonly string[] }): boolean {
+  return apiName === "FetchSnapshot" || (apiName === "Fetch" && topics.includes(METADATA_TOPIC));
 }

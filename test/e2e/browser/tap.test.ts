@@ -151,5 +151,6 @@ test("only the link gets the traffic, and passwords are overwritten", async () =
     expect((await search(query, { authorization })).status).toBe(400);
   const [{ base64 }] = await (await fetch(url, { headers: { authorization } })).json();
   expect(Buffer.from(base64, "base64").subarray(-11).toString()).toBe("xxxxxxxxxxx");
+  await shows(await open(link), "#exchanges .secrets", "start the tap with --show-secrets");
   await shows(await open(link.replace(/=.*/, "=0")), "#verdict", "This link has expired");
 });

@@ -1,6 +1,7 @@
 import { amountOf } from "../../../../src/core/text/index.ts";
 import { loadAvailableCodecs } from "./available-codecs.ts";
 import { captureSource } from "./capture-source.ts";
+import { FileSecrets } from "./file-secrets.ts";
 import type { Entry, EntryMessage, Listing, ListingInput, Source, SumUp } from "./listing.ts";
 import { segmentSource } from "./segment-source.ts";
 
@@ -20,6 +21,7 @@ export class ListedFile {
   readonly #limits: Limits;
   readonly #progress: (share: number) => void;
   #source: Source = captureSource;
+  readonly #secrets = new FileSecrets();
   /** Messages by the number of their entry, the lowest first. */
   readonly #kept = new Map<number, EntryMessage[]>();
 
@@ -45,6 +47,7 @@ export class ListedFile {
       const sumUp = await this.#read((entry, messages) => {
         hasMore = entries.length === this.#limits.entries;
         if (!hasMore) entries.push(entry);
+        this.#secrets.add(entry, messages);
         keep(entry, messages);
         return !hasMore;
       });
@@ -65,10 +68,13 @@ export class ListedFile {
     return undefined;
   }
 
-  /** Returns the messages of an entry. Wait for one call to end before you make the next. */
-  async messagesOf(number: number): Promise<EntryMessage[]> {
+  /**
+   * Returns the messages of an entry, by default without their secrets. No bytes reach the page in another way.
+   * Wait for one call to end before you make the next.
+   */
+  async messagesOf(number: number, showSecrets = false): Promise<EntryMessage[]> {
     if (!this.#kept.has(number)) await this.#read(this.#keepAround(number));
-    return this.#kept.get(number)!;
+    return this.#secrets.hide(number, this.#kept.get(number)!, showSecrets);
   }
 
   /** Returns a function that keeps the messages before and after an entry, and returns false when memory is full. */

@@ -12,10 +12,12 @@ import { type BatchQuery, segmentSearch } from "./search-segment.ts";
 export interface SearchRequest {
   query: RecordQuery | BatchQuery;
   schemas: readonly PayloadSchemaFile[];
+  showSecrets: boolean;
 }
 
 /** The page sends a file first, then numbers of entries and searches. */
-export type Request = { file: File; keylog: string | undefined } | number | SearchRequest;
+export type Request =
+  { file: File; keylog: string | undefined } | { number: number; showSecrets: boolean } | SearchRequest;
 
 /** A reply to the page. */
 export type Reply =
@@ -32,21 +34,22 @@ let queue = Promise.resolve();
 
 addEventListener("message", ({ data, ports }: MessageEvent<Request>) => {
   // A search doesn't wait in the queue, and the messages of an entry don't wait for it.
-  if (typeof data === "object" && "query" in data) return void search(data, ports[0]!);
+  if ("query" in data) return void search(data, ports[0]!);
   newest = data;
   queue = queue.then(() => handle(data)).catch((error: Error) => reply({ error: error.message }));
 });
 
 async function handle(request: Exclude<Request, SearchRequest>): Promise<void> {
   if (request !== newest) return;
-  if (typeof request === "number") return reply({ number: request, messages: await listed.messagesOf(request) });
+  if ("number" in request)
+    return reply({ number: request.number, messages: await listed.messagesOf(request.number, request.showSecrets) });
   source = request;
   listed = new ListedFile(request.file, (progress) => reply({ progress }));
   listed.keylog = request.keylog;
   reply({ listing: await listed.list() });
 }
 
-async function search({ query, schemas }: SearchRequest, port: MessagePort): Promise<void> {
+async function search({ query, schemas, showSecrets }: SearchRequest, port: MessagePort): Promise<void> {
   const post = (message: SearchReply<unknown>): void => port.postMessage(message);
   const searching = new AbortController();
   port.onmessage = () => searching.abort();
@@ -55,7 +58,7 @@ async function search({ query, schemas }: SearchRequest, port: MessagePort): Pro
     const found =
       "clauses" in query
         ? await segmentSearch(source.file, payloads)(query, post, searching.signal)
-        : await fileSearch(source.file, source.keylog, payloads)(query, post, searching.signal);
+        : await fileSearch(source.file, source.keylog, payloads, showSecrets)(query, post, searching.signal);
     post({ found });
   } catch (error) {
     post({ error: (error as Error).message });

@@ -3,6 +3,7 @@ import type { ListedRow, Summary } from "../../../../src/traffic/analysis/index.
 import type { SeekableFile } from "../../../../src/traffic/dissect/index.ts";
 import type { DiagnosisReport } from "../../../../src/troubleshoot/diagnosis/index.ts";
 import type { FlowOverview } from "../../../../src/troubleshoot/ledger/index.ts";
+import type { Secrets } from "../shown-secrets.ts";
 
 /** The contents of a capture or a log segment, without their bytes. */
 export interface Listing {
@@ -76,6 +77,7 @@ export interface EntryMessage {
   /** Undefined if the API or the version is unknown. */
   subject: Subject | undefined;
   bytes: Uint8Array;
+  secrets?: Secrets;
 }
 
 /** A file that is being listed. Its chunks end early when there are enough entries. */

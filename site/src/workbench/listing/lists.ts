@@ -1,5 +1,6 @@
 import { isSameBytes } from "../../../../src/core/wire/index.ts";
 import type { Bench } from "../bench.ts";
+import { NOTICE_MS, showNotice } from "../notice.ts";
 import { byId, showOnly } from "../page.ts";
 import { pastedFile } from "../pasted.ts";
 import type { StartView } from "../start-view.ts";
@@ -145,12 +146,12 @@ export class Lists {
 
 const HOST: Pick<ListingHost, "show" | "open" | "close" | "chooseFile"> = {
   show: () => showOnly("listing"),
-  open: ({ subject, bytes }, work) =>
-    go(
-      subject
-        ? { kind: "message", doc: { subject, bytes, locks: [] }, work, stepsFromList: 1 }
-        : { kind: "input", pasted: { input: bytes }, stepsFromList: 1 },
-    ),
+  open({ subject, bytes, secrets }, work) {
+    const origin = { stepsFromList: 1, hasSecrets: secrets === "shown" };
+    if (subject) go({ kind: "message", doc: { subject, bytes, locks: [] }, work, ...origin });
+    else go({ kind: "input", pasted: { input: bytes }, ...origin });
+    if (secrets && secrets !== "shown") showNotice("Values that may be secrets were overwritten with x.", NOTICE_MS);
+  },
   close: () => go({ kind: "start" }),
   chooseFile: () => byId("file").click(),
 };

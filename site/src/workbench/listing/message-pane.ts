@@ -5,12 +5,13 @@ import { button, make, switchOf } from "../dom.ts";
 import { Editor, type EditorWork } from "../editor.ts";
 import { createMistakeList } from "../mistakes/mistake-list.ts";
 import { pageSchemas } from "../schemas/page-schemas.ts";
+import { createSecretsNote } from "../shown-secrets.ts";
 import { exportTools } from "../tools.ts";
 import type { EntryMessage } from "./listing.ts";
 import { ValueTree } from "./value-tree.ts";
 
 /** Opens a message in the full editor. */
-export type OpenMessage = (message: Pick<EntryMessage, "subject" | "bytes">, work?: EditorWork) => void;
+export type OpenMessage = (message: Pick<EntryMessage, "subject" | "bytes" | "secrets">, work?: EditorWork) => void;
 
 /** How a message is shown, and the work on it. */
 export interface MessagePlace {
@@ -26,7 +27,7 @@ export class MessagePane {
   /** Chooses between values and bytes. */
   readonly switch: HTMLElement = switchOf("View", ["Values", "Bytes"], 0, (index) => this.#choose(index === 1));
   readonly element: HTMLElement = make("div", { className: "message" });
-  /** Names the mistakes of the encoder, if the message is damaged. */
+  /** Says whether secrets are hidden, and names the mistakes of a damaged message. */
   readonly mistakes: HTMLElement = make("div");
   readonly tools: HTMLElement = make("div", { className: "tools" });
   readonly #open: OpenMessage;
@@ -37,6 +38,7 @@ export class MessagePane {
   /** Whether the selected field means something, and isn't only the first one. */
   #hasSelection = false;
   #key = "";
+  #secrets: EntryMessage["secrets"];
 
   constructor(open: OpenMessage, topicNameOf: TopicNameOf) {
     this.#topicNameOf = topicNameOf;
@@ -45,7 +47,10 @@ export class MessagePane {
   }
 
   get place(): MessagePlace {
-    return { showsBytes: !this.#values, hasSelection: this.#hasSelection, work: this.#editor?.work };
+    const work = this.#editor?.work;
+    // A place gets stored, and each Undo step has the whole message.
+    if (work && this.#secrets === "shown") work.undo = undefined;
+    return { showsBytes: !this.#values, hasSelection: this.#hasSelection, work };
   }
 
   /**
@@ -55,11 +60,12 @@ export class MessagePane {
    */
   show(message: EntryMessage, key: string, select: (view: View) => string | undefined, place?: MessagePlace): void {
     this.#key = key;
+    this.#secrets = message.secrets;
     this.switch.hidden = !message.subject;
-    if (message.subject) return this.#showKnown(message.subject, message.bytes, select, place);
+    if (message.subject) return this.#showKnown(message.subject, message, select, place);
     const identify = button("Identify these bytes", () => this.#open(message), { className: "link" });
     this.#editor = undefined;
-    this.mistakes.replaceChildren();
+    this.mistakes.replaceChildren(createSecretsNote(message.secrets));
     this.element.replaceChildren(make("p", {}, "Unknown API or version. ", identify));
     this.tools.replaceChildren();
   }
@@ -77,7 +83,7 @@ export class MessagePane {
 
   #showKnown(
     subject: Subject,
-    bytes: Uint8Array,
+    { bytes, secrets }: EntryMessage,
     select: (view: View) => string | undefined,
     place?: MessagePlace,
   ): void {
@@ -88,12 +94,12 @@ export class MessagePane {
     };
     const editor = new Editor(catalog, { subject, bytes, locks: [] }, { changed() {} }, selectFirst);
     const said = make("output");
-    const open = (): void => this.#open(editor.doc, { selected: editor.selected });
+    const open = (): void => this.#open({ ...editor.doc, secrets }, { selected: editor.selected });
     const edit = button("Edit these bytes", open, { className: "link" });
     if (place?.work) editor.returnTo(place.work);
     this.#hasSelection = place?.hasSelection ?? this.#hasSelection;
     this.#editor = editor;
-    this.mistakes.replaceChildren(createMistakeList(editor));
+    this.mistakes.replaceChildren(createSecretsNote(secrets), createMistakeList(editor, secrets));
     this.tools.replaceChildren(edit, ...exportTools(catalog, editor, said), said);
     this.#draw(place?.showsBytes ?? (this.#wantsBytes || editor.hasFault || editor.view.error?.code === "leftover"));
   }

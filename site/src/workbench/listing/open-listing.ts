@@ -1,4 +1,5 @@
 import { loadSchemas } from "../schemas/load-schemas.ts";
+import { areSecretsShown } from "../shown-secrets.ts";
 import { Status } from "../status.ts";
 import { loadWords } from "../words.ts";
 import { loadAvailableCodecs } from "./available-codecs.ts";
@@ -40,7 +41,7 @@ export async function openListing(file: File, host: ListingHost): Promise<Listin
   const load = (number: number): void => {
     wanted = number;
     loading.show("Loading the selected row");
-    worker.postMessage(number);
+    worker.postMessage({ number, showSecrets: areSecretsShown() } satisfies Request);
   };
   const fail = (reason: string): void => {
     loading.hide();

@@ -40,7 +40,7 @@ interface News {
 }
 
 /** A request or response, as the tap sends it. */
-type SentMessage = Pick<EntryMessage, "subject"> & { base64: string };
+type SentMessage = Pick<EntryMessage, "subject" | "secrets"> & { base64: string };
 
 /**
  * Shows the traffic of `kwire tap --ui` as it comes, with its verdict and the controls for its rules.
@@ -85,9 +85,10 @@ export async function openTap(token: string, host: Omit<ListingHost, "skipped" |
       (messages) =>
         view.showMessages(
           number,
-          messages.map(({ subject, base64 }, i) => ({
+          messages.map(({ subject, secrets, base64 }, i) => ({
             label: i ? "Response" : "Request",
             subject,
+            secrets,
             bytes: fromBase64(base64)!,
           })),
         ),

@@ -1,4 +1,5 @@
 import { pageSchemas } from "../schemas/page-schemas.ts";
+import { areSecretsShown } from "../shown-secrets.ts";
 import type { Request, SearchRequest } from "./listing-worker.ts";
 import type { Search, SearchReply } from "./search.ts";
 
@@ -14,7 +15,9 @@ export function workerSearch<Query extends SearchRequest["query"], Found>(worker
       else resolve(reply.found);
     };
     signal.addEventListener("abort", () => port.postMessage("stop"));
-    worker.postMessage({ query, schemas: pageSchemas.files } satisfies Request, [port2]);
+    worker.postMessage({ query, schemas: pageSchemas.files, showSecrets: areSecretsShown() } satisfies Request, [
+      port2,
+    ]);
     return promise;
   };
 }

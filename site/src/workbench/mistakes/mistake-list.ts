@@ -3,6 +3,7 @@ import { listUnreadableMembers } from "../../../../src/core/protocol/index.ts";
 import { make } from "../dom.ts";
 import type { Editor } from "../editor.ts";
 import { Recognizer } from "../recognizer.ts";
+import type { Secrets } from "../shown-secrets.ts";
 import { isSameSubject, toExpected } from "../subjects.ts";
 import { createFaultList } from "./fault-list.ts";
 import { toKnownMistakes } from "./known-mistakes.ts";
@@ -10,11 +11,14 @@ import { toKnownMistakes } from "./known-mistakes.ts";
 const recognizer = new Recognizer();
 
 /** Creates an element that lists the mistakes in a known message, once a worker has found them. It may stay empty. */
-export function createMistakeList(editor: Editor): HTMLElement {
+export function createMistakeList(editor: Editor, secrets: Secrets): HTMLElement {
   const box = make("div", { className: "named-mistakes" });
   const { subject, bytes } = editor.doc;
   if (!editor.hasFault && !editor.view.error && listUnreadableMembers(defaultCatalog(), editor.view.root).length === 0)
     return box;
+  // The search would take the x for the sender's bytes.
+  if (secrets && secrets !== "shown")
+    return make("p", { className: "soft" }, "To find the mistake, kwire needs the hidden bytes.");
   // A view would take all of its buffer to the worker.
   recognizer.ask(bytes.slice(), toExpected(subject), (answer) => {
     const opinion = "recognized" in answer ? answer.recognized.opinions[0] : undefined;

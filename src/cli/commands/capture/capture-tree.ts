@@ -104,7 +104,9 @@ export class TreeOutput implements CaptureOutput {
     const { schemas: payloads, records, showSecrets } = this.#options;
     const isForRecords = hasUserRecords(exchange, direction) && !view.error;
     const isOpen = showSecrets || (records && isForRecords);
-    const secrets = isOpen ? undefined : blankSecrets(this.#catalog, view, hasSecret(this.#catalog, exchange.sent));
+    const secrets = isOpen
+      ? undefined
+      : blankSecrets(this.#catalog, view, { requestHasSecret: hasSecret(this.#catalog, exchange.sent) });
     const shown = secrets ? openDoc(this.#catalog, secrets.doc) : openDoc(this.#catalog, doc, { payloads });
     if (secrets) restoreFaults(shown.root, view);
     await printTree(this.#terminal, shown.root, { catalog: this.#catalog });

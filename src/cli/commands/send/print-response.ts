@@ -2,13 +2,13 @@ import type { Catalog } from "../../../core/catalog/index.ts";
 import { errorCodes } from "../../../core/messages/index.ts";
 import type { DecodedFrame } from "../../../core/protocol/index.ts";
 import { toHex } from "../../../core/wire/index.ts";
-import { blankSecrets } from "../../../inspect/edit/index.ts";
+import { hideCredentials, isMetadataResponse } from "../../../inspect/edit/index.ts";
 import { type ErrorCodes, errorCodesOf, errorCodesText } from "../../../inspect/render/index.ts";
 import { decodeResponse, type Outgoing } from "../../../live/client/index.ts";
 import { limitHeapFor } from "../../io/limit-heap.ts";
 import { printLines } from "../../io/print-pieces.ts";
 import { type OutputForm, type Printing, printMessages } from "../decode/print-messages.ts";
-import { isMetadataResponse, metadataReader } from "./metadata-response.ts";
+import { metadataReader } from "./metadata-response.ts";
 import { renderValues, viewOf } from "./values-text.ts";
 
 /** The flags that choose how a response is printed. */
@@ -53,20 +53,22 @@ async function printFrame(
   request: Outgoing,
   frame: DecodedFrame,
   bytes: Uint8Array,
-  { values, kafkaJson, showSecrets }: ResponseFlags,
+  { values, showSecrets }: ResponseFlags,
 ): Promise<void> {
   const { terminal, catalog } = printing;
-  const isMetadata = isMetadataResponse(request, frame);
-  const secrets = isMetadata && !showSecrets ? blankSecrets(catalog, viewOf(frame, bytes)) : undefined;
-  const shownBytes = secrets?.doc.bytes ?? bytes;
-  const shown = secrets ? decodeResponse(request, shownBytes, catalog)! : frame;
+  const { doc } = viewOf(frame, bytes);
+  const sent = request.frame && viewOf(request.frame, request.bytes).doc;
+  const blanked = showSecrets ? undefined : hideCredentials(catalog, doc, sent);
+  const shownBytes = blanked ?? bytes;
+  const shown = blanked ? decodeResponse(request, shownBytes, catalog)! : frame;
   // Only the tree shows where a response is broken or unusual.
   const isValues = values && !frame.error && frame.findings.length === 0;
   if (isValues) {
+    const isMetadata = isMetadataResponse(catalog, doc, sent);
     const readBatch = isMetadata ? await metadataReader(catalog, bytes, showSecrets) : undefined;
     await printLines(terminal, renderValues(catalog, shown, shownBytes, readBatch));
   } else await printMessages(printing, { split: () => [shownBytes], read: () => ({ frame: shown }) }, shownBytes);
-  if (!secrets?.blanked.length || kafkaJson) return;
+  if (!blanked) return;
   const fate = isValues ? "are hidden" : "were overwritten with x";
   terminal.note(`Values that may be secrets ${fate}. Add --show-secrets to see them.`);
 }

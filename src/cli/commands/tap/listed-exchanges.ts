@@ -1,6 +1,7 @@
 // Prepares a tap's recent exchanges for the workbench.
 import { defaultCatalog } from "../../../core/catalog/index.ts";
 import type { Subject } from "../../../core/protocol/index.ts";
+import { isSameBytes } from "../../../core/wire/index.ts";
 import { blankedFrame } from "../../../live/record/index.ts";
 import { type ListedRow, listedRowOf } from "../../../traffic/analysis/index.ts";
 import { messagesOf, subjectOf } from "../../../traffic/dissect/index.ts";
@@ -22,13 +23,20 @@ export function framesOf(
   recent: RecentExchanges,
   number: number,
   showSecrets: boolean,
-): { subject: Subject | undefined; bytes: Uint8Array }[] | undefined {
+):
+  | { subject: Subject | undefined; bytes: Uint8Array; secrets: "shown" | "hidden by the tap" | undefined }[]
+  | undefined {
   const exchange = recent.exchangeOf(number);
   if (!exchange) return undefined;
-  return messagesOf(exchange).map((message) => ({
-    subject: subjectOf(defaultCatalog(), message.frame!),
-    bytes: showSecrets ? message.frame!.bytes : blankedFrame(exchange, message),
-  }));
+  return messagesOf(exchange).map((message) => {
+    const { bytes } = message.frame!;
+    const subject = subjectOf(defaultCatalog(), message.frame!);
+    const blanked = blankedFrame(exchange, message);
+    if (isSameBytes(blanked, bytes)) return { subject, bytes, secrets: undefined };
+    return showSecrets
+      ? { subject, bytes, secrets: "shown" }
+      : { subject, bytes: blanked, secrets: "hidden by the tap" };
+  });
 }
 
 function shortRow(row: ListedRow): ListedRow {

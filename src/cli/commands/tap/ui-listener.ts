@@ -112,8 +112,8 @@ async function serveRules({ tap }: UiSource, request: IncomingMessage, response:
 }
 
 function messagesOf({ recent, showSecrets }: UiSource, number: number): object | undefined {
-  return framesOf(recent, number, showSecrets)?.map(({ subject, bytes }) => ({
-    subject,
+  return framesOf(recent, number, showSecrets)?.map(({ bytes, ...rest }) => ({
+    ...rest,
     base64: bytes.toBase64(),
   }));
 }

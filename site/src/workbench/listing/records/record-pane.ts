@@ -5,6 +5,7 @@ import { headerLine, payloadLine, type ValueLine } from "../../../../../src/insp
 import type { RecordStory, StoryStep } from "../../../../../src/troubleshoot/story/index.ts";
 import { button, make, withCode } from "../../dom.ts";
 import { pageSchemas } from "../../schemas/page-schemas.ts";
+import { areSecretsShown, createSecretsNote } from "../../shown-secrets.ts";
 import { createFold } from "../../view-options.ts";
 import { ValueTree } from "../value-tree.ts";
 import { HexDump, type MarkedBytes } from "./hex-dump.ts";
@@ -42,7 +43,7 @@ export class RecordPane {
     this.element.replaceChildren(
       headOf(story),
       this.#storyOf(story),
-      make("div", {}, note ?? ""),
+      make("div", {}, note ?? "", createSecretsNote(isMetadata && !areSecretsShown() ? "hidden" : undefined)),
       values.element,
       isMetadata ? "" : dump.element,
     );

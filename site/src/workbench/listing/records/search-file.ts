@@ -15,11 +15,12 @@ export function fileSearch(
   file: File,
   keylog: string | undefined,
   payloads: PayloadSchemas | undefined,
+  showSecrets = false,
 ): SearchRecords {
   return async (query, onProgress, signal) => {
     const catalog = defaultCatalog();
     const names = new TopicNames();
-    const finder = new RecordFinder(catalog, names, query, { payloads });
+    const finder = new RecordFinder(catalog, names, query, { payloads, showSecrets });
     async function* chunks(start: number): AsyncGenerator<Uint8Array> {
       for (let at = start; at < file.size; at += CHUNK_BYTES) {
         onProgress({ share: at / file.size, matchCount: finder.matchCount });
