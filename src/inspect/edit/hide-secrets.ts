@@ -6,7 +6,7 @@ import { messageName } from "./new-doc.ts";
 import { blankSecrets } from "./secrets.ts";
 
 /** What is known about a message besides its bytes. */
-export interface Origin {
+interface Provenance {
   /** For a response, its request. An error message can quote a secret from it. */
   request?: Doc | undefined;
   /** Whether its records are from the metadata log, which has passwords. */
@@ -18,7 +18,7 @@ export interface Origin {
  * So does a damaged message, unless its API has a field for a secret.
  * @returns undefined if nothing has to be hidden
  */
-export function hideSecrets(catalog: Catalog, doc: Doc, { request, isMetadata }: Origin): Uint8Array | undefined {
+export function hideSecrets(catalog: Catalog, doc: Doc, { request, isMetadata }: Provenance): Uint8Array | undefined {
   const requestHasSecret = request && hideSecrets(catalog, request, {}) !== undefined;
   const layout = layoutOf(catalog, doc);
   if (!isMetadata && !requestHasSecret && !(layout && canHaveSecret(catalog, layout.struct))) return undefined;
