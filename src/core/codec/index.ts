@@ -11,6 +11,7 @@ export { type Decoded, type DecodeOptions, decode, type FieldPlace } from "./dec
 export { encode, encodeValue } from "./encode.ts";
 export { valuesEqual } from "./equals.ts";
 export { fromJson, isObject, type JsonObject, type JsonValue, type RecordsAsJson, toJson } from "./json.ts";
-export { formatJson, parseJson, parseJsonAt } from "./json-text.ts";
+export { mayBeObject, parseDocuments, parseFirstDocuments, parseObject } from "./json-documents.ts";
+export { formatJson, parseJson } from "./json-text.ts";
 export { PRESENCE, TAG, TAG_COUNT, TAG_SIZE, TAGGED_FIELD, TAGGED_FIELDS, UNKNOWN_TAGGED_FIELD } from "./parts.ts";
 export { setPath } from "./set-path.ts";
