@@ -3,6 +3,7 @@ import { joinBytes } from "../../core/wire/index.ts";
 import type { Expected, Explanation } from "../explanation/index.ts";
 import { type BytesReading, isShortened } from "../input/index.ts";
 import { addRest } from "./buffer-rest.ts";
+import type { Budget } from "./examiner.ts";
 import { holdToExpected } from "./expectation.ts";
 import { explainUnpaired } from "./explain-bytes.ts";
 import { MAX_SEARCH_STEPS } from "./find-mistakes.ts";
@@ -19,6 +20,11 @@ const MAX_STEPS = 4_000_000;
 const TRUST_IN_WORDS = 0.35;
 const MAX_WORDS = 500;
 
+/** Returns the work that one input may take. */
+export function createBudget(): Budget {
+  return { left: MAX_NODES, steps: MAX_STEPS, search: { steps: MAX_SEARCH_STEPS } };
+}
+
 /** Explains one piece of bytes, or several frames or dumps. */
 export function explainPieces(catalog: Catalog, reading: BytesReading, expected: Expected | undefined): Explanation {
   const { format, error, others, text = "" } = reading;
@@ -29,7 +35,7 @@ export function explainPieces(catalog: Catalog, reading: BytesReading, expected:
   const hint = { ...named, framing: expected?.framing, isShortened: isShortened(reading) };
   const notes = [...reading.notes, ...others.map((other) => `Read as ${format}; it could also be ${other.format}.`)];
   if (error) notes.push(`${error.message}. Only the bytes before it are explained.`);
-  const budget = { left: MAX_NODES, steps: MAX_STEPS, search: { steps: MAX_SEARCH_STEPS } };
+  const budget = createBudget();
   const firstOffsets = hint.framing ? [] : (reading.firstOffsets ?? []);
   const dumps = [reading.bytes, ...reading.more].filter(({ length }) => length > 0);
   const pieces = splitDumps(catalog, dumps, budget, hint);

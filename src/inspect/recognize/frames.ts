@@ -14,7 +14,8 @@ const SMALLEST = 8;
 /** The sizes of this many frames show whether the one before them counts itself. */
 const LOOK_AHEAD = 3;
 const MAX_NAMED = 3;
-const MAX_FRAMES = 1000;
+/** Maximum number of messages that are explained in one input. */
+export const MAX_FRAMES = 1000;
 
 /** The bytes of one message in a paste. */
 export interface PastedPiece {

@@ -3,6 +3,7 @@
 export type * from "../explanation/index.ts";
 export { findFraming } from "./compare-framings.ts";
 export { decodingFaults } from "./decode-reading.ts";
+export { beginsOwnJson, explainJson, JSON_FORMAT } from "./explain-json.ts";
 export { explainPieces } from "./explain-pieces.ts";
 export { countMistakes, numberFaults } from "./fault-lines.ts";
 export { isFromNewerKafka } from "./faults.ts";
@@ -15,7 +16,6 @@ export { describeUncheckedMember } from "./member-mistakes.ts";
 export { type MistakeAnswer, toMistakeAnswer } from "./mistake-answer.ts";
 export { addPayloads } from "./payloads.ts";
 export { findRecordedVersion } from "./recorded-versions.ts";
-export { explainRequestLog } from "./request-log.ts";
 export {
   areMessagesIntact,
   areMessagesValid,

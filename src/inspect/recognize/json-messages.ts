@@ -1,56 +1,70 @@
-import { type Catalog, headerVersionOf } from "../../core/catalog/index.ts";
-import { fromJson, isObject, type JsonValue, parseJson } from "../../core/codec/index.ts";
-import { KwireError } from "../../core/error/index.ts";
-import { encodeFrame, recordsAsJson } from "../../core/protocol/index.ts";
-import { MAX_NODES } from "../../core/trace/index.ts";
-import { type Verdict, verdictOf } from "../explanation/index.ts";
-import { decodeReading } from "./decode-reading.ts";
+// Finds out which messages a JSON document has, and gives each the form that `encodeJson` reads.
+import { type Catalog, type Direction, headerVersionOf, prefixOfMessage } from "../../core/catalog/index.ts";
+import { isObject, type JsonObject } from "../../core/codec/index.ts";
+import { isBatchJson } from "../../core/protocol/index.ts";
+import type { Expected, Reading } from "../explanation/index.ts";
 
-const RECORDS_SIZE = /"(record|unalignedRecord)s?SizeInBytes"\s*:\s*-?\d+/g;
-const BATCH_KEY = /"magic"\s*:/;
-const FROM_LOG = {
-  source: "a request log",
-  why: "These bytes were encoded from the log's JSON, which doesn't include records.",
-};
-const FROM_KWIRE = {
-  source: "JSON",
-  why: "kwire didn't check this JSON for mistakes. To do that, pipe the output of kwire encode into kwire explain.",
-};
+/** A message, or a record batch, in JSON. */
+export interface JsonMessage {
+  json: JsonObject;
+  /** Kafka's JSON has no records and no unknown tagged fields, so only kwire's gives the original bytes. */
+  source: "JSON" | "Kafka's JSON" | "a request log";
+}
 
-/**
- * Turns a line of a broker's request log back into bytes: the request and, if there is one, the response. The log only
- * has the size of records, so they are empty.
- * @returns undefined if the JSON isn't such a line
- */
-export function explainRequestLog(catalog: Catalog, text: string): Verdict[] | undefined {
-  let json: JsonValue;
-  try {
-    json = parseJson(text.replace(RECORDS_SIZE, '"$1s":""'));
-  } catch {
-    return undefined;
+const DIRECTIONS: readonly Direction[] = ["request", "response"];
+
+/** Returns the messages of a document. There are none if it's other JSON, such as a line of an application's log. */
+export function findJsonMessages(catalog: Catalog, json: JsonObject, expected: Expected = {}): JsonMessage[] {
+  const isNamed =
+    typeof json.message === "string" && typeof json.version === "number" && catalog.findMessage(json.message);
+  const isBatch =
+    isBatchJson(json) && (typeof json.raw === "string" || (json.magic !== undefined && "records" in json));
+  if (isNamed || isBatch) return [{ json, source: "JSON" }];
+  const logged = isObject(json.requestHeader) ? json.requestHeader : undefined;
+  const { requestApiKey, requestApiVersion, correlationId = 0, clientId = null } = logged ?? {};
+  const [name, version] = logged ? [requestApiKey, requestApiVersion] : [expected.name, expected.version];
+  if ((typeof name !== "number" && typeof name !== "string") || typeof version !== "number") return [];
+  const api = catalog.findApi(name);
+  const directions = DIRECTIONS.filter((direction) => isObject(json[direction]));
+  if (api && directions.length > 0) {
+    // `kwire show --json` has the keys of a request log, but adds the response's header or the batches.
+    const isOwn = (logged && json.responseHeader !== undefined) || listEntries(json).some(([key]) => key === "magic");
+    const source = isOwn ? "JSON" : logged ? "a request log" : "Kafka's JSON";
+    const headers = { request: { correlationId, clientId }, response: json.responseHeader ?? { correlationId } };
+    return directions
+      .filter((direction) => logged || direction === (expected.direction ?? direction))
+      .map((direction) => {
+        const header = (logged ?? json.responseHeader) && { [`${direction}Header`]: headers[direction] };
+        return { json: { message: api[direction].name, version, ...header, body: json[direction]! }, source };
+      });
   }
-  if (!isObject(json) || !isObject(json.requestHeader)) return undefined;
-  const { requestApiKey, requestApiVersion, correlationId, clientId } = json.requestHeader;
-  const api = catalog.findApi(Number(requestApiKey));
-  const version = Number(requestApiVersion);
-  const directions = (["request", "response"] as const).filter((direction) => isObject(json[direction]));
-  if (!api || Number.isNaN(version) || directions.length === 0) return undefined;
-  // kwire prints the same keys, but adds the message's name or its batches.
-  const { source, why } = json.message !== undefined || BATCH_KEY.test(text) ? FROM_KWIRE : FROM_LOG;
-  return directions.map((direction) => {
-    const title = `${api.name} ${direction} v${version}, from ${source}`;
-    try {
-      const body = fromJson(catalog.layout(api[direction].name, version), json[direction]!, {}, recordsAsJson());
-      const id = { correlationId: Number(correlationId ?? 0) };
-      const header = direction === "request" ? { ...id, clientId: typeof clientId === "string" ? clientId : null } : id;
-      const bytes = encodeFrame(catalog, { api, direction, version, header, body });
-      const headerVersion = headerVersionOf(catalog, api, direction, version);
-      const reading = { kind: "frame", api: api.name, direction, version, sizePrefix: true, headerVersion } as const;
-      const decoded = decodeReading(catalog, reading, bytes, { left: MAX_NODES });
-      return { ...verdictOf(direction, "certain", title, [why]), reading, decoded };
-    } catch (error) {
-      if (!(error instanceof KwireError)) throw error;
-      return { ...verdictOf(direction, "likely", title), faults: [error.message] };
+  const message = api?.[expected.direction ?? "request"].name ?? String(name);
+  if (logged || !catalog.versions(message).includes(version)) return [];
+  const { allFields } = catalog.layout(message, version).struct;
+  const isBody = Object.keys(json).every((key) => allFields.some((field) => field.key === key));
+  return isBody ? [{ json: { message, version, body: json }, source: "Kafka's JSON" }] : [];
+}
+
+/** Returns how to read the bytes of a document that `encodeJson` has accepted. Undefined if it only has `raw` bytes. */
+export function readingOfJson(catalog: Catalog, json: JsonObject): Reading | undefined {
+  if (isBatchJson(json)) return json.magic === undefined ? undefined : { kind: "records" };
+  const { name, schema, version } = catalog.layout(catalog.message(String(json.message)).name, Number(json.version));
+  if (json[`${schema.type}Header`] === undefined) {
+    const stored = json.prefix !== false && prefixOfMessage(schema, version).length > 0;
+    return { kind: "message", name, version, stored };
+  }
+  const api = catalog.apiOf(schema)!;
+  const direction = schema.type as Direction;
+  const headerVersion = headerVersionOf(catalog, api, direction, version);
+  return { kind: "frame", api: api.name, direction, version, sizePrefix: json.sizePrefix !== false, headerVersion };
+}
+
+/** Lists the keys and values at every depth of a document. */
+export function* listEntries(json: JsonObject): Generator<[string, unknown]> {
+  const left: object[] = [json];
+  while (left.length > 0)
+    for (const entry of Object.entries(left.pop()!)) {
+      yield entry;
+      if (typeof entry[1] === "object" && entry[1] !== null) left.push(entry[1]);
     }
-  });
 }

@@ -17,7 +17,7 @@ export function areMessagesValid(explanation: Explanation): boolean {
 
 /** Whether kwire has read an input to its end without a fault. Its values may still break a rule. */
 export function areMessagesIntact(explanation: Explanation): boolean {
-  // A message in JSON has no bytes of its own that kwire could check.
+  // A request log doesn't have the original bytes.
   if (!explanation.bytes) return false;
   const lastFrame = explanation.frames.at(-1);
   const isPartial = lastFrame !== undefined && lastFrame.end < explanation.bytes.length;

@@ -15,8 +15,8 @@ import {
 import { damagedText, findExpectedBytes, MAX_TEXT_LENGTH, readInput, textOfBytes } from "../../inspect/input/index.ts";
 import {
   addPayloads,
+  explainJson,
   explainPieces,
-  explainRequestLog,
   foreignVerdict,
   recognizeScramText,
 } from "../../inspect/recognize/index.ts";
@@ -38,7 +38,7 @@ const LONGEST_NUMBER = 8;
 const SIGNATURE_LENGTH = 2_000;
 
 /**
- * Says what an input is: bytes in any format, a log line, a number, a line of a request log. The likeliest verdict comes
+ * Says what an input is: bytes in any format, a log line, a number, a message in JSON. The likeliest verdict comes
  * first. The work for one input is limited. A note says what was left out.
  * @throws KwireError `limit` for text beyond `readInput`'s limit, `unknown-message` for a name that doesn't exist
  */
@@ -81,6 +81,15 @@ function explainInput(catalog: Catalog, input: string | Uint8Array, expected: Ex
   const written = typeof input === "string" ? input : (textOfBytes(input) ?? damagedText(input) ?? "");
   let log: LogResult | undefined;
   const readLog = (): LogResult => (log ??= explainText(catalog, written));
+  const readJson = (text: string): Explanation | undefined => {
+    const explanation = text.length > MAX_TEXT_LENGTH ? undefined : explainJson(catalog, text, expected);
+    // The workbench can send such a message, so its strings must be exact.
+    if (explanation && typeof input !== "string") decodeStrictly(input);
+    return explanation;
+  };
+  // The values in JSON can look like a log, a dump or Markdown.
+  const ofJson = readJson(written);
+  if (ofJson) return ofJson;
   // Looking for bytes takes much longer than looking for errors.
   const isLongLog = !expected && written.length > LONG_TEXT && isLog(written);
   if (isLongLog && written.length > MAX_LOG_WITH_BYTES) return logExplanation(readLog());
@@ -88,6 +97,8 @@ function explainInput(catalog: Catalog, input: string | Uint8Array, expected: Ex
     return logExplanation(readLog());
   const withoutCode = expected ? written : withoutSourceLines(written);
   const found = readInput(withoutCode === written ? input : withoutCode);
+  const ofInnerJson = found.text === written ? undefined : readJson(found.text ?? "");
+  if (ofInnerJson) return ofInnerJson;
   // A program may print raw bytes into a log that also has their dump.
   const inText =
     found.text === undefined && written !== "" && written.length <= MAX_LOG_WITH_BYTES && readInput(written);
@@ -118,10 +129,6 @@ function explainInput(catalog: Catalog, input: string | Uint8Array, expected: Ex
   if (number) return only([number]);
   if (reading.kind !== "bytes") {
     if (text.trim() === "") return only([verdictOf("unknown", "unknown", "No bytes", ["The input is empty."])]);
-    const logged = explainRequestLog(catalog, text);
-    // The workbench can send such a message, so its strings must be exact.
-    if (logged && typeof input !== "string") decodeStrictly(input);
-    if (logged) return only(logged);
     const result = readLog();
     const foreign =
       result.verdicts.length === 0 && foreignVerdict(encodeUtf8(withoutSecrets(text.slice(0, SIGNATURE_LENGTH))));

@@ -5,6 +5,7 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { encodeFrame } from "../../../src/core/protocol/index.ts";
 import { fromHex } from "../../../src/core/wire/index.ts";
 import { shareFragment } from "../../../src/inspect/edit/index.ts";
+import { kwire } from "../../cli/run.ts";
 import { readRecordsVectors } from "../../core/records/vectors.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
@@ -163,6 +164,20 @@ describe("the headline of compressed records", () => {
     expect(await readState(page)).toBe("unsure");
     expect(await page.locator("#verdict").textContent()).toContain("the code for lz4 hasn't loaded");
   });
+});
+
+test("kwire's JSON of a compressed batch opens as that batch", async () => {
+  const segment = "test/cli/logdir/java-gzip-0/00000000000000000000.log";
+  const page = await pasted((await kwire(["decode", segment, "--json"])).stdout);
+  expect(await readState(page)).toBe("fits");
+  expect(await page.locator("#verdict").textContent()).toContain("Record batch");
+});
+
+test("JSON with a hidden value opens no message", async () => {
+  const page = await pasted('{"message": "GroupMetadataKey", "version": 0, "body": {"group": "[hidden]"}}');
+  const verdict = await page.locator("#verdict").textContent();
+  expect([await readState(page), verdict]).toEqual(["wrong", expect.stringContaining("the original bytes")]);
+  expect(await page.locator(".layout:visible").count()).toBe(0);
 });
 
 test("a line of a request log gets no tick", async () => {

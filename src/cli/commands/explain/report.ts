@@ -10,6 +10,7 @@ import {
   type Explanation,
   findFraming,
   findRecordedVersion,
+  JSON_FORMAT,
   listMessageVerdicts,
   nameAssumedFraming,
   numberFaults,
@@ -154,8 +155,8 @@ function formatNextSteps(catalog: Catalog, explanation: Explanation, { body, siz
   if (removals.size > 0) return [...removals].map((removal) => `${block(removal)}\n`).join("");
   const last = messages.at(-1)!;
   const recorded = findRecordedVersion(catalog, last);
-  const isAssumed =
-    !body && sizePrefix && last.kind === "response" && (frames.length === 0 || findFraming(last) === "body");
+  const isTold = body || !sizePrefix || explanation.format === JSON_FORMAT;
+  const isAssumed = !isTold && last.kind === "response" && (frames.length === 0 || findFraming(last) === "body");
   const lines = [
     ...((isAssumed && OTHER_FRAMINGS[findFraming(last)!]) || []),
     "Valid bytes. Check the tree's values, or your reader: kwire test codec --help",
