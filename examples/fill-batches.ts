@@ -17,7 +17,7 @@ function flush(partition: number): void {
 for (let order = 0; order < 400; order++) {
   // Records take strings, but `choosePartition` needs the key's bytes.
   const key = Buffer.from(`order-${order}`);
-  // Use Date.now() for new records. Without a timestamp, Kafka gets -1.
+  // Without a timestamp, the batch gets the current time.
   const record = { timestamp: 1_700_000_000_000, key, value: "x".repeat(100) };
   // Java's producer chooses the same partition.
   const partition = choosePartition(key, PARTITION_COUNT);

@@ -114,7 +114,7 @@ async function createAcls(): Promise<void> {
 
 /** Gives consumers one record to read. Its value isn't JSON. */
 async function writePayment(): Promise<void> {
-  const records = encodeBatch({ records: [{ key: null, value: Buffer.from("paid 12.50") }] });
+  const records = encodeBatch({ records: [{ timestamp: -1, key: null, value: Buffer.from("paid 12.50") }] });
   const topicData = [{ name: "payments", partitionData: [{ index: 0, records }] }];
   await until("topic payments", async () => {
     const { responses } = await ask(BROKER, requests.Produce(9), { acks: 1, timeoutMs: 5000, topicData });

@@ -134,7 +134,10 @@ function batchFromJson(json: JsonValue, path: string, toJson: (raw: Uint8Array) 
     const latest = highest(content, "timestamp", maxTimestamp);
     if (magic === 2) {
       const last = highest(content, "offset", lastOffset);
-      return encodeBatch({ ...batch, records: content, lastOffset: last, maxTimestamp: latest } as unknown as NewBatch);
+      // The same JSON always gives the same bytes, and an edited batch gets a correct CRC.
+      const baseTimestamp = batch.baseTimestamp ?? (content[0]?.timestamp === undefined ? -1 : null);
+      const fields = { ...batch, baseTimestamp, lastOffset: last, maxTimestamp: latest, valid: true };
+      return encodeBatch({ ...fields, records: content } as unknown as NewBatch);
     }
     return encodeMessageSet({ ...batch, records: content, logAppendTime: latest } as unknown as NewMessageSet);
   } catch (error) {

@@ -10,7 +10,7 @@ import { putSizeBefore, putVarint, putVarlong } from "./put-fields.ts";
 export interface NewRecord<Payload extends Uint8Array | string = Uint8Array> {
   /** Offset; by default, the one after the previous record's. Offsets must be in ascending order. */
   offset?: bigint | number;
-  /** Timestamp in ms; the batch's base timestamp by default. Without both, Kafka stores -1. */
+  /** Timestamp in ms; by default that of the batch's first record, or else the current time. -1 means none. */
   timestamp?: bigint | number;
   key: Payload | null;
   value: Payload | null;

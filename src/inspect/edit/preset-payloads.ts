@@ -13,7 +13,7 @@ export const PRESET_TIME = 1_767_225_600_000n;
  */
 export function presetBatch(preset: Preset, index = 0, isStored = true): Uint8Array {
   if (preset === "smallest") return emptyBatch();
-  if (preset === "defaults") return encodeBatch({ records: [{ key: null, value: null }] });
+  if (preset === "defaults") return encodeBatch({ records: [{ timestamp: -1, key: null, value: null }] });
   const records = [recordOf(index * 2 + 1), recordOf(index * 2 + 2)];
   const base = isStored ? { partitionLeaderEpoch: 5, baseOffset: 1_204_709n } : {};
   if (preset === "realistic") return encodeBatch({ ...base, records });
