@@ -2,7 +2,17 @@
 
 export { recordsError } from "./check-records.ts";
 export { type LogEvent, type LogNote, noteText } from "./log-event.ts";
-export { checkFolderName, isPartitionName, type LogFile, type LogFolder, parseLogName, TRANSIENT } from "./log-file.ts";
+export {
+  checkFolderName,
+  isPartitionName,
+  isTemporary,
+  type LogFile,
+  type LogFolder,
+  type LogKind,
+  mayHaveBatches,
+  parseLogName,
+  TRANSIENT,
+} from "./log-file.ts";
 export { isFiltering, type LogFilter, type LogMatcher, logMatcher, parseProducerId } from "./log-filter.ts";
 export { readFile, readFolder } from "./read-folder.ts";
 export { type LogBatch, readLog } from "./read-log.ts";

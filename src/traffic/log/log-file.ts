@@ -4,7 +4,7 @@ import { joinBytes } from "../../core/wire/index.ts";
 import type { CaptureFile } from "../dissect/index.ts";
 
 /** The files of a broker. {@link KINDS} has their names. */
-type LogKind =
+export type LogKind =
   | "segment"
   | "snapshot"
   | "index"
@@ -104,6 +104,16 @@ export function parseLogName(path: string): LogName {
 function topicOf(folder: string): string | undefined {
   const [, topic, number] = /^(.+)-(\d{1,10})(?:\.[^.\s]+-(?:delete|future|stray))?$/.exec(folder) ?? [];
   return Number(number) < 2 ** 31 ? topic : undefined;
+}
+
+/** Whether a file is left out when its folder is read, because a broker only has it for a while. */
+export function isTemporary(name: string): boolean {
+  return name === ".lock" || TRANSIENT.test(name);
+}
+
+/** Whether a file is read as batches. One with an unknown name counts as a segment. */
+export function mayHaveBatches(kind: LogKind | undefined): kind is "segment" | "snapshot" | undefined {
+  return kind === undefined || kind === "segment" || kind === "snapshot";
 }
 
 /** Whether a folder with this name holds a partition. */

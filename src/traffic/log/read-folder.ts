@@ -6,6 +6,7 @@ import {
   findUncompressedName,
   type LogFile,
   type LogFolder,
+  mayHaveBatches,
   REMOTE_CACHE,
   readWhole,
 } from "./log-file.ts";
@@ -53,7 +54,7 @@ export async function* readFile(
   others: readonly LogFile[],
   options: LogOptions,
 ): AsyncGenerator<LogEvent[]> {
-  if (file.kind === undefined || file.kind === "segment" || file.kind === "snapshot") {
+  if (mayHaveBatches(file.kind)) {
     const later = others.filter(
       ({ kind, baseOffset = -1n }) => kind === "segment" && baseOffset > (file.baseOffset ?? baseOffset),
     );

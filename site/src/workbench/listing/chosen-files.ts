@@ -1,7 +1,7 @@
 import { isAddedByMacos } from "../../../../src/core/text/index.ts";
 import { takeDroppedFiles } from "../../scripts/dropped-files.ts";
 import { ERROR_MS, NOTICE_MS, showNotice } from "../notice.ts";
-import { otherFileVerdict } from "../other-file.ts";
+import { otherFileVerdict, preferredFiles } from "../other-file.ts";
 import { byId } from "../page.ts";
 import { takeSchemas } from "../schemas/take-schemas.ts";
 import { withStatus } from "../status.ts";
@@ -63,10 +63,12 @@ export class ChosenFiles {
     const open = async (): Promise<void> => {
       const withoutSchemas = await takeSchemas(files, kind === "schemas");
       const others = await takeKeyLogs(withoutSchemas);
-      const verdicts = await Promise.all(others.map(otherFileVerdict));
-      const readable = others.filter((_, i) => !verdicts[i]);
-      if (readable.length > 0) this.#list(readable, enter);
-      else if (others.length > 0) refuse(others[0]!.name, verdicts[0]!, enter);
+      const preferred = preferredFiles(others);
+      const verdicts = await Promise.all(preferred.map(otherFileVerdict));
+      const readable = preferred.filter((_, i) => !verdicts[i]);
+      // The list opens the first file that it can, and names the later ones.
+      if (readable.length > 0) this.#list([...new Set([...readable, ...others])], enter);
+      else if (others.length > 0) refuse(preferred[0]!.name, verdicts[0]!, enter);
       else if (withoutSchemas.length > 0) this.#useKeyLog(name, enter);
     };
     await withStatus(files.length === 1 ? `Opening ${name}` : "Opening the files", open()).catch((error: Error) =>

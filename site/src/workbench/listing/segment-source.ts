@@ -2,6 +2,7 @@ import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
 import { amountOf } from "../../../../src/core/text/index.ts";
 import {
   type LogFile,
+  mayHaveBatches,
   noteText,
   PROBLEM_NAMES,
   parseLogName,
@@ -20,6 +21,7 @@ export const segmentSource: Source = async (reading) => {
   const totals = { batches: 0, records: 0, bytes: 0 };
   const preview = createPreview();
   const warnings: string[] = [];
+  if (!mayHaveBatches(parseLogName(reading.name).kind)) return undefined;
   // Other bytes can look like a batch by chance, but they don't have its CRC.
   let isSegment = /^\d{20}\b/.test(reading.name);
   // Don't search other files: a Produce request contains batches too.
@@ -55,9 +57,7 @@ export const segmentSource: Source = async (reading) => {
 
 /** Describes a segment that the browser has. */
 export function segmentFileOf(name: string, size: LogFile["size"], chunks: LogFile["chunks"]): LogFile {
-  // Browsers add " (1)" and the like to a name, and then its number says nothing.
-  const named = parseLogName(/^[\d-]{20,31}\.(?:log|checkpoint)$/.test(name) ? name : "");
-  return { ...named, name, isPipe: false, size, chunks, stamp: () => "" };
+  return { ...parseLogName(name), name, isPipe: false, size, chunks, stamp: () => "" };
 }
 
 function entryOf(batch: SegmentBatch, number: number, { text, names }: Preview): Entry {

@@ -5,6 +5,7 @@ import { listFolderEntries } from "../../../live/folders/index.ts";
 import {
   checkFolderName,
   isPartitionName,
+  isTemporary,
   type LogFile,
   type LogFolder,
   parseLogName,
@@ -114,9 +115,7 @@ function filesOf(terminal: Terminal, path: string, entries: readonly Dirent[]): 
     if (isLostPartition(path, entry)) return [];
     const target = targetOf(path, entry);
     const isFile = !target || target.isFile() || target.isSymbolicLink();
-    return isFile && entry.name !== ".lock" && !TRANSIENT.test(entry.name)
-      ? [logFile(terminal, join(path, entry.name))]
-      : [];
+    return isFile && !isTemporary(entry.name) ? [logFile(terminal, join(path, entry.name))] : [];
   });
 }
 

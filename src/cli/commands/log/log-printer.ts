@@ -12,6 +12,7 @@ import {
   type LogEvent,
   type LogFilter,
   type LogNote,
+  mayHaveBatches,
   noteText,
   type LogOptions as ReadOptions,
   RecordDecoder,
@@ -95,7 +96,7 @@ export class LogPrinter {
     try {
       if (this.#isFolder) return await this.#printFolder(path);
       const file = logFile(this.#terminal, path);
-      const hasEntries = file.kind !== undefined && file.kind !== "segment" && file.kind !== "snapshot";
+      const hasEntries = !mayHaveBatches(file.kind);
       if (hasEntries && !this.#options.ndjson && file.stamp() !== undefined) this.#out.text(`${path}\n`);
       await this.#printEvents(readFile(file, hasEntries ? [] : segmentsNextTo(this.#terminal, file), this.#reading));
     } catch (error) {
