@@ -61,6 +61,8 @@ function screenTexts(texts: readonly string[], payloads?: PayloadSchemas): Recor
     // With a schema, the decoded key or value can match.
     if (keySize > 0 && batch.getUint8(key) === 0) return true;
     if (valueSize > 0 && batch.getUint8(value) === 0) return true;
+    // The same goes for a metadata record, which has no key and begins with a 1.
+    if (keySize < 0 && valueSize > 0 && batch.getUint8(value) === 1) return true;
     if (payloads && valueSize >= 0 && (valueSize === 0 || batch.getUint8(value) !== BRACE)) return true;
     return hasSchemaHeader(batch, value + Math.max(valueSize, 0), end);
   };

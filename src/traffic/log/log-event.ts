@@ -28,6 +28,7 @@ export type LogNote =
         | "uncompared-index"
         | "unused-index"
         | "unread-checkpoint"
+        | "hidden-values"
         | "many-transactions";
     }
   | { kind: "changed"; error: KwireError }
@@ -73,6 +74,8 @@ export function noteText(note: LogNote): string {
       return `Records may be missing: ${shortfallText(note)}. That isn't an error without .kafka_cleanshutdown, because the files of a running broker can be inconsistent. Compare the partition with another replica or a backup.`;
     case "many-transactions":
       return `Only ${MAX_TRANSACTIONS} open transactions were followed. The others have an unknown outcome.`;
+    case "hidden-values":
+      return "Values in the metadata log that may be secrets are hidden, and aren't searched. To include them, run kwire with --show-secrets.";
     case "changed":
       return `Changed while it was read, so this may not be damage: ${note.error.message}. Check it again.`;
     case "unusual-index":

@@ -25,9 +25,14 @@ export interface LogFilter extends RecordSearch {
 
 /** Applies a filter to the batches and records of a segment. */
 export interface LogMatcher {
-  /** Whether a batch has a record that matches. Returns an error if its records can't be read. */
-  batch(batch: SegmentBatch, bytes: Uint8Array): boolean | KwireError;
+  /**
+   * Returns the offset from which a batch has records that match, or undefined if it has none. Returns an error if its
+   * records can't be read.
+   */
+  batch(batch: SegmentBatch, bytes: Uint8Array): bigint | KwireError | undefined;
   record(record: AnyRecord): boolean;
+  /** Whether the search for a text has left out hidden values so far. */
+  missesValues(): boolean;
 }
 
 /** @throws KwireError `usage` unless the text is a producer ID, or -1 for batches without one */
@@ -49,6 +54,7 @@ export function offsetSpanOf({ offset }: LogFilter): OffsetRange | undefined {
 }
 
 /**
+ * @param decoder the values that it hides aren't searched
  * @param onUndecoded is called if only the bytes of a key or value could be searched, although it names a schema
  * @throws KwireError `usage` if a time can't be read
  */
@@ -68,25 +74,37 @@ export function logMatcher(
   const hasText = recordMatcher({ contains }, payloads, noteUndecoded);
   const mayHaveText = createBatchScreen({ contains }, payloads);
   const hasKey = (record: AnyRecord): boolean => {
-    if (!record.key || record.control) return false;
+    if (!record.key) return false;
     if (isKey!(record)) return true;
     const fields = (decoder.decode(record)?.key as { data?: object } | null | undefined)?.data ?? {};
     return Object.values(fields).some((value) => typeof value === "string" && key!.includes(value));
   };
+  const hasContent = (stored: AnyRecord): boolean => {
+    if (stored.control) return false;
+    const shown = decoder.show(stored);
+    return (!isKey || hasKey(shown)) && (!hasText || hasText(shown));
+  };
   const record: LogMatcher["record"] = (own) =>
     overlaps(own.offset, own.offset) &&
     (!isInTime || (own.timestamp >= 0n && isInTime(Number(own.timestamp) * 1000))) &&
-    (!isKey || hasKey(own)) &&
-    (!hasText || (!own.control && hasText(own)));
+    ((!isKey && !hasText) || hasContent(own));
   return {
     record,
+    missesValues: () => hasText !== undefined && decoder.hasHidden,
     batch({ baseOffset, lastOffset, producerId, control }, bytes) {
-      if (!overlaps(baseOffset, lastOffset)) return false;
-      if (producer && !producer.includes(producerId)) return false;
-      if (!isInTime && !isKey && !hasText) return true;
-      if (!control && !mayHaveText(bytes)) return false;
-      let hasMatch = false;
-      return readRecords(catalog, bytes, (own) => (hasMatch ||= record(own))) ?? hasMatch;
+      if (!overlaps(baseOffset, lastOffset)) return undefined;
+      if (producer && !producer.includes(producerId)) return undefined;
+      if (!isInTime && !isKey && !hasText) {
+        const first = offsetSpanOf({ offset: offset?.filter(({ last }) => last >= baseOffset) })?.first ?? baseOffset;
+        return first > baseOffset ? first : baseOffset;
+      }
+      // The screen looks at the stored bytes, so it would give away what is hidden.
+      if (!control && !decoder.mayBeMetadata && !mayHaveText(bytes)) return undefined;
+      let first: bigint | undefined;
+      const error = readRecords(catalog, bytes, (own) => {
+        if (first === undefined && record(own)) first = own.offset;
+      });
+      return error ?? first;
     },
   };
 }

@@ -103,8 +103,14 @@ class PartitionReader {
             batch.transaction =
               this.#outcomes!.known.get(firstOffset) ?? (await this.#outcomes!.find(batch.producerId, firstOffset));
           const match = matcher.batch(batch, bytes);
-          if (!match) continue;
-          events.push({ kind: "batch", file, batch, bytes, filterError: match === true ? undefined : match });
+          if (match === undefined) continue;
+          events.push({
+            kind: "batch",
+            file,
+            batch,
+            bytes,
+            filterError: typeof match === "bigint" ? undefined : match,
+          });
           const error = isDeep && checkRecords(catalog, decoder, batch, bytes);
           if (error) events.push({ kind: "damage", file, error });
         }
@@ -118,6 +124,7 @@ class PartitionReader {
     }
     // The caller decodes the last records now, so the decoder's findings come after this.
     yield events.splice(0);
+    if (matcher.missesValues()) yield [{ kind: "note", file, note: { kind: "hidden-values" } }];
     if (hasBegun) yield [...findingsOf(decoder, file), { kind: "end", file, totals }];
   }
 

@@ -1,4 +1,5 @@
 import type { Catalog } from "../../core/catalog/index.ts";
+import { formatJson } from "../../core/codec/index.ts";
 import type { StructValue } from "../../core/layout/index.ts";
 import {
   type AnyRecord,
@@ -10,6 +11,7 @@ import {
   METADATA_TOPIC,
   secretsIn,
 } from "../../core/protocol/index.ts";
+import { encodeUtf8 } from "../../core/wire/index.ts";
 
 /** What is shown in place of a record's key and value. */
 interface DecodedRecord {
@@ -52,6 +54,24 @@ export class RecordDecoder {
     if (!json) this.unknownOffset ??= offset;
     else if (json.value?.error) this.malformed ??= { offset, reason: String(json.value.error) };
     return topic === METADATA_TOPIC ? this.#hide(json) : (json ?? this.#decodeSecretMetadata(key, value));
+  }
+
+  /** Whether the next record can be metadata, whatever its bytes are. */
+  get mayBeMetadata(): boolean {
+    return (this.topic ?? METADATA_TOPIC) === METADATA_TOPIC;
+  }
+
+  /** Returns the value of a metadata record by its schema; undefined for any other record. */
+  decodeMetadata(record: AnyRecord): unknown {
+    // Of Kafka's own records, only metadata has no key.
+    const decoded = record.key && !this.mayBeMetadata ? undefined : this.decode(record);
+    return decoded?.key === null ? decoded.value : undefined;
+  }
+
+  /** Turns a metadata record into the JSON that `kwire log` prints. Search that, so you can't confirm a guessed password. */
+  show(record: AnyRecord): AnyRecord {
+    const value = this.decodeMetadata(record);
+    return value === undefined ? record : { ...record, key: null, value: encodeUtf8(formatJson(value)) };
   }
 
   /** Metadata without a secret stays as it is, because a user's value of four bytes can fit by chance. */

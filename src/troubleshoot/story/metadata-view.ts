@@ -4,10 +4,8 @@ import { type AnyRecord, METADATA_TOPIC } from "../../core/protocol/index.ts";
 import { encodeUtf8 } from "../../core/wire/index.ts";
 import type { RecordSearch } from "../../traffic/analysis/index.ts";
 import type { ExchangeRow } from "../../traffic/dissect/index.ts";
-import { RecordDecoder } from "../../traffic/log/index.ts";
+import { noteText, RecordDecoder } from "../../traffic/log/index.ts";
 
-const HIDDEN_NOTE =
-  "Values in the metadata log that may be secrets are hidden, and aren't searched. To include them, run kwire with --show-secrets.";
 const SNAPSHOT_NOTE = "Records in snapshots of the metadata log are left out. To read a snapshot, use kwire log.";
 
 /**
@@ -25,7 +23,8 @@ export class MetadataView {
   /** Returns sentences about what has been left out so far. A search by key alone misses nothing in hidden values. */
   describeGaps({ key, contains }: RecordSearch): string[] {
     const missesValues = this.#decoder.hasHidden && !(key?.length && !contains?.length);
-    return [missesValues && HIDDEN_NOTE, this.#hasSnapshot && SNAPSHOT_NOTE].filter((gap) => gap !== false);
+    const hiddenNote = missesValues && noteText({ kind: "hidden-values" });
+    return [hiddenNote, this.#hasSnapshot && SNAPSHOT_NOTE].filter((gap) => gap !== false);
   }
 
   /** Notes a snapshot. Its pieces can end inside a batch, and its records have no offsets in the log. */
@@ -37,8 +36,7 @@ export class MetadataView {
   readonly show = (record: AnyRecord, topic: string | undefined): AnyRecord => {
     if (topic !== METADATA_TOPIC) return record;
     const { control } = record;
-    const decoded = control ?? this.#decoder.decode(record);
-    if (!decoded) return record;
-    return { ...record, key: control ? encodeUtf8(control.type) : null, value: encodeUtf8(formatJson(decoded.value)) };
+    if (!control) return this.#decoder.show(record);
+    return { ...record, key: encodeUtf8(control.type), value: encodeUtf8(formatJson(control.value)) };
   };
 }

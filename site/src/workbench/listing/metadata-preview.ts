@@ -1,5 +1,5 @@
 import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
-import { type AnyRecord, METADATA_TOPIC } from "../../../../src/core/protocol/index.ts";
+import type { AnyRecord } from "../../../../src/core/protocol/index.ts";
 import { escapeHidden } from "../../../../src/core/text/index.ts";
 import { RecordDecoder } from "../../../../src/traffic/log/index.ts";
 
@@ -18,10 +18,8 @@ export function createMetadataPreview(): (record: AnyRecord) => string | undefin
   const decoder = new RecordDecoder(defaultCatalog(), undefined);
   const topicNames = new Map<string | undefined, string | undefined>();
   return (record) => {
-    // Of Kafka's own records, only metadata has no key.
-    if (record.key && (decoder.topic ?? METADATA_TOPIC) !== METADATA_TOPIC) return undefined;
-    const { key, value } = decoder.decode(record) ?? {};
-    if (key !== null) return undefined;
+    const value = decoder.decodeMetadata(record);
+    if (value === undefined) return undefined;
     if (typeof value !== "object") return "unknown record";
     const { name: type, data } = value as MetadataValue;
     if (type === "TopicRecord") topicNames.set(data.topicId, data.name);

@@ -5,6 +5,7 @@ import {
   type LogFilter,
   type LogMatcher,
   logMatcher,
+  noteText,
   parseProducerId,
   readPartition,
 } from "../../../../src/traffic/log/index.ts";
@@ -26,14 +27,24 @@ export interface BatchQuery {
 export interface FoundBatches extends SearchGaps {
   /** For each clause, the batches with a record that matches it. */
   matches: Chosen[];
+  /** For each batch, the offset from which its records match the last wanted clause that it meets; otherwise 0. */
+  offsets: BigInt64Array;
 }
 
-/** Returns the search for the batches of a segment, which reads it again as `kwire log` does. Load the codecs first. */
-export function segmentSearch(file: File, payloads: PayloadSchemas | undefined): Search<BatchQuery, FoundBatches> {
+/**
+ * Returns the search for the batches of a segment, which reads it again as `kwire log` does. Load the codecs first.
+ * @param showSecrets whether to search the values that `kwire log` hides by default
+ */
+export function segmentSearch(
+  file: File,
+  payloads: PayloadSchemas | undefined,
+  showSecrets = false,
+): Search<BatchQuery, FoundBatches> {
   return async ({ clauses, batchCount }, onProgress, signal) => {
     const catalog = defaultCatalog();
     const filters = clauses.map((clause) => ({ ...logFilterOf(clause), payloads }));
-    const found: FoundBatches = { matches: clauses.map(() => new Uint8Array(batchCount)), unreadCount: 0 };
+    const matches = clauses.map(() => new Uint8Array(batchCount));
+    const found: FoundBatches = { matches, offsets: new BigInt64Array(batchCount), unreadCount: 0 };
     const onUndecoded = (): void => {
       found.hasUndecoded = true;
     };
@@ -45,18 +56,24 @@ export function segmentSearch(file: File, payloads: PayloadSchemas | undefined):
         yield new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer());
       }
     }
-    for await (const events of readPartition([segmentFileOf(file.name, () => file.size, chunks)], { catalog })) {
+    const segment = segmentFileOf(file.name, () => file.size, chunks);
+    for await (const events of readPartition([segment], { catalog, showSecrets })) {
       for (const event of events) {
         if (event.kind === "begin")
           matchers = filters.map((filter) => logMatcher(filter, catalog, event.decoder, onUndecoded));
         if (event.kind !== "batch" || index === batchCount) continue;
         const results = matchers.map((matcher) => matcher.batch(event.batch, event.bytes));
-        for (const [i, result] of results.entries()) found.matches[i]![index] = Number(result === true);
-        if (results.some((result) => typeof result !== "boolean")) found.unreadCount++;
+        for (const [i, result] of results.entries()) {
+          if (typeof result !== "bigint") continue;
+          matches[i]![index] = 1;
+          if (!clauses[i]!.isExcluded) found.offsets[index] = result;
+        }
+        if (results.some((result) => result instanceof Error)) found.unreadCount++;
         index++;
       }
       if (signal.aborted || index === batchCount) break;
     }
+    if (matchers.some((matcher) => matcher.missesValues())) found.metadataGaps = [noteText({ kind: "hidden-values" })];
     return found;
   };
 }

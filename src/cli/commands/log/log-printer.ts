@@ -42,7 +42,14 @@ export interface LogFlags extends LogFilter {
 }
 
 /** A folder can have thousands of these notes, so only the first of each kind is printed, at the end. */
-const ROUTINE: readonly LogNote["kind"][] = ["gone", "skipped", "remote-index", "unfinished-index", "unusual-index"];
+const ROUTINE: readonly LogNote["kind"][] = [
+  "gone",
+  "skipped",
+  "remote-index",
+  "unfinished-index",
+  "unusual-index",
+  "hidden-values",
+];
 
 /** The result of a folder comes first, unless it would hold back more lines, or wait for more bytes, than this. */
 const MAX_HELD_LINES = 10_000;

@@ -25,7 +25,7 @@ With a filter, the output is the batches that have a matching record. --offset a
 
 Keys and values of Kafka's own topics are decoded, also in a segment that was copied to another folder. There, --key also
 finds a name in the key.
-Values in __cluster_metadata that may be secrets are hidden.
+Values in __cluster_metadata that may be secrets are hidden, and aren't searched.
 
 Examples:
   kwire log kafka-logs                                  all segments, and what is wrong with them
