@@ -7,7 +7,7 @@ import { fromHex } from "../../../src/core/wire/index.ts";
 import { readRecordsVectors } from "./vectors.ts";
 
 await loadCodecs();
-const encodeValue = (byte: number) => encodeBatch({ records: [{ value: Uint8Array.of(byte) }] });
+const encodeValue = (byte: number) => encodeBatch({ records: [{ timestamp: -1, value: Uint8Array.of(byte) }] });
 
 test.each(readRecordsVectors().filter(({ id }) => id.startsWith("v2/")))(
   "copies of Kafka's $id lose nothing",

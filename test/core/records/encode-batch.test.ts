@@ -2,9 +2,11 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { WireError } from "../../../src/core/error/index.ts";
+import { recordsAsJson } from "../../../src/core/protocol/index.ts";
 import {
   assignOffsets,
   encodeBatch,
+  encodeBatchInto,
   encodeMessageSet,
   iterateRecords,
   type NewBatch,
@@ -168,6 +170,26 @@ describe("a batch that was read", () => {
 
   test("is written as it was", () => {
     expect(toHex(encodeBatch(batch!))).toBe(vector("v2/none/create/3"));
+  });
+
+  test.each([
+    ["v2/none/create/3", 17],
+    ["v1/gzip/create/3", 12],
+  ])("is refused with a wrong CRC: %s", (id, crcAt) => {
+    const bytes = fromHex(vector(id))!;
+    const [damaged] = readBatches(bytes.with(crcAt, bytes[crcAt]! ^ 1)).batches;
+    expect(() => encodeBatch(damaged!)).toThrow("crc: the CRC is wrong");
+    expect(() => encodeBatch({ ...damaged!, records: [NONE] })).toThrow("crc: the CRC is wrong");
+    expect(() => encodeBatchInto(damaged!, new Uint8Array(999))).toThrow("crc: the CRC is wrong");
+  });
+
+  test("gets a correct CRC if you say that it's valid, or if its JSON has no raw bytes", () => {
+    const hex = vector("v2/none/create/3");
+    const bytes = fromHex(hex)!.fill(0, 17, 21);
+    expect(toHex(encodeBatch({ ...readBatches(bytes).batches[0]!, valid: true }))).toBe(hex);
+    const [{ raw: _, ...json }] = recordsAsJson().write(bytes) as [{ raw: string; valid: boolean }];
+    expect(json.valid).toBe(false);
+    expect(toHex(recordsAsJson().read([json], "records"))).toBe(hex);
   });
 
   test("is refused at another base offset, because its records keep their offsets", () => {
