@@ -94,10 +94,8 @@ export function logMatcher(
     batch({ baseOffset, lastOffset, producerId, control }, bytes) {
       if (!overlaps(baseOffset, lastOffset)) return undefined;
       if (producer && !producer.includes(producerId)) return undefined;
-      if (!isInTime && !isKey && !hasText) {
-        const first = offsetSpanOf({ offset: offset?.filter(({ last }) => last >= baseOffset) })?.first ?? baseOffset;
-        return first > baseOffset ? first : baseOffset;
-      }
+      if (!isInTime && !isKey && !hasText)
+        return offsetSpanOf({ offset: offset?.filter(({ last }) => last >= baseOffset) })?.first ?? baseOffset;
       // The screen looks at the stored bytes, so it would give away what is hidden.
       if (!control && !decoder.mayBeMetadata && !mayHaveText(bytes)) return undefined;
       let first: bigint | undefined;

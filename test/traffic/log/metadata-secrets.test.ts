@@ -34,6 +34,17 @@ describe.each([
     expect((await kwire([...args, "--show-secrets"])).stdout).toContain('"value":"hunter2"');
   });
 
+  test("can't be confirmed with --contains", async () => {
+    const args = ["log", write(), "--contains"];
+    const right = await kwire([...args, "hunter2"]);
+    expect(right).toEqual(await kwire([...args, "hunter3"]));
+    expect(right.stdout).toBe("");
+    expect(right.stderr).toContain("are hidden, and aren't searched");
+    const shown = await kwire([...args, "hunter2", "--show-secrets"]);
+    expect(shown.stderr).toContain("1 batch matches");
+    expect(shown.stderr).not.toContain("aren't searched");
+  });
+
   test("is hidden with --tree", async () => {
     const args = ["log", write(), "--tree", "2"];
     expect((await kwire(args)).stdout).toMatch(/^.*\nThis batch may contain secrets.*\n$/);
@@ -56,4 +67,20 @@ test("a user's records stay as they are, even next to metadata", async () => {
   const shown = JSON.parse(stdout).records.map(({ value }: { value: unknown }) => value);
   expect(shown).toEqual([...values, expect.objectContaining({ name: "ConfigRecord" }), ...values, PASSWORD_RECORD]);
   expect([code, stderr]).toEqual([0, expect.not.stringMatching(/schema|Decoded as/)]);
+});
+
+test.each([
+  ["--contains", "hunter2", "\x02hunter2"],
+  ["--key", "hunter2", ["hunter2", "\x02"]],
+] as const)("%s doesn't find %s in metadata that can't be decoded", async (flag, text, record) => {
+  const args = ["log", writeSegment("__cluster_metadata-0", [batchOf([record])]), flag];
+  const right = await kwire([...args, text]);
+  expect(right).toEqual(await kwire([...args, "hunter3"]));
+  expect(right.stderr).toContain("No batch matches");
+  expect((await kwire([...args, text, "--show-secrets"])).stderr).toContain("1 batch matches");
+});
+
+test.each(["ssl.key.password", "ConfigRecord"])("--contains finds %s next to a hidden value", async (text) => {
+  const { stderr } = await kwire(["log", writeSegment("copy", [batchOf([PASSWORD_RECORD])]), "--contains", text]);
+  expect(stderr).toContain("1 batch matches");
 });
