@@ -67,6 +67,7 @@ test.each([
   ["offset=10- t1", ["--offset", "10-", "--contains", "t1"], ORDERS],
   ["since=22:40:16", ["--since", "22:40:16"], ORDERS],
   ['"value 9"', ["--contains", "value 9"], GZIP],
+  ["value 9", ["--contains", "value 9"], GZIP],
   ["producer=8", ["--producer", "8"], TRANSACTIONS],
   ["key=java-txn", ["--key", "java-txn"], OFFSETS],
 ])("in a segment, %s finds the batches of kwire log %j", async (text, flags, path) => {
@@ -153,5 +154,6 @@ test.each([
 test("a word after a key without quotes gets advice", () => {
   expect(quoteAdviceOn(termsIn("key=Jane Doe"))).toEqual([expect.stringContaining('type key="Jane Doe"')]);
   expect(quoteAdviceOn(termsIn('key={"id": 1}'))).toEqual([expect.stringContaining(`type key='{"id": 1}'`)]);
+  expect(quoteAdviceOn(termsIn(`key=it's  x"`))).toEqual([expect.stringContaining(`type key="it's  x\\""`)]);
   expect(quoteAdviceOn(termsIn('key="Jane" Doe key=k1 topic=a b'))).toEqual([]);
 });

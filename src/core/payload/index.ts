@@ -18,4 +18,5 @@ export {
 } from "./schema-id.ts";
 export type { RegistrySchema as SchemaSource } from "./schema-source.ts";
 export { type PayloadSchemaFile, PayloadSchemas } from "./schemas.ts";
+export { quote } from "./text.ts";
 export { topicIn } from "./topic-in.ts";

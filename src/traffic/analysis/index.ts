@@ -30,7 +30,7 @@ export {
   publish,
   readCapture,
 } from "./read-capture.ts";
-export { type RecordSearch, recordMatcher } from "./record-matcher.ts";
+export { type RecordSearch, recordMatcher, shownKey } from "./record-matcher.ts";
 export { summaryOf } from "./row-summary.ts";
 export { apiTitle, delayText, problemsOf, shownTopics, someOf, warningsOf } from "./row-text.ts";
 export { openSource, type Source } from "./source.ts";

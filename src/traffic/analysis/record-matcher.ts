@@ -2,11 +2,12 @@ import {
   decodePayload,
   inTopic,
   type PayloadSchemas,
+  quote,
   type RecordContent,
   type Side,
   schemaIdOf,
 } from "../../core/payload/index.ts";
-import { encodeUtf8, fromHex, includesBytes, isSameBytes } from "../../core/wire/index.ts";
+import { decodeUtf8, encodeUtf8, fromHex, includesBytes, isSameBytes, toHex } from "../../core/wire/index.ts";
 
 /** What a record must have. Both must match. A list matches if one of its values does. */
 export interface RecordSearch {
@@ -60,6 +61,20 @@ function keyMatcher(text: string, decode: Decoder, hasSchemas: boolean): Matcher
     const json = decode(inTopic(record, topic), "key");
     return json === text || json === asJson;
   };
+}
+
+/**
+ * Writes a key on one line, in a form that a search finds: decoded with its schema, as its text, or as hex. Text is a JSON
+ * string if a part of it would be invisible. Returns undefined for null.
+ */
+export function shownKey(record: RecordContent, payloads?: PayloadSchemas): string | undefined {
+  const { key } = record;
+  if (key === null) return undefined;
+  const { json, format } = (schemaIdOf(record, "key") !== undefined && decodePayload(record, "key", payloads)) || {};
+  if (json !== undefined && !(format === "json" && startsText(key[0]!))) return json;
+  const { text, broken } = decodeUtf8(key);
+  if (broken || /[^\P{Cc}\t\n\r]/u.test(text)) return `0x${toHex(key)}`;
+  return /^$|^\s|\s$|[\p{Cc}\p{Bidi_Control}\u2028\u2029\ufeff]/u.test(text) ? quote(text) : text;
 }
 
 /** Whether a key with this first byte looks like text. Most in Avro or Protobuf begin with a control character. */

@@ -2,10 +2,11 @@
 import { readFileSync } from "node:fs";
 import type { BrowserContextOptions, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { encodeBatch } from "../../../src/core/records/index.ts";
+import { loadCodecs } from "../../../src/core/compression/index.ts";
+import { encodeBatch, encodeMessageSet } from "../../../src/core/records/index.ts";
 import { readData } from "../../traffic/dissect/data.ts";
 import { axeViolations } from "./axe.ts";
-import { open, useSite } from "./open-site.ts";
+import { isInView, open, useSite } from "./open-site.ts";
 
 useSite();
 
@@ -140,6 +141,28 @@ test("a segment opens at the batch with a wrong CRC", async () => {
   await shows(page, ".entry h2", "Offsets 2 to 4");
   await shows(page, ".entry .tree .lit", "crc");
 });
+
+test.each([
+  ["a batch", encodeBatch],
+  ["a compressed message", (batch) => encodeMessageSet({ ...batch, magic: 1, compression: "gzip" })],
+] satisfies [string, (batch: { records: { value: string }[] }) => Uint8Array][])(
+  "a search marks its record in %s",
+  async (_, encode) => {
+    await loadCodecs();
+    const records = Array.from({ length: 400 }, (_, offset) => ({ timestamp: 1, value: `red pear ${offset}!` }));
+    const page = await dropped(encode({ records }));
+    for (const [typed, offset] of [
+      ["offset=4", 4],
+      ["pear 377!", 377],
+      ["offset=0", 0],
+      ["25", 25],
+    ] as const) {
+      await page.fill(FILTER, typed);
+      await shows(page, ".values [aria-selected=true]", `pear ${offset}!`);
+      expect(await isInView(page, ".values [aria-selected=true]")).toBe(true);
+    }
+  },
+);
 
 test("a long list draws only the rows in sight", async () => {
   const page = await dropped(Buffer.concat(Array(10_000).fill(segment("java-txn-0"))));

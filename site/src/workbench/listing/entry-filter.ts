@@ -1,8 +1,8 @@
 import { amountOf } from "../../../../src/core/text/index.ts";
 import { make } from "../dom.ts";
 import { Status } from "../status.ts";
-import type { Chosen, EntryFinder } from "./entry-finder.ts";
-import type { Listing } from "./listing.ts";
+import { type Chosen, type EntryFinder, numberIn } from "./entry-finder.ts";
+import type { Entry, Listing } from "./listing.ts";
 import { remarkOnError, remarksOnGaps, type Search } from "./search.ts";
 import type { BatchQuery, FoundBatches } from "./search-segment.ts";
 import { type Clause, clausesOf, quoteAdviceOn, termsIn } from "./typed-filter.ts";
@@ -75,6 +75,13 @@ export class EntryFilter {
     } catch (error) {
       return failure(remarkOnError(error));
     }
+  }
+
+  /** Returns the offset from which the records of a batch match. Undefined if no records were searched. */
+  offsetIn({ number, start, length }: Entry): bigint | undefined {
+    const found = this.#inRecords?.offsets[number - 1];
+    const typed = numberIn(this.#clauses.find(({ word, isExcluded }) => word && !isExcluded)?.word ?? "") ?? -1;
+    return found !== undefined && typed >= start && typed < start + length ? BigInt(typed) : found;
   }
 
   /** Stops a search. */

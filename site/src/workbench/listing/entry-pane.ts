@@ -1,5 +1,6 @@
 import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
-import { RECORD } from "../../../../src/core/records/index.ts";
+import { readRecords } from "../../../../src/core/protocol/index.ts";
+import { MESSAGE, RECORD } from "../../../../src/core/records/index.ts";
 import { amountOf } from "../../../../src/core/text/index.ts";
 import { idOf, openDoc, placesIn, rootOf, type View } from "../../../../src/inspect/edit/index.ts";
 import { nameOf } from "../../../../src/inspect/render/index.ts";
@@ -63,7 +64,13 @@ export class EntryPane {
     if (this.#message.element.isConnected) this.#message.reveal();
   }
 
-  show(entry: Entry, messages: readonly EntryMessage[], { marked, isFollowed, open }: PanePlace): void {
+  /** @param offset in a batch, selects the first record from this offset on */
+  show(
+    entry: Entry,
+    messages: readonly EntryMessage[],
+    { marked, isFollowed, open }: PanePlace,
+    offset?: bigint,
+  ): void {
     const pane = this.#message;
     const found =
       marked &&
@@ -76,7 +83,7 @@ export class EntryPane {
     this.#marked = marked;
     const showMessage = (index: number, place?: MessagePlace): void => {
       const select = (view: View): string | undefined =>
-        index === found?.message ? idOf(found.place) : firstField(view, entry);
+        index === found?.message ? idOf(found.place) : (valueFrom(view, offset) ?? firstField(view, entry));
       this.#open = index;
       pane.show(messages[index]!, `message ${entry.number} ${index}`, select, place);
     };
@@ -133,6 +140,22 @@ function problemText({ problems, hasFailed, row }: Entry): HTMLElement {
     );
   text.append(make("b", {}, problems.slice(error ? 1 : 0).join(", ")));
   return text;
+}
+
+/** Returns the ID of the value of a batch's first record from an offset on. */
+function valueFrom(view: View, offset: bigint | undefined): string | undefined {
+  if (!offset || view.error || view.findings.length > 0) return undefined;
+  let before = 0;
+  readRecords(catalog, view.doc.bytes, (record) => {
+    if (record.offset < offset) before++;
+  });
+  for (const place of placesIn(rootOf(view))) {
+    const { of, notes } = place.node;
+    // In magic 0 and 1, the value of a compressed message has the records.
+    const isValue = of === RECORD.value || (of === MESSAGE.value && !notes?.inner);
+    if (isValue && before-- === 0) return idOf(place);
+  }
+  return undefined;
 }
 
 /** Returns the ID of the field to look at first: the error code, or the value of the first record. */

@@ -2,6 +2,7 @@ import { KwireError } from "../../../../src/core/error/index.ts";
 import type { AnyRecord } from "../../../../src/core/protocol/index.ts";
 import { escapedText, iterateRecords, readBatches, textFlawOf } from "../../../../src/core/records/index.ts";
 import { amountOf } from "../../../../src/core/text/index.ts";
+import { shownKey } from "../../../../src/traffic/analysis/index.ts";
 import type { SegmentBatch } from "../../../../src/traffic/log/index.ts";
 import { createMetadataPreview } from "./metadata-preview.ts";
 
@@ -64,7 +65,8 @@ function bytesText(bytes: Uint8Array | null, isKey = false): string {
   if (bytes === null) return "null";
   let text = decoder.decode(bytes.subarray(0, VALUE_BYTES)).replace(/[\t\r\n]/g, " ");
   if (bytes.length > VALUE_BYTES) text = `${text.replace(/\ufffd$/, "")}…`;
-  if (!/[\p{Cc}\p{Bidi_Control}\ufffd]/u.test(text)) return text || '""';
+  if (!/[\p{Cc}\p{Bidi_Control}\ufffd]/u.test(text))
+    return isKey && bytes.length <= VALUE_BYTES ? shownKey({ key: bytes, value: null, headers: [] })! : text || '""';
   if (textFlawOf(bytes)) {
     const start = escapedText(bytes.subarray(0, VALUE_BYTES)).replace(/[\p{Cc}\p{Bidi_Control}]/gu, " ");
     return bytes.length > VALUE_BYTES ? `${start}…` : start;

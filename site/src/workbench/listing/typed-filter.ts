@@ -6,10 +6,12 @@ export interface Term {
   text: string;
   /** Undefined for a word. */
   name: string | undefined;
-  /** Without its quotes. */
+  /** Without its quotes and escapes. */
   value: string;
   /** Whether it has a minus before it. */
   isExcluded: boolean;
+  /** The spaces before it. */
+  gap: string;
 }
 
 /** The values of the filters that a list can know. */
@@ -35,20 +37,29 @@ const NAMES = {
   batches: ["key", "offset", "since", "until", "producer"],
 };
 /** Quotes only count around a whole word or value, so JSON such as `"n":60` stays as it is. */
-const TERM = /(?=\S)(-(?=\S))?(?:([a-z][\w-]*)=)?(?:"([^"]*)"(?!\S)|'([^']*)'(?!\S)|(\S*))/gi;
+const TERM = /(?=\S)(-(?=\S))?(?:([a-z][\w-]*)=)?(?:"((?:[^"\\]|\\.)*)"(?!\S)|'([^']*)'(?!\S)|(\S*))/gi;
+const ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/g;
 
-/** Splits the text of a filter box. */
+/** Splits the text of a filter box. Double quotes take the escapes of JSON, and single quotes take none. */
 export function termsIn(typed: string): Term[] {
-  return Array.from(typed.matchAll(TERM), ([text, minus, name, double, single, plain]) => ({
+  return Array.from(typed.matchAll(TERM), ({ 0: text, 1: minus, 2: name, 3: double, 4: single, 5: plain, index }) => ({
     text,
     name: FILTERS.find(({ key }) => key === name)?.word ?? name,
-    value: double ?? single ?? plain!,
+    value: double?.replace(ESCAPE, (code) => JSON.parse(`"${code}"`)) ?? single ?? plain!,
     isExcluded: minus !== undefined,
+    gap: typed.slice(typed.slice(0, index).trimEnd().length, index),
   }));
+}
+
+/** Returns the one text that words make in a search of records. It keeps its quotes unless they are around all of it. */
+export function textOf(words: readonly Term[]): string {
+  if (words.length === 1 && !words[0]!.isExcluded) return words[0]!.value;
+  return words.map(({ gap, text }, i) => (i === 0 ? text : gap + text)).join("");
 }
 
 /**
  * Returns the conditions that the terms make: first the wanted filters, then each word and each excluded filter.
+ * For batches, the wanted words are one text, as in `kwire log --contains`.
  * @throws Error with sentences for the page, if a filter doesn't apply to the list
  */
 export function clausesOf(terms: readonly Term[], list: keyof typeof NAMES): Clause[] {
@@ -60,7 +71,12 @@ export function clausesOf(terms: readonly Term[], list: keyof typeof NAMES): Cla
   }
   const wanted = terms.filter(({ name, isExcluded }) => name !== undefined && !isExcluded);
   const filter = filterOf(wanted);
-  const others = terms
+  const words = list === "batches" ? terms.filter(({ name, isExcluded }) => name === undefined && !isExcluded) : [];
+  const joined =
+    words.length > 1
+      ? [{ ...words[0]!, value: textOf(words) }, ...terms.filter((term) => !words.includes(term))]
+      : terms;
+  const others = joined
     .filter((term) => !wanted.includes(term) && term.value !== "" && term.text !== "-")
     .map((term) => ({
       filter: term.isExcluded ? filterOf([term]) : filter,
@@ -76,8 +92,8 @@ export function quoteAdviceOn(terms: readonly Term[]): string[] {
     const next = terms[i + 1];
     const mayHaveSpaces = name === "key" || name === "group" || name === "client-id";
     if (!mayHaveSpaces || !next || next.text !== next.value || !text.endsWith(`=${value}`)) return [];
-    const whole = `${value} ${next.value}`;
-    const quoted = whole.includes('"') ? `'${whole}'` : `"${whole}"`;
+    const whole = value + next.gap + next.value;
+    const quoted = /["\\]/.test(whole) && !whole.includes("'") ? `'${whole}'` : JSON.stringify(whole);
     return `Searched for ${text} and the text "${next.value}". For a value with spaces, type ${name}=${quoted}.`;
   });
 }

@@ -1,5 +1,6 @@
 import { payloadLines, type Side } from "../../../../../src/core/payload/index.ts";
 import { grouped } from "../../../../../src/core/text/index.ts";
+import { shownKey } from "../../../../../src/traffic/analysis/index.ts";
 import type { RecordStory } from "../../../../../src/troubleshoot/story/index.ts";
 import { make } from "../../dom.ts";
 import { pageSchemas } from "../../schemas/page-schemas.ts";
@@ -32,6 +33,8 @@ function previewOf(record: RecordStory, side: Side): string {
   if (bytes.length > MAX_PREVIEW_BYTES) return `${grouped(bytes.length)} bytes`;
   const fields = ownRecordJson(record, side);
   if (fields !== undefined) return fields.slice(0, PREVIEW_LENGTH);
+  const key = side === "key" ? shownKey(record, pageSchemas.payloads) : undefined;
+  if (key !== undefined) return key.length > PREVIEW_LENGTH ? `${key.slice(0, PREVIEW_LENGTH)}…` : key;
   let preview = "";
   for (const { text } of payloadLines(record, side, pageSchemas.payloads)!.lines) {
     preview += preview === "" || /[{[]$/.test(preview) || /^[}\]]/.test(text) ? text : ` ${text}`;

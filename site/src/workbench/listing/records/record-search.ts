@@ -1,7 +1,7 @@
 import type { RecordQuery, RecordStory, Unsearched } from "../../../../../src/troubleshoot/story/index.ts";
 import type { Scope } from "../scope.ts";
 import type { Search, SearchGaps } from "../search.ts";
-import { clausesOf, termsIn } from "../typed-filter.ts";
+import { clausesOf, termsIn, textOf } from "../typed-filter.ts";
 
 /** The result of a search. It is plain data. */
 export interface FoundRecords extends SearchGaps {
@@ -16,7 +16,7 @@ export interface FoundRecords extends SearchGaps {
 export type SearchRecords = Search<RecordQuery, FoundRecords>;
 
 /**
- * Reads the text of the search box. Its words are one text, which keeps its quotes unless they are around all of it.
+ * Reads the text of the search box. Its words are one text.
  * @throws Error with sentences for the page, if a filter can't be used
  */
 export function recordQueryOf(text: string, scope: Scope): RecordQuery {
@@ -29,8 +29,7 @@ export function recordQueryOf(text: string, scope: Scope): RecordQuery {
   if (clauses.some(({ isExcluded }) => isExcluded))
     throw new Error("A search of records can't exclude a filter with a minus.");
   const query: RecordQuery = { ...clauses[0]?.filter, scope: filterOf(scope) };
-  const isAlone = words.length === 1 && !words[0]!.isExcluded;
-  const contained = isAlone ? words[0]!.value : words.map((word) => word.text).join(" ");
+  const contained = textOf(words);
   if (contained !== "") query.contains = [contained];
   // A record that you ask for by its place is shown, whoever got it.
   const hasPlace = (query.topic ?? query.offset ?? scope.topic) !== undefined;
