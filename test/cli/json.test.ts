@@ -71,7 +71,9 @@ describe("decode --json", () => {
   );
 
   test("what is edited in it is written, also inside compressed records", async () => {
-    const records = toHex(encodeBatch({ compression: "lz4", records: [{ key: null, value: text("before") }] }));
+    const records = toHex(
+      encodeBatch({ baseTimestamp: -1, compression: "lz4", records: [{ key: null, value: text("before") }] }),
+    );
     const { stdout } = await kwire([...DECODE, "--json"], fetchResponse(records));
     const json = JSON.parse(stdout);
     const batchOf = (message: typeof json) => message.response.responses[0].partitions[0].records[0];

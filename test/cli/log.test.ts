@@ -358,7 +358,10 @@ test.each([
   ["a later value that looks like a NoOpRecord stays as it is", ["text", "\x01\x14\0\0"], "\x01\x14\0\0"],
   ["after a NoOpRecord at the start, a damaged value is hidden", ["\x01\x14\0\0", "password"], "[hidden]"],
 ])("%s", async (_, values, expected) => {
-  const batch = encodeBatch({ records: values.map((text) => ({ key: null, value: encodeUtf8(text) })) });
+  const batch = encodeBatch({
+    baseTimestamp: -1,
+    records: values.map((text) => ({ key: null, value: encodeUtf8(text) })),
+  });
   const { stdout } = await kwire(["log", "-", "--records", "--ndjson"], batch);
   expect(JSON.parse(stdout).records[1].value).toBe(expected);
 });

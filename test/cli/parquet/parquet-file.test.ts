@@ -95,7 +95,7 @@ test("a record says how its transaction ended", async () => {
 
 async function tableOf(records: NewRecord[]): Promise<Record<string, unknown>[]> {
   const folder = newFolder();
-  writeFileSync(join(folder, "a.log"), encodeBatch({ records }));
+  writeFileSync(join(folder, "a.log"), encodeBatch({ baseTimestamp: -1, records }));
   await kwire(["log", join(folder, "a.log"), "--parquet", join(folder, "t")]);
   return readParquet(readFileSync(join(folder, "t", readdirSync(join(folder, "t"))[0]!)));
 }

@@ -95,7 +95,7 @@ test("a broker without Metadata or topics gets the checks that don't need them",
 });
 
 test("a missing error code comes before a fault in the records", async () => {
-  const records = encodeBatch({ records: [{ key: null, value: Uint8Array.of(1) }] });
+  const records = encodeBatch({ baseTimestamp: -1, records: [{ key: null, value: Uint8Array.of(1) }] });
   records[records.length - 2]! ^= 1;
   using broker = await startFirstBroker({ errorCode: 0, records });
   expect(await checksOf(broker.to, "*/fetch-unknown-topic-id")).toMatchObject([

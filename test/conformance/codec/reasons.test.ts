@@ -45,6 +45,7 @@ const reads =
   });
 const rebatch = (changes: object) => (bytes: Uint8Array) =>
   encodeBatch({
+    baseTimestamp: -1,
     records: readBatches(bytes).batches[0]!.records!.map(({ key, value }) => ({ key, value, ...changes })),
   });
 

@@ -28,7 +28,7 @@ export function generateLog(random: () => number): { partition: Partition; fetch
       if (type === 0) abortedTransactions.unshift({ producerId, firstOffset: opened });
       openTransactions.delete(producerId);
       const marker = { offset: takeOffset(), key: Uint8Array.of(0, 0, 0, type), value: new Uint8Array(6) };
-      return encodeBatch({ ...producer, control: true, records: [marker] });
+      return encodeBatch({ ...producer, baseTimestamp: -1, control: true, records: [marker] });
     }
     const baseOffset = offset + 1n;
     const records = Array.from({ length: below(7) }, () => ({

@@ -87,7 +87,13 @@ async function replicateLeaderChange(epoch: number, version: 0 | 1): Promise<big
   const voters = [{ voterId: 2 }, { voterId: 3 }];
   const key = message("ControlRecordTypeSchema", 0).encode({ type: LEADER_CHANGE });
   const value = message("LeaderChangeMessage", version).encode({ leaderId: 2, voters, grantingVoters: voters });
-  const records = encodeBatch({ baseOffset, partitionLeaderEpoch: epoch, control: true, records: [{ key, value }] });
+  const records = encodeBatch({
+    baseTimestamp: -1,
+    baseOffset,
+    partitionLeaderEpoch: epoch,
+    control: true,
+    records: [{ key, value }],
+  });
   const partition = { highWatermark: -1n, currentLeader: { leaderId: 2, leaderEpoch: epoch }, records };
   fetch.respond({ responses: [{ topicId: METADATA_TOPIC_ID, partitions: [partition] }] });
   return baseOffset;

@@ -234,6 +234,7 @@ export const CHANGES: readonly Change[] = [
     const { producerId, producerEpoch } = await initProducer(name);
     const producer = { producerId, producerEpoch };
     const records = encodeBatch({
+      baseTimestamp: -1,
       ...producer,
       baseSequence: 0,
       transactional: true,

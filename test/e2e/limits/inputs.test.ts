@@ -46,7 +46,7 @@ const texts = [
 function bombs(): Uint8Array[] {
   const zeros = new Uint8Array(24 << 20);
   return (["gzip", "snappy", "lz4", "zstd"] as const).map((compression) =>
-    encodeBatch({ compression, records: [{ key: null, value: zeros }] }),
+    encodeBatch({ baseTimestamp: -1, compression, records: [{ key: null, value: zeros }] }),
   );
 }
 

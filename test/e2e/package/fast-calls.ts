@@ -34,7 +34,7 @@ export async function runFastCalls({ batches, texts }: { batches: string[]; text
   const memory = new Uint8Array(1 << 16);
   const records = texts.map((text) => ({ key: text, value: text }));
   const written = (["none", "gzip", "snappy", "lz4", "zstd"] as const).map((compression) =>
-    toHex(encodeBatchInto({ records, compression }, memory).bytes!),
+    toHex(encodeBatchInto({ baseTimestamp: -1, records, compression }, memory).bytes!),
   );
   const damaged = written.map((hex) => fetchDamaged(fromHex(hex)!));
   return {

@@ -273,7 +273,8 @@ describe("structure", () => {
 describe("records", () => {
   const record = (n: number) => ({ key: encodeUtf8(`k${n}`), value: encodeUtf8(`value ${n}`) });
   const batches = (["none", "gzip", "snappy", "lz4", "zstd"] as const).map(
-    (compression) => [compression, encodeBatch({ compression, records: [record(0), record(1)] })] as const,
+    (compression) =>
+      [compression, encodeBatch({ baseTimestamp: -1, compression, records: [record(0), record(1)] })] as const,
   );
 
   function valueIn(view: View, index: number): Uint8Array | null {

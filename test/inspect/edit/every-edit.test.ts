@@ -263,6 +263,7 @@ const batches: (readonly [name: string, bytes: Uint8Array])[] = [
     [
       `control batch of ${compression}`,
       encodeBatch({
+        baseTimestamp: -1,
         compression,
         control: true,
         transactional: true,

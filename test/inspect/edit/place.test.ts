@@ -28,7 +28,7 @@ function idsOf(doc: Doc): string[] {
 describe("IDs stay what they are in old links", () => {
   test("of a frame with compressed records and unknown tagged fields", () => {
     const record = { key: null, value: encodeUtf8("v"), headers: [{ key: "a", value: null }] };
-    const records = encodeBatch({ compression: "gzip", records: [record] });
+    const records = encodeBatch({ baseTimestamp: -1, compression: "gzip", records: [record] });
     const unknownTaggedFields = [9, 10].map((tag) => ({ tag, data: Uint8Array.of(1) }));
     const body = { topicData: [{ name: "t", partitionData: [{ index: 0, records }] }], unknownTaggedFields };
     const api = catalog.api("Produce");

@@ -256,6 +256,9 @@ test("a request log's line becomes bytes again", () => {
 });
 
 test("record batches are recognised", () => {
-  const { verdicts } = explain(catalog, encodeBatch({ records: [{ key: null, value: ascii("hello") }] }));
+  const { verdicts } = explain(
+    catalog,
+    encodeBatch({ baseTimestamp: -1, records: [{ key: null, value: ascii("hello") }] }),
+  );
   expect(verdicts[0]).toMatchObject({ kind: "records", title: "Record batch" });
 });

@@ -19,6 +19,7 @@ const MAIN = fileURLToPath(new URL("../../../src/cli/main.ts", import.meta.url))
 const FIRST = "orders-0/00000000000000000000";
 const DATA = Buffer.from(
   encodeBatch({
+    baseTimestamp: -1,
     transactional: true,
     producerId: 0n,
     producerEpoch: 0,
@@ -88,8 +89,8 @@ describe("with a heap of 128 MiB, and less than 400 MB in all", () => {
 });
 
 test("a batch of more than 16 MiB is read if its CRC is right", async () => {
-  const large = encodeBatch({ records: [{ key: null, value: new Uint8Array(17 << 20) }] });
-  const next = encodeBatch({ baseOffset: 1n, records: [{ key: null, value: null }] });
+  const large = encodeBatch({ baseTimestamp: -1, records: [{ key: null, value: new Uint8Array(17 << 20) }] });
+  const next = encodeBatch({ baseTimestamp: -1, baseOffset: 1n, records: [{ key: null, value: null }] });
   expect(await log(folderWith({ 0: Buffer.concat([large, next]) }))).toEqual({
     code: 0,
     text: expect.stringContaining("2 batches"),

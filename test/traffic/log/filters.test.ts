@@ -94,7 +94,7 @@ describe("a filter doesn't hide damage:", () => {
 
 describe("one offset", () => {
   const batches = Array.from({ length: 10 }, (_, i) =>
-    encodeBatch({ baseOffset: BigInt(100 + i), records: [{ key: null, value: null }] }),
+    encodeBatch({ baseTimestamp: -1, baseOffset: BigInt(100 + i), records: [{ key: null, value: null }] }),
   );
   const SIZE = batches[0]!.length;
   // Reading these would be an error.

@@ -58,7 +58,7 @@ test.each([
 
 test("--tree hides metadata that a wrong bit has made a control batch", async () => {
   const value = Buffer.from("\x01\x04\0\x04\x021\x11ssl.key.password\x08hunter2\0");
-  const batch = encodeBatch({ records: [{ key: null, value }] }).with(22, 0x20);
+  const batch = encodeBatch({ baseTimestamp: -1, records: [{ key: null, value }] }).with(22, 0x20);
   const { text } = await log(folderWith({ [`__cluster_metadata-0/${"0".repeat(20)}.log`]: batch }), "--tree", "0");
   expect(text).toContain("This batch may contain secrets.");
 });

@@ -7,6 +7,7 @@ import { MetadataView } from "../../../src/troubleshoot/story/index.ts";
 
 const batchWith = (key: string | null): Uint8Array =>
   encodeBatch({
+    baseTimestamp: -1,
     records: ["other", key].map((text) => ({ key: text === null ? null : Buffer.from(text), value: null })),
   });
 

@@ -174,7 +174,10 @@ posixTest("--key lists only its records", async () => {
   const tap = await startCommand("--key", "b");
   tap.read();
   await createTopic(tap.address);
-  const records = encodeBatch({ records: ["a", "b"].map((key) => ({ key: Buffer.from(key), value: null })) });
+  const records = encodeBatch({
+    baseTimestamp: -1,
+    records: ["a", "b"].map((key) => ({ key: Buffer.from(key), value: null })),
+  });
   await ask(tap.address, requests.Produce(9), {
     acks: 1,
     topicData: [{ name: "orders", partitionData: [{ records }] }],
@@ -188,7 +191,7 @@ posixTest("with --ndjson, --key chooses the exchanges that have its record", asy
   tap.read();
   await createTopic(tap.address);
   for (const key of ["a", "b", "c"]) {
-    const records = encodeBatch({ records: [{ key: Buffer.from(key), value: null }] });
+    const records = encodeBatch({ baseTimestamp: -1, records: [{ key: Buffer.from(key), value: null }] });
     await ask(tap.address, requests.Produce(9), {
       acks: 1,
       topicData: [{ name: "orders", partitionData: [{ records }] }],

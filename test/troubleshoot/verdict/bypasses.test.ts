@@ -13,7 +13,9 @@ const ADVICE = "If your service wrote them, its producer must use the tap.";
 
 function writeDirectly(log: Log, keys: string[], transactional = false): void {
   const records = keys.map((key) => ({ key, value: "direct" }));
-  log.append(encodeBatch({ records, transactional, producerId: 7n, producerEpoch: 0, baseSequence: 0 }));
+  log.append(
+    encodeBatch({ baseTimestamp: -1, records, transactional, producerId: 7n, producerEpoch: 0, baseSequence: 0 }),
+  );
 }
 
 /** A service has read and committed its input. Its output has a record from before the test. */

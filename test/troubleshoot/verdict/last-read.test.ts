@@ -27,6 +27,7 @@ async function runTransactions(commitsFirst: boolean) {
     });
     for (const [index, leader] of nodes.entries()) {
       const records = encodeBatch({
+        baseTimestamp: -1,
         producerId,
         producerEpoch,
         baseSequence: 0,

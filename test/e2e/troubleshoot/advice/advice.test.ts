@@ -285,7 +285,7 @@ describe("commands", () => {
 });
 
 async function writeRecord(topic: string): Promise<void> {
-  const records = encodeBatch({ records: [{ key: null, value: Buffer.from("a") }] });
+  const records = encodeBatch({ baseTimestamp: -1, records: [{ key: null, value: Buffer.from("a") }] });
   const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
   const { responses } = await ask(cluster.address(), requests.Produce(9), { acks: -1, timeoutMs: 30_000, topicData });
   expect(responses[0]!.partitionResponses[0]!.errorCode).toBe(0);

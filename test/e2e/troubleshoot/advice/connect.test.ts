@@ -94,7 +94,10 @@ async function runsWith(name: string, config: ConnectorConfig): Promise<void> {
 /** Writes values to a new topic. Returns a sink for it, and a function that says what the sink has got. */
 async function sinkOf(values: readonly string[]): Promise<{ config: ConnectorConfig; received: () => string }> {
   const topic = await cluster.createTopic();
-  const records = encodeBatch({ records: values.map((value) => ({ key: null, value: Buffer.from(value) })) });
+  const records = encodeBatch({
+    baseTimestamp: -1,
+    records: values.map((value) => ({ key: null, value: Buffer.from(value) })),
+  });
   const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
   await ask(cluster.address(), requests.Produce(9), { acks: 1, timeoutMs: 30_000, topicData });
   const file = join(cluster.directory, `${topic}.txt`);
