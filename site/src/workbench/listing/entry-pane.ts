@@ -144,7 +144,7 @@ function problemText({ problems, hasFailed, row }: Entry): HTMLElement {
 
 /** Returns the ID of the value of a batch's first record from an offset on. */
 function valueFrom(view: View, offset: bigint | undefined): string | undefined {
-  if (!offset || view.error || view.findings.length > 0) return undefined;
+  if (offset === undefined || view.error || view.findings.length > 0) return undefined;
   let before = 0;
   readRecords(catalog, view.doc.bytes, (record) => {
     if (record.offset < offset) before++;
