@@ -9,7 +9,7 @@ interface IncomingFile {
 
 /** Returns the name of a source's file, if its ID has it. */
 export function findName({ kind, id }: ListSource): string | undefined {
-  return kind === "site" ? id.replace(/.*\//, "") : undefined;
+  return kind === "site" ? id.slice(id.lastIndexOf("/") + 1) : undefined;
 }
 
 /**
