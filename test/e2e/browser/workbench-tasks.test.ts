@@ -197,7 +197,7 @@ test("the files of a partition open its segment", async () => {
     fileOf("partition.metadata", "version: 0"),
   ]);
   await shows(page, "#listing h1", "2.log");
-  expect(await page.locator(".warnings").count()).toBe(0);
+  await shows(page, ".warnings", "Skipped notes.txt, 0.log, 2.index and partition.metadata.");
 });
 
 test("a pasted share link opens its message", async () => {

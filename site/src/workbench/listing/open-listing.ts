@@ -1,3 +1,4 @@
+import { listed, quoted } from "../../../../src/core/text/index.ts";
 import { loadSchemas } from "../schemas/load-schemas.ts";
 import { areSecretsShown } from "../shown-secrets.ts";
 import { Status } from "../status.ts";
@@ -67,7 +68,7 @@ export async function openListing(file: File, host: ListingHost): Promise<Listin
       if (!reply.listing) worker.terminate();
       if (host.skipped.length > 0)
         reply.listing?.warnings.push(
-          `Only this file was read. To read several as one, run ${COMMANDS_FOR_SEVERAL[reply.listing.kind]}.`,
+          `Only this file was read. Skipped ${listed(host.skipped.map(({ name }) => quoted(name)))}. To read several as one, run ${COMMANDS_FOR_SEVERAL[reply.listing.kind]}.`,
         );
       view = reply.listing && new ListingView(host.show(), file.name, reply.listing, events);
       resolve(view);
