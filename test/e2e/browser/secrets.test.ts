@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
-import { captureOf, hasPassword, METADATA_LOG, PLANTED, type Planted } from "../../cli/planted-password.ts";
+import { captureOf, hasPassword, METADATA_LOG, PASSWORD, PLANTED, type Planted } from "../../cli/planted-password.ts";
 import { startScripted } from "../../live/client/brokers.ts";
 import { sample } from "../../sample.ts";
 import { open, useSite } from "./open-site.ts";
@@ -12,6 +12,7 @@ import { decode, type } from "./workbench-page.ts";
 
 useSite();
 
+const FILTER = "input[aria-label=Filter]";
 const OPTIONS = { viewport: { width: 1400, height: 900 }, permissions: ["clipboard-read", "clipboard-write"] };
 const planted = (name: string): Planted => PLANTED.find(({ api }) => api === name)!;
 const stored = (page: Page) =>
@@ -67,11 +68,17 @@ test.each(sample(PLANTED, { slow: 2 }))("no view of a capture has the password i
 
 test("a segment hides its password until you ask, and again after a reload", async () => {
   const page = await dropped(readFileSync(METADATA_LOG), "metadata.log");
+  await page.fill(FILTER, PASSWORD);
+  await shows(page, ".list .remark", 'click "Show secrets"');
+  await shows(page, ".filters output", "0 of 4");
+  await page.fill(FILTER, "");
   await page.click("#entry-3");
   await shows(page, ".secrets", "hidden");
   expect(await findLeaks(page)).toEqual([]);
   await page.click("text=Show secrets");
   await shows(page, ".secrets", "they are shown");
+  await page.fill(FILTER, PASSWORD.slice(0, 5));
+  await shows(page, ".filters output", "1 of 4");
   const leaks = await findLeaks(page);
   expect(leaks).toEqual(expect.arrayContaining(["Bytes", "JSON", "Download", "editor"]));
   expect(leaks).not.toContain("storage");

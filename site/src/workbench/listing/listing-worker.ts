@@ -1,5 +1,6 @@
 // Reads a capture or a segment in the background, so that the page stays usable.
 import type { PayloadSchemaFile } from "../../../../src/core/payload/index.ts";
+import { noteText } from "../../../../src/traffic/log/index.ts";
 import type { RecordQuery } from "../../../../src/troubleshoot/story/index.ts";
 import { payloadSchemasOf } from "../schemas/payload-schemas-of.ts";
 import { ListedFile } from "./listed-file.ts";
@@ -25,6 +26,9 @@ export type Reply =
   | { listing: Listing | undefined }
   | { number: number; messages: EntryMessage[] }
   | { error: string };
+
+/** The command's note names its flag. For a file, the page has a button. */
+const HIDDEN_VALUES = `Values that may be secrets weren't searched. To include them, open a row that has one, and click "Show secrets".`;
 
 const reply: (message: Reply) => void = (message) => postMessage(message);
 let source: { file: File; keylog: string | undefined };
@@ -57,9 +61,10 @@ async function search({ query, schemas, showSecrets }: SearchRequest, port: Mess
     const payloads = schemas.length > 0 ? await payloadSchemasOf(schemas) : undefined;
     const found =
       "clauses" in query
-        ? await segmentSearch(source.file, payloads)(query, post, searching.signal)
+        ? await segmentSearch(source.file, payloads, showSecrets)(query, post, searching.signal)
         : await fileSearch(source.file, source.keylog, payloads, showSecrets)(query, post, searching.signal);
-    post({ found });
+    const gaps = found.metadataGaps?.map((gap) => (gap === noteText({ kind: "hidden-values" }) ? HIDDEN_VALUES : gap));
+    post({ found: { ...found, metadataGaps: gaps } });
   } catch (error) {
     post({ error: (error as Error).message });
   }
