@@ -1,8 +1,15 @@
 // The flag `--set path=value` of `kwire encode` and `kwire send`.
 import { type JsonValue, parseJson, setPath } from "../../core/codec/index.ts";
-import { type FieldLayout, type MessageLayout, type StructLayout, structOf } from "../../core/layout/index.ts";
+import {
+  type FieldLayout,
+  type MessageLayout,
+  type StructLayout,
+  structOf,
+  type TypeLayout,
+} from "../../core/layout/index.ts";
 import type { MessageParts } from "../../core/protocol/index.ts";
 import { usage } from "./arguments.ts";
+import { convertHex, isBytes } from "./hex-in-set.ts";
 
 /**
  * Returns the change that `--set` options make.
@@ -28,8 +35,11 @@ function parseAssignment(layout: MessageLayout, assignment: string): { path: str
   const path = assignment.slice(0, pathEnd);
   const text = assignment.slice(pathEnd + 1);
   const json = parseJsonOrText(text);
+  const type = findType(layout, path);
   const fitsString = json === null || typeof json === "string";
-  return { path, json: !fitsString && isStringPath(layout, path) ? text : json };
+  // Hex without letters is a number in JSON.
+  const isText = type?.kind === "string" ? !fitsString : isBytes(type) && /^[\de]{8,}$/.test(text);
+  return { path, json: convertHex(type, isText ? text : json, path) };
 }
 
 function parseJsonOrText(text: string): JsonValue {
@@ -54,9 +64,8 @@ function findSchemaFields(layout: MessageLayout, path: string): FieldLayout[] {
   return fields;
 }
 
-/** Whether a path leads to a string field, or to an element of a list of strings. */
-function isStringPath(layout: MessageLayout, path: string): boolean {
+/** Returns the type of the field or the element that a path leads to. */
+function findType(layout: MessageLayout, path: string): TypeLayout | undefined {
   const type = findSchemaFields(layout, path).at(-1)?.type;
-  const valueType = type?.kind === "array" && path.endsWith("]") ? type.element : type;
-  return valueType?.kind === "string";
+  return type?.kind === "array" && path.endsWith("]") ? type.element : type;
 }
