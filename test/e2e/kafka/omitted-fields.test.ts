@@ -107,8 +107,8 @@ test("each API that can change something has a row, or a reason why not", () => 
   expect([...coveredApis, ...Object.values(LEFT_OUT).flat()].sort()).toEqual(changingApis.sort());
 });
 
-test("the rows' counts add up to 258 omissions, of which kwire refuses 171", () => {
+test("the rows' counts add up to 258 omissions, of which kwire refuses 173", () => {
   const omissionCount = CHANGES.reduce((sum, { counts }) => sum + counts[0], 0);
   const refusedCount = CHANGES.reduce((sum, { counts }) => sum + counts[1], 0);
-  expect([omissionCount, refusedCount]).toEqual([258, 171]);
+  expect([omissionCount, refusedCount]).toEqual([258, 173]);
 });

@@ -122,7 +122,7 @@ export const CHANGES: readonly Change[] = [
     await createOffsets(name);
     return { request: { groupsNames: [name] }, read: () => readCommits(name) };
   }),
-  row("JoinGroup", 9, { counts: [10, 4] }, async (name) => {
+  row("JoinGroup", 9, { counts: [10, 6] }, async (name) => {
     return { request: joinRequest(name), read: async () => (await readGroup(name)).members };
   }),
   row("SyncGroup", 5, { counts: [9, 5] }, async (name) => {
@@ -311,7 +311,7 @@ export const CHANGES: readonly Change[] = [
   row("AlterConfigs", 2, { subject: "of a topic", counts: [7, 6] }, async (name) => {
     await createTopic(name);
     const resources = [
-      { resourceType: TOPIC, resourceName: name, configs: [{ name: "cleanup.policy", value: "compact" }] },
+      { resourceType: TOPIC, resourceName: name, configs: [{ name: "retention.ms", value: "98000000" }] },
     ];
     return { request: { resources, validateOnly: false }, read: () => readConfigs(TOPIC, name) };
   }),
