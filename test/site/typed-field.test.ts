@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { provideFormats, type TypedField, typedFieldOf } from "../../site/src/workbench/typed-field.ts";
+import { readTime } from "../../site/src/workbench/typed-time.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { BATCH, encodeBatch, MESSAGE, RECORD, RECORD_HEADER } from "../../src/core/records/index.ts";
 import { kindOf, type Part, typeOfValue } from "../../src/core/trace/index.ts";
@@ -22,7 +23,7 @@ import { readInput } from "../../src/inspect/input/index.ts";
 import { fc } from "../fast-check.ts";
 
 const catalog = defaultCatalog();
-provideFormats(readInput);
+provideFormats({ readInput, readTime });
 
 const fieldAt = (view: View, place: Place): TypedField => typedFieldOf(place, editingOf(catalog, view, place));
 
@@ -130,4 +131,28 @@ test.each(["", "n,,n=alice", "\0bob"])("AuthBytes of %j takes zero bytes, with a
   const { read } = fieldAt(view, placeOf(view, "authBytes")!);
   for (const typed of [String.raw`\0al\0pw`, String.raw`"\0al\0pw"`])
     expect(read(typed)).toMatchObject({ value: Uint8Array.of(0, 0x61, 0x6c, 0, 0x70, 0x77) });
+});
+
+test.each([
+  ["2027-01-01", "1798761600000"],
+  ["2027-01-01T00:00:01.5Z", "1798761601500"],
+  ["2027-01-01 00:01", "1798761660000"],
+  ["2027-01-01T02:00:00+02:00", "1798761600000"],
+  ["2027", "2027"],
+  ["2027-02-30", expect.stringContaining("expected milliseconds, now, or a date")],
+  ["2027-01-01T25:00", expect.stringContaining("expected milliseconds, now, or a date")],
+  ["2027-1-1", expect.stringContaining("expected milliseconds, now, or a date")],
+])("a timestamp takes %s", (text, shown) => {
+  const batch = openDoc(catalog, presetDoc(catalog, { kind: "records" }, "realistic"));
+  expect(typeInto(batch, placeOf(batch, "[0].baseTimestamp")!, text)).toEqual(shown);
+});
+
+test("only a timestamp takes now", () => {
+  const subject = { kind: "message", name: "ListOffsetsRequest", version: 9, stored: false } as const;
+  const view = openDoc(catalog, presetDoc(catalog, subject, "realistic"));
+  const start = Date.now();
+  expect(Number(typeInto(view, placeOf(view, "topics[0].partitions[0].timestamp")!, "now"))).toBeGreaterThanOrEqual(
+    start,
+  );
+  expect(typeInto(view, placeOf(view, "topics[0].name")!, "now")).toBe("now");
 });

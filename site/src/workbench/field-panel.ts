@@ -27,7 +27,7 @@ let later: typeof import("./later.ts") | undefined;
 export async function loadPanelParts(): Promise<void> {
   [later] = await Promise.all([import("./later.ts").catch(() => undefined), loadWords()]);
   if (!later) return;
-  provideFormats(later.readInput);
+  provideFormats(later);
   later.applyTextOnClick();
 }
 

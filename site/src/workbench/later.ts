@@ -11,3 +11,4 @@ export { namedValuesMenu } from "./named-values.ts";
 export { withRuleNotes } from "./rule-verdict.ts";
 export { openShareDialog } from "./share-dialog.ts";
 export { tagDetails } from "./tag-details.ts";
+export { readTime } from "./typed-time.ts";

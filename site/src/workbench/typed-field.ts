@@ -19,16 +19,16 @@ export interface TypedField {
 const QUOTED = /^\s*"(.*)"\s*$/s;
 const BOOLEANS = ["false", "true"].map((value) => ({ value, label: value }));
 
-let readInput: typeof import("../../../src/inspect/input/index.ts").readInput | undefined;
+let readers: Pick<typeof import("./later.ts"), "readInput" | "readTime"> | undefined;
 
-/** Adds the formats of bytes besides hex and text, once their reader has loaded. */
-export function provideFormats(reader: NonNullable<typeof readInput>): void {
-  readInput = reader;
+/** Adds dates, and the formats of bytes besides hex and text, once their readers have loaded. */
+export function provideFormats(loaded: NonNullable<typeof readers>): void {
+  readers = loaded;
 }
 
 /** Returns how to type the value of a place. Bytes that are text are shown in quotes, and other bytes as hex. */
 export function typedFieldOf({ node }: Place, { input, text, choices }: Editing): TypedField {
-  const read = (value: string): TypedValue => ({ value });
+  const read = (value: string): TypedValue => readers?.readTime(node, value) ?? { value };
   if (input === "bool") return { text, options: BOOLEANS, hasOnlyOptions: true, read };
   const named = input === "choice" ? choices : [];
   const options = named.map(({ value, name }) => ({ value, label: `${value} ${name}` }));
@@ -75,7 +75,7 @@ export function readBytes(typed: string, isText: boolean): { value: Uint8Array; 
   if (hex) return { value: hex, format: "hex" };
   // Hex with a missing digit could be mistaken for base64.
   if (/^[\da-f]+$/i.test(digits)) return { wrong: "expected two hex digits for each byte, or text in quotes" };
-  const read = readInput?.(typed);
+  const read = readers?.readInput(typed);
   if (read?.kind !== "bytes") return { wrong: "expected hex, base64, a list of bytes, or text in quotes" };
   if (typed.startsWith("0x") && read.format.startsWith("base64")) return { wrong: "expected hex digits after 0x" };
   return read.error ? { wrong: read.error.message } : { value: read.bytes, format: read.format };

@@ -28,6 +28,11 @@ const RESERVED: Readonly<Record<string, string>> = {
 /** Time fields that no schema describes. */
 const TIMES: ReadonlySet<Part> = new Set([BATCH.baseTimestamp, BATCH.maxTimestamp, MESSAGE.timestamp]);
 
+/** Whether a node has a time in milliseconds, in a message or in a batch. */
+export function isTimeField(catalog: Catalog, node: Node): boolean {
+  return TIMES.has(node.of) || isTime(catalog, node);
+}
+
 /**
  * Explains how the bytes of a varint, UUID, time or integer give its value. For a string or bytes, it explains the
  * length.
@@ -46,7 +51,7 @@ export function anatomyOf(catalog: Catalog, node: Node, bytes: Uint8Array): Anat
   const prefix = prefixOf(node);
   if (prefix?.encoding === "uvarint" || prefix?.encoding === "varint")
     return varint(own.subarray(0, prefix.size), prefix.encoding === "varint", prefix.encoding === "uvarint");
-  if (typeof value === "bigint" && (TIMES.has(node.of) || isTime(catalog, node))) {
+  if (typeof value === "bigint" && isTimeField(catalog, node)) {
     const utc = formatUtcTime(value);
     if (utc !== undefined) return { kind: "time", ms: String(value), utc };
   }
