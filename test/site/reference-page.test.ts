@@ -31,20 +31,6 @@ test.each([
   expect(pageOf(findSubject(name), version).presets).toEqual(presets);
 });
 
-test("only the smallest sample is replaced when you send it", () => {
-  expect(pageOf(findSubject("Metadata"), 12).working?.changes).toEqual(["topics=null"]);
-  expect(pageOf(findSubject("Metadata"), 12, "recorded").working).toBeUndefined();
-});
-
-test.each([
-  ["Metadata", 12, []],
-  ["DeleteGroups", 2, ["groupsNames"]],
-  ["UnregisterBroker", 0, ["brokerId"]],
-  ["RenewDelegationToken", 2, ["hmac", "renewPeriodMs"]],
-])("the Send button of %s v%i names the placeholders %j", (api, version, paths) => {
-  expect(pageOf(findSubject(api), version).working?.placeholders).toEqual(paths);
-});
-
 test.each([
   ["VoteRequest", 0, []],
   ["VoteRequest", 2, ["PreVote"]],

@@ -12,11 +12,9 @@ import {
   type VersionStep,
 } from "../../../src/inspect/render/index.ts";
 import { describeExchange, fillSpecimen, findExchange, requireExchange } from "../../../src/inspect/samples/index.ts";
-import type { WorkingRequest } from "../send/sample-notes.ts";
 import { catalog, type Subject } from "./catalog.ts";
 import { historyOf } from "./history.ts";
 import { listOfferedPresets } from "./samples.ts";
-import { workingRequest } from "./working-request.ts";
 
 /** All that a reference page shows. */
 export interface PageModel {
@@ -38,8 +36,6 @@ export interface PageModel {
   /** The error in the sample `refused`. */
   refusedError: string | undefined;
   specimens: Specimen[];
-  /** What the button "Send" sends instead of the smallest sample. */
-  working: WorkingRequest | undefined;
   history: VersionStep[];
   flexible: readonly number[];
   /** Versions that the newest release lacks. */
@@ -74,7 +70,6 @@ export function pageOf(subject: Subject, version: number, preset: PagePreset = "
     story: isRecordedPreset(preset) ? describeExchange(requireExchange(catalog, layout, preset)) : undefined,
     refusedError: findExchange(catalog, layout, "refused")?.error,
     specimens,
-    working: api && preset === "smallest" ? workingRequest(catalog, api, version) : undefined,
     history: historyOf(subject),
     flexible: flexibleOf(subject),
     removed: versions.filter((other) => removedIn(subject, other) !== undefined),

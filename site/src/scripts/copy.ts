@@ -20,14 +20,11 @@ export function addCopying(): void {
 }
 
 async function send(actions: HTMLElement): Promise<void> {
-  const { hex, working } = actions.dataset;
   const sender = await import("../send/send-dialog.ts").catch(() => undefined);
   if (!sender) return say(actions, NOT_LOADED);
   // A second click can come while the code loads.
   if (document.querySelector("dialog[open]")) return;
-  const sample = fromHex(hex!)!;
-  if (working === undefined) sender.openSendDialog(sample);
-  else sender.sendWorkingRequest(JSON.parse(working), sample);
+  sender.openSendDialog(fromHex(actions.dataset.hex!)!, true, "reference");
 }
 
 function copyBytes(actions: HTMLElement, form: string): void {

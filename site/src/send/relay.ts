@@ -1,4 +1,4 @@
-import type { Doc } from "../../../src/inspect/edit/index.ts";
+import type { Doc, PreparedRequest } from "../../../src/inspect/edit/index.ts";
 import { authorization, forgetToken } from "./token.ts";
 
 /** What came of a request. */
@@ -9,15 +9,15 @@ export type Relayed =
   /** `confirm` means that the request can change the cluster, and wasn't sent yet. */
   | { kind: "confirm" | "not-sent" | "failed" | "no-response"; broker: string; text: string };
 
-/** Sends a frame to the broker of `kwire serve --to`. Without its link, nothing leaves the browser. */
-export async function relay(frame: Uint8Array, isConfirmed: boolean): Promise<Relayed> {
+/** Sends a request to the broker of `kwire serve --to`. Without its link, nothing leaves the browser. */
+export async function relay({ bytes }: PreparedRequest, isConfirmed: boolean): Promise<Relayed> {
   const permit = authorization();
   if (!permit) return { kind: "no-broker", why: "" };
   try {
     const response = await fetch(`/broker/send${isConfirmed ? "?confirmed" : ""}`, {
       method: "POST",
       headers: permit,
-      body: frame.slice(),
+      body: bytes.slice(),
     });
     const { headers, status } = response;
     const broker = headers.get("Kwire-Broker");

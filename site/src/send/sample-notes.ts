@@ -1,43 +1,62 @@
-import { button, make, withCode } from "../workbench/dom.ts";
+import { formatJson, type JsonValue } from "../../../src/core/codec/index.ts";
+import { counted } from "../../../src/core/text/index.ts";
+import type { Affected, FrameFacts, PreparedRequest } from "../../../src/inspect/edit/index.ts";
+import { toWorkbenchFragment } from "../lib/bytes-fragment.ts";
+import { button, make } from "../workbench/dom.ts";
 
-/** The request that the Send button of a page makes from its sample. */
-export interface WorkingRequest {
-  hex: string;
-  /** The part of its link to the workbench after the `#`. */
-  share: string;
-  /** The values that differ from the sample's: `acks=-1`. */
-  changes: string[];
-  /** The paths of its zeros and empty values that a user would have to choose. */
-  placeholders: string[];
-}
-
-/** What the dialog says about a page's sample. */
-export interface SampleNotes {
-  /** Set if the request has placeholders. It comes first, because it explains the broker's error. */
-  placeholders?: HTMLElement | undefined;
-  changes?: HTMLElement | undefined;
-}
-
-const listInCode = (texts: readonly string[]): string => texts.map((text) => `\`${text}\``).join(", ");
-
-/** Describes a request that was made from a sample. */
-export function describeWorkingRequest(request: WorkingRequest, sendSample: () => void): SampleNotes {
-  const { share, changes, placeholders } = request;
-  const fact = `This sample has placeholders instead of real values: ${listInCode(placeholders)}. `;
-  const text = withCode(`Unlike the page's sample, this request has ${listInCode(changes)}. `);
-  const asItIs = button("Use the sample as it is", sendSample, { className: "link" });
-  return {
-    placeholders: placeholders.length > 0 ? linkToEditor(fact, share) : undefined,
-    changes: changes.length > 0 ? make("p", { className: "soft" }, ...text, asItIs) : undefined,
-  };
-}
-
-/** Describes a sample that is sent as it is. */
-export function describeUnchangedSample(share: string): SampleNotes {
-  return { placeholders: linkToEditor("This sample has placeholders, such as zeros and empty names. ", share) };
-}
-
-function linkToEditor(fact: string, share: string): HTMLElement {
+/** Names the placeholders of a reference page's sample, if it has any, and links to the editor. */
+export function describePlaceholders({ bytes, facts }: PreparedRequest): HTMLElement | undefined {
+  const paths = facts?.remaining.filter(({ isPlaceholder }) => isPlaceholder).map(({ path }) => path) ?? [];
+  if (paths.length === 0) return undefined;
+  const { api, version } = facts!;
+  const share = toWorkbenchFragment({ kind: "frame", api, version, direction: "request", sizePrefix: true }, bytes);
   const link = make("a", { href: `${document.body.dataset.root ?? ""}workbench/#${share}` }, "Edit the request");
-  return make("p", {}, ...withCode(fact), link, " to put in your own values.");
+  const fact = ["This sample has placeholders instead of real values: ", ...listInCode(paths), ". "];
+  return make("p", {}, ...fact, link, " to put in your own values.");
+}
+
+/** Says what kwire has changed or needs, if anything, and offers to send the request without that. */
+export function describeChanges(
+  { facts, unset }: PreparedRequest,
+  label: string,
+  sendUnchanged: () => void,
+): HTMLElement | undefined {
+  const changes = facts?.changes.map(formatValue) ?? [];
+  if (changes.length + unset.length === 0) return undefined;
+  const text = changes.length > 0 ? ["Unlike the sample, this request has ", ...listInCode(changes), ". "] : [];
+  const asItIs = button(label, sendUnchanged, { className: "link" });
+  return make("p", { className: "soft" }, ...text, asItIs);
+}
+
+/** Names the values that the user must set. */
+export function describeUnset({ unset }: PreparedRequest): HTMLElement {
+  const paths = listInCode(unset.map(({ path }) => path));
+  return make("p", { role: "status" }, "Set ", ...paths, ". Empty bytes can stop the clients that read them.");
+}
+
+/** Says what a request can change, and which of its values nobody has chosen. */
+export function describeEffects({ affected, isDamaged, remaining }: FrameFacts): HTMLElement[] {
+  const names = affected.flatMap((each, index) => [index > 0 ? ", " : "", ...formatAffected(each)]);
+  const values = listInCode(remaining.map(formatValue));
+  const paragraphs = [
+    affected.length > 0 && ["It affects ", ...names, "."],
+    isDamaged && ["kwire can't decode all of it, so it may affect more."],
+    remaining.length > 0 && ["It still has these values of the sample: ", ...values, "."],
+  ];
+  return paragraphs.flatMap((parts) => (parts ? make("p", {}, ...parts) : []));
+}
+
+function formatAffected({ kind, name, isPrefix }: Affected): (Node | string)[] {
+  if (name === null) return [`every ${kind}`];
+  return [isPrefix ? `every ${kind} that begins with ` : `${kind} `, make("code", {}, name || '""')];
+}
+
+function formatValue({ path, value }: FrameFacts["changes"][number]): string {
+  // The whole path of a batch's field is wider than the dialog.
+  const name = path.replace(/^.*\.(?=records\[)/, "");
+  return `${name}=${value instanceof Uint8Array ? `(${counted(value.length, "byte")})` : formatJson(value as JsonValue)}`;
+}
+
+function listInCode(texts: readonly string[]): (Node | string)[] {
+  return texts.flatMap((text, index) => [index > 0 ? ", " : "", make("code", {}, text)]);
 }

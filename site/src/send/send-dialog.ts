@@ -1,29 +1,26 @@
-import { fromHex } from "../../../src/core/wire/index.ts";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
+import { type FrameDraft, type PreparedRequest, prepareRequest } from "../../../src/inspect/edit/index.ts";
+import { listSampleRequests } from "../../../src/inspect/samples/index.ts";
 import { NOT_LOADED } from "../scripts/not-loaded.ts";
 import { button, make, withCode } from "../workbench/dom.ts";
 import { relay } from "./relay.ts";
-import {
-  describeUnchangedSample,
-  describeWorkingRequest,
-  type SampleNotes,
-  type WorkingRequest,
-} from "./sample-notes.ts";
+import { describeChanges, describeEffects, describePlaceholders, describeUnset } from "./sample-notes.ts";
 
-/** Sends the request that was made from a page's sample, and offers to send the sample itself. */
-export function sendWorkingRequest(request: WorkingRequest, sample: Uint8Array): void {
-  const sendSample = (): void => {
-    dialog.close();
-    openSendDialog(sample, true, describeUnchangedSample(request.share));
-  };
-  const dialog = openSendDialog(fromHex(request.hex)!, true, describeWorkingRequest(request, sendSample));
-}
-
-/** Sends a request and shows the response in a dialog. Without a broker, it shows the command that does the same. */
-export function openSendDialog(bytes: Uint8Array, hasSize = true, notes: SampleNotes = {}): HTMLDialogElement {
+/**
+ * Sends a request and shows the response in a dialog. Without a broker, it shows the command that does the same.
+ * @param page the kind of page that has the request
+ */
+export function openSendDialog(
+  bytes: Uint8Array,
+  hasSize = true,
+  page: "workbench" | "reference" = "workbench",
+): HTMLDialogElement {
   const frame = hasSize ? bytes : withSize(bytes);
   const dialog = make("dialog", { className: "share", ariaLabel: "Send" });
   const close = button("Close", () => dialog.close(), { className: "button" });
-  const { placeholders = "", changes = "" } = notes;
+  const asItIs = page === "reference" ? "Use the sample as it is" : "Send the bytes as they are";
+  let placeholders: HTMLElement | "" = "";
+  let changes: HTMLElement | "" = "";
   const show = (title: string, parts: readonly Node[], action?: HTMLElement): void => {
     dialog.replaceChildren(
       make("h2", {}, title),
@@ -35,11 +32,18 @@ export function openSendDialog(bytes: Uint8Array, hasSize = true, notes: SampleN
     close.focus();
   };
   const said = (text: string): HTMLElement => make("p", { role: "status" }, text);
-  const send = async (isConfirmed: boolean): Promise<void> => {
+  const send = async (kind: FrameDraft["kind"], isConfirmed: boolean): Promise<void> => {
+    // Preparing again after the confirmation gives records the time of sending.
+    const request = prepareRequest(defaultCatalog(), { kind, bytes: frame, listSamples: listSampleRequests });
+    placeholders = (page === "reference" && request.facts?.isSmallest && describePlaceholders(request)) || "";
+    changes = "";
+    dialog.className = "share";
     show("Sending", [said("Waiting for the broker…")]);
-    const result = await relay(frame, isConfirmed);
+    const result = request.unset.length === 0 && (await relay(request, isConfirmed));
+    changes = describeChanges(request, asItIs, () => void send("unchanged", false)) ?? "";
+    if (!result) return show("Not sent", [describeUnset(request)]);
     if (result.kind === "no-broker") {
-      const [parts, copy] = commandParts(frame, result.why);
+      const [parts, copy] = commandParts(request, result.why);
       return show("Send this request", parts, copy);
     }
     if (result.kind === "response") {
@@ -65,13 +69,14 @@ export function openSendDialog(bytes: Uint8Array, hasSize = true, notes: SampleN
       failed: "No response",
       "no-response": "Sent",
     };
-    const confirm = button("Send anyway", () => void send(true), { className: "button main" });
-    show(titles[result.kind], [said(result.text)], result.kind === "confirm" ? confirm : undefined);
+    if (result.kind !== "confirm") return show(titles[result.kind], [said(result.text)]);
+    const confirm = button("Send anyway", () => void send(kind, true), { className: "button main" });
+    show(titles.confirm, [said(result.text), ...(request.facts ? describeEffects(request.facts) : [])], confirm);
   };
   dialog.addEventListener("close", () => dialog.remove());
   document.body.append(dialog);
   dialog.showModal();
-  void send(false);
+  void send(page, false);
   return dialog;
 }
 
@@ -82,8 +87,8 @@ function withSize(bytes: Uint8Array): Uint8Array {
   return frame;
 }
 
-function commandParts(frame: Uint8Array, why: string): [parts: Node[], copy: HTMLElement] {
-  const value = `echo ${frame.toHex()} | kwire send --to localhost:9092`;
+function commandParts({ bytes, facts }: PreparedRequest, why: string): [parts: Node[], copy: HTMLElement] {
+  const value = `echo ${bytes.toHex()} | kwire send --to localhost:9092`;
   const command = make("textarea", { readOnly: true, rows: 4, ariaLabel: "Command", value });
   const said = make("output");
   const copy = async (): Promise<void> => {
@@ -96,10 +101,12 @@ function commandParts(frame: Uint8Array, why: string): [parts: Node[], copy: HTM
     }
   };
   const paragraph = (text: string): HTMLElement => make("p", {}, ...withCode(text));
+  // The command sends raw bytes without reading the settings first.
+  const warning = facts?.api === "AlterConfigs" ? " It resets each setting that the request doesn't list." : "";
   return [
     [
       paragraph(
-        `${why}Run this command with your broker's address. It needs \`--allow-changes\` if the request can change the cluster.`,
+        `${why}Run this command with your broker's address. It needs \`--allow-changes\` if the request can change the cluster.${warning}`,
       ),
       command,
       paragraph("To see the response here, open the link that `kwire serve --to HOST:PORT` prints."),

@@ -198,7 +198,7 @@ export class Terminal {
     stdin.destroy();
     throw new KwireError(`kwire did nothing, because standard input was silent for ${PIPE_WAIT_MS.limit / 1000} s`, {
       code: "usage",
-      hint: "to wait without a limit, give - as the file. If you have no JSON, add </dev/null",
+      hint: "to wait without a limit, give - as the file. If you have no JSON, add </dev/null or close standard input",
     });
   }
 }

@@ -1,10 +1,14 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import { KwireError } from "../../core/error/index.ts";
+import { HIDDEN } from "../../core/protocol/index.ts";
 import {
   type BrokerTarget,
+  canReset,
   decodeResponse,
   effectOf,
   explainMissing,
+  findResets,
+  type Outgoing,
   openChannel,
   splitRequests,
 } from "../../live/client/index.ts";
@@ -67,6 +71,8 @@ async function relay(target: BrokerTarget, request: IncomingMessage, response: S
   const effect = frames.map(effectOf).find(Boolean);
   if (effect && !target.write)
     return refuse(response, 403, `${effect}. To send it, start kwire serve with --allow-changes.`);
+  const resets = await describeResets(target, frames);
+  if (resets) return refuse(response, 403, resets);
   // The page asks first, because the bytes can come from a share link.
   if (effect && !request.url!.endsWith("?confirmed")) return refuse(response, 409, `${effect}.`);
   using channel = await openChannel(target);
@@ -90,4 +96,16 @@ async function relay(target: BrokerTarget, request: IncomingMessage, response: S
   } catch (error) {
     throw await explainMissing(target, first, error);
   }
+}
+
+/** Names the settings that requests would reset, if there are any. */
+async function describeResets(target: BrokerTarget, frames: readonly Outgoing[]): Promise<string | undefined> {
+  if (!frames.some(canReset)) return undefined;
+  using channel = await openChannel(target);
+  for (const frame of frames) {
+    const settings = (await findResets(channel, frame)).map(({ name, value }) => `${name}=${value ?? HIDDEN}`);
+    const advice = "Add those settings to the request, or use IncrementalAlterConfigs.";
+    if (settings.length > 0) return `AlterConfigs would reset what it doesn't list: ${settings.join(", ")}. ${advice}`;
+  }
+  return undefined;
 }

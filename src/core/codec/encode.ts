@@ -267,7 +267,7 @@ function fieldValue(field: FieldLayout, value: StructValue): Value {
  * that the version doesn't have. Missing fields have their defaults. A struct with an unknown field never counts as
  * default, so that the encoder rejects it.
  */
-function isDefault(field: FieldLayout, value: Value): boolean {
+export function isDefault(field: FieldLayout, value: Value): boolean {
   const standard = field.makeDefault();
   // Accept a number for an int64, even if it isn't exact.
   if (typeof standard === "bigint" && typeof value === "number") return Number(standard) === value;

@@ -8,7 +8,7 @@ export { emitReader, type Int64As } from "./compile/emit-reader.ts";
 export { emitWriter } from "./compile/emit-writer.ts";
 export { identifier, type SourceTypes, tagsElsewhere } from "./compile/source.ts";
 export { type Decoded, type DecodeOptions, decode, type FieldPlace } from "./decode.ts";
-export { encode, encodeValue } from "./encode.ts";
+export { encode, encodeValue, isDefault } from "./encode.ts";
 export { valuesEqual } from "./equals.ts";
 export { fromJson, isObject, type JsonObject, type JsonValue, type RecordsAsJson, toJson } from "./json.ts";
 export { mayBeObject, parseDocuments, parseFirstDocuments, parseObject } from "./json-documents.ts";

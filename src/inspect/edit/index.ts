@@ -1,16 +1,17 @@
 /**
  * Edits encoded messages: values, bytes, elements and tags. Sizes, counts and CRCs are updated. Also undo, secrets and
- * share links.
+ * share links, and what kwire sends for a user's request.
  * @module
  */
 
-export { type Anatomy, anatomyOf } from "./anatomy.ts";
+export type { Affected } from "./affected.ts";
+export { type Anatomy, anatomyOf, isTimeField } from "./anatomy.ts";
 export { applyEdit } from "./apply.ts";
 export { atVersion } from "./at-version.ts";
-export { chooseCarefulValue, REQUIRED } from "./careful-values.ts";
-export { completeRequest, type UnsetField } from "./complete-request.ts";
+export type { UnsetField } from "./complete-request.ts";
 export { type Doc, openDoc, type Subject, type View } from "./doc.ts";
 export { formatDocJson } from "./doc-json.ts";
+export { DroppedValueError, encodeWithNames } from "./dropped-values.ts";
 export { type Editing, editingOf, ghostsOf } from "./editing.ts";
 export type { Edit } from "./edits.ts";
 export { excuseHiddenRecords, FILLER, restoreFaults } from "./hidden-records.ts";
@@ -18,6 +19,7 @@ export { hideCredentials, hideSecrets, isMetadataResponse } from "./hide-secrets
 export { History } from "./history.ts";
 export { openBroken } from "./open-broken.ts";
 export { bytesAt, hasRecordBatch, idOf, type Place, partsOf, placeAt, placeOf, placesIn, rootOf } from "./place.ts";
+export { type FrameDraft, type FrameFacts, type PreparedRequest, prepareRequest } from "./prepare-request.ts";
 export {
   isRecordedPreset,
   PAGE_PRESETS,

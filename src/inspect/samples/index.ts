@@ -8,3 +8,4 @@ export {
   type RecordedExchange,
   requireExchange,
 } from "./recorded-exchanges.ts";
+export { listSampleRequests } from "./sample-requests.ts";

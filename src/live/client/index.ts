@@ -47,6 +47,7 @@ export {
   splitRequests,
 } from "./outgoing.ts";
 export { checkReadOnly, effectOf, effectOfBody } from "./read-only.ts";
+export { canReset, findResets, type Reset } from "./resets.ts";
 export { routeOf } from "./route.ts";
 export { readSmallFile, readText } from "./small-files.ts";
 export {

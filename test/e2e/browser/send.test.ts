@@ -7,8 +7,8 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { serveDirectory } from "../../../scripts/lib/serve-directory.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
-import { responses } from "../../../src/core/messages/index.ts";
-import { encodeBatch } from "../../../src/core/records/index.ts";
+import { type Message, responses } from "../../../src/core/messages/index.ts";
+import { encodeBatch, iterateRecords } from "../../../src/core/records/index.ts";
 import { startExample, startScripted, startServer, type TestBroker } from "../../live/client/brokers.ts";
 import { dial } from "../../troubleshoot/tap/sockets.ts";
 import { launchBrowser } from "./open-site.ts";
@@ -136,10 +136,36 @@ test("a share link sends nothing until you press Send and confirm", async () => 
   await page.waitForURL(/workbench/);
   await press(page, "Send");
   await expect.poll(dialogOf(page), POLL).toContain("DeleteGroups can change the cluster");
+  expect(await dialogOf(page)()).toContain('It still has these values of the sample: groupsNames=[""].');
   expect(connections).toBe(before);
   await press(page, "Send anyway");
   await expect.poll(dialogOf(page), POLL).toContain("GROUP_ID_NOT_FOUND");
   expect(connections).toBe(before + 1);
+});
+
+test("the dialog names a sample's topic, and its records get the current time unless you refuse", async () => {
+  const times: bigint[] = [];
+  using scripted = await startScripted((request) => {
+    const { topicData } = request.decode() as Message<"ProduceRequest", 12>;
+    times.push([...iterateRecords(topicData[0]!.partitionData[0]!.records!)][0]!.timestamp);
+    return responses.Produce(12).encodeFrame(request, {});
+  });
+  const page = await visit("Produce/v12-realistic/", "--to", scripted.to, "--allow-changes");
+  const start = Date.now();
+  for (const name of ["Send", "Use the sample as it is"]) {
+    await press(page, name);
+    await expect.poll(dialogOf(page), POLL).toContain("It affects topic orders.");
+    await press(page, "Send anyway");
+    await expect.poll(dialogOf(page), POLL).toContain("Response from");
+  }
+  expect(times[0]).toBeGreaterThanOrEqual(start);
+  expect(times.slice(1)).toEqual([1_767_225_600_001n]);
+});
+
+test("the page doesn't send a sample's empty metadata", async () => {
+  const page = await visit("JoinGroup/v9/", "--to", broker.to, "--allow-changes");
+  await press(page, "Send");
+  await expect.poll(dialogOf(page), POLL).toMatch(/^Not sent.*Set protocols\[0\]\.metadata\./);
 });
 
 test("Troubleshoot diagnoses the cluster, and shows names as text", async () => {

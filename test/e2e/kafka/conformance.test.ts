@@ -5,10 +5,11 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { NEWEST_RELEASE } from "../../../scripts/catalog/releases.ts";
 import { listRecordedChecks } from "../../../scripts/record/evidence/proven-rules.ts";
-import { workingRequest } from "../../../site/src/lib/working-request.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { requests } from "../../../src/core/messages/index.ts";
-import { fromHex } from "../../../src/core/wire/index.ts";
+import { frameSpecimen } from "../../../src/core/protocol/index.ts";
+import { prepareRequest } from "../../../src/inspect/edit/index.ts";
+import { listSampleRequests } from "../../../src/inspect/samples/index.ts";
 import { effectOf, splitRequests } from "../../../src/live/client/index.ts";
 import { connect } from "../../../src/public/live.ts";
 import { kwire } from "../../cli/run.ts";
@@ -93,12 +94,17 @@ test("the site's samples that only read, and have no placeholder, succeed withou
   // Tokens need a login, and only a controller serves snapshots.
   const apis = catalog.liveApis.filter(({ name }) => name !== "DescribeDelegationToken" && name !== "FetchSnapshot");
   const all = apis.flatMap((api) =>
-    [...api.versions].flatMap((version) => workingRequest(catalog, api, version) ?? []),
+    [...api.versions].map((version) => {
+      const { bytes } = frameSpecimen(catalog, api, "request", version);
+      return prepareRequest(catalog, { kind: "reference", bytes, listSamples: listSampleRequests });
+    }),
   );
-  const complete = all.filter(({ placeholders }) => placeholders.length === 0);
-  const reading = complete.filter(({ hex }) => effectOf(splitRequests(fromHex(hex)!)[0]!) === undefined);
+  const complete = all.filter(
+    ({ facts }) => facts!.changes.length > 0 && !facts!.remaining.some(({ isPlaceholder }) => isPlaceholder),
+  );
+  const reading = complete.filter(({ bytes }) => effectOf(splitRequests(bytes)[0]!) === undefined);
   expect(reading).toHaveLength(41);
-  for (const { hex } of reading)
+  for (const hex of reading.map(({ bytes }) => bytes.toHex()))
     expect.soft(await kwire(["send", "--to", cluster.address(), "--bytes", hex]), hex).toMatchObject({
       code: 0,
       stderr: "",

@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { type Message, responses } from "../../../src/core/messages/index.ts";
 import { iterateRecords } from "../../../src/core/records/index.ts";
+import { prepareRequest } from "../../../src/inspect/edit/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { startScripted } from "./brokers.ts";
 
@@ -9,6 +11,7 @@ const API_KEYS = [
   { apiKey: 1, minVersion: 4, maxVersion: 18 },
   { apiKey: 20, minVersion: 1, maxVersion: 6 },
 ];
+const JOIN = "JoinGroup 9 --set groupId=g --set sessionTimeoutMs=10000 --set protocolType=consumer";
 const METADATA_LOG = {
   topicId: "AAAAAAAAAAAAAAAAAAAAAQ",
   partitions: [{ currentLeaderEpoch: 0, lastFetchedEpoch: 0 }],
@@ -49,6 +52,10 @@ describe("an unset field gets a careful client's value", () => {
     ["Fetch --set topics[0].topic=a --set topics[0].partitions[0].partition=0", { version: 12, topics: [{ partitions: [{ currentLeaderEpoch: -1, lastFetchedEpoch: -1 }] }] }],
     ["Fetch --set topics[0].topic=__cluster_metadata --set topics[0].partitions[0].partition=0", { version: 18, topics: [METADATA_LOG] }],
     ["Fetch 13 --set topics[0].topicId=AAAAAAAAAAAAAAAAAAAAAQ --set topics[0].partitions[0].partition=0", { topics: [METADATA_LOG] }],
+    ["Fetch --set topics[0].topic=__cluster_metadata", { version: 18, topics: [{ partitions: [{ partition: 0, currentLeaderEpoch: 0 }] }] }],
+    ["Fetch 12 --set topics[0].topic=__cluster_metadata", { topics: [{ partitions: [{ partition: 0, currentLeaderEpoch: 0 }] }] }],
+    [`${JOIN} --set protocols[0].name=range --set protocols[0].metadata=`, { rebalanceTimeoutMs: 60_000, protocols: [{ metadata: { length: 0 } }] }],
+    ["LeaveGroup 5 --set groupId=g --set members[0].groupInstanceId=a", { members: [{ memberId: "" }] }],
     ["ListOffsets 7 --set topics[0].name=a --set topics[0].partitions[0].partitionIndex=2", { replicaId: -1, topics: [{ partitions: [{ partitionIndex: 2, timestamp: -1n }] }] }],
     ["CreateTopics 7 --set topics[0].name=a", { timeoutMs: 30_000, topics: [{ numPartitions: -1, replicationFactor: -1 }] }],
     ["CreatePartitions 3 --set topics[0].name=a --set topics[0].count=5", { topics: [{ assignments: null }] }],
@@ -112,6 +119,10 @@ describe("without a safe value, nothing is sent", () => {
     ["Fetch 13 --set topics[0].topicId=AAAAAAAAAAAAAAAAAAAAAQ --set topics[0].partitions[0].fetchOffset=9", ["topics[0].partitions[0].lastFetchedEpoch=NUMBER"]],
     ["OffsetFetch 1 --set groupId=g", ["topics[0].name=TEXT", "topics[0].partitionIndexes[0]=NUMBER"]],
     ["DescribeProducers 0 --set topics[0].name=a --set topics[0].partitionIndexes[1]=7", ["topics[0].partitionIndexes[0]=NUMBER"]],
+    [JOIN, ["protocols[0].name=TEXT", "protocols[0].metadata=BASE64"]],
+    [`${JOIN} --set protocols[0].name=range`, ["protocols[0].metadata=BASE64"]],
+    ["LeaveGroup 5 --set groupId=g", ["members[0].memberId=TEXT"]],
+    ["LeaveGroup 2 --set groupId=g", ["memberId=TEXT"]],
     ["CreateTopics 7", ["topics[0].name=TEXT"]],
     ["DeleteGroups 2", ["groupsNames[0]=TEXT"]],
     ["DeleteTopics", ["topics[0].name=TEXT"]],
@@ -207,4 +218,40 @@ describe("a name is sent, or the command fails", () => {
       stderr: expect.stringContaining(DROPPED),
     });
   });
+});
+
+describe("a value that differs from its default is sent, or the command fails", () => {
+  const COMMIT = "--set groupId=g --set topics=[]";
+  const apiKeys = [{ apiKey: 8, minVersion: 2, maxVersion: 9 }];
+  const DROPPED = "retentionTimeMs would be left out, because OffsetCommitRequest v9";
+
+  test.each([
+    ["--set retentionTimeMs=5", { version: 4, retentionTimeMs: 5n }],
+    ["--set retentionTimeMs=-1", { version: 9 }],
+  ])("OffsetCommit %s is sent", async (flags, sent) => {
+    expect(await send(`OffsetCommit ${COMMIT} ${flags}`, "", apiKeys)).toMatchObject({ code: 0, sent });
+  });
+
+  test.each([`9 ${COMMIT}`, "--preset realistic"])("OffsetCommit %s refuses a retention time", async (flags) => {
+    const run = await send(`OffsetCommit ${flags} --set retentionTimeMs=5`, "", apiKeys);
+    expect(run).toMatchObject({ code: 2, stderr: expect.stringContaining(DROPPED), sent: undefined });
+  });
+
+  test("encode still leaves it out", async () => {
+    const run = await kwire(["encode", "OffsetCommit", "9", "--set", "retentionTimeMs=5"]);
+    // An empty group, generation -1, an empty member ID, no instance ID, no topics and no tagged fields.
+    expect(run.stdout).toBe("01ffffffff01000100\n");
+  });
+});
+
+test("no hint asks for a whole struct", () => {
+  const catalog = defaultCatalog();
+  const wholeStructs = catalog.liveApis.flatMap(({ request: { name } }) =>
+    catalog.versions(name).flatMap((version) => {
+      const json = { message: name, version, requestHeader: {} };
+      const { unset } = prepareRequest(catalog, { kind: "json", json });
+      return unset.flatMap(({ path, type }) => (type.kind === "struct" ? `${name} ${path}` : []));
+    }),
+  );
+  expect([...new Set(wholeStructs)]).toEqual([]);
 });

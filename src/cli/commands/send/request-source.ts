@@ -1,20 +1,17 @@
 import type { Api, Catalog } from "../../../core/catalog/index.ts";
 import { isObject, type JsonObject } from "../../../core/codec/index.ts";
-import { KwireError } from "../../../core/error/index.ts";
-import { encodeJson, type MessageParts } from "../../../core/protocol/index.ts";
+import type { MessageParts } from "../../../core/protocol/index.ts";
 import { decodeStrictly } from "../../../core/text/index.ts";
 import { encodeUtf8, joinBytes } from "../../../core/wire/index.ts";
-import { completeRequest, type Preset, type UnsetField } from "../../../inspect/edit/index.ts";
+import { type PreparedRequest, type Preset, prepareRequest } from "../../../inspect/edit/index.ts";
 import { textOfBytes } from "../../../inspect/input/index.ts";
 import { inFile, piecesOf, readInput, type StartCheck, textOfFile } from "../../io/input.ts";
 import { jsonStartCheck, parseDocuments } from "../../io/json-documents.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { findNamedMessage, spellNameOrFile, usage, versionOf } from "../arguments.ts";
 import { expectRequest } from "../decode/long-input.ts";
-import { encodeWithNames } from "../dropped-names.ts";
 import { extraKeyWarner, startOf, withName } from "../encode.ts";
 import { editOf } from "../set-flag.ts";
-import { completeRecords } from "./complete-records.ts";
 import { identifyLogInAssignment, identifyLogInJson } from "./metadata-log-id.ts";
 
 const FIRST_FETCH_WITH_IDS = 13;
@@ -27,17 +24,12 @@ export interface RequestFlags {
   bytes?: string;
 }
 
-/** The frames to send. */
-export interface WrittenRequests {
-  bytes: Uint8Array;
-  /** What each request lacks. Raw bytes have no entry, because they have no defaults. */
-  unset: readonly UnsetField[][];
-}
-
 /** A way to write the frames once the version is known. */
 export interface OpenVersion {
   api: Api;
-  encode(version: number): WrittenRequests;
+  /** Whether the values come from `--sample` or `--preset`, so that each version has others. */
+  isReadyMade: boolean;
+  encode(version: number): PreparedRequest[];
 }
 
 /** Reads the arguments `[api] [version] [file]`, and the input that they name. */
@@ -47,7 +39,7 @@ export async function readRequestSource(
   args: readonly string[],
   flags: RequestFlags,
   clientId: string,
-): Promise<WrittenRequests | OpenVersion> {
+): Promise<PreparedRequest[] | OpenVersion> {
   const [name, ...rest] = spellNameOrFile(catalog, args);
   if (rest.length > 2) throw usage("send", `${args[0]} has its version, so expected only a file after it`);
   const isFile = name === undefined || name === "-" || /[./\\]/.test(name);
@@ -57,7 +49,7 @@ export async function readRequestSource(
   const api = catalog.apis.find(({ request }) => request === catalog.findMessage(name)) ?? catalog.api(name);
   const version = rest.length === 2 || /^v?\d+$/i.test(rest[0] ?? "") ? versionOf("send", rest.shift()!) : undefined;
   const [file] = rest;
-  const isReadyMade = flags.sample ?? flags.preset;
+  const isReadyMade = Boolean(flags.sample ?? flags.preset);
   if (file !== undefined && isReadyMade) throw usage("send", "a file can't be used with --sample or --preset");
   const hasJson = file || (!isReadyMade && (await terminal.hasPipedInput()));
   const checkStart = jsonStartCheck(file || "-", (first) => {
@@ -71,7 +63,7 @@ export async function readRequestSource(
   const documents =
     text.trim() === "" && !file ? undefined : inFile(file ?? "-", () => [...parseDocuments(text)], advice);
   const isOpenFetch = api.name === "Fetch" && version === undefined;
-  const encode = (version: number): WrittenRequests => {
+  const encode = (version: number): PreparedRequest[] => {
     const named = findNamedMessage(catalog, "send", api.request.name, version);
     const needsLogId = isOpenFetch && version >= FIRST_FETCH_WITH_IDS;
     const set = needsLogId ? flags.set?.map(identifyLogInAssignment) : flags.set;
@@ -83,20 +75,14 @@ export async function readRequestSource(
         clientId,
         extraKeyWarner(terminal),
       );
-    const { layout } = named;
-    const body = isReadyMade ? startOf(catalog, layout, flags) : {};
-    const parts: MessageParts = {
-      layout,
-      header: { correlationId: 1, clientId },
-      body,
-      sizePrefix: true,
-      stored: true,
+    const edit = (parts: MessageParts): void => {
+      if (isReadyMade) parts.body = startOf(catalog, parts.layout, flags);
+      editOf(set, leaveUnset)?.(parts);
     };
-    editOf(set, leaveUnset)?.(parts);
-    const unset = completeRequest(layout, body);
-    return { bytes: encodeWithNames(catalog, parts), unset: [unset] };
+    const json = { message: api.request.name, version, requestHeader: { correlationId: 1, clientId } };
+    return [prepareRequest(catalog, { kind: "json", json, edit })];
   };
-  return version === undefined ? { api, encode } : encode(version);
+  return version === undefined ? { api, isReadyMade, encode } : encode(version);
 }
 
 function leaveUnset(): undefined {}
@@ -108,7 +94,7 @@ async function readUnnamed(
   file: string | undefined,
   flags: RequestFlags,
   clientId: string,
-): Promise<WrittenRequests> {
+): Promise<PreparedRequest[]> {
   if (flags.sample ?? flags.preset) throw usage("send", "--sample and --preset need an API");
   if (file === undefined && flags.bytes === undefined && terminal.isInteractive)
     throw usage("send", "name an API, or pipe in a request");
@@ -123,7 +109,7 @@ async function readUnnamed(
     return encodeAll(catalog, documents, flags, clientId, extraKeyWarner(terminal));
   }
   if (flags.set) throw usage("send", "--set needs an API or JSON, not bytes");
-  return { bytes: joinBytes(piecesOf(terminal, input, place)), unset: [] };
+  return [prepareRequest(catalog, { kind: "raw", bytes: joinBytes(piecesOf(terminal, input, place)) })];
 }
 
 function isJson(input: Uint8Array): boolean {
@@ -136,20 +122,12 @@ function encodeAll(
   { set }: RequestFlags,
   clientId: string,
   onExtraKeys: (keys: string[]) => void = () => {},
-): WrittenRequests {
-  const unset: UnsetField[][] = [];
-  const frames = Array.from(documents, (json, i) => {
-    const schema = typeof json.message === "string" ? catalog.message(json.message) : undefined;
-    if (schema && schema.type !== "request")
-      throw new KwireError(`expected a request, got ${schema.name}`, { code: "invalid-value" });
-    const requestHeader = isObject(json.requestHeader) ? json.requestHeader : { correlationId: i + 1, clientId };
-    const write = (_: Catalog, parts: MessageParts): Uint8Array => {
-      unset[i] = completeRequest(parts.layout, parts.body);
-      return encodeWithNames(catalog, parts);
-    };
-    if (schema?.name === "ProduceRequest") completeRecords(json.request ?? json.body);
-    const document = { ...json, requestHeader, sizePrefix: true };
-    return encodeJson(catalog, document, { edit: editOf(set, leaveUnset), write, onExtraKeys });
+): PreparedRequest[] {
+  return Array.from(documents, (document, i) => {
+    const requestHeader = isObject(document.requestHeader)
+      ? document.requestHeader
+      : { correlationId: i + 1, clientId };
+    const json = { ...document, requestHeader, sizePrefix: true };
+    return prepareRequest(catalog, { kind: "json", json, edit: editOf(set, leaveUnset), onExtraKeys });
   });
-  return { bytes: joinBytes(frames), unset };
 }

@@ -1,12 +1,11 @@
-import { isObject, type JsonObject, type JsonValue } from "../../../core/codec/index.ts";
-import { KwireError } from "../../../core/error/index.ts";
+import { isObject, type JsonObject, type JsonValue } from "../../core/codec/index.ts";
+import { KwireError } from "../../core/error/index.ts";
 
 /**
  * Gives the current time to each record of a Produce request that has no timestamp.
  * @throws KwireError `usage` for a record with a key but no value
  */
-export function completeRecords(request: JsonValue | undefined): void {
-  const now = Date.now();
+export function completeRecords(request: JsonValue | undefined, now: number): void {
   const partitions = listObjects(request, "topicData").flatMap((topic) => listObjects(topic, "partitionData"));
   for (const batch of partitions.flatMap((partition) => listObjects(partition, "records"))) {
     // Magic 0 has no timestamps, and the encoder gives a batch's base timestamp to its records.
