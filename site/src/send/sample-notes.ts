@@ -1,6 +1,6 @@
 import { formatJson, type JsonValue } from "../../../src/core/codec/index.ts";
 import { counted } from "../../../src/core/text/index.ts";
-import type { Affected, FrameFacts, PreparedRequest } from "../../../src/inspect/edit/index.ts";
+import type { Affected, PreparedRequest, RequestFacts } from "../../../src/inspect/edit/index.ts";
 import { toWorkbenchFragment } from "../lib/bytes-fragment.ts";
 import { button, make } from "../workbench/dom.ts";
 
@@ -35,7 +35,7 @@ export function describeUnset({ unset }: PreparedRequest): HTMLElement {
 }
 
 /** Says what a request can change, and which of its values nobody has chosen. */
-export function describeEffects({ affected, isDamaged, remaining }: FrameFacts): HTMLElement[] {
+export function describeEffects({ affected, isDamaged, remaining }: RequestFacts): HTMLElement[] {
   const names = affected.flatMap((each, index) => [index > 0 ? ", " : "", ...formatAffected(each)]);
   const values = listInCode(remaining.map(formatValue));
   const paragraphs = [
@@ -51,7 +51,7 @@ function formatAffected({ kind, name, isPrefix }: Affected): (Node | string)[] {
   return [isPrefix ? `every ${kind} that begins with ` : `${kind} `, make("code", {}, name || '""')];
 }
 
-function formatValue({ path, value }: FrameFacts["changes"][number]): string {
+function formatValue({ path, value }: RequestFacts["changes"][number]): string {
   // The whole path of a batch's field is wider than the dialog.
   const name = path.replace(/^.*\.(?=records\[)/, "");
   return `${name}=${value instanceof Uint8Array ? `(${counted(value.length, "byte")})` : formatJson(value as JsonValue)}`;

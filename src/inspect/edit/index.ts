@@ -19,7 +19,7 @@ export { hideCredentials, hideSecrets, isMetadataResponse } from "./hide-secrets
 export { History } from "./history.ts";
 export { openBroken } from "./open-broken.ts";
 export { bytesAt, hasRecordBatch, idOf, type Place, partsOf, placeAt, placeOf, placesIn, rootOf } from "./place.ts";
-export { type FrameDraft, type FrameFacts, type PreparedRequest, prepareRequest } from "./prepare-request.ts";
+export { type FrameDraft, type PreparedRequest, prepareRequest, type RequestFacts } from "./prepare-request.ts";
 export {
   isRecordedPreset,
   PAGE_PRESETS,

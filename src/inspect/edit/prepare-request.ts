@@ -44,11 +44,11 @@ export interface PreparedRequest {
   /** What the user must set before it's sent. */
   unset: UnsetField[];
   /** Only for a frame on the site whose API and version are known. */
-  facts?: FrameFacts;
+  facts?: RequestFacts;
 }
 
 /** What a user should know before a frame is sent. */
-export interface FrameFacts {
+export interface RequestFacts {
   api: string;
   version: number;
   affected: Affected[];
