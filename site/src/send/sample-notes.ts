@@ -1,17 +1,22 @@
 import { formatJson, type JsonValue } from "../../../src/core/codec/index.ts";
 import { counted } from "../../../src/core/text/index.ts";
 import type { Affected, PreparedRequest, RequestFacts } from "../../../src/inspect/edit/index.ts";
-import { toWorkbenchFragment } from "../lib/bytes-fragment.ts";
 import { button, make } from "../workbench/dom.ts";
 
-/** Names the placeholders of a reference page's sample, if it has any, and links to the editor. */
-export function describePlaceholders({ bytes, facts }: PreparedRequest): HTMLElement | undefined {
+/** Names the placeholders of the smallest sample, if it has any, and links to the editor. */
+export async function describePlaceholders({ bytes, facts }: PreparedRequest): Promise<HTMLElement | undefined> {
   const paths = facts?.remaining.filter(({ isPlaceholder }) => isPlaceholder).map(({ path }) => path) ?? [];
-  if (paths.length === 0) return undefined;
-  const { api, version } = facts!;
-  const share = toWorkbenchFragment({ kind: "frame", api, version, direction: "request", sizePrefix: true }, bytes);
-  const link = make("a", { href: `${document.body.dataset.root ?? ""}workbench/#${share}` }, "Edit the request");
+  if (!facts?.isSmallest || paths.length === 0) return undefined;
   const fact = ["This sample has placeholders instead of real values: ", ...listInCode(paths), ". "];
+  // A static import would split the files of the workbench's first load.
+  const later = await import("../workbench/later.ts").catch(() => undefined);
+  if (!later) return make("p", {}, ...fact);
+  const { api, version } = facts;
+  const share = later.toWorkbenchFragment(
+    { kind: "frame", api, version, direction: "request", sizePrefix: true },
+    bytes,
+  );
+  const link = make("a", { href: `${document.body.dataset.root ?? ""}workbench/#${share}` }, "Edit the request");
   return make("p", {}, ...fact, link, " to put in your own values.");
 }
 
@@ -21,7 +26,7 @@ export function describeChanges(
   label: string,
   sendUnchanged: () => void,
 ): HTMLElement | undefined {
-  const changes = facts?.changes.map(formatValue) ?? [];
+  const changes = [...new Set(facts?.changes.map(formatValue))];
   if (changes.length + unset.length === 0) return undefined;
   const text = changes.length > 0 ? ["Unlike the sample, this request has ", ...listInCode(changes), ". "] : [];
   const asItIs = button(label, sendUnchanged, { className: "link" });

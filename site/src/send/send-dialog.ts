@@ -1,9 +1,9 @@
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { type FrameDraft, type PreparedRequest, prepareRequest } from "../../../src/inspect/edit/index.ts";
 import { listSampleRequests } from "../../../src/inspect/samples/index.ts";
-import { NOT_LOADED } from "../scripts/not-loaded.ts";
 import { button, make, withCode } from "../workbench/dom.ts";
 import { relay } from "./relay.ts";
+import { responseView } from "./response-view.ts";
 import { describeChanges, describeEffects, describePlaceholders, describeUnset } from "./sample-notes.ts";
 
 /**
@@ -35,21 +35,20 @@ export function openSendDialog(
   const send = async (kind: FrameDraft["kind"], isConfirmed: boolean): Promise<void> => {
     // Preparing again after the confirmation gives records the time of sending.
     const request = prepareRequest(defaultCatalog(), { kind, bytes: frame, listSamples: listSampleRequests });
-    placeholders = (page === "reference" && request.facts?.isSmallest && describePlaceholders(request)) || "";
+    placeholders = "";
     changes = "";
     dialog.className = "share";
     show("Sending", [said("Waiting for the broker…")]);
     const result = request.unset.length === 0 && (await relay(request, isConfirmed));
     changes = describeChanges(request, asItIs, () => void send("unchanged", false)) ?? "";
+    if (page === "reference") placeholders = (await describePlaceholders(request)) ?? "";
     if (!result) return show("Not sent", [describeUnset(request)]);
     if (result.kind === "no-broker") {
       const [parts, copy] = commandParts(request, result.why);
       return show("Send this request", parts, copy);
     }
     if (result.kind === "response") {
-      const viewer = await import("./response-view.ts").catch(() => undefined);
-      if (!viewer) return show("Sent", [said(`The broker responded. ${NOT_LOADED}`)]);
-      const { summary, editor } = await viewer.responseView(result.doc, frame, placeholders !== "");
+      const { summary, editor } = await responseView(result.doc, placeholders !== "");
       dialog.classList.add("sent", "bench");
       // The button comes first, because the tree can be long.
       dialog.replaceChildren(

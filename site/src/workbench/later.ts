@@ -1,6 +1,7 @@
 /** What isn't needed to show a message. The page loads it when it's idle, or when it's needed first. */
 export { formatDocJson, presetDoc } from "../../../src/inspect/edit/index.ts";
 export { readInput } from "../../../src/inspect/input/index.ts";
+export { toWorkbenchFragment } from "../lib/bytes-fragment.ts";
 export { anatomyDetails } from "./anatomy.ts";
 export { bitBoxes } from "./bit-boxes.ts";
 export { applyTextOnClick } from "./click-after-typing.ts";

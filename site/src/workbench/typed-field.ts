@@ -27,8 +27,8 @@ export function provideFormats(loaded: NonNullable<typeof readers>): void {
 }
 
 /** Returns how to type the value of a place. Bytes that are text are shown in quotes, and other bytes as hex. */
-export function typedFieldOf({ node }: Place, { input, text, choices }: Editing): TypedField {
-  const read = (value: string): TypedValue => readers?.readTime(node, value) ?? { value };
+export function typedFieldOf({ node }: Place, { input, text, choices, isTime }: Editing): TypedField {
+  const read = (value: string): TypedValue => (isTime && readers?.readTime(value)) || { value };
   if (input === "bool") return { text, options: BOOLEANS, hasOnlyOptions: true, read };
   const named = input === "choice" ? choices : [];
   const options = named.map(({ value, name }) => ({ value, label: `${value} ${name}` }));

@@ -1,14 +1,10 @@
-import { defaultCatalog } from "../../../src/core/catalog/index.ts";
-import type { Node } from "../../../src/core/trace/index.ts";
-import { isTimeField } from "../../../src/inspect/edit/index.ts";
-
 /** A day, then maybe a time, and then maybe its zone. */
 const ISO_DATE = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(Z|[+-]\d\d:\d\d)?)?$/;
 
-/** Reads `now` or an ISO date in a timestamp as milliseconds. A date without a zone is in UTC. Returns undefined for other text. */
-export function readTime(node: Node, typed: string): { value: string } | { wrong: string } | undefined {
+/** Reads `now` or an ISO date as milliseconds. A date without a zone is in UTC. Returns undefined for other text. */
+export function readTime(typed: string): { value: string } | { wrong: string } | undefined {
   const text = typed.trim().toUpperCase();
-  if (!isTimeField(defaultCatalog(), node) || !/^(?:NOW$|\d{4}-)/.test(text)) return undefined;
+  if (!/^(?:NOW$|\d{4}-)/.test(text)) return undefined;
   if (text === "NOW") return { value: String(Date.now()) };
   const [, day, time = "00:00", zone = "Z"] = ISO_DATE.exec(text) ?? [];
   const ms = Date.parse(`${day}T${time}${zone}`);

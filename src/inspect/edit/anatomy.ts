@@ -1,9 +1,7 @@
 import type { Catalog } from "../../core/catalog/index.ts";
-import { isTime } from "../../core/protocol/index.ts";
-import { BATCH, MESSAGE } from "../../core/records/index.ts";
-import { LENGTH, type Node, type Part, prefixOf } from "../../core/trace/index.ts";
+import { LENGTH, type Node, prefixOf } from "../../core/trace/index.ts";
 import { formatUtcTime, formatUuidHex, parseUuid } from "../../core/wire/index.ts";
-import { writtenAs } from "./fields.ts";
+import { isTimeField, writtenAs } from "./fields.ts";
 
 /** Explanation of a value's bytes. */
 export type Anatomy =
@@ -24,14 +22,6 @@ const RESERVED: Readonly<Record<string, string>> = {
   AAAAAAAAAAAAAAAAAAAAAA: "All zeros mean no ID, or an unknown one.",
   AAAAAAAAAAAAAAAAAAAAAQ: "Topic ID of __cluster_metadata. As a directory ID it means unassigned.",
 };
-
-/** Time fields that no schema describes. */
-const TIMES: ReadonlySet<Part> = new Set([BATCH.baseTimestamp, BATCH.maxTimestamp, MESSAGE.timestamp]);
-
-/** Whether a node has a time in milliseconds, in a message or in a batch. */
-export function isTimeField(catalog: Catalog, node: Node): boolean {
-  return TIMES.has(node.of) || isTime(catalog, node);
-}
 
 /**
  * Explains how the bytes of a varint, UUID, time or integer give its value. For a string or bytes, it explains the

@@ -5,7 +5,7 @@ import { kindOf, type Node, payloadFactsOf, prefixOf, typeOfValue } from "../../
 import { spacedHex, toHex } from "../../core/wire/index.ts";
 import type { View } from "./doc.ts";
 import { canAdd, isElement } from "./element-edits.ts";
-import { childOf, choicesAt, isDerived, isNullable, structAt, writtenAs } from "./fields.ts";
+import { childOf, choicesAt, isDerived, isNullable, isTimeField, structAt, writtenAs } from "./fields.ts";
 import { lockedIn } from "./locks.ts";
 import { bytesAt, type Place } from "./place.ts";
 import { rangeOf } from "./typed-value.ts";
@@ -21,6 +21,8 @@ export interface Editing {
   choices: readonly { value: string; name: string; about: string }[];
   /** For integers: the lowest and the highest possible value. */
   range: { lowest: string; highest: string } | undefined;
+  /** Whether it's a time in milliseconds. */
+  isTime: boolean;
   /** Whether its value depends on other bytes. If so, you can lock it. */
   derived: boolean;
   locked: boolean;
@@ -40,6 +42,7 @@ export function editingOf(catalog: Catalog, view: View, place: Place): Editing {
     text: textOf(node),
     choices: (names?.values ?? []).map(({ value, name, about }) => ({ value, name, about: about ?? "" })),
     range: range && { lowest: String(range[0]), highest: String(range[1]) },
+    isTime: isTimeField(catalog, node),
     derived: isDerived(node),
     locked: lockedIn(view).some((locked) => locked.node === node),
     forms: formsOf(bytesAt(view, place), place),

@@ -1,6 +1,6 @@
 import type { Catalog, NamedValues } from "../../core/catalog/index.ts";
 import { type StructLayout, structOf, type TypeLayout } from "../../core/layout/index.ts";
-import { namesOf } from "../../core/protocol/index.ts";
+import { isTime, namesOf } from "../../core/protocol/index.ts";
 import { attributeBits, BATCH, MESSAGE } from "../../core/records/index.ts";
 import { type FormatPart, layoutOfNode, type Node, payloadFactsOf, typeOfValue } from "../../core/trace/index.ts";
 import type { Place } from "./place.ts";
@@ -30,6 +30,12 @@ export function writtenAs(node: Node): string {
   // A payload's `int32` isn't Kafka's.
   if (payloadFactsOf(node)) return "bytes";
   return typeOfValue(node)?.kind ?? (("typeName" in node.of && node.of.typeName) || "bytes");
+}
+
+/** Whether a node has a time in milliseconds, in a message or in a batch. */
+export function isTimeField(catalog: Catalog, node: Node): boolean {
+  const { of } = node;
+  return of === BATCH.baseTimestamp || of === BATCH.maxTimestamp || of === MESSAGE.timestamp || isTime(catalog, node);
 }
 
 /** Returns the names of a field's values, or of the bits of a batch's attributes. */

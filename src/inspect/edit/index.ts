@@ -5,7 +5,7 @@
  */
 
 export type { Affected } from "./affected.ts";
-export { type Anatomy, anatomyOf, isTimeField } from "./anatomy.ts";
+export { type Anatomy, anatomyOf } from "./anatomy.ts";
 export { applyEdit } from "./apply.ts";
 export { atVersion } from "./at-version.ts";
 export type { UnsetField } from "./complete-request.ts";
