@@ -3,6 +3,9 @@ import { counted } from "../../../src/core/text/index.ts";
 import type { Affected, PreparedRequest, RequestFacts } from "../../../src/inspect/edit/index.ts";
 import { button, make } from "../workbench/dom.ts";
 
+/** A longer list would push the topics and groups out of view. */
+const MAX_LISTED = 8;
+
 /** Names the placeholders of the smallest sample, if it has any, and links to the editor. */
 export async function describePlaceholders({ bytes, facts }: PreparedRequest): Promise<HTMLElement | undefined> {
   const paths = facts?.remaining.filter(({ isPlaceholder }) => isPlaceholder).map(({ path }) => path) ?? [];
@@ -42,11 +45,15 @@ export function describeUnset({ unset }: PreparedRequest): HTMLElement {
 /** Says what a request can change, and which of its values nobody has chosen. */
 export function describeEffects({ affected, isDamaged, remaining }: RequestFacts): HTMLElement[] {
   const names = affected.flatMap((each, index) => [index > 0 ? ", " : "", ...formatAffected(each)]);
-  const values = listInCode(remaining.map(formatValue));
+  const texts = remaining.map(formatValue);
+  const values =
+    texts.length > MAX_LISTED
+      ? [make("textarea", { readOnly: true, rows: 6, ariaLabel: "Values of the sample" }, texts.join("\n"))]
+      : [...listInCode(texts), "."];
   const paragraphs = [
     affected.length > 0 && ["It affects ", ...names, "."],
     isDamaged && ["kwire can't decode all of it, so it may affect more."],
-    remaining.length > 0 && ["It still has these values of the sample: ", ...values, "."],
+    remaining.length > 0 && ["It still has these values of the sample: ", ...values],
   ];
   return paragraphs.flatMap((parts) => (parts ? make("p", {}, ...parts) : []));
 }
@@ -57,11 +64,14 @@ function formatAffected({ kind, name, isPrefix }: Affected): (Node | string)[] {
 }
 
 function formatValue({ path, value }: RequestFacts["changes"][number]): string {
-  // The whole path of a batch's field is wider than the dialog.
+  // All batches get the same changes, so their paths are left out.
   const name = path.replace(/^.*\.(?=records\[)/, "");
   return `${name}=${value instanceof Uint8Array ? `(${counted(value.length, "byte")})` : formatJson(value as JsonValue)}`;
 }
 
 function listInCode(texts: readonly string[]): (Node | string)[] {
-  return texts.flatMap((text, index) => [index > 0 ? ", " : "", make("code", {}, text)]);
+  // A path can be wider than the dialog.
+  const withBreaks = (text: string): (Node | string)[] =>
+    text.split(/(?<=[.=])/).flatMap((part) => [part, make("wbr")]);
+  return texts.flatMap((text, index) => [index > 0 ? ", " : "", make("code", {}, ...withBreaks(text))]);
 }

@@ -92,10 +92,12 @@ function prepareFrame(catalog: Catalog, { kind, bytes, listSamples }: FrameDraft
   const isRaw = kind === "unchanged" || error !== undefined;
   const origins = findOrigins(catalog, given, listSamples(catalog, api.name, version));
   const isSmallest = isSampleFrame(catalog, given, bytes);
+  const isFilledIn = kind === "reference" && isSmallest;
   let prepared: ChangedFrame = { bytes, changes: [] };
-  if (kind === "reference" && isSmallest) prepared = useCarefulValues(catalog, given);
+  if (isFilledIn) prepared = useCarefulValues(catalog, given);
   else if (!isRaw) prepared = renewRecords(catalog, given, bytes, origins, now);
-  const frame = prepared.bytes === bytes ? given : decodeRequest(catalog, prepared.bytes);
+  // Renewed records still have the sample's keys and values, so they are compared as they were.
+  const frame = isFilledIn ? decodeRequest(catalog, prepared.bytes) : given;
   const remaining = listRemaining(catalog, frame, origins);
   const facts = { api: api.name, version, isSmallest, isDamaged: error !== undefined, changes: prepared.changes };
   return {

@@ -162,6 +162,13 @@ test("the dialog names a sample's topic, and its records get the current time un
   expect(times.slice(1)).toEqual([1_767_225_600_001n]);
 });
 
+test("many values of a sample leave its group in view", async () => {
+  const page = await visit("StreamsGroupHeartbeat/v0-realistic/", "--to", broker.to, "--allow-changes");
+  await press(page, "Send");
+  expect(await page.getByLabel("Values of the sample").inputValue()).toContain('groupId="billing"\n');
+  expect((await page.getByText("It affects group billing").boundingBox())?.y).toBeGreaterThan(0);
+});
+
 test("the page doesn't send a sample's empty metadata", async () => {
   const page = await visit("JoinGroup/v9/", "--to", broker.to, "--allow-changes");
   await press(page, "Send");

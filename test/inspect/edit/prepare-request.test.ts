@@ -138,6 +138,11 @@ test("a value that you edit no longer counts as the sample's", () => {
   ]);
 });
 
+test("renewed records still count as the sample's", () => {
+  const { remaining } = prepare(open("Produce", 12, "realistic")).facts!;
+  expect(remaining.map(({ path }) => path)).toContain("topicData[0].partitionData[0].records");
+});
+
 test("JoinGroup needs metadata in the place of the smallest sample's empty bytes", () => {
   const own = withValues(open("JoinGroup", 9, "smallest"), { "header.clientId": "mine", groupId: "mine" });
   expect(prepare(own).unset).toMatchObject([{ path: "protocols[0].metadata" }]);
