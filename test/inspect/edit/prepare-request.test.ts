@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
-import { decodeRequest, frameSpecimen } from "../../../src/core/protocol/index.ts";
+import { valuesEqual } from "../../../src/core/codec/index.ts";
+import { presentFields, type Value } from "../../../src/core/layout/index.ts";
+import { decodeRequest, frameSpecimen, type MessageParts } from "../../../src/core/protocol/index.ts";
 import { readBatches } from "../../../src/core/records/index.ts";
 import { canAdd } from "../../../src/inspect/edit/element-edits.ts";
 import {
@@ -15,6 +17,7 @@ import {
   placesIn,
   prepareRequest,
   presetDoc,
+  presetValue,
   rootOf,
 } from "../../../src/inspect/edit/index.ts";
 import { fillDoc, listSampleRequests } from "../../../src/inspect/samples/index.ts";
@@ -180,4 +183,24 @@ test("a truncated request is described as far as it can be decoded", () => {
   const { bytes } = open("AlterConfigs", 2, "everything");
   for (let end = 8; end < bytes.length; end += 3)
     expect(prepare({ bytes: bytes.slice(0, end) })).toMatchObject({ isRaw: true, facts: { isDamaged: true } });
+});
+
+test("no version leaves out a field that you set in a request's JSON", () => {
+  let count = 0;
+  for (const { request } of catalog.liveApis)
+    for (const version of catalog.versions(request.name))
+      for (const field of catalog.layout(request.name, version).struct.absentFields) {
+        const other = catalog
+          .versions(request.name)
+          .map((each) => catalog.layout(request.name, each))
+          .find(({ struct }) => presentFields(struct).some(({ key }) => key === field.key));
+        if (!other) continue;
+        const value = presetValue(catalog, other, "everything")[field.key] as Value;
+        if (valuesEqual(value, field.makeDefault())) continue;
+        const json = { message: request.name, version, requestHeader: {} };
+        const edit = ({ body }: MessageParts): void => void Object.assign(body, { [field.key]: value });
+        expect(() => prepareRequest(catalog, { kind: "json", json, edit })).toThrow(field.key);
+        count++;
+      }
+  expect(count).toBeGreaterThan(200);
 });
