@@ -51,19 +51,19 @@ function listBatches(root: Node): Place[] {
 
 function chooseValues(batch: Node, samples: readonly Node[], now: number): Map<FormatPart, number> {
   const values = new Map<FormatPart, number>();
-  const isFromSample = (...parts: FormatPart[]): boolean =>
+  const isFromSample = (parts: readonly FormatPart[]): boolean =>
     samples.some((sample) => parts.every((part) => childOf(sample, part)?.value === childOf(batch, part)?.value));
-  if (childOf(batch, MESSAGE.timestamp) && isFromSample(MESSAGE.timestamp)) values.set(MESSAGE.timestamp, now);
+  if (childOf(batch, MESSAGE.timestamp) && isFromSample([MESSAGE.timestamp])) values.set(MESSAGE.timestamp, now);
   if (numberIn(batch, BATCH.recordsCount) === 0) return values;
   const base = numberIn(batch, BATCH.baseTimestamp);
   // The editor's new batch is all zeros, in any sample. A made-up or recorded batch has the leader epoch -1.
   const isNew = base === 0 && numberIn(batch, BATCH.partitionLeaderEpoch) === 0;
   const max = numberIn(batch, BATCH.maxTimestamp);
-  if (isNew || (base !== 0 && isFromSample(BATCH.baseTimestamp))) {
+  if (isNew || (base !== 0 && isFromSample([BATCH.baseTimestamp]))) {
     values.set(BATCH.baseTimestamp, now);
-    if (isNew ? max === 0 : isFromSample(BATCH.maxTimestamp)) values.set(BATCH.maxTimestamp, now + max - base);
+    if (isNew ? max === 0 : isFromSample([BATCH.maxTimestamp])) values.set(BATCH.maxTimestamp, now + max - base);
   }
-  if (numberIn(batch, BATCH.producerId) >= 0 && isFromSample(...PRODUCER)) {
+  if (numberIn(batch, BATCH.producerId) >= 0 && isFromSample(PRODUCER)) {
     for (const part of PRODUCER) values.set(part, -1);
     // A transaction needs a producer ID.
     values.set(BATCH.attributes, numberIn(batch, BATCH.attributes) & ~TRANSACTIONAL);
