@@ -48,7 +48,7 @@ export function openSendDialog(
       return show("Send this request", parts, copy);
     }
     if (result.kind === "response") {
-      const { summary, editor } = await responseView(result.doc, placeholders !== "");
+      const { summary, editor } = await responseView(result.doc, request.bytes, placeholders !== "");
       dialog.classList.add("sent", "bench");
       // The button comes first, because the tree can be long.
       dialog.replaceChildren(

@@ -1,5 +1,7 @@
 import { isSameBytes } from "../../../../src/core/wire/index.ts";
 import type { Bench } from "../bench.ts";
+// With only parts of the editor's code, the bundler splits the editor's files, which enlarges the first load.
+import "../editor.ts";
 import { NOTICE_MS, showNotice } from "../notice.ts";
 import { byId, showOnly } from "../page.ts";
 import { pastedFile } from "../pasted.ts";
