@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { ListedFile } from "../../site/src/workbench/listing/listed-file.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { requests, responses } from "../../src/core/messages/index.ts";
+import { METADATA_TOPIC_ID } from "../../src/core/protocol/index.ts";
 import { encodeBatch } from "../../src/core/records/index.ts";
 import { findBlankedField, openDoc, PRESETS, presetDoc, RECORDED_PRESETS } from "../../src/inspect/edit/index.ts";
 import { fillDoc } from "../../src/inspect/samples/index.ts";
@@ -105,6 +106,41 @@ test("the page gets users' records and unknown APIs as they are", async () => {
     [unknown.toHex(), undefined],
   ]);
   expect((await listed(records)).messages.map(({ bytes }) => bytes)).toEqual([records]);
+});
+
+test.each(["SaslAuthenticate", "AlterConfigs", "DescribeDelegationToken"])(
+  "the page doesn't get the password in an unknown version of %s",
+  async (name) => {
+    const [request, response] = PLANTED.find(({ api }) => api === name)!.frames.map((bytes) => Buffer.from(bytes));
+    request!.writeInt16BE(99, 6);
+    const first = [
+      requests.Metadata(1).encodeFrame({ correlationId: 6 }, {}),
+      responses.Metadata(1).encodeFrame({ correlationId: 6 }, {}),
+    ];
+    const capture = writePcap(
+      [...first, request!, response!].map((bytes, i) => ({ stream: 0, isFromClient: i % 2 === 0, bytes })),
+    );
+    expect([hasPassword((await listed(capture)).text), hasPassword((await listed(capture, true)).text)]).toEqual([
+      false,
+      true,
+    ]);
+  },
+);
+
+test("a recording has no password from a large part of the metadata log", async () => {
+  const [request] = PLANTED[0]!.frames;
+  const records = Buffer.concat(Array.from({ length: 100 }, () => readFileSync(METADATA_LOG)));
+  const response = responses
+    .Fetch(17)
+    .encodeFrame(header, { responses: [{ topicId: METADATA_TOPIC_ID, partitions: [{ records }] }] });
+  const file = record([
+    [
+      ["request", request],
+      ["response", response],
+    ],
+  ]);
+  expect(hasPassword(textOf(file))).toBe(false);
+  expect(await kwire(["capture", "-"], file)).toMatchObject({ code: 0, stdout: expect.stringContaining("Fetch v17") });
 });
 
 test("send shows the settings, principals and error messages that you asked for", async () => {

@@ -31,7 +31,7 @@ export function describeChanges(
 ): HTMLElement | undefined {
   const changes = [...new Set(facts?.changes.map(formatValue))];
   if (changes.length + unset.length === 0) return undefined;
-  const text = changes.length > 0 ? ["Unlike the sample, this request has ", ...listInCode(changes), ". "] : [];
+  const text = changes.length > 0 ? ["kwire has set ", ...listInCode(changes), ". "] : [];
   const asItIs = button(label, sendUnchanged, { className: "link" });
   return make("p", { className: "soft" }, ...text, asItIs);
 }

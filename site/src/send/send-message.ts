@@ -7,6 +7,10 @@ import { openSendDialog } from "./send-dialog.ts";
 export function sendMessage(view: View): void {
   const { subject, bytes } = view.doc;
   const path = findBlankedField(defaultCatalog(), view);
-  if (path) showNotice(`Not sent: ${path} has only x, as a hidden value does. Enter its real value.`, ERROR_MS);
+  if (path)
+    showNotice(
+      `Not sent: ${path} has only x, as a hidden value does. Enter its real value. If that is x, use kwire send.`,
+      ERROR_MS,
+    );
   else openSendDialog(bytes, subject.kind === "frame" && subject.sizePrefix);
 }

@@ -2,6 +2,7 @@
 import { deflateSync, inflateSync } from "fflate";
 import { fromBase64, toBase64 } from "../../../src/core/wire/index.ts";
 import type { EditorWork } from "./editor.ts";
+import type { ListVisit } from "./visit.ts";
 
 /** Bytes never change, and each edit stores all of them again. */
 const texts = new WeakMap<Uint8Array, string>();
@@ -11,7 +12,9 @@ const KEY_LOG_LINE = /(RANDOM|SECRET(?:_\d+)?)\s+[\da-f]{64}\s+[\da-f]+/gi;
 
 /** Writes a value that has only JSON and bytes. It leaves out the secrets of a key log. */
 export function toStoredText(value: unknown, undo: "with Undo" | "without Undo" = "with Undo"): string {
+  const { showsSecrets } = value as Partial<ListVisit>;
   return JSON.stringify(value, (key, part) => {
+    if (key === "query" && showsSecrets) return "";
     if (key === "undo" && part && undo === "without Undo") return withoutUndo(part);
     if (typeof part === "string") return part.replace(KEY_LOG_LINE, "$1 [not stored]");
     if (!(part instanceof Uint8Array)) return part;

@@ -99,7 +99,7 @@ export function addEntry(): void {
 export function show(visit: Visit): void {
   // Whatever the reader makes from a message can have its secrets.
   const isDerived = visit.kind === "start" ? visit.text : visit.kind !== "list";
-  visits.set(id, isDerived && visits.get(id)?.hasSecrets ? { ...visit, hasSecrets: true } : visit);
+  visits.set(id, isDerived && visits.get(id)?.hasSecrets ? { hasSecrets: true, ...visit } : visit);
   page.show(visit);
   keepAndWarn();
 }

@@ -70,6 +70,8 @@ export interface ListVisit extends AnyVisit {
   source: ListSource;
   /** The name of its file, once that is known. */
   name?: string | undefined;
+  /** Whether secrets are shown. The reader may then search for one, so searches aren't stored. */
+  showsSecrets?: boolean;
   /** Without it, the source is read afresh. */
   place?: ListPlace;
 }

@@ -5,8 +5,6 @@ import { expectKind } from "./file-kind.ts";
 import { inFile, type StartCheck } from "./input.ts";
 import { maxTextBytes } from "./read-bounded.ts";
 
-export { parseDocuments } from "../../core/codec/index.ts";
-
 /**
  * Returns the check for the start of a long file of JSON objects.
  * @param tryFirst gets the first object, and throws if the command can't use it

@@ -1,7 +1,8 @@
-import type { Catalog } from "../../core/catalog/index.ts";
+import type { Catalog, Direction } from "../../core/catalog/index.ts";
 import { canHaveCredential, canHaveSecret, METADATA_TOPIC, METADATA_TOPIC_ID } from "../../core/protocol/index.ts";
 import { keyOf, type Node } from "../../core/trace/index.ts";
 import { type Doc, openDoc } from "./doc.ts";
+import { FILLER } from "./hidden-records.ts";
 import { messageName } from "./new-doc.ts";
 import { blankSecrets } from "./secrets.ts";
 
@@ -23,6 +24,21 @@ export function hideSecrets(catalog: Catalog, doc: Doc, { request, isMetadata }:
   const layout = layoutOf(catalog, doc);
   if (!isMetadata && !requestHasSecret && !(layout && canHaveSecret(catalog, layout.struct))) return undefined;
   return changedBytes(blankSecrets(catalog, openDoc(catalog, doc), { requestHasSecret, isMetadata }));
+}
+
+/** Overwrites a frame after its correlation ID, if kwire only knows other versions of its API, and those can have a secret. */
+export function hideUnknownVersion(
+  catalog: Catalog,
+  api: string,
+  direction: Direction,
+  frame: Uint8Array,
+): Uint8Array | undefined {
+  const { request, response } = catalog.api(api);
+  const canHaveOne = ({ name }: { name: string }): boolean =>
+    catalog.versions(name).some((version) => canHaveSecret(catalog, catalog.layout(name, version).struct));
+  const isSecret =
+    canHaveOne(request) || (direction === "response" && (canHaveOne(response) || api === "FetchSnapshot"));
+  return isSecret ? new Uint8Array(frame).fill(FILLER, direction === "request" ? 12 : 8) : undefined;
 }
 
 /**

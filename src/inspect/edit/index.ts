@@ -15,7 +15,7 @@ export { DroppedValueError, encodeWithNames } from "./dropped-values.ts";
 export { type Editing, editingOf, ghostsOf } from "./editing.ts";
 export type { Edit } from "./edits.ts";
 export { excuseHiddenRecords, FILLER, restoreFaults } from "./hidden-records.ts";
-export { hideCredentials, hideSecrets, isMetadataResponse } from "./hide-secrets.ts";
+export { hideCredentials, hideSecrets, hideUnknownVersion, isMetadataResponse } from "./hide-secrets.ts";
 export { History } from "./history.ts";
 export { openBroken } from "./open-broken.ts";
 export { bytesAt, hasRecordBatch, idOf, type Place, partsOf, placeAt, placeOf, placesIn, rootOf } from "./place.ts";

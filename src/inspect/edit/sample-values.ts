@@ -63,11 +63,14 @@ export function listRemaining(catalog: Catalog, frame: DecodedFrame, origins: re
   );
   const layout = layoutOf(catalog, frame);
   return listLeaves(catalog, frame).flatMap(({ field, path, value, struct, parent }) => {
-    if (!originValues.get(path)?.some((origin) => valuesEqual(origin.value, value))) return [];
-    const careful = chooseCarefulValue(layout, field, struct, parent);
-    if (careful !== REQUIRED && valuesEqual(careful, value)) return [];
     const [first] = [value].flat();
     const hasNoBytes = first instanceof Uint8Array && first.length === 0;
+    // An element that the user has added to a sample begins with empty bytes.
+    const isEmptied = (origin: SetField): boolean => valuesEqual({ ...origin.struct, [field.key]: value }, struct);
+    const isAdded = hasNoBytes && origins.length > 0 && !originValues.get(path)?.some(isEmptied);
+    if (!isAdded && !originValues.get(path)?.some((origin) => valuesEqual(origin.value, value))) return [];
+    const careful = chooseCarefulValue(layout, field, struct, parent);
+    if (careful !== REQUIRED && valuesEqual(careful, value)) return [];
     const need = hasNoBytes && careful === REQUIRED ? { path, type: field.type, isOnlyForChanges: false } : undefined;
     return { path, value, isPlaceholder: hasNoBytes || ZEROS.includes(first), need };
   });

@@ -18,14 +18,18 @@ import {
 /** Size, API key, version, correlation ID, and the length of the client ID. */
 export const BEFORE_CLIENT_ID = 14;
 /** Blanking through a tree keeps more, such as the numbers in a damaged message. For a large message, it takes seconds. */
-const MAX_TREE_BYTES = 1 << 15;
+export const MAX_TREE_BYTES: number = 1 << 15;
 /** The byte that takes the place of secrets. */
 export const X = 0x78;
 
-/** Returns the frame of a message with its secrets overwritten. Users' records in an intact message stay as they are. */
+/**
+ * Returns the frame of a message with its secrets overwritten. Users' records in an intact message stay as they are.
+ * @param isMetadata pass false if you overwrite the records of the metadata log yourself
+ */
 export function blankedFrame(
   exchange: Pick<Exchange, "sent" | "clientId" | "apiName" | "topics">,
   message: DissectedMessage,
+  isMetadata: boolean = message !== exchange.sent && carriesMetadata(exchange),
 ): Uint8Array {
   const { sent, clientId } = exchange;
   const catalog = defaultCatalog();
@@ -34,7 +38,6 @@ export function blankedFrame(
   const bodyStart = message === sent && clientId === HIDDEN ? BEFORE_CLIENT_ID : frame.bodyStart;
   if (!subject) return blankedFrom(frame.bytes, bodyStart);
   const isSecret = hasSecret(catalog, message);
-  const isMetadata = message !== sent && carriesMetadata(exchange);
   if (isMetadata || (isSecret && frame.bytes.length <= MAX_TREE_BYTES)) {
     const view = openDoc(catalog, { subject, bytes: frame.bytes, locks: [] });
     return blankSecrets(catalog, view, { requestHasSecret: hasSecret(catalog, sent), isMetadata }).doc.bytes;

@@ -3,6 +3,7 @@ import { type Blindspot, type Filter, matcherOf, timeMatcher } from "../../traff
 import {
   type ClientConnection,
   type CopyNote,
+  carriesMetadata,
   commentOf,
   type Exchange,
   messagesOf,
@@ -87,7 +88,8 @@ export class CaptureCopy {
   /** Copies the exchange of the last event. */
   add(exchange: Exchange): void {
     const { keepsRecords } = this.#options;
-    const blanker = keepsRecords && !hasMetadata(exchange) ? undefined : this.batches;
+    // The records of a cluster's metadata have passwords and SCRAM credentials.
+    const blanker = keepsRecords && !carriesMetadata(exchange) ? undefined : this.batches;
     const frames = messagesOf(exchange).map((message) => {
       const frame = copiedFrame(exchange, message, blanker);
       if (!message.isTruncated && frame.length !== message.frame!.bytes.length) this.resizedCount++;
@@ -128,9 +130,4 @@ export class CaptureCopy {
       if (layout) visitEntries(defaultCatalog(), layout.struct, value, { topic });
     return notes;
   }
-}
-
-/** The records of a cluster's metadata have passwords and SCRAM credentials. */
-function hasMetadata({ apiName, topics }: Exchange): boolean {
-  return apiName === "FetchSnapshot" || topics.includes("__cluster_metadata");
 }

@@ -4,9 +4,23 @@ import { KwireError } from "../../core/error/index.ts";
 import { type StructLayout, type StructValue, structOf } from "../../core/layout/index.ts";
 import { canHaveSecret, HIDDEN, secretsIn } from "../../core/protocol/index.ts";
 import { joinBytes } from "../../core/wire/index.ts";
-import { type DissectedMessage, type Exchange, frameCodecOf, isWhole } from "../../traffic/dissect/index.ts";
-import type { BatchBlanker } from "./blanked-batches.ts";
-import { BEFORE_CLIENT_ID, blankedFrame, blankedFrom, unknownTagsIn, withBlankHeader, X } from "./blanked-frame.ts";
+import {
+  carriesMetadata,
+  type DissectedMessage,
+  type Exchange,
+  frameCodecOf,
+  isWhole,
+} from "../../traffic/dissect/index.ts";
+import { BatchBlanker } from "./blanked-batches.ts";
+import {
+  BEFORE_CLIENT_ID,
+  blankedFrame,
+  blankedFrom,
+  MAX_TREE_BYTES,
+  unknownTagsIn,
+  withBlankHeader,
+  X,
+} from "./blanked-frame.ts";
 
 const SIZE_BYTES = 4;
 
@@ -21,9 +35,18 @@ export function copiedFrame(exchange: Exchange, message: DissectedMessage, blank
     return blankedFrom(bytes, message.isUnknown ? SIZE_BYTES : BEFORE_CLIENT_ID);
   if (isHarmlessStart(exchange, message)) return wholeFieldsOf(message, blanker);
   // In a damaged message, this also overwrites the records.
-  const frame = new Uint8Array(blankedFrame(exchange, message));
+  const frame = new Uint8Array(blanker ? blankedFrame(exchange, message, false) : blankedFrame(exchange, message));
   const hasRecords = isWhole(message) && !recordsIn(message.layout!.struct, message.value).next().done;
   return blanker && hasRecords ? withoutRecords(frame, message, blanker) : frame;
+}
+
+/**
+ * Returns the frame of a message for the tap's recording. A large part of the metadata log loses all its values, because
+ * finding its secrets would hold up the traffic.
+ */
+export function recordedFrame(exchange: Exchange, message: DissectedMessage): Uint8Array {
+  const isLarge = carriesMetadata(exchange) && message.frame!.bytes.length > MAX_TREE_BYTES;
+  return isLarge ? copiedFrame(exchange, message, new BatchBlanker()) : blankedFrame(exchange, message);
 }
 
 /** Whether a message is only truncated, and is of a kind that has no secrets. */

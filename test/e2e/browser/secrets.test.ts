@@ -77,7 +77,7 @@ test("a segment hides its password until you ask, and again after a reload", asy
   expect(await findLeaks(page)).toEqual([]);
   await page.click("text=Show secrets");
   await shows(page, ".secrets", "they are shown");
-  await page.fill(FILTER, PASSWORD.slice(0, 5));
+  await page.fill(FILTER, PASSWORD);
   await shows(page, ".filters output", "1 of 4");
   const leaks = await findLeaks(page);
   expect(leaks).toEqual(expect.arrayContaining(["Bytes", "JSON", "Download", "editor"]));

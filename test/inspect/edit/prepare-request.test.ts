@@ -153,6 +153,8 @@ test("JoinGroup needs metadata in the place of the smallest sample's empty bytes
   expect(prepare(open("JoinGroup", 9, "realistic")).unset).toEqual([]);
   const emptied = edited(open("JoinGroup", 9, "realistic"), { kind: "empty", id: "protocols[0].metadata" });
   expect(prepare(emptied).unset).toEqual([]);
+  const added = edited(open("JoinGroup", 9, "realistic"), { kind: "add-element", id: "protocols" });
+  expect(prepare(added).unset).toMatchObject([{ path: expect.stringMatching(/^protocols\[[1-9]\]\.metadata$/) }]);
 });
 
 // biome-ignore format: a table

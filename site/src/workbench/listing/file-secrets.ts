@@ -1,6 +1,6 @@
 import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
 import { METADATA_TOPIC, readRecords } from "../../../../src/core/protocol/index.ts";
-import { type Doc, hideSecrets } from "../../../../src/inspect/edit/index.ts";
+import { type Doc, hideSecrets, hideUnknownVersion } from "../../../../src/inspect/edit/index.ts";
 import { carriesMetadata } from "../../../../src/traffic/dissect/index.ts";
 import { RecordDecoder } from "../../../../src/traffic/log/index.ts";
 import type { Entry, EntryMessage } from "./listing.ts";
@@ -12,10 +12,14 @@ const MAX_SAMPLED_BATCHES = 100;
 export class FileSecrets {
   /** The numbers of the exchanges that fetch the metadata log. */
   readonly #metadataFetches = new Set<number>();
+  /** The API of each exchange whose version kwire doesn't know. */
+  readonly #newerApis = new Map<number, string>();
   readonly #segment = new RecordDecoder(defaultCatalog(), undefined);
 
   /** Takes each entry while the file is listed. */
-  add({ number, row }: Entry, [message]: readonly EntryMessage[]): void {
+  add({ number, row }: Entry, messages: readonly EntryMessage[]): void {
+    const [message] = messages;
+    if (row?.apiName && messages.some(({ subject }) => !subject)) this.#newerApis.set(number, row.apiName);
     if (row && carriesMetadata(row)) this.#metadataFetches.add(number);
     if (!row && this.#segment.topic === undefined && number <= MAX_SAMPLED_BATCHES) decodeAll(message!, this.#segment);
   }
@@ -25,7 +29,11 @@ export class FileSecrets {
     return messages.map((message, i) => {
       const doc = docs[i];
       const origin = { request: i > 0 ? docs[0] : undefined, isMetadata: this.#isMetadata(number, message) };
-      const blanked = doc && hideSecrets(defaultCatalog(), doc, origin);
+      const api = this.#newerApis.get(number);
+      const direction = message.label === "Request" ? "request" : "response";
+      const blanked = doc
+        ? hideSecrets(defaultCatalog(), doc, origin)
+        : api && hideUnknownVersion(defaultCatalog(), api, direction, message.bytes);
       if (!blanked) return message;
       return showSecrets ? { ...message, secrets: "shown" } : { ...message, bytes: blanked, secrets: "hidden" };
     });

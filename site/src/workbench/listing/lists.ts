@@ -5,6 +5,7 @@ import "../editor.ts";
 import { NOTICE_MS, showNotice } from "../notice.ts";
 import { byId, showOnly } from "../page.ts";
 import { pastedFile } from "../pasted.ts";
+import { areSecretsShown } from "../shown-secrets.ts";
 import type { StartView } from "../start-view.ts";
 import { Status } from "../status.ts";
 import { currentVisit, go, remember, show } from "../tab-history.ts";
@@ -72,7 +73,9 @@ export class Lists {
   /** Returns a visit with the reader's place in its list. */
   read(visit: ListVisit): ListVisit {
     const view = this.#viewOf(visit);
-    return view ? { ...visit, name: this.#list!.name, place: view.place, needsKeyLog: view.usesKeyLog } : visit;
+    if (!view) return visit;
+    const { place, usesKeyLog } = view;
+    return { ...visit, name: this.#list!.name, place, needsKeyLog: usesKeyLog, showsSecrets: areSecretsShown() };
   }
 
   /** Opens a served message again if its file has changed, unless the reader has edited it or gone on. */

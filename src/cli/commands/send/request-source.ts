@@ -1,12 +1,12 @@
 import type { Api, Catalog } from "../../../core/catalog/index.ts";
-import { isObject, type JsonObject } from "../../../core/codec/index.ts";
+import { isObject, type JsonObject, parseDocuments } from "../../../core/codec/index.ts";
 import type { MessageParts } from "../../../core/protocol/index.ts";
 import { decodeStrictly } from "../../../core/text/index.ts";
 import { encodeUtf8, joinBytes } from "../../../core/wire/index.ts";
 import { type PreparedRequest, type Preset, prepareRequest } from "../../../inspect/edit/index.ts";
 import { textOfBytes } from "../../../inspect/input/index.ts";
 import { inFile, piecesOf, readInput, type StartCheck, textOfFile } from "../../io/input.ts";
-import { jsonStartCheck, parseDocuments } from "../../io/json-documents.ts";
+import { jsonStartCheck } from "../../io/json-documents.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { findNamedMessage, spellNameOrFile, usage, versionOf } from "../arguments.ts";
 import { expectRequest } from "../decode/long-input.ts";

@@ -16,9 +16,12 @@ const NO_BYTES = new Uint8Array();
 /** The selected record: its story, its key, headers and value, and the bytes of one of them. */
 export class RecordPane {
   readonly element: HTMLElement = make("section", { className: "entry", ariaLabel: "Selected record" });
+  readonly #canShowSecrets: boolean;
   readonly #showExchange: (number: number) => void;
 
-  constructor(showExchange: (number: number) => void) {
+  /** @param canShowSecrets false for a tap, whose flag decides that */
+  constructor(showExchange: (number: number) => void, canShowSecrets: boolean) {
+    this.#canShowSecrets = canShowSecrets;
     this.#showExchange = showExchange;
   }
 
@@ -43,7 +46,12 @@ export class RecordPane {
     this.element.replaceChildren(
       headOf(story),
       this.#storyOf(story),
-      make("div", {}, note ?? "", createSecretsNote(isMetadata && !areSecretsShown() ? "hidden" : undefined)),
+      make(
+        "div",
+        {},
+        note ?? "",
+        createSecretsNote(isMetadata && this.#canShowSecrets && !areSecretsShown() ? "hidden" : undefined),
+      ),
       values.element,
       isMetadata ? "" : dump.element,
     );

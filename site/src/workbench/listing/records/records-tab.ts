@@ -14,6 +14,7 @@ import { type FoundRecords, recordQueryOf, type SearchRecords } from "./record-s
 /** What the tab of records needs from its owner. */
 export interface RecordsEvents {
   search: SearchRecords;
+  isTap: boolean;
   showExchange(number: number): void;
   /** Gets the number of records that were found. Empty while it isn't known. */
   counted(text: string): void;
@@ -59,7 +60,7 @@ export class RecordsTab implements TabPanel {
 
   constructor(events: RecordsEvents) {
     this.#events = events;
-    this.#pane = new RecordPane(events.showExchange);
+    this.#pane = new RecordPane(events.showExchange, !events.isTap);
     this.#list = new RowList({
       label: "Records",
       columns: RECORD_COLUMNS,
