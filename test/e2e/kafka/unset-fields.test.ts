@@ -300,8 +300,11 @@ describe("settings and access", () => {
   test.each(["", " --set owners[0].principalName=alice"])(
     "DescribeDelegationToken%s finds the token",
     async (flags) => {
-      const { tokens } = await read(`DescribeDelegationToken${flags}`);
+      const { tokens } = await read(`DescribeDelegationToken${flags} --show-secrets`);
       expect(tokens).toMatchObject([{ tokenId, principalName: "alice" }]);
+      const { response, stderr } = await send(`DescribeDelegationToken${flags}`);
+      expect(response.tokens).toEqual([{ ...tokens[0], hmac: btoa("x".repeat(atob(tokens[0].hmac).length)) }]);
+      expect(stderr).toContain("--show-secrets");
     },
   );
 });
