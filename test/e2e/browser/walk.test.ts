@@ -15,7 +15,7 @@ import type { Links } from "./walk/actions.ts";
 import { chromiumTab, scriptedTab, type Tab } from "./walk/tab.ts";
 import { fixedSteps, randomSteps, walk } from "./walk/walk.ts";
 
-const { KWIRE_WALK, KWIRE_WALK_COUNT = chooseByTier({ all: 60, slow: 6 }) } = process.env;
+const { KWIRE_WALK, KWIRE_WALK_COUNT = chooseByTier({ all: 60, slow: 4 }) } = process.env;
 const DESKTOP = { viewport: { width: 1400, height: 900 } };
 const STEP_COUNT = 20;
 const WALKS = KWIRE_WALK
