@@ -57,7 +57,7 @@ test("a reference page shows the broker's response, and refuses a write", async 
   const page = await visit("Metadata/v12/", "--to", broker.to);
   await press(page, "Send");
   await expect.poll(dialogOf(page), POLL).toMatch(/Response from 127[\s\S]*bytes fit[\s\S]*Host[\s\S]*"127\.0\.0\.1"/);
-  expect(await dialogOf(page)()).toContain("this request has topics=null");
+  expect(await dialogOf(page)()).toContain("kwire has set topics=null");
   expect(await page.locator(".top .broker").textContent()).toBe(`Broker ${broker.to}`);
   await page.goto(new URL("/DeleteGroups/v2/", page.url()).href);
   await press(page, "Send");
