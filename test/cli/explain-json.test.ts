@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { fromHex } from "../../src/core/wire/index.ts";
 import { formatDocJson } from "../../src/inspect/edit/index.ts";
+import { MAX_FRAMES } from "../../src/inspect/recognize/frames.ts";
 import type { Explanation, Verdict } from "../../src/inspect/recognize/index.ts";
 import type { RecordedExchange } from "../../src/inspect/samples/index.ts";
 import { explain } from "../../src/troubleshoot/explain/index.ts";
@@ -187,6 +188,11 @@ slowTest("too many documents aren't called valid, or corrected", async () => {
   expect(stdout).toContain("only its first messages");
   expect(stdout).not.toContain("Valid bytes");
   expect(await kwire(["explain", "--corrected"], text)).toMatchObject({ code: 1, stdout: "" });
+});
+
+test.each([0, 1])("%i documents beyond the limit are left out, with a note", (extra) => {
+  const { frames, notes } = explain(defaultCatalog(), `${JSON.stringify(REQUEST_JSON)}\n`.repeat(MAX_FRAMES + extra));
+  expect([frames.length, notes.filter((note) => note.includes("too long")).length]).toEqual([MAX_FRAMES, extra]);
 });
 
 test("an application's log in JSON is still a log", async () => {
