@@ -108,24 +108,27 @@ test("the page gets users' records and unknown APIs as they are", async () => {
   expect((await listed(records)).messages.map(({ bytes }) => bytes)).toEqual([records]);
 });
 
-test.each(["SaslAuthenticate", "AlterConfigs", "DescribeDelegationToken"])(
-  "the page doesn't get the password in an unknown version of %s",
-  async (name) => {
-    const [request, response] = PLANTED.find(({ api }) => api === name)!.frames.map((bytes) => Buffer.from(bytes));
-    request!.writeInt16BE(99, 6);
-    const first = [
-      requests.Metadata(1).encodeFrame({ correlationId: 6 }, {}),
-      responses.Metadata(1).encodeFrame({ correlationId: 6 }, {}),
-    ];
-    const capture = writePcap(
-      [...first, request!, response!].map((bytes, i) => ({ stream: 0, isFromClient: i % 2 === 0, bytes })),
-    );
-    expect([hasPassword((await listed(capture)).text), hasPassword((await listed(capture, true)).text)]).toEqual([
-      false,
-      true,
-    ]);
-  },
-);
+test.each([
+  "SaslAuthenticate",
+  "AlterConfigs",
+  "DescribeDelegationToken",
+  "Fetch of the metadata log",
+  "FetchSnapshot of the metadata log",
+])("the page doesn't get the password in an unknown version of %s", async (name) => {
+  const [request, response] = PLANTED.find(({ api }) => api === name)!.frames.map((bytes) => Buffer.from(bytes));
+  request!.writeInt16BE(99, 6);
+  const first = [
+    requests.Metadata(1).encodeFrame({ correlationId: 6 }, {}),
+    responses.Metadata(1).encodeFrame({ correlationId: 6 }, {}),
+  ];
+  const capture = writePcap(
+    [...first, request!, response!].map((bytes, i) => ({ stream: 0, isFromClient: i % 2 === 0, bytes })),
+  );
+  expect([hasPassword((await listed(capture)).text), hasPassword((await listed(capture, true)).text)]).toEqual([
+    false,
+    true,
+  ]);
+});
 
 test("a recording has no password from a large part of the metadata log", async () => {
   const [request] = PLANTED[0]!.frames;

@@ -6,6 +6,8 @@ import { FILLER } from "./hidden-records.ts";
 import { messageName } from "./new-doc.ts";
 import { blankSecrets } from "./secrets.ts";
 
+const METADATA_ID_HEX = "1".padStart(32, "0");
+
 /** What is known about a message besides its bytes. */
 interface Provenance {
   /** For a response, its request. An error message can quote a secret from it. */
@@ -36,8 +38,10 @@ export function hideUnknownVersion(
   const { request, response } = catalog.api(api);
   const canHaveOne = ({ name }: { name: string }): boolean =>
     catalog.versions(name).some((version) => canHaveSecret(catalog, catalog.layout(name, version).struct));
-  const isSecret =
-    canHaveOne(request) || (direction === "response" && (canHaveOne(response) || api === "FetchSnapshot"));
+  // A Fetch response names its first topic after a few fixed fields.
+  const isMetadata =
+    api === "FetchSnapshot" || (api === "Fetch" && frame.subarray(0, 64).toHex().includes(METADATA_ID_HEX));
+  const isSecret = canHaveOne(request) || (direction === "response" && (canHaveOne(response) || isMetadata));
   return isSecret ? new Uint8Array(frame).fill(FILLER, direction === "request" ? 12 : 8) : undefined;
 }
 
