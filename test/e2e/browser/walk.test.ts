@@ -35,6 +35,7 @@ const WALKS = KWIRE_WALK
       "served tab:1 open reload expect:3 toList forward",
       "served tab:11 row:1 filter:8 treeFold:8 reload",
       "chooseFile:0 tab:1 row:2 reload",
+      "chooseFile:2 treeFold:11 reload",
       "drop:2 filter:2 leave back",
       "chooseFile:1 tab:1 open reload back back back",
       "withKeyLog tab:1 row:3 reload",

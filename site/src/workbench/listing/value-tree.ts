@@ -103,7 +103,10 @@ export class ValueTree<Target> {
     const isWanted = line.leadsToSelected === true && !this.#current;
     const isOpen = optionOf(path, (--this.#budget > 0 && !line.isClosedAtFirst) || isWanted);
     const parts = isOpen || isWanted ? line.parts?.() : undefined;
-    const hasSelected = isWanted && parts?.some(({ leadsToSelected }) => leadsToSelected) === true;
+    // A line such as "batch header" has no field of its own, so choosing it selects its first part.
+    const isChosen =
+      line.isClosedAtFirst && parts?.[0]?.leadsToSelected && optionOf(`selected in ${this.#key}`, "") === path;
+    const hasSelected = isWanted && !isChosen && parts?.some(({ leadsToSelected }) => leadsToSelected) === true;
     if (isWanted && !hasSelected) {
       this.#current = row;
       row.ariaSelected = "true";
