@@ -6,6 +6,7 @@ import type { Partitions } from "../partitions/partitions.ts";
 import type { ClusterDirectory } from "../probe/cluster-directory.ts";
 import type { Readers } from "../reads/fetches.ts";
 import type { PartitionReader } from "../reads/partition-reader.ts";
+import type { SharedRecords } from "../reads/shared-records.ts";
 import type { Assignment, Assignments } from "./assignments.ts";
 import type { Commits, GroupOffset } from "./commits.ts";
 import type { Groups } from "./groups.ts";
@@ -19,6 +20,8 @@ export interface PartitionReading {
   /** Empty if the capture has only the group's offsets. The one that got records last comes first. */
   readers: PartitionReader[];
   commit: GroupOffset | undefined;
+  /** A share group has these instead of a commit. */
+  shared?: SharedRecords;
   /** Whether the fetches may be those of other consumers too, which share a host and a client ID. */
   isMixed: boolean;
   /** Whether the capture can't rule that out. For example, connections took turns, or nothing shows that the member has the partition. */
@@ -51,7 +54,10 @@ export function readingsOf(ledger: Parts, twins: ReadonlyMap<Partition, Partitio
   for (const reader of readers.all.values()) {
     const { partition, client, share, switches } = reader;
     const named = twins.get(partition) ?? partition;
-    const groups = share ? [share.group] : groupsReading(named, client, memberships.get(client), ledger);
+    const shares = share ? readers.shared.of(partition).filter(({ clients }) => clients.has(client)) : [];
+    const groups = share
+      ? [...new Set([share.group, ...shares.map(({ group }) => group)])]
+      : groupsReading(named, client, memberships.get(client), ledger);
     const lent = groups.length > 0 ? undefined : directory?.groupOf(client, named);
     for (const group of groups.length > 0 ? groups : [lent]) {
       const commit = group === undefined ? undefined : commits.all.get(named, group);
@@ -79,6 +85,8 @@ export function readingsOf(ledger: Parts, twins: ReadonlyMap<Partition, Partitio
           ([other, own]) => other !== group && own.some(({ topics }) => !topics),
         );
       reading.readers.push(reader);
+      const shared = shares.find((own) => own.group === group);
+      if (shared) reading.shared = shared;
       if (lent !== undefined) reading.isLent = true;
       reading.isMixed ||= groups.length > 1 || switches > MAX_SWITCHES + rebalances;
       reading.isGuessed ||=

@@ -12,6 +12,8 @@ import type { Deliveries } from "../writes/deliveries.ts";
 import { countFetched, type FetchedRecords, findNextRecord, type WantedOffsets } from "./fetched-records.ts";
 import { PartitionReader, type ShareCounts } from "./partition-reader.ts";
 import { type RecordFetch, Rewinds } from "./rewinds.ts";
+import { acknowledgementReader, acquisitionsIn } from "./share-messages.ts";
+import { type Acknowledgement, type Acquisition, SharedRecords, type ShareRange } from "./shared-records.ts";
 
 type FetchRequest = NonNullable<Bodies<"Fetch">["request"]>;
 type FetchedPartition = NonNullable<Bodies<"Fetch">["response"]>["responses"][number]["partitions"][number];
@@ -24,20 +26,29 @@ type FetchListener = (
   exchange: Exchange,
 ) => void;
 
+/** Gets what the members of share groups do with their records. */
+interface ShareListener {
+  /** @param earlier what these offsets were before, as far as they had been delivered */
+  addAcquired(shared: SharedRecords, reader: PartitionReader, acquisition: Acquisition, earlier: ShareRange[]): void;
+  addAcknowledged(shared: SharedRecords, acknowledgement: Acknowledgement, hasFinished: boolean): void;
+}
+
 const MAX_READERS = 20_000;
 const MAX_UNNAMED = 8;
 /** @source KIP-227 */
 const FINAL_EPOCH = -1;
-/** @source KIP-932 */
-const ACCEPT = 1;
-const REJECT = 3;
+const MAX_SHARE_RANGES = 100_000;
 
 /** Reads what consumers, share consumers and followers fetch. */
 export class Readers {
   readonly all: PairMap<Partition, SeenClient, PartitionReader> = new PairMap(MAX_READERS);
   /** The repeated fetches of each group. */
   readonly groupRewinds: PairMap<Partition, string, Rewinds> = new PairMap(MAX_READERS);
+  /** What each share group has acquired and acknowledged. */
+  readonly shared: PairMap<Partition, string, SharedRecords> = new PairMap(MAX_READERS);
   readonly listeners: FetchListener[] = [];
+  shareListener: ShareListener | undefined;
+  readonly #shareRanges = { left: MAX_SHARE_RANGES };
   /** The readers of a share group share one string for its ID, however long that is. */
   readonly #groups = new BoundedMap<string, string>(MAX_READERS);
   /** The readers of topics without a name, by their client and the partition's number. */
@@ -88,7 +99,7 @@ export class Readers {
     const { request, response } = bodiesOf(exchange, "ShareFetch");
     const acknowledging = request ?? bodiesOf(exchange, "ShareAcknowledge").request;
     const id = acknowledging?.groupId;
-    if (!id || !exchange.received) return false;
+    if (!id) return false;
     const group = this.#groups.at(id, () => id);
     if (!this.#groups.has(id)) {
       this.all.isFull = true;
@@ -99,16 +110,29 @@ export class Readers {
       reader.share ??= { group, accepted: 0, rejected: 0, redeliveries: new Occurrences(), worst: undefined };
       return reader as PartitionReader & { share: ShareCounts };
     };
-    const failed = new Set(exchange.errors.map(({ topic, partition }) => topic && `${topic}-${partition}`));
+    const sharedAt = (topic: TopicEntry, index: number): SharedRecords => {
+      const shared = this.shared.at(this.#partitions.at(topic, index), group, this.#newShared);
+      this.all.isFull ||= this.shared.isFull;
+      if (!this.all.isFull) shared.clients.add(client);
+      return shared;
+    };
+    const listAcknowledgements = acknowledgementReader(exchange);
     for (const topic of acknowledging.topics)
       for (const { partitionIndex, acknowledgementBatches } of topic.partitions) {
-        const { share, partition } = readerAt(topic, partitionIndex);
-        if (!failed.has(partition.name) && !failed.has(undefined))
-          for (const batch of acknowledgementBatches) acknowledge(share, batch);
+        const { share } = readerAt(topic, partitionIndex);
+        const shared = sharedAt(topic, partitionIndex);
+        for (const acknowledgement of listAcknowledgements(topic.topicId, partitionIndex, acknowledgementBatches)) {
+          const { start, end, type, result } = acknowledgement;
+          if (result === "confirmed" && type === "accept") share.accepted += end - start;
+          if (result === "confirmed" && type === "reject") share.rejected += end - start;
+          const hasFinished = shared.acknowledge(acknowledgement);
+          this.shareListener?.addAcknowledged(shared, acknowledgement, hasFinished);
+        }
       }
     let hasRecords = false;
     for (const topic of isUnheard(exchange) ? [] : (response?.responses ?? []))
-      for (const { partitionIndex, records, acquiredRecords } of topic.partitions) {
+      for (const entry of topic.partitions) {
+        const { partitionIndex, records, acquiredRecords } = entry;
         if (!records?.length || acquiredRecords.length === 0) continue;
         const reader = readerAt(topic, partitionIndex);
         const wanted = acquiredRecords
@@ -123,6 +147,11 @@ export class Readers {
         for (const listener of this.listeners) listener(reader, fetched, end, exchange);
         reader.fetched.advance(timeOf(exchange), end, exchange.number);
         addRedeliveries(reader.share, acquiredRecords, exchange);
+        const shared = sharedAt(topic, partitionIndex);
+        for (const acquisition of acquisitionsIn(entry, exchange)) {
+          const earlier = shared.acquire(acquisition);
+          this.shareListener?.addAcquired(shared, reader, acquisition, earlier);
+        }
         hasRecords = true;
       }
     return hasRecords;
@@ -225,6 +254,9 @@ export class Readers {
     return this.all.at(this.#partitions.at(topic, index), client, this.#newReader);
   }
 
+  readonly #newShared = (partition: Partition, group: string): SharedRecords =>
+    new SharedRecords(partition, group, this.#shareRanges);
+
   readonly #newReader = (partition: Partition, client: SeenClient): PartitionReader => {
     const reader = new PartitionReader(partition, client);
     const own = partition.hasName || this.all.isFull ? undefined : this.#unnamed.at(client, partition.index, () => []);
@@ -248,19 +280,6 @@ function isWhollyNew(
 
 function waitsForMore({ minBytes, maxWaitMs }: FetchRequest, { responseBytes, latencyMs }: Exchange): boolean {
   return minBytes > 1 && (responseBytes ?? 0) < minBytes && (latencyMs ?? 0) >= 0.9 * maxWaitMs;
-}
-
-/** One type stands for all offsets of a batch, or each offset has its own. */
-function acknowledge(
-  share: ShareCounts,
-  batch: { firstOffset: bigint; lastOffset: bigint; acknowledgeTypes: number[] },
-): void {
-  const { firstOffset, lastOffset, acknowledgeTypes } = batch;
-  const count = acknowledgeTypes.length === 1 ? Math.max(Number(lastOffset - firstOffset) + 1, 0) : 1;
-  for (const type of acknowledgeTypes) {
-    if (type === ACCEPT) share.accepted += count;
-    if (type === REJECT) share.rejected += count;
-  }
 }
 
 function addRedeliveries(

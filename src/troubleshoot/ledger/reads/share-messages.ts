@@ -1,0 +1,93 @@
+// Reads the acquisitions and acknowledgements of ShareFetch and ShareAcknowledge.
+import { type Bodies, bodiesOf, type Exchange } from "../../../traffic/dissect/index.ts";
+import { batchHeadAt, visitRecords } from "../batch-head.ts";
+import { startOf, timeOf } from "../measures/occurrences.ts";
+import type { Acknowledgement, Acquisition, OffsetRange } from "./shared-records.ts";
+
+type ShareFetchResponse = NonNullable<Bodies<"ShareFetch">["response"]>;
+type AcquiredPartition = ShareFetchResponse["responses"][number]["partitions"][number];
+type SentBatch = { firstOffset: bigint; lastOffset: bigint; acknowledgeTypes: number[] };
+
+/** By their number. @source KIP-932, KIP-1222 */
+const TYPES: readonly Acknowledgement["type"][] = ["gap", "accept", "release", "reject", "renew"];
+
+/** Returns a function that lists the acknowledgements of a partition in the request, with their result. */
+export function acknowledgementReader(
+  exchange: Exchange,
+): (topicId: string, partitionIndex: number, batches: readonly SentBatch[]) => Acknowledgement[] {
+  const fetch = bodiesOf(exchange, "ShareFetch");
+  const { request, response } = fetch.request ? fetch : bodiesOf(exchange, "ShareAcknowledge");
+  const refused = new Set<string>();
+  for (const { topicId, partitions } of response?.responses ?? [])
+    for (const entry of partitions)
+      if ("acknowledgeErrorCode" in entry ? entry.acknowledgeErrorCode : entry.errorCode)
+        refused.add(`${topicId} ${entry.partitionIndex}`);
+  const facts = {
+    memberId: request?.memberId ?? "",
+    sentAt: startOf(exchange),
+    lockedUntil: timeOf(exchange) + (response?.acquisitionLockTimeoutMs ?? 0) / 1000,
+  };
+  return (topicId, partitionIndex, batches) => {
+    const isRefused = response?.errorCode || refused.has(`${topicId} ${partitionIndex}`);
+    const result = isRefused ? "refused" : response ? "confirmed" : "unconfirmed";
+    return batches.flatMap(runsIn).map((run) => ({ ...run, ...facts, result }));
+  };
+}
+
+/** One type stands for all offsets of a batch, or each offset has its own. */
+function runsIn({ firstOffset, lastOffset, acknowledgeTypes }: SentBatch) {
+  const runs: (OffsetRange & Pick<Acknowledgement, "type">)[] = [];
+  for (const [i, number] of acknowledgeTypes.entries()) {
+    const start = Number(firstOffset) + i;
+    const end = acknowledgeTypes.length === 1 ? Number(lastOffset) + 1 : start + 1;
+    const [type, last] = [TYPES[number], runs.at(-1)];
+    if (last && last.type === type && last.end === start) last.end = end;
+    else if (type && end > start) runs.push({ start, end, type });
+  }
+  return runs;
+}
+
+/** Lists what a member acquired of a partition, with the gaps apart from the records. */
+export function acquisitionsIn({ records, acquiredRecords }: AcquiredPartition, exchange: Exchange): Acquisition[] {
+  const { request, response } = bodiesOf(exchange, "ShareFetch");
+  const deliveredAt = timeOf(exchange);
+  const lockedUntil = deliveredAt + (response?.acquisitionLockTimeoutMs ?? 0) / 1000;
+  const facts = { memberId: request?.memberId ?? "", deliveredAt, lockedUntil };
+  const filled = filledRangesIn(records);
+  const acquisitions: Acquisition[] = [];
+  let next = 0;
+  for (const acquired of acquiredRecords.toSorted((a, b) => Number(a.firstOffset - b.firstOffset))) {
+    const last = Number(acquired.lastOffset) + 1;
+    for (let start = Number(acquired.firstOffset); start < last; start = acquisitions.at(-1)!.end) {
+      while (next < filled.length && filled[next]!.end <= start) next++;
+      const range = filled[next] ?? { start: last, end: last };
+      const isGap = start < range.start;
+      const end = Math.min(isGap ? range.start : range.end, last);
+      acquisitions.push({ start, end, isGap, deliveries: acquired.deliveryCount, ...facts });
+    }
+  }
+  return acquisitions;
+}
+
+/** The offsets at which some batches have records. Only a compacted batch is opened. */
+function filledRangesIn(records: Uint8Array | null): OffsetRange[] {
+  const filled: OffsetRange[] = [];
+  const add = (start: number, end: number): true => {
+    const last = filled.at(-1);
+    if (last?.end === start) last.end = end;
+    else filled.push({ start, end });
+    return true;
+  };
+  let at = 0;
+  for (let batch = batchHeadAt(records); batch; at += batch.size, batch = batchHeadAt(records, at)) {
+    const { baseOffset, endOffset, count, size, isControl } = batch;
+    if (isControl) continue;
+    const isOpened =
+      count < endOffset - baseOffset &&
+      visitRecords(records!.subarray(at, at + size), ({ offset }) => add(Number(offset), Number(offset) + 1));
+    if (!isOpened) add(baseOffset, endOffset);
+  }
+  // Offsets whose batch can't be read may have records.
+  if (at < (records?.length ?? 0)) add(filled.at(-1)?.end ?? 0, Number.POSITIVE_INFINITY);
+  return filled;
+}
