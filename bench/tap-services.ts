@@ -26,6 +26,7 @@ const BROKER_SETTINGS = [
   "default.replication.factor=3",
   "offsets.topic.replication.factor=3",
   "transaction.state.log.replication.factor=3",
+  "share.coordinator.state.topic.replication.factor=3",
   "min.insync.replicas=2",
   "log.cleaner.backoff.ms=2000",
   "transaction.abort.timed.out.transaction.cleanup.interval.ms=1000",

@@ -53,7 +53,11 @@ const EFFECTS: Readonly<Partial<Record<ApiName, Effect>>> = {
   FetchSnapshot: ({ replicaId }) =>
     replicaId === -1 ? undefined : "can count as a voter's sign of life, unless replicaId is -1",
   FindCoordinator: () => "can create an internal topic",
-  DescribeShareGroupOffsets: () => "can create an internal topic",
+  // Kafka only asks the share coordinator about partitions that the request names, or that the group already has.
+  DescribeShareGroupOffsets: ({ groups }) =>
+    (groups as StructValue[]).every(({ topics }) => topics === null)
+      ? undefined
+      : "can create an internal topic, unless each group's topics are null",
   ReadShareGroupState: () => "can store a leader epoch",
   GetTelemetrySubscriptions: () => "registers a client",
 };

@@ -22,6 +22,8 @@ const RESEND_FIX =
   "Wait for the producer's own result before you send a record again. If you write what you consume, commit its offsets in a transaction.";
 const REPLAY_FIX =
   "For exactly once, commit the offsets of the input in the same transaction as the output. If duplicates are acceptable, add --allow duplicates.";
+const REDELIVERY_FIX =
+  "A share group delivers a record again until the broker has its acknowledgement, and no transaction covers that. Acknowledge each record before its lock expires. If duplicates are acceptable, add --allow duplicates.";
 const KEY_ORDER_FIX =
   "Wait until a record is confirmed before you send the next one with its key, and stop at a failed write. Idempotence doesn't cover a record that your application sends again. If the order doesn't matter, add --allow reordering.";
 const MAX_FINDINGS = 20;
@@ -123,7 +125,10 @@ function findingOf({ kind, count, example }: CaseGroup, facts: Evidence): Writte
   const isNote = kind === "unconfirmed" || (kind !== "torn" && criteria.allowed.has(kind));
   const evidence = [...new Set(example.tries.map(({ batch }) => batch.exchange))].filter(Boolean).slice(0, 5);
   // A fault of a write isn't why a group read again.
-  const rule = fix === REPLAY_FIX ? undefined : evidence.map((number) => injected.get(number)).find(Boolean);
+  const rule =
+    fix === REPLAY_FIX || fix === REDELIVERY_FIX
+      ? undefined
+      : evidence.map((number) => injected.get(number)).find(Boolean);
   return {
     id,
     severity: isNote ? "note" : "problem",
@@ -178,10 +183,15 @@ function causeOfCopies(
   const mayBeReplay = (isRemade || isConfirmed(batch)) && !(batch.hasFailedSibling && !keepsTimestamps(first));
   const replay = mayBeReplay ? replays.between(first, second) : undefined;
   if (replay && (replay.isUncommitted || !isByLibrary))
-    return [
-      `${capital(named("group", replay.group))} read its input again, and then the same keys and values came again.`,
-      REPLAY_FIX,
-    ];
+    return replay.isShareGroup
+      ? [
+          `${capital(named("share group", replay.group))} got records again, and then the same keys and values came again.`,
+          REDELIVERY_FIX,
+        ]
+      : [
+          `${capital(named("group", replay.group))} read its input again, and then the same keys and values came again.`,
+          REPLAY_FIX,
+        ];
   return [
     isConfirmed(batch)
       ? `The broker had confirmed ${them}, but the same key and value came again after a failure. If that is on purpose, make each record unique.`

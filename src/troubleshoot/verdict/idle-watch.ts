@@ -4,6 +4,8 @@ import type { TrafficEvent } from "../../traffic/dissect/index.ts";
 import { type PartitionReading, positionOf } from "../ledger/index.ts";
 import { groupWorkOf, inputCountOf } from "./groups/group-work.ts";
 import { describeLateStarts } from "./groups/late-starts.ts";
+import type { ShareProgress } from "./groups/share-progress.ts";
+import type { LogAccess } from "./last-read.ts";
 import type { TapWatch } from "./tap-watch.ts";
 
 const WORK_APIS = /^(?:Produce|EndTxn|InitProducerId|Add\w+ToTxn|JoinGroup|SyncGroup)$/;
@@ -17,6 +19,7 @@ export class IdleWatch {
   #hasFailedWrite = false;
   #isStopping = false;
   #fetchedAtRestart = 0;
+  #shares: ReadonlyMap<string, ShareProgress> = new Map();
 
   constructor(watch: TapWatch) {
     this.#watch = watch;
@@ -58,6 +61,19 @@ export class IdleWatch {
     this.#hasFailedWrite = false;
   }
 
+  /** Asks the brokers what they still have for the share groups. Call it before you ask about open input. */
+  async askBrokers(access: LogAccess): Promise<void> {
+    this.#shares = await this.#watch.readShareProgress(access);
+  }
+
+  /** The longest lock of a record that a share group hasn't acknowledged, in ms. That record can come again after it. */
+  get lockMs(): number {
+    const locking = [...this.#shares.values()].filter(({ unconfirmed }) =>
+      unconfirmed.some(({ fate }) => fate === "open"),
+    );
+    return locking.reduce((longest, { activity }) => Math.max(longest, activity.lockMs), 0);
+  }
+
   /** Changes with each write, fetched record, higher commit, rebalance and restart, and during an outage. */
   get progress(): number {
     const { fetched, commits } = this.#watch.run.consumers;
@@ -69,9 +85,10 @@ export class IdleWatch {
     return this.#waitingByConnection.size > 0 || this.#isStopping;
   }
 
-  /** Without a commit, nothing shows that fetched records are done. */
+  /** Without a commit, nothing shows that fetched records are done. The broker knows that for a share group. */
   get hasCommits(): boolean {
-    return [...this.#watch.run.consumers.commits.values()].some(({ attempted }) => attempted.size > 0);
+    const { commits, firstPasses } = this.#watch.run.consumers;
+    return firstPasses.size > 0 || commits.values().some(({ attempted }) => attempted.size > 0);
   }
 
   /** Whether a group has fetched records since the last restart, and neither outputs nor commits cover all of them. */
@@ -84,7 +101,7 @@ export class IdleWatch {
 
   /** Whether a group has started after all its input. A longer pause doesn't help then. */
   get hasStartedAtEnd(): boolean {
-    return describeLateStarts(this.#watch.run).length > 0;
+    return describeLateStarts(this.#watch.run, this.#shares).length > 0;
   }
 
   /** Describes a write that the service may still finish. */
@@ -99,6 +116,13 @@ export class IdleWatch {
   findOpenInput(): string | undefined {
     const { ledger, run } = this.#watch;
     if (!this.#hasFetched || run.consumers.fetched === 0) return "it hadn't begun to read records";
+    for (const progress of this.#shares.values()) {
+      const places = progress.problem
+        ? progress.unconfirmed
+        : Array.from(progress.positions, ([name, { topic }]) => ({ name, topic }));
+      const unfinished = places.find(({ name, topic }) => run.isJudged(topic) && progress.countOpen(name) > 0);
+      if (unfinished) return `${named("share group", progress.group)} hadn't finished ${unfinished.name}`;
+    }
     const inputs = ledger.readings.filter(
       ({ readers, named }) => readers.length > 0 && !readers[0]!.share && !named.isFormer && run.isJudged(named.topic),
     );
@@ -124,6 +148,7 @@ export class IdleWatch {
   }
 }
 
-function hasUncommittedRecords({ readers, commit }: PartitionReading): boolean {
+function hasUncommittedRecords({ readers, commit, shared }: PartitionReading): boolean {
+  if (shared) return shared.ranges.some(({ state, isGap }) => state === "acquired" && !isGap);
   return readers.some(({ dataEnd = 0 }) => dataEnd > (commit?.latest?.offset ?? 0));
 }

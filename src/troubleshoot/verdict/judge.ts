@@ -7,6 +7,8 @@ import { groupRemarks } from "./groups/group-remarks.ts";
 import { groupWorkOf } from "./groups/group-work.ts";
 import { describeLateStarts } from "./groups/late-starts.ts";
 import { Replays } from "./groups/replays.ts";
+import { shareProgressOf } from "./groups/share-progress.ts";
+import { hasExhausted } from "./groups/share-remarks.ts";
 import { contradictsFix, followsFromDamage, harmFindingsOf } from "./harm-findings.ts";
 import type { LogComparison } from "./log/log-comparison.ts";
 import { logRemarks, restsOnLog } from "./log-remarks.ts";
@@ -24,7 +26,7 @@ export interface Judgement extends Omit<TapReport, "findings" | "faults" | "seed
   findings: WrittenFinding[];
   /** The part of `notChecked` that limits the verdict. */
   limits: string[];
-  /** Whether committed input lacks its output. */
+  /** Whether committed input lacks its output, or a record has reached the delivery limit. */
   hasCommittedLoss?: boolean;
 }
 
@@ -37,7 +39,7 @@ interface Ending {
 
 /** Says whether the records have survived the faults, and whether the expectations are met. */
 export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, ending: Ending): Judgement {
-  const evidence = evidenceOf(run, ending.log);
+  const evidence = evidenceOf(run, trial, ending.log);
   const records = countsOf(evidence);
   const results = checkExpectations(evidence);
   const expectations = results.map(({ expectation, verdict, detail, bypassed }) => ({
@@ -67,7 +69,7 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
     ...unseenLossRemarks(evidence),
     ...logRemarks(evidence),
     ...ruleRemarks(trial, evidence),
-    ...describeLateStarts(run).map((text): Remark => ["advice", text]),
+    ...describeLateStarts(run, evidence.shares).map((text): Remark => ["advice", text]),
   ];
   const unread = unreadRemarks(run, trial.rules);
   const { verdict, reasons, checked, limits } = weigh([...unread, ...idleRemarks(evidence, trial), ...remarks]);
@@ -81,7 +83,9 @@ export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, en
     records,
     findings: [...harms.filter((harm) => !followsFromDamage(harm, findings, evidence)), ...findings],
     limits,
-    hasCommittedLoss: results.some(({ proof }) => proof === "lost"),
+    hasCommittedLoss:
+      results.some(({ proof }) => proof === "lost") ||
+      evidence.shares.values().some((own) => hasExhausted(own, evidence)),
     notChecked: [...limits, ...diagnosis.notChecked],
     flows: diagnosis.flows,
   };
@@ -95,13 +99,17 @@ export function verdictTitle({ verdict, basis, findings }: Pick<TapReport, "verd
   return problems > 0 ? `${title}, but kwire found ${amountOf(problems, "other problem")}` : title;
 }
 
-function evidenceOf(run: TestRun, log: LogComparison | undefined): Evidence {
+function evidenceOf(run: TestRun, { rules }: Trial, log: LogComparison | undefined): Evidence {
   const { ledger, consumers, history, start } = run;
   const groups = groupWorkOf(ledger, consumers, history.batches);
   const replays = new Replays(groups);
   const outcomes = history.outcomes();
   log?.compare(outcomes, start);
-  return { ...run, groups, replays, log, tally: history.tally(outcomes, replays) };
+  const shares = shareProgressOf(run, log?.copy);
+  const hasLateErrors = rules.some(
+    ({ hits, parsed }) => hits > 0 && parsed.kind.value === "error" && parsed.when === "after",
+  );
+  return { ...run, groups, shares, hasLateErrors, replays, log, tally: history.tally(outcomes, replays) };
 }
 
 function weigh(remarks: readonly Remark[]): Pick<Judgement, "verdict" | "reasons" | "checked" | "limits"> {

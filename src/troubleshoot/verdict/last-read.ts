@@ -1,11 +1,13 @@
 import { type BrokerAccess, ClusterClient } from "../../live/cluster/index.ts";
 import { wantExpectedRanges, wantExpectedTopics } from "./expectations/expected-ranges.ts";
+import { listShareQuestions } from "./groups/share-progress.ts";
 import { findBypasses } from "./log/bypasses.ts";
 import { LogComparison } from "./log/log-comparison.ts";
 import { LogCopy } from "./log/log-copy.ts";
 import { readCommits } from "./log/read-commits.ts";
 import { readEnds, type TopicEnds } from "./log/read-ends.ts";
 import { readLog } from "./log/read-log.ts";
+import { readShareOffsets } from "./log/read-share-offsets.ts";
 import { listOutputs } from "./plan/expectation.ts";
 import type { TestRun } from "./remarks.ts";
 
@@ -25,11 +27,23 @@ export async function readOutputEnds(run: TestRun, access: LogAccess): Promise<T
   return await readEnds([...new Set(names)], brokers).catch(() => undefined);
 }
 
+/** Asks the brokers how far the share groups of a test have got. */
+export async function readShares(run: TestRun, access: LogAccess): Promise<LogCopy> {
+  const copy = new LogCopy();
+  using brokers = new ClusterClient(access, run.ledger.cluster.nodes.values());
+  const questions = listShareQuestions(run);
+  if (questions.length === 0 || !(await brokers.metadata([]).catch(() => undefined))) return copy;
+  for (const question of questions) copy.shares.set(question.group, await readShareOffsets(question, brokers));
+  return copy;
+}
+
 /** Reads what a test has written, and what its expectations need. If that fails, the result says why. */
 export async function lastRead(run: TestRun, access: LogAccess, clientsLogIn: boolean): Promise<LogComparison> {
   const copy = new LogCopy();
   const comparison = new LogComparison(run.history.batches, copy);
   const groups = wantExpectedTopics(copy, run);
+  const questions = listShareQuestions(run);
+  for (const topic of questions.flatMap(({ topics }) => topics)) copy.topicOf(topic);
   if (copy.topics.size === 0) return comparison;
   if (clientsLogIn && !access.hasLogin) {
     copy.problem = NO_LOGIN;
@@ -38,6 +52,7 @@ export async function lastRead(run: TestRun, access: LogAccess, clientsLogIn: bo
   using brokers = new ClusterClient(access, run.ledger.cluster.nodes.values());
   await readLog(copy, brokers, async () => {
     for (const group of groups) copy.commits.set(group, await readCommits(group, brokers));
+    for (const question of questions) copy.shares.set(question.group, await readShareOffsets(question, brokers));
     wantExpectedRanges(copy, run);
   });
   const startEnds = await run.startEnds;

@@ -10,8 +10,9 @@ import { ClientRoles } from "./client-roles.ts";
 import { GroupWatch } from "./groups/group-watch.ts";
 import { groupWorkOf } from "./groups/group-work.ts";
 import { Replays } from "./groups/replays.ts";
+import { type ShareProgress, shareProgressOf } from "./groups/share-progress.ts";
 import { type Judgement, judge } from "./judge.ts";
-import { type LogAccess, lastRead, readOutputEnds } from "./last-read.ts";
+import { type LogAccess, lastRead, readOutputEnds, readShares } from "./last-read.ts";
 import type { PlanSyntax } from "./plan/plan-syntax.ts";
 import { type Criteria, compileTopicFilter, readPlan, type TypedPlan } from "./plan/read-plan.ts";
 import { PLAN_KEYS } from "./plan/test-plan.ts";
@@ -47,6 +48,7 @@ export class TapWatch {
     this.writes = new WriteLog(this.ledger, this.run.history);
     this.writes.isFollowed = (topic) => this.run.isJudged(topic);
     this.ledger.commits.onAccept = (entry, client) => this.run.consumers.addCommit(entry, client);
+    this.ledger.readers.shareListener = this.run.consumers;
     this.ledger.readers.listeners.push((reader, fetched, _end, exchange) =>
       this.run.consumers.addFetched(reader, fetched, exchange),
     );
@@ -90,6 +92,7 @@ export class TapWatch {
   begin(criteria: Criteria, syntax: PlanSyntax = "flags"): void {
     this.run = newRun(this.ledger, criteria, syntax);
     this.writes.history = this.run.history;
+    this.ledger.readers.shareListener = this.run.consumers;
   }
 
   /**
@@ -115,6 +118,12 @@ export class TapWatch {
     if (this.#clientsLogIn && !access.hasLogin) return;
     this.run.startEnds = readOutputEnds(this.run, access);
     await Promise.race([this.run.startEnds, sleep(MAX_NOTE_WAIT_MS, undefined, { ref: false })]);
+  }
+
+  /** Finds out how far each share group has got. Its responses don't tell what is left. */
+  async readShareProgress(access: LogAccess): Promise<Map<string, ShareProgress>> {
+    const { run } = this;
+    return shareProgressOf(run, this.#clientsLogIn && !access.hasLogin ? undefined : await readShares(run, access));
   }
 
   /** From now on, time doesn't count towards the current test's limit. */

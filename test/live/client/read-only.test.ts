@@ -14,7 +14,7 @@ const READS = words(`
   DescribeTransactions ListTransactions DescribeAcls DescribeConfigs ListConfigResources DescribeLogDirs
   DescribeDelegationToken ListPartitionReassignments DescribeClientQuotas DescribeQuorum DescribeUserScramCredentials
   DescribeCluster DescribeTopicPartitions`);
-const BY_VALUE = ["Metadata", "Fetch", "FetchSnapshot"];
+const BY_VALUE = ["Metadata", "Fetch", "FetchSnapshot", "DescribeShareGroupOffsets"];
 const WRITES = words(`
   Produce LeaderAndIsr StopReplica UpdateMetadata ControlledShutdown OffsetCommit FindCoordinator JoinGroup Heartbeat
   LeaveGroup SyncGroup CreateTopics DeleteTopics DeleteRecords InitProducerId AddPartitionsToTxn AddOffsetsToTxn EndTxn
@@ -25,7 +25,7 @@ const WRITES = words(`
   AllocateProducerIds ConsumerGroupHeartbeat ControllerRegistration GetTelemetrySubscriptions PushTelemetry
   AssignReplicasToDirs ShareGroupHeartbeat ShareFetch ShareAcknowledge AddRaftVoter RemoveRaftVoter UpdateRaftVoter
   InitializeShareGroupState ReadShareGroupState WriteShareGroupState DeleteShareGroupState StreamsGroupHeartbeat
-  DescribeShareGroupOffsets AlterShareGroupOffsets DeleteShareGroupOffsets StreamsGroupTopologyDescriptionUpdate
+  AlterShareGroupOffsets DeleteShareGroupOffsets StreamsGroupTopologyDescriptionUpdate
   UnregisterController`);
 
 const catalog = defaultCatalog();
@@ -63,6 +63,13 @@ test("Fetch only reads as a consumer without a session", () => {
   expect(reads(requests.Fetch(17).encodeFrame(header, { replicaState: { replicaId: 2 } }))).toBe(false);
   expect(reads(requests.Fetch(12).encodeFrame(header, { sessionId: 7 }))).toBe(false);
   expect(reads(requests.Fetch(12).encodeFrame(header, { sessionEpoch: 0 }))).toBe(false);
+});
+
+test("DescribeShareGroupOffsets only reads if it names no topic", () => {
+  const all = { groupId: "a", topics: null };
+  const named = { groupId: "b", topics: [{ topicName: "orders", partitions: [0] }] };
+  expect(reads(requests.DescribeShareGroupOffsets(1).encodeFrame(header, { groups: [all] }))).toBe(true);
+  expect(reads(requests.DescribeShareGroupOffsets(1).encodeFrame(header, { groups: [all, named] }))).toBe(false);
 });
 
 test.each([0, 1] as const)("FetchSnapshot v%i only reads if it isn't from a replica", (version) => {

@@ -93,9 +93,11 @@ const DONE = {
   isWaiting: false,
   hasCommits: true,
   hasStartedAtEnd: false,
+  lockMs: 0,
   findOpenInput: () => undefined,
   findOpenWrite: () => undefined,
 };
+const askBrokers = async () => {};
 const failedWrite = (): string => "it failed";
 
 test.each([
@@ -106,13 +108,14 @@ test.each([
   ["has input left", { findOpenInput: () => "it hadn't begun" }, false, "excuse", "after 75 s"],
   ["has committed the input of a failed write", { findOpenWrite: failedWrite }, false, "checked", "after 75 s"],
   ["has a failed write and no commit", { findOpenWrite: failedWrite, hasCommits: false }, false, "excuse", "it failed"],
+  ["holds a long lock", { findOpenInput: () => "it hadn't finished", lockMs: 90_000 }, false, "excuse", "after 110 s"],
   ["would fail after a long pause", { quietMs: 90_000 }, false, "checked", "after 360 s"],
   ["never gets quiet", { isWaiting: true }, true, "gap", "within 300 s"],
 ])("the stop of a service that %s", async (_name, state, passes, kind, text) => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const idle = { ...DONE, ...state };
-  const options = { idle, trial: { rules: [] }, quietMs: 5000, hasTimeLimit: false, hasExpectations: true };
+  const options = { idle, trial: { rules: [] }, quietMs: 5000, hasTimeLimit: false, hasExpectations: true, askBrokers };
   const remark = untilIdle({ ...options, ...state, wouldPass: async () => passes }, () => false);
   await vi.runAllTimersAsync();
   expect(await remark).toEqual([kind, expect.stringContaining(text)]);
@@ -122,7 +125,7 @@ test("a service that has started at the end of its input gets no advice to pause
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const idle = { ...DONE, hasStartedAtEnd: true, findOpenInput: () => "it hadn't begun" };
-  const options = { idle, trial: { rules: [] }, quietMs: 5000, hasTimeLimit: false, hasExpectations: true };
+  const options = { idle, trial: { rules: [] }, quietMs: 5000, hasTimeLimit: false, hasExpectations: true, askBrokers };
   const remark = untilIdle({ ...options, wouldPass: async () => false }, () => false);
   await vi.runAllTimersAsync();
   expect(await remark).toEqual(["excuse", expect.stringMatching(/although it hadn't begun\.$/)]);
@@ -138,7 +141,7 @@ test.each([
   const end = vi.spyOn(program, "end").mockReturnValue(true);
   vi.spyOn(program, "stop").mockImplementation(() => end.mock.calls.length === 0);
   const exitCode = new Promise<number>((resolve) => setTimeout(resolve, quietMs + 30_000, 0));
-  const options = { idle: DONE, trial: { rules: [] }, quietMs, hasTimeLimit: true, hasExpectations: true };
+  const options = { idle: DONE, trial: { rules: [] }, quietMs, hasTimeLimit: true, hasExpectations: true, askBrokers };
   const stopped = untilExit(program, exitCode, 10_000, { ...options, wouldPass: async () => true });
   await vi.runAllTimersAsync();
   expect(await stopped).toEqual(stop);

@@ -3,9 +3,10 @@ import { KwireError } from "../../../src/core/error/index.ts";
 import { errorCodes, requests, responses } from "../../../src/core/messages/index.ts";
 import { encodeBatch, iterateBatches } from "../../../src/public/records.ts";
 import type { LogAccess } from "../../../src/troubleshoot/verdict/index.ts";
+import { ShareGroup } from "./share-group.ts";
 
-/** Fetch v12, ListOffsets v7, Metadata v12 and OffsetFetch v7. */
-const apiKeys = Object.entries({ 1: 12, 2: 7, 3: 12, 9: 7 }).map(([key, version]) => ({
+/** Fetch v12, ListOffsets v7, Metadata v12, OffsetFetch v7, DescribeConfigs v4 and DescribeShareGroupOffsets v1. */
+const apiKeys = Object.entries({ 1: 12, 2: 7, 3: 12, 9: 7, 32: 4, 90: 1 }).map(([key, version]) => ({
   apiKey: Number(key),
   minVersion: version,
   maxVersion: version,
@@ -56,6 +57,7 @@ export class Broker {
   topicId = "AAAAAAAAAAAAAAAAAAAAAQ";
   /** The commit of group `billing` in `orders-0`. */
   committed = -1;
+  readonly share = new ShareGroup(this);
   /** Runs whenever the verdict waits. */
   onPause = (): void => {};
   /** Makes the verdict's connections fail. */
@@ -123,9 +125,10 @@ export class Broker {
         return responses.EndTxn(3).encodeFrame(header, {});
       case 28:
         return responses.TxnOffsetCommit(3).encodeFrame(header, {});
-      default:
-        throw new KwireError("unexpected request", { code: "usage" });
     }
+    const response = this.share.respond(frame, header);
+    if (!response) throw new KwireError("unexpected request", { code: "usage" });
+    return response;
   }
 
   #produce(frame: Buffer, header: { correlationId: number }): Uint8Array | undefined {

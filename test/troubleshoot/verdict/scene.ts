@@ -25,6 +25,11 @@ export interface Sending {
   change?: (batch: Buffer) => Buffer;
 }
 
+interface AnyCodec {
+  encodeFrame(header: never, body: never): Uint8Array;
+  response: { decodeFrame(frame: Uint8Array): { body: unknown } };
+}
+
 interface Connection {
   isOpen: boolean;
   /** The error codes of each response, by correlation ID. */
@@ -46,6 +51,9 @@ interface Connection {
   leave(): Connection;
   fetch(offset: number): Connection;
   commit(offset: number): Connection;
+  /** Sends any request, and returns the body of its response, if one comes. */
+  // biome-ignore lint/suspicious/noExplicitAny: each API has another body
+  ask(codec: AnyCodec, body: object): any;
 }
 
 const PRODUCER = { transactionalId: "payments" };
@@ -112,6 +120,7 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
     const wait = (ms: number, then: () => void) => void timers.push({ at: clock.ms + ms, then });
     const results = new Map<number, number[]>();
     let correlationId = 0;
+    let lastResponse: Buffer | undefined;
     const close = (by: "client" | "broker"): void => {
       if (!connection.isOpen) return;
       connection.isOpen = false;
@@ -130,6 +139,7 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
           if (frame.length < 4 + frame.readInt32BE()) return;
           if (to === "client") {
             const id = frame.readInt32BE(4);
+            lastResponse = frame;
             return void results.set(id, steps.has(id) ? [] : errorsIn(frame));
           }
           if (frame.readInt16BE(6) === NEWER_VERSION) return;
@@ -152,7 +162,7 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
     );
     const steps = new Set<number>();
     /** Sends another request, and waits 10 ms. */
-    function step(codec: { encodeFrame(header: never, body: never): Uint8Array }, body: object): Connection {
+    function step(codec: AnyCodec, body: object): Connection {
       steps.add(++correlationId);
       const frame = codec.encodeFrame({ correlationId, clientId } as never, body as never);
       link.push("client", Buffer.from(frame));
@@ -192,6 +202,10 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
         link.push("client", frame);
         return connection;
       },
+      ask(codec, body) {
+        step(codec, body);
+        return results.has(correlationId) ? codec.response.decodeFrame(lastResponse!).body : undefined;
+      },
       heartbeat: () => step(requests.Heartbeat(4), MEMBER),
       leave: () => step(requests.LeaveGroup(2), MEMBER),
       join(start = 0) {
@@ -213,7 +227,12 @@ export function scene(rules: string[] = [], seed = 1, others: TapListener[] = []
   const report = () => watch.report(trial());
   const finalReport = async () => watch.report(trial(), await watch.conclude(trial(), broker.access));
   const startTest = (plan: TestPlan) => watch.startTest(book, plan, "flags");
-  return { connect, pass, report, finalReport, startTest, broker, book, clock, watch };
+  /** Writes to `orders-0` without passing the tap. */
+  const write = (values: string[]): void => {
+    broker.log().append(batchOf(values, clock.ms, {}));
+    pass();
+  };
+  return { connect, write, pass, report, finalReport, startTest, broker, book, clock, watch };
 }
 
 function errorsIn(frame: Buffer): number[] {

@@ -2,6 +2,7 @@ import type { IdleWatch, Trial } from "../../../troubleshoot/verdict/index.ts";
 import type { StopRemark } from "./stop-remarks.ts";
 
 const POLL_MS = 100;
+const ASK_MS = 1000;
 /** Longer than the default session timeout of 45 seconds, and than the default transaction timeout with its check. */
 const STALL_MS = 75_000;
 const DEFAULT_LIMIT_MS = 300_000;
@@ -12,12 +13,14 @@ const PATIENCE = 4;
 export interface IdleOptions {
   idle: Pick<
     IdleWatch,
-    "progress" | "isWaiting" | "hasCommits" | "hasStartedAtEnd" | "findOpenInput" | "findOpenWrite"
+    "progress" | "isWaiting" | "hasCommits" | "hasStartedAtEnd" | "lockMs" | "findOpenInput" | "findOpenWrite"
   >;
   trial: Pick<Trial, "rules">;
   quietMs: number;
   hasTimeLimit: boolean;
   hasExpectations: boolean;
+  /** Updates what `idle` knows of share groups. */
+  askBrokers(): Promise<void>;
   /** Reads the log, and judges the run so far. */
   wouldPass(): Promise<boolean>;
 }
@@ -29,6 +32,7 @@ export async function untilIdle(options: IdleOptions, hasEnded: () => boolean): 
   let { progress } = idle;
   let quietSince = performance.now();
   let passes: boolean | undefined;
+  let askedAt = Number.NEGATIVE_INFINITY;
   // A pause that begins before the deadline gets its whole time.
   while (quietSince < deadline) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
@@ -40,9 +44,15 @@ export async function untilIdle(options: IdleOptions, hasEnded: () => boolean): 
     }
     const elapsedMs = performance.now() - quietSince;
     if (elapsedMs < quietMs || trial.rules.some(isStillToCome)) continue;
+    // Without any traffic, an expired lock can use up a record's last delivery.
+    if (askedAt < quietSince || performance.now() - askedAt >= ASK_MS) {
+      await options.askBrokers();
+      askedAt = performance.now();
+      if (idle.progress !== progress) continue;
+    }
     const openWork = idle.findOpenInput() ?? idle.findOpenWrite();
     const neededMs = passes !== false && idle.hasCommits ? quietMs : PATIENCE * quietMs;
-    const waitMs = openWork ? Math.max(STALL_MS, neededMs) : neededMs;
+    const waitMs = openWork ? Math.max(STALL_MS, idle.lockMs + neededMs) : neededMs;
     if (elapsedMs < waitMs) continue;
     // The service may go on while the log is read, so the next round decides.
     if (passes === undefined) passes = await options.wouldPass();

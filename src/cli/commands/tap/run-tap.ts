@@ -89,6 +89,7 @@ export async function runTap(blocking: Terminal, flags: TapFlags, command: reado
         trial: tap,
         hasTimeLimit: criteria.timeLimitMs !== undefined,
         hasExpectations: criteria.expectations.length > 0 || flags.check !== undefined,
+        askBrokers: () => idle!.askBrokers(logAccessOf(options, flags.config, flags)),
         // The result of --check is only known after the stop.
         wouldPass: async () =>
           flags.check === undefined &&

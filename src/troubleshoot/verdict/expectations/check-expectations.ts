@@ -1,6 +1,8 @@
 import { groupsByKey, sumOf } from "../../../core/collections/index.ts";
 import { amountOf, capital, named } from "../../../core/text/index.ts";
 import type { GroupWork } from "../groups/group-work.ts";
+import type { ShareProgress } from "../groups/share-progress.ts";
+import { hasExcusedLoss } from "../groups/share-remarks.ts";
 import type { LogComparison } from "../log/log-comparison.ts";
 import type { LogCopy } from "../log/log-copy.ts";
 import { type Expectation, listDemandedTopics, listOutputs, patternsOf, type Range } from "../plan/expectation.ts";
@@ -8,7 +10,7 @@ import { fitsAny, unusedName } from "../plan/name-patterns.ts";
 import type { Evidence } from "../remarks.ts";
 import { checkCount, checkKeyCount } from "./count.ts";
 import { eachByCount, eachByKey, hasCommittedLoss, type Result } from "./each.ts";
-import { lagStartOf, listKeySources, namesIn, readStartOf, topicsOfGroup, type UsedNames } from "./expected-ranges.ts";
+import { inputStartOf, lagStartOf, listKeySources, namesIn, topicsOfGroup, type UsedNames } from "./expected-ranges.ts";
 import { type EachComparison, findSharedKey } from "./hidden-loss.ts";
 import { RepeatedWork } from "./repeated-work.ts";
 import { type LogPart, RunRecords } from "./run-records.ts";
@@ -29,15 +31,20 @@ export interface CheckedExpectation {
 
 const NO_LOG: Result = ["unknown", "The expectation needs the log, which only the final report reads."];
 const REMOVED: Result = ["unknown", "Compaction or retention has removed records, so they can't be counted."];
+const EXCUSE = "A share group may have missed records through no fault of its own.";
 
 /** Compares each expectation with the log. */
 export function checkExpectations(evidence: Evidence): CheckedExpectation[] {
   const { log, criteria } = evidence;
   if (criteria.expectations.length === 0) return [];
   const withLog = log && { ...evidence, log, names: namesIn(evidence) };
+  const isExcused = evidence.shares.values().some((progress) => hasExcusedLoss(progress, evidence));
   return criteria.expectations.map((expectation) => {
     const [verdict, detail, proof] = withLog ? check(expectation, withLog) : NO_LOG;
-    const result = { expectation, verdict, detail, proof };
+    const result: CheckedExpectation =
+      verdict === "failed" && isExcused
+        ? { expectation, verdict: "unknown", detail: `${detail} ${EXCUSE}`, proof: undefined }
+        : { expectation, verdict, detail, proof };
     return withLog ? addBypasses(result, withLog) : result;
   });
 }
@@ -102,7 +109,7 @@ function check(expectation: Expectation, evidence: LogEvidence): Result {
   const result = expectation.isByKey ? eachByKey(comparison) : eachByCount(comparison);
   // In a service with several stages, committed input can still wait in another topic.
   if (result[0] !== "failed" || used.some((topic) => !fitsAny(topic, patterns))) return result;
-  return hasCommittedLoss(comparison, expectation.isByKey) ? ["failed", result[1], "lost"] : result;
+  return hasCommittedLoss(comparison, expectation.isByKey, evidence.shares) ? ["failed", result[1], "lost"] : result;
 }
 
 /** The right number of keys only shows that no result is missing if each input and each result has its own key. */
@@ -161,16 +168,38 @@ function checkLag({ group: pattern, range }: Expectation & { kind: "lag" }, evid
 }
 
 /** It counts records, so the marker of a transaction isn't a lag. */
-function lagOf(group: string, [lowest, highest]: Range, evidence: LogEvidence): Result {
+function lagOf(group: string, range: Range, evidence: LogEvidence): Result {
+  const progress = evidence.shares.get(group);
+  if (progress) return shareLagOf(progress, range, evidence);
   const { copy } = evidence.log;
   const name = named("group", group);
   const topics = topicsOfGroup(group, evidence);
   if (topics.length === 0) return ["unknown", `${capital(name)} never asked for its offsets, and committed none.`];
   const commits = copy.commits.get(group) ?? copy.problem ?? "the group started after the tap read the offsets";
   if (typeof commits === "string") return ["unknown", `The offsets of ${name} can't be read: ${commits}.`];
-  const { count } = recordsIn(topics, evidence, ({ topic, index }) => lagStartOf(topic, index, commits, evidence) ?? 0);
-  const detail = `${capital(name)} has a lag of ${amountOf(count, "record")} in ${named("topic", topics)}.`;
-  return unreadOf(topics, evidence) ?? [count >= lowest && count <= highest ? "passed" : "failed", detail];
+  const { count } = recordsIn(topics, evidence, (log) => ({
+    start: lagStartOf(log.topic, log.index, commits, evidence) ?? 0,
+  }));
+  return unreadOf(topics, evidence) ?? compareLag(name, topics, count, range);
+}
+
+/** Kafka's own lag leaves out the records that have reached the delivery limit. This one counts them. */
+function shareLagOf(progress: ShareProgress, range: Range, evidence: LogEvidence): Result {
+  const name = named("share group", progress.group);
+  if (progress.problem) return ["unknown", `The offsets of ${name} can't be read: ${progress.problem}.`];
+  const positions = [...progress.positions];
+  const topics = [...new Set(positions.map(([, { topic }]) => topic))];
+  if (topics.length === 0) return ["unknown", `${capital(name)} never subscribed to a topic that exists.`];
+  const open = sumOf(positions, ([partition, { topic, index }]) =>
+    progress.countOpen(partition, evidence.log.copy.find(topic, index)),
+  );
+  const dropped = progress.count(({ fate }) => fate !== "open" && fate !== "done");
+  return unreadOf(topics, evidence) ?? compareLag(name, topics, open + dropped, range);
+}
+
+function compareLag(group: string, topics: string[], count: number, [lowest, highest]: Range): Result {
+  const detail = `${capital(group)} has a lag of ${amountOf(count, "record")} in ${named("topic", topics)}.`;
+  return [count >= lowest && count <= highest ? "passed" : "failed", detail];
 }
 
 function unreadOf(topics: readonly string[], { log: { copy, doubted } }: LogEvidence): Result | undefined {
@@ -204,22 +233,33 @@ function inputsIn(topics: readonly string[], services: readonly GroupWork[], evi
     services.flatMap(({ inputs }) => inputs),
     ({ named }) => named.name,
   );
+  const groups = services.length > 0 ? services : evidence.groups;
+  const shares = [...evidence.shares.values()].filter(
+    ({ group }) => services.length === 0 || services.some((work) => work.group === group),
+  );
   return recordsIn(topics, evidence, (log) => {
-    const readers = own.get(log.name)?.flatMap((input) => input.readers);
+    const { topic, index, name } = log;
+    const readers = own.get(name)?.flatMap((input) => input.readers);
     const written = evidence.log.starts.get(log);
-    const read = readStartOf(log.topic, log.index, evidence, readers) ?? written ?? 0;
-    return Math.min(read, written ?? read);
+    const read = inputStartOf(topic, index, evidence, shares, readers) ?? written ?? 0;
+    const start = Math.min(read, written ?? read);
+    const sharing = shares.filter(({ positions }) => positions.has(name));
+    if (sharing.length === 0 || groups.some((work) => work.topics.includes(topic) && !evidence.shares.has(work.group)))
+      return { start };
+    const isSkipped = (offset: number): boolean =>
+      offset < (written ?? Number.POSITIVE_INFINITY) && sharing.every((one) => one.fateOf(name, offset) === "skipped");
+    return { start, isSkipped };
   });
 }
 
 function recordsIn(
   topics: readonly string[],
   { log: { copy }, tally }: LogEvidence,
-  startOf: (log: LogPart["log"]) => number,
+  partOf: (log: LogPart["log"]) => Omit<LogPart, "log">,
 ): RunRecords {
   const logs = copy.partitions.filter(({ topic }) => topics.includes(topic));
   return new RunRecords(
-    logs.map((log) => ({ log, start: startOf(log) })),
+    logs.map((log) => ({ log, ...partOf(log) })),
     tally,
   );
 }

@@ -2,6 +2,7 @@
 import { groupsByKey } from "../../../core/collections/index.ts";
 import { amount, amountOf } from "../../../core/text/index.ts";
 import { UNOPENED } from "../log/partition-log.ts";
+import type { Evidence } from "../remarks.ts";
 import type { TapReport } from "../tap-report.ts";
 import { type EachComparison, EQUAL_REPEATS, findHiddenLoss } from "./hidden-loss.ts";
 import type { RunRecords } from "./run-records.ts";
@@ -79,10 +80,11 @@ export function eachByKey(comparison: EachComparison): Result {
   return ["passed", surplus.length > 0 ? `${totals} ${extra}` : totals, "complete"];
 }
 
-/** Whether inputs lack outputs although they are committed, so that the service won't read them again. */
+/** Whether inputs lack outputs although they are committed or acknowledged, so that the service won't read them again. */
 export function hasCommittedLoss(
   { inputs, outputs, outputsPerInput, repeated }: EachComparison,
   isByKey: boolean,
+  shares: Evidence["shares"],
 ): boolean {
   const readings = groupsByKey(
     repeated.services.flatMap((work) => work.inputs),
@@ -90,9 +92,12 @@ export function hasCommittedLoss(
   );
   const keys: number[] = [];
   inputs.visit((log, row, isCopy) => {
+    const offset = log.offsets.at(row);
     const isCommitted = readings
       .get(log.name)
-      ?.every(({ commit }) => log.offsets.at(row) < (commit?.latest?.offset ?? 0));
+      ?.every(({ commit, shared }) =>
+        shared ? shares.get(shared.group)?.fateOf(log.name, offset) === "done" : offset < (commit?.latest?.offset ?? 0),
+      );
     if (isCommitted && !isCopy) keys.push(isByKey ? log.keys.at(row) : Number.NaN);
   });
   if (keys.some(Number.isNaN)) return outputs.distinctCount < outputsPerInput * keys.length;

@@ -1,10 +1,14 @@
 // Which records belong to a run. A topic can have older ones, from earlier runs.
 import type { Partition, PartitionReader } from "../../ledger/index.ts";
 import { isInternal } from "../groups/group-work.ts";
+import { type ShareProgress, shareProgressOf } from "../groups/share-progress.ts";
 import type { LogCopy } from "../log/log-copy.ts";
 import { type Expectation, patternsOf } from "../plan/expectation.ts";
 import { fitsAny } from "../plan/name-patterns.ts";
 import type { TestRun } from "../remarks.ts";
+
+/** Up to this lag of a share group, the tap reads the log to tell records from markers. */
+const MAX_COUNTED_LAG = 10_000;
 
 /** The topics that clients have written or read, and their groups. */
 export type UsedNames = { topics: string[]; groups: string[] };
@@ -15,7 +19,13 @@ export function namesIn(run: TestRun): UsedNames {
   const commits = [...ledger.commits.all.values()];
   const uses = [...ledger.producers.writes.all.values(), ...ledger.readers.all.values(), ...commits];
   const topics = [...new Set(uses.map(({ partition }) => partition.topic))];
-  const groups = [...new Set([...ledger.groups.all.keys(), ...commits.map(({ group }) => group)])];
+  const groups = [
+    ...new Set([
+      ...ledger.groups.all.keys(),
+      ...[...commits, ...ledger.readers.shared.values()].map(({ group }) => group),
+      ...consumers.shares.groups.keys(),
+    ]),
+  ];
   if (exchangesBefore === 0) return { topics, groups };
   const readings = ledger.readings.filter(({ readers }) => readers.some((reader) => consumers.passes.has(reader)));
   const current = new Set([
@@ -24,6 +34,7 @@ export function namesIn(run: TestRun): UsedNames {
     ...[...history.writers.values(), ...readings].map(({ partition }) => partition.topic),
     ...readings.map(({ group }) => group),
     ...consumers.commits.keys(),
+    ...consumers.shares.groups.keys(),
   ]);
   return { topics: topics.filter((name) => current.has(name)), groups: groups.filter((name) => current.has(name)) };
 }
@@ -47,13 +58,12 @@ export function listKeySources(expectation: Expectation, run: TestRun): string[]
   return listSourceTopics(expectation.topics, run).filter((topic) => !groups.some((group) => isInternal(topic, group)));
 }
 
-/** Adds the topics that expectations need to a copy. Returns the groups whose lag is expected. */
+/** Adds the topics that expectations need to a copy. Returns the consumer groups whose lag is expected. */
 export function wantExpectedTopics(copy: LogCopy, run: TestRun): string[] {
   const used = namesIn(run);
-  const groupPatterns = run.criteria.expectations.flatMap((expected) =>
-    expected.kind === "lag" ? expected.group : [],
+  const groups = used.groups.filter(
+    (group) => hasLagExpectation(group, run) && !run.consumers.shares.groups.has(group),
   );
-  const groups = used.groups.filter((group) => fitsAny(group, groupPatterns));
   const patterns = run.criteria.expectations.flatMap(patternsOf);
   const names = [
     ...used.topics.filter((topic) => fitsAny(topic, patterns)),
@@ -66,15 +76,25 @@ export function wantExpectedTopics(copy: LogCopy, run: TestRun): string[] {
   return groups;
 }
 
+/** Whether the tester has said how far a group must get. */
+export function hasLagExpectation(group: string, { criteria }: Pick<TestRun, "criteria">): boolean {
+  return criteria.expectations.some((one) => one.kind === "lag" && fitsAny(group, [one.group]));
+}
+
 /** Adds their ranges, once the copy has the partitions and the commits. */
 export function wantExpectedRanges(copy: LogCopy, run: TestRun): void {
+  const shares = [...shareProgressOf(run, copy).values()];
+  for (const { group, positions } of shares)
+    for (const { topic, index, start, end } of positions.values())
+      if (start < end && (end - start <= MAX_COUNTED_LAG || hasLagExpectation(group, run)))
+        copy.want(topic, index, start);
   for (const expectation of run.criteria.expectations) {
     if (expectation.kind === "lag") continue;
     const inputs = expectation.kind === "each" ? expectation.inputs : listKeySources(expectation, run);
     for (const { name, partitionCount = 0, partitions } of copy.topics.values()) {
       const isInput = fitsAny(name, inputs);
       for (let index = 0; index < partitionCount && isInput; index++)
-        wantFrom(copy, name, index, readStartOf(name, index, run) ?? partitions.get(index)?.range.start);
+        wantFrom(copy, name, index, inputStartOf(name, index, run, shares) ?? partitions.get(index)?.range.start);
       if (expectation.isByKey && (isInput || fitsAny(name, patternsOf(expectation))))
         for (const log of partitions.values()) log.range.needsKeys = true;
     }
@@ -90,13 +110,20 @@ function wantFrom(copy: LogCopy, topic: string, index: number, offset: number | 
   copy.want(topic, index, offset).isFromEarliest ||= offset === undefined;
 }
 
-/** Where consumers began to read a partition in this test. Undefined if no test has used it. */
-export function readStartOf(
+/** Where the input of some groups begins in a partition. A share group may still lack records before its first. */
+export function inputStartOf(
   topic: string,
   index: number,
   run: TestRun,
+  shares: readonly ShareProgress[],
   readers?: PartitionReader[],
 ): number | undefined {
+  const starts = shares.flatMap(({ positions }) => positions.get(`${topic}-${index}`)?.start ?? []);
+  return [...starts, readStartOf(topic, index, run, readers) ?? []].flat().sort((a, b) => a - b)[0];
+}
+
+/** Where consumers began to read a partition in this test. Undefined if no test has used it. */
+function readStartOf(topic: string, index: number, run: TestRun, readers?: PartitionReader[]): number | undefined {
   const partition = run.ledger.partitions.find(topic, index);
   if (!partition) return undefined;
   const starts = startsIn(partition, readers ?? run.ledger.readers.all.of(partition), run);

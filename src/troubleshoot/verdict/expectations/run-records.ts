@@ -7,6 +7,8 @@ import type { Tally } from "../records/tally.ts";
 export interface LogPart {
   log: PartitionLog;
   start: number;
+  /** Leaves out the records that aren't a share group's input. */
+  isSkipped?: (offset: number) => boolean;
 }
 
 /** The records of a run in some topics, as a read_committed consumer gets them. */
@@ -25,7 +27,7 @@ export class RunRecords {
     this.uncountedBypasses = uncountedBypasses;
     this.#parts = parts;
     this.#copies = copies;
-    this.count = sumOf(parts, ({ log, start }) => lengthOf(log.storedFrom(start)));
+    this.count = sumOf(parts, (part) => lengthOf(rowsOf(part)));
     this.copyCount = sumOf(parts, ({ log }) => copies.get(log.name)?.size ?? 0);
     this.redoneCount = sumOf(parts, ({ log }) => redoneCopies.get(log.name) ?? 0);
   }
@@ -52,19 +54,26 @@ export class RunRecords {
 
   /** Passes each record to a function, and whether it is a further copy of another. */
   visit(onRecord: (log: PartitionLog, row: number, isCopy: boolean) => void): void {
-    for (const { log, start } of this.#parts) {
+    for (const part of this.#parts) {
+      const { log } = part;
       const copies = this.#copies.get(log.name);
-      for (const row of log.storedFrom(start)) onRecord(log, row, copies?.has(log.offsets.at(row)) === true);
+      for (const row of rowsOf(part)) onRecord(log, row, copies?.has(log.offsets.at(row)) === true);
     }
   }
 
   /** Names the first record whose key fits: `offset 45 of orders-0`. */
   placeOf(fits: (key: number) => boolean): string | undefined {
-    for (const { log, start } of this.#parts)
-      for (const row of log.storedFrom(start))
-        if (fits(log.keys.at(row))) return `offset ${amount(log.offsets.at(row))} of ${log.name}`;
+    for (const part of this.#parts) {
+      const { keys, offsets, name } = part.log;
+      for (const row of rowsOf(part)) if (fits(keys.at(row))) return `offset ${amount(offsets.at(row))} of ${name}`;
+    }
     return undefined;
   }
+}
+
+function rowsOf({ log, start, isSkipped }: LogPart): Iterable<number> {
+  const rows = log.storedFrom(start);
+  return isSkipped ? rows.filter((row) => !isSkipped(log.offsets.at(row))) : rows;
 }
 
 function lengthOf(items: Iterable<unknown>): number {

@@ -9,7 +9,7 @@ export interface GroupInput extends PartitionReading {
   passes: Pass[];
 }
 
-/** What a consumer group has read in this test, and what it may have written. */
+/** What a consumer group or a share group has read in this test, and what it may have written. */
 export interface GroupWork {
   group: string;
   inputs: GroupInput[];
@@ -23,16 +23,11 @@ export interface GroupWork {
   outputCount: number;
 }
 
-/** Lists the consumer groups that have got records. */
+/** Lists the groups that have got records. */
 export function groupWorkOf(ledger: Ledger, watch: GroupWatch, batches: SentBatches): GroupWork[] {
   if (watch.passes.size === 0) return [];
   const written = groupsByKey(writingsOf(batches), ({ topic }) => topic);
-  const all = ledger.readings
-    .filter(({ readers }) => !readers[0]?.share)
-    .map((reading): GroupInput => {
-      const passes = reading.readers.flatMap((reader) => watch.passes.get(reader) ?? []);
-      return { ...reading, passes: passes.sort((a, b) => a.time - b.time) };
-    });
+  const all = ledger.readings.map((reading): GroupInput => ({ ...reading, passes: listPasses(reading, watch) }));
   return [...groupsByKey(all, ({ group }) => group)].flatMap(([group, inputs]): GroupWork | [] => {
     const start = inputs.reduce(
       (time, { passes }) => Math.min(time, passes[0]?.time ?? time),
@@ -52,6 +47,12 @@ export function groupWorkOf(ledger: Ledger, watch: GroupWatch, batches: SentBatc
       outputCount: sumOf(outputs, ({ count }) => count),
     };
   });
+}
+
+/** Lists the passes of a reading, in the order of their start. */
+export function listPasses({ readers, shared }: PartitionReading, watch: GroupWatch): Pass[] {
+  const passes = readers.flatMap((reader) => watch.passes.get(reader) ?? []);
+  return passes.filter((pass) => pass.shared === shared).sort((a, b) => a.time - b.time);
 }
 
 /** Whether a topic is one that Kafka Streams makes for an application, whose ID is its group. */

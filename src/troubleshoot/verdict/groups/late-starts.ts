@@ -3,9 +3,31 @@ import { capital, named } from "../../../core/text/index.ts";
 import { change } from "../../advice/index.ts";
 import type { PartitionReading } from "../../ledger/index.ts";
 import type { TestRun } from "../remarks.ts";
+import type { ShareProgress } from "./share-progress.ts";
 
 /** Describes each group that got no record of a topic, because it started at the end. */
-export function describeLateStarts({ ledger, consumers, isJudged, exchangesBefore }: TestRun): string[] {
+export function describeLateStarts(run: TestRun, shares: ReadonlyMap<string, ShareProgress>): string[] {
+  return [...describeConsumerGroups(run), ...shares.values().flatMap((progress) => describeShareGroup(progress, run))];
+}
+
+function describeShareGroup({ group, positions, activity }: ShareProgress, { consumers, isJudged }: TestRun): string[] {
+  const passed = [...positions.values()].filter(({ topic, end }) => isJudged(topic) && end > 0);
+  const hasRecords = consumers.firstPasses.keys().some((shared) => shared.group === group);
+  if (hasRecords || activity.firstFetchAt === undefined) return [];
+  if (passed.length === 0 || passed.some(({ start, end }) => start < end)) return [];
+  const name = capital(named("share group", group));
+  const topics = named(
+    "topic",
+    passed.map(({ topic }) => topic),
+  );
+  return [
+    passed.every(({ lag }) => lag === undefined)
+      ? `${name} started at the end of ${topics}. To read the records that are already there, use a new group, and first set its share.auto.offset.reset to earliest on the broker.`
+      : `${name} was already done with all records of ${topics}. Write new input, or use a new group.`,
+  ];
+}
+
+function describeConsumerGroups({ ledger, consumers, isJudged, exchangesBefore }: TestRun): string[] {
   const readings = ledger.readings.filter((reading) => reading.group !== undefined && isJudged(reading.named.topic));
   return groupsOf(readings, (reading) => `${reading.named.topic} ${reading.group}`).flatMap((ofGroup) => {
     const [{ group, named: partition }] = ofGroup;

@@ -31,7 +31,8 @@ export class Replays implements ReplayFinder {
     this.#balanced = new Set(groups.filter((work) => work.outputCount === inputCountOf(work)));
     for (const work of groups)
       for (const input of work.inputs)
-        for (const replay of replaysIn(input, work)) if (this.#all.push(replay) >= MAX_REPLAYS) break;
+        for (const replay of (input.shared ? redeliveriesIn : replaysIn)(input, work))
+          if (this.#all.push(replay) >= MAX_REPLAYS) break;
     this.isFull = this.#all.splice(MAX_REPLAYS - 1).length > 0;
   }
 
@@ -60,6 +61,7 @@ export class Replays implements ReplayFinder {
       if (sighting && !isOwn) continue;
       sighting = {
         group: work.group,
+        isShareGroup: work.inputs[0]!.shared !== undefined,
         isBalanced,
         isUncommitted,
         isBeforeCommit: isBeforeCommit || !!sighting?.isBeforeCommit,
@@ -81,6 +83,16 @@ export class Replays implements ReplayFinder {
       if (sentAt < until && isKept && fate !== "not-stored" && topics.includes(partition.topic)) unsaved += count;
     }
     return unsaved;
+  }
+}
+
+/** A share group hasn't saved the work on a record since it got that record the last time. */
+function* redeliveriesIn({ passes, named }: GroupInput, work: GroupWork): Generator<Replay> {
+  for (const { earlier, time } of passes) {
+    if (!earlier) continue;
+    const { deliveredAt, state } = earlier;
+    const times = { firstAt: deliveredAt, unsavedSince: deliveredAt, againAt: time, resumedAt: time };
+    yield { work, topic: named.topic, ...times, isBeforeCommit: state === "done" };
   }
 }
 

@@ -1,8 +1,10 @@
 // Tells a group that a fault has stopped from one that only wanted a part of its input.
 import { highest, sumOf } from "../../../core/collections/index.ts";
 import { type Ledger, positionOf } from "../../ledger/index.ts";
+import type { Evidence } from "../remarks.ts";
 import type { GroupCommits, GroupWatch, Setback } from "./group-watch.ts";
 import { type GroupInput, type GroupWork, inputCountOf } from "./group-work.ts";
+import type { ShareProgress } from "./share-progress.ts";
 
 /** A group that has input left. */
 export interface GroupStop {
@@ -27,7 +29,10 @@ export function stopOf(work: GroupWork, inputs: readonly GroupInput[], watch: Gr
   const loop = inputs
     .map((input) => ({ input, starts: startsAtCommit(input) }))
     .find((own) => own.starts >= ENOUGH_STARTS && leftIn(own.input, commits, "commit") > 0);
-  const occasion = loop ? { at: loop, isCertain: true } : lastFaultOf(work, watch);
+  const hasUnsaved = work.inputs.some(
+    ({ named, commit }) => (commits?.attempted.get(named) ?? 0) > (commit?.latest?.offset ?? 0),
+  );
+  const occasion = loop ? { at: loop, isCertain: true } : lastFaultOf(work, watch, hasUnsaved);
   // A service can die before its first commit, with records that it has only fetched ahead.
   const lacksOutputs = work.outputs.length > 0 && work.outputCount < inputCountOf(work);
   const mark = hasCommits || loop || (occasion.at && lacksOutputs) ? "commit" : "fetch";
@@ -37,17 +42,39 @@ export function stopOf(work: GroupWork, inputs: readonly GroupInput[], watch: Gr
   return { ...occasion, left, topics: unfinished.map(({ named }) => named.topic) };
 }
 
-/** Finds the fault after which a group has done no more work. */
-function lastFaultOf(work: GroupWork, watch: GroupWatch): Pick<GroupStop, "at" | "isCertain"> {
+/** Returns undefined if Kafka has no more records of these topics for a share group. */
+export function shareStopOf(
+  work: GroupWork,
+  topics: readonly string[],
+  progress: ShareProgress,
+  { consumers, log }: Pick<Evidence, "consumers" | "log">,
+): GroupStop | undefined {
+  const places = progress.problem ? work.inputs.map(({ named }) => named) : [...progress.positions.values()];
+  const unfinished = places
+    .filter(({ topic }) => topics.includes(topic))
+    .map(({ topic, index }) => ({ topic, left: progress.countOpen(`${topic}-${index}`, log?.copy.find(topic, index)) }))
+    .filter(({ left }) => left > 0);
+  if (unfinished.length === 0) return undefined;
+  const left = sumOf(unfinished, (own) => own.left);
+  const unsaved = progress.count(
+    ({ fate, state }) => fate === "open" && (state === "refused" || state === "unconfirmed"),
+  );
+  const { at, isCertain } = lastFaultOf(work, consumers, unsaved > 0);
+  // A member can't repeat an acknowledgement that failed, so it may have done all that it could.
+  return { at, isCertain: isCertain && left > unsaved, left, topics: unfinished.map(({ topic }) => topic) };
+}
+
+/**
+ * Finds the fault after which a group has done no more work.
+ * @param hasUnsaved whether it has tried to save work, and that isn't confirmed
+ */
+function lastFaultOf(work: GroupWork, watch: GroupWatch, hasUnsaved: boolean): Pick<GroupStop, "at" | "isCertain"> {
   const commits = watch.commits.get(work.group);
   const isService = work.outputs.length > 0;
   const progress = lastProgressOf(work, commits);
   const stride = Math.max(2 * (commits?.pace.longestPause ?? 0), IDLE_SECONDS[isService ? "service" : "reader"]);
   // A group that was idle for long before a fault may have stopped already.
   const wasWorkingAt = (time: number): boolean => time <= Math.max(progress, work.lastOutput) + stride;
-  const hasUnsaved = work.inputs.some(
-    ({ named, commit }) => (commits?.attempted.get(named) ?? 0) > (commit?.latest?.offset ?? 0),
-  );
   const setbacks = [...watch.setbacks.values()].filter((setback) => isOwn(setback, work));
   const lasting = setbacks.filter(({ isRecovered }) => !isRecovered);
   const fatal = lasting.filter(
@@ -79,7 +106,7 @@ export function falseStartsOf(
   const starts = new Map<string, GroupStop["at"]>();
   for (const [group, { lastSuccess }] of watch.commits) {
     const sinceSuccess = (watch.outage?.since ?? 0) - lastSuccess;
-    if (ledger.groups.all.has(group))
+    if (ledger.groups.all.has(group) || watch.shares.groups.has(group))
       starts.set(group, sinceSuccess > 0 && sinceSuccess < IDLE_SECONDS.service ? "outage" : undefined);
   }
   for (const setback of watch.setbacks.values()) {
@@ -124,7 +151,8 @@ function startsAtCommit({ commit, passes, isMixed }: GroupInput): number {
 }
 
 function isOwn({ work: kind, client, exchange }: Setback, { group, inputs, outputs, topics }: GroupWork): boolean {
-  if (kind !== "fetch" && kind !== "write") return exchange.groups.includes(group);
+  if (exchange.apiName === "ShareFetch" || (kind !== "fetch" && kind !== "write"))
+    return exchange.groups.includes(group);
   if (exchange.apiName === "EndTxn") return inputs.some(({ commit }) => commit?.clients.has(client));
   if (kind === "write") return exchange.topics.some((topic) => outputs.includes(topic));
   const { topic } = exchange.errors[0] ?? {};

@@ -16,6 +16,7 @@ import { fateOf, type WatchedRecord, type WatchedTry } from "./watched-try.ts";
 /** A group that has read its input again after it may have made a record. */
 export interface ReplaySighting {
   group: string;
+  isShareGroup: boolean;
   /** Whether the record was made after the group's last commit. */
   isUncommitted: boolean;
   /** Whether the group went back to records that it had committed. */

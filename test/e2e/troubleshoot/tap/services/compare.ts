@@ -1,7 +1,7 @@
 import { EXIT_CODES } from "../verdict/compare.ts";
 import type { TapRun } from "../verdict/run-tap.ts";
 import type { KnownCase } from "./known-cases.ts";
-import type { ServiceCase } from "./service-cases.ts";
+import { isShareCase, type ServiceCase } from "./service-cases.ts";
 import type { ServiceTrial } from "./service-trial.ts";
 
 type Verdict = TapRun["report"]["verdict"];
@@ -31,10 +31,11 @@ export function compareKnown(one: KnownCase, run: TapRun & { truth: string }): C
   return compare(run, run.truth, one.verdicts, one.basis);
 }
 
-/** Duplicates are no harm if the tester has allowed them. */
-export function compareService({ expects }: ServiceCase, trial: ServiceTrial): Comparison {
+/** Duplicates are no harm if the tester has allowed them. A share group keeps no order. */
+export function compareService(one: ServiceCase, trial: ServiceTrial): Comparison {
   const { missing, twice, reordered } = trial.truth;
-  const isHarmed = missing > 0 || reordered > 0 || (twice > 0 && expects !== "at-least-once");
+  const isHarmed =
+    missing > 0 || (reordered > 0 && !isShareCase(one)) || (twice > 0 && one.expects !== "at-least-once");
   return compare(
     trial,
     `${missing} missing, ${twice} twice, ${reordered} reordered`,

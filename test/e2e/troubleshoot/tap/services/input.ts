@@ -7,6 +7,7 @@ import { ask } from "../../../../troubleshoot/tap/sockets.ts";
 import type { Cluster } from "../../../kafka/cluster.ts";
 
 const POLL_MS = 1500;
+const GROUP_RESOURCE = 32;
 
 /** Writes the numbers from `first` to before `end`, each as the key and value of a record. */
 export async function writeInput(cluster: Cluster, name: string, first: number, end: number): Promise<void> {
@@ -15,6 +16,29 @@ export async function writeInput(cluster: Cluster, name: string, first: number, 
   const kcat = promisify(execFile)("kcat", ["-P", "-b", cluster.address(), "-t", `${name}-in`, "-K:", ...settings]);
   kcat.child.stdin!.end(Array.from({ length: end - first }, (_, i) => `${first + i}:${first + i}\n`).join(""));
   await kcat;
+}
+
+/** Lets a new share group read from the start. */
+export async function configureShareGroup(
+  cluster: Cluster,
+  group: string,
+  settings: Record<string, string>,
+): Promise<void> {
+  const all = { "share.auto.offset.reset": "earliest", ...settings };
+  const configs = Object.entries(all).map(([name, value]) => ({ name, value }));
+  const resources = [{ resourceType: GROUP_RESOURCE, resourceName: group, configs }];
+  const [result] = (await ask(cluster.address(), requests.IncrementalAlterConfigs(1), { resources })).responses;
+  if (result!.errorCode) throw new Error(result!.errorMessage!);
+}
+
+/** Returns `count` for each topic in which a share group has no lag. */
+async function finishedBy(cluster: Cluster, groupId: string, count: number): Promise<Record<string, number>> {
+  const { nodeId } = await ask(cluster.address(), requests.FindCoordinator(3), { key: groupId });
+  if (nodeId < 0) return {};
+  const request = { groups: [{ groupId, topics: null }] };
+  const { groups } = await ask(cluster.address("plain", nodeId), requests.DescribeShareGroupOffsets(1), request);
+  const finished = groups[0]!.topics.filter(({ partitions }) => partitions.every(({ lag }) => lag === 0n));
+  return Object.fromEntries(finished.map(({ topicName }) => [topicName, count]));
 }
 
 /** Returns the sum of a group's offsets for each topic. Throws while its coordinator is down. */
@@ -36,10 +60,13 @@ export async function waitForCommits(
   name: string,
   count: number,
   signal: AbortSignal,
+  isShareGroup = false,
 ): Promise<void> {
   let before = "";
   while (!signal.aborted) {
-    const offsets = await committedBy(cluster, name).catch(() => undefined);
+    const offsets = await (isShareGroup ? finishedBy(cluster, name, count) : committedBy(cluster, name)).catch(
+      () => undefined,
+    );
     const now = JSON.stringify(offsets);
     if (offsets?.[`${name}-in`] === count && now === before) return;
     before = now;

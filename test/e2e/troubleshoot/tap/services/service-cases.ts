@@ -15,7 +15,22 @@ export const SERVICES = {
   "python-commit-first": { file: "services/service.py", args: ["commit-first"] },
   go: { file: "services/service.go" },
   "go-eos": { file: "services/service.go", args: ["exactly-once"] },
+  "share-java": { file: "shares/ShareService.java" },
+  "share-go": { file: "shares/service.go" },
+  "share-python": { file: "shares/service.py" },
+  "share-python-ack-first": { file: "shares/service.py", args: ["ack-first"] },
+  "share-python-accept-failed": { file: "shares/service.py", args: ["accept-failed"] },
 } satisfies Record<string, Program>;
+
+/** The scenarios that the manual recommends for a service. */
+const RECOMMENDED = [
+  "refused-write",
+  "crash-before-commit",
+  "crash-after-commit",
+  "crash-before-delivery",
+  "deployment",
+  "chaos",
+];
 
 /** The tap's flags for each thing that a tester can expect of the service `name`. */
 export const EXPECTATIONS = {
@@ -33,11 +48,18 @@ export interface ServiceCase {
   service: keyof typeof SERVICES;
   scenario: string;
   expects: keyof typeof EXPECTATIONS;
+  /** By default, 1. */
+  seed?: number;
+}
+
+/** Whether a case's service reads in a share group. */
+export function isShareCase({ service }: ServiceCase): boolean {
+  return service.startsWith("share-");
 }
 
 /** Names a case, its group and its folder. */
-export function nameOf({ service, scenario, expects }: ServiceCase): string {
-  return [service, scenario, expects].join(".");
+export function nameOf({ service, scenario, expects, seed }: ServiceCase): string {
+  return [service, scenario, expects, seed ?? []].flat().join(".");
 }
 
 function under(
@@ -69,4 +91,10 @@ export const SERVICE_CASES = [
   under("spring", "exactly-once", "broker-restart", SIGKILL),
   under("spring", "at-least-once", "crash-before-commit"),
   under("spring-poison", "at-least-once", "leader-change"),
+  ...(["share-java", "share-go", "share-python"] as const).map((service) => [
+    ...[1, 2, 3].flatMap((seed) => under(service, "at-least-once", ...RECOMMENDED).map((one) => ({ ...one, seed }))),
+    ...under(service, "at-least-once", SIGKILL),
+  ]),
+  under("share-python-ack-first", "at-least-once", "crash-after-commit"),
+  under("share-python-accept-failed", "at-least-once", "refused-write"),
 ].flat();

@@ -1,0 +1,153 @@
+// Joins what the tap saw of a share group with what its brokers have stored.
+import { sumOf } from "../../../core/collections/index.ts";
+import type { PartitionReading, SharedRecords, ShareRange } from "../../ledger/index.ts";
+import type { LogCopy } from "../log/log-copy.ts";
+import type { PartitionLog } from "../log/partition-log.ts";
+import type { ShareOffsets, SharePosition, ShareQuestion } from "../log/read-share-offsets.ts";
+import type { TestRun } from "../remarks.ts";
+import type { ShareActivity } from "./share-watch.ts";
+
+/**
+ * What became of a share group's record.
+ *
+ * - `done`: it was accepted or rejected, or it is a gap.
+ * - `skipped`: Kafka won't deliver it, and didn't in this test. It is before the group's start, or an earlier run did it.
+ * - `open`: Kafka will still deliver it.
+ * - `exhausted`: it reached the delivery limit without an acknowledgement.
+ * - `spoiled`: the same, but the tap's faults may have used up deliveries.
+ * - `vanished`: Kafka won't deliver it again, although the tap saw no acknowledgement and no last delivery.
+ */
+export type ShareFate = "done" | "skipped" | "open" | "exhausted" | "spoiled" | "vanished";
+
+/** Records that a member got in this test. */
+export interface DeliveredRange extends ShareRange {
+  topic: string;
+  /** The name of the partition. */
+  name: string;
+  fate: ShareFate;
+}
+
+/** @source Kafka 4.4.0, `group.share.delivery.count.limit` */
+const DEFAULT_DELIVERY_LIMIT = 5;
+
+/** Lists what to ask the brokers about the share groups of a test. */
+export function listShareQuestions(run: TestRun): ShareQuestion[] {
+  return Array.from(run.consumers.shares.groups, ([group, { since, firstFetchAt = since, subscribed }]) => {
+    const readings = readingsOf(group, run);
+    const acknowledged = readings.filter(({ shared }) => shared!.ranges.some(({ state }) => state === "done"));
+    const topics = [...subscribed.union(new Set(readings.map(({ named }) => named.topic)))];
+    return { group, topics, firstFetchAt, acknowledged: new Set(acknowledged.map(({ named }) => named.name)) };
+  });
+}
+
+/** Returns the progress of each share group of a test. */
+export function shareProgressOf(
+  run: TestRun,
+  copy: Pick<LogCopy, "shares" | "problem"> | undefined,
+): Map<string, ShareProgress> {
+  return new Map(
+    Array.from(run.consumers.shares.groups.keys(), (group) => [
+      group,
+      new ShareProgress(group, run, copy?.shares.get(group) ?? copy?.problem),
+    ]),
+  );
+}
+
+function readingsOf(group: string, { ledger }: TestRun): PartitionReading[] {
+  return ledger.readings.filter(
+    (reading) => reading.group === group && reading.shared && reading.named.hasName && !reading.named.isFormer,
+  );
+}
+
+/** How far a share group has got. */
+export class ShareProgress {
+  readonly group: string;
+  readonly activity: ShareActivity;
+  /** By the name of the partition. Empty if the brokers haven't told. */
+  readonly positions: ReadonlyMap<string, SharePosition>;
+  /** Why they haven't. */
+  readonly problem: string | undefined;
+  readonly deliveryLimit: number;
+  /** The records that members got in this test, apart from those whose acknowledgement is confirmed. */
+  readonly unconfirmed: readonly DeliveredRange[];
+  readonly #records: ReadonlyMap<string, SharedRecords>;
+  readonly #isLimitKnown: boolean;
+  readonly #run: TestRun;
+
+  constructor(group: string, run: TestRun, answer: ShareOffsets | string = "only the final report reads them") {
+    const offsets = typeof answer === "string" ? undefined : answer;
+    const readings = readingsOf(group, run);
+    this.group = group;
+    this.activity = run.consumers.shares.groups.get(group)!;
+    this.problem = typeof answer === "string" ? answer : undefined;
+    this.deliveryLimit = offsets?.deliveryLimit ?? DEFAULT_DELIVERY_LIMIT;
+    this.#isLimitKnown = offsets?.deliveryLimit !== undefined;
+    this.#run = run;
+    this.#records = new Map(readings.map(({ named, shared }) => [named.name, shared!]));
+    this.positions = new Map(
+      Array.from(offsets?.positions ?? [], ([name, position]) => {
+        const first = position.lag === undefined ? this.#records.get(name)?.ranges[0]?.start : undefined;
+        return [name, { ...position, start: Math.min(first ?? position.start, position.start) }];
+      }),
+    );
+    this.unconfirmed = readings.flatMap(({ named: { topic, name }, shared }) =>
+      shared!.ranges
+        .filter(({ state, isGap, deliveredAt }) => state !== "done" && !isGap && deliveredAt >= this.activity.since)
+        .map((range) => ({ ...range, topic, name, fate: this.#fateOfRange(name, range) })),
+    );
+  }
+
+  /** Whether the tap had to leave out some of its records. */
+  get isFull(): boolean {
+    return this.#records.values().some(({ isFull }) => isFull);
+  }
+
+  fateOf(name: string, offset: number): ShareFate {
+    const records = this.#records.get(name);
+    const range = records?.at(offset);
+    const pass = records && this.#run.consumers.firstPasses.get(records);
+    if (range && pass && pass.start <= offset && offset < pass.end) return this.#fateOfRange(name, range);
+    return range?.state === "done" || offset < (this.positions.get(name)?.start ?? 0) ? "skipped" : "open";
+  }
+
+  /** Counts the records that members got, and that have one of some fates. */
+  count(isWanted: (range: DeliveredRange) => boolean): number {
+    return sumOf(this.unconfirmed.filter(isWanted), ({ start, end }) => end - start);
+  }
+
+  /**
+   * Counts what Kafka will still deliver of a partition.
+   * @param log without it, markers that no member has got count as records
+   */
+  countOpen(name: string, log?: PartitionLog): number {
+    const position = this.positions.get(name);
+    if (!position) return this.count((range) => range.name === name && range.fate === "open");
+    const { start, end, lag = end - start } = position;
+    const gaps = this.#records.get(name)?.ranges.filter((own) => own.isGap && own.state !== "done" && own.end > start);
+    if (!log) return Math.max(lag - sumOf(gaps ?? [], (gap) => gap.end - gap.start), 0);
+    let count = 0;
+    for (const row of log.storedFrom(start)) if (this.fateOf(name, log.offsets.at(row)) === "open") count++;
+    return Math.min(count, lag);
+  }
+
+  /** Whether Kafka is done with offsets of a partition that no member has got. */
+  hasUndelivered(name: string): boolean {
+    const { start = 0, lag } = this.positions.get(name) ?? {};
+    const ranges = this.#records.get(name)?.ranges ?? [];
+    return lag !== undefined && sumOf(ranges, (range) => Math.max(Math.min(range.end, start) - range.start, 0)) < start;
+  }
+
+  #fateOfRange(name: string, range: ShareRange): ShareFate {
+    const { state, isGap, end, deliveries, firstAt, lockedUntil } = range;
+    const { faults, now } = this.#run.consumers;
+    if (state === "done" || isGap) return "done";
+    const isClosed = end <= (this.positions.get(name)?.start ?? 0);
+    if (state === "unconfirmed") return isClosed ? "done" : "open";
+    if (deliveries >= this.deliveryLimit && (isClosed || (this.#isLimitKnown && lockedUntil < now)))
+      return faults && faults.first <= lockedUntil && faults.last >= firstAt ? "spoiled" : "exhausted";
+    if (!isClosed) return "open";
+    // A broker can do the work, and still return an error.
+    if (state === "refused") return "done";
+    return faults && faults.last >= firstAt ? "spoiled" : "vanished";
+  }
+}

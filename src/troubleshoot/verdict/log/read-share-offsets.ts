@@ -1,0 +1,84 @@
+import type { BrokerClient, ClusterClient } from "../../../live/cluster/index.ts";
+import { askCoordinator } from "./ask-coordinator.ts";
+import { readEnds } from "./read-ends.ts";
+
+/** What the tap has seen of a share group. */
+export interface ShareQuestion {
+  group: string;
+  topics: readonly string[];
+  /** When a member first fetched, in seconds since 1970. */
+  firstFetchAt: number;
+  /** The names of the partitions in which the broker has confirmed an acknowledgement. */
+  acknowledged: ReadonlySet<string>;
+}
+
+/** How far the brokers say that a share group has got in a partition. */
+export interface SharePosition {
+  topic: string;
+  index: number;
+  end: number;
+  /** Kafka won't deliver the offsets before it again. */
+  start: number;
+  /** How many offsets it will still deliver. Undefined if it has stored nothing: `start` is then an estimate. */
+  lag: number | undefined;
+}
+
+/** What the brokers know of a share group. */
+export interface ShareOffsets {
+  /** By the name of the partition. */
+  positions: Map<string, SharePosition>;
+  /** Undefined if the tap may not read the group's settings, or if the broker has no such setting for a group. */
+  deliveryLimit: number | undefined;
+}
+
+const GROUP_RESOURCE = 32;
+const EARLIEST = -2n;
+
+/**
+ * Returns a share group's offsets, or why they are unknown.
+ * @source Kafka 4.4.0, `GroupCoordinatorService.describeShareGroupAllOffsets`
+ */
+export function readShareOffsets(question: ShareQuestion, brokers: ClusterClient): Promise<ShareOffsets | string> {
+  const { group, topics, firstFetchAt, acknowledged } = question;
+  return askCoordinator<ShareOffsets>(brokers, async (broker) => {
+    // The ends come first, so that a lag of 0 covers all offsets before them.
+    const ends = await readEnds(topics, brokers);
+    const request = { groups: [{ groupId: group, topics: null }] };
+    const [result] = (await broker.ask("DescribeShareGroupOffsets", request, { lowest: 1 })).groups;
+    if (!result) return undefined;
+    const entries = result.topics
+      .filter(({ topicName }) => ends.has(topicName))
+      .flatMap(({ topicName, partitions }) =>
+        partitions.map((own) => [`${topicName}-${own.partitionIndex}`, own] as const),
+      );
+    const errorCode = result.errorCode || entries.find(([, entry]) => entry.errorCode)?.[1].errorCode;
+    if (errorCode) return { errorCode, value: { positions: new Map(), deliveryLimit: undefined } };
+    const stored = new Map(entries.filter(([, { lag = -1n }]) => lag >= 0n));
+    // While a share coordinator loads, Kafka returns no offset and no error.
+    if (!acknowledged.isSubsetOf(stored)) return undefined;
+
+    const settings = await readSettings(group, broker);
+    // Kafka stores where a group began with its first acknowledgement. Until then, only the settings tell.
+    const isFromEarliest = settings.get("share.auto.offset.reset") === "earliest";
+    const timestamp = isFromEarliest ? EARLIEST : BigInt(Math.floor(1000 * firstFetchAt));
+    const beginnings = await readEnds(topics, brokers, timestamp);
+    const positions = new Map<string, SharePosition>();
+    for (const [topic, partitions] of ends)
+      for (const [index, end] of partitions) {
+        if (!Number.isFinite(end)) return undefined;
+        const entry = stored.get(`${topic}-${index}`);
+        const start = entry ? Number(entry.startOffset) : Math.min(beginnings.get(topic)?.get(index) ?? end, end);
+        const lag = entry && Number(entry.lag);
+        // The stored start offset stays behind the last acknowledgements.
+        positions.set(`${topic}-${index}`, { topic, index, end, start: lag === 0 ? end : start, lag });
+      }
+    const deliveryLimit = Number(settings.get("share.delivery.count.limit")) || undefined;
+    return { errorCode, value: { positions, deliveryLimit } };
+  });
+}
+
+async function readSettings(group: string, broker: BrokerClient): Promise<Map<string, string | null>> {
+  const resources = [{ resourceType: GROUP_RESOURCE, resourceName: group, configurationKeys: null }];
+  const { results } = await broker.ask("DescribeConfigs", { resources });
+  return new Map(results[0]?.configs.map(({ name, value }) => [name, value]));
+}

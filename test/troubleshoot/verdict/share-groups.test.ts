@@ -1,0 +1,284 @@
+import { describe, expect, test } from "vitest";
+import { errorCodes } from "../../../src/core/messages/index.ts";
+import { IdleWatch, type TestPlan } from "../../../src/troubleshoot/verdict/index.ts";
+import { fc } from "../../fast-check.ts";
+import { inTransaction, numbered } from "./scene.ts";
+import { BY_KEY, ORDERS } from "./service.ts";
+import { ACCEPT, LOCK_MS, REJECT, RELEASE, RENEW } from "./share-group.ts";
+import { type Marks, mark, shareScene } from "./share-member.ts";
+
+const LAG = "lag queue = 0";
+const AT_LEAST_ONCE: TestPlan = { expect: [BY_KEY], allow: ["duplicates"] };
+
+type Scene = ReturnType<typeof shareScene>;
+type Member = ReturnType<Scene["join"]>;
+
+/** Fetches until nothing has come several times, with the acknowledgements in the next fetch. */
+function serve(member: Member, handle = (offsets: number[]): Marks => mark(member.work(offsets))): void {
+  let marks: Marks = [];
+  for (let empty = 0; empty < 12; empty++) {
+    const offsets = member.fetch(marks);
+    marks = handle(offsets);
+    if (offsets.length > 0) empty = 0;
+  }
+}
+
+const poisoned = (member: Member, type: number) => (offsets: number[]) => [
+  ...mark(member.work(offsets.filter((offset) => offset !== 7))),
+  ...mark(offsets.includes(7) ? [7] : [], type),
+];
+
+async function judged(own: Scene) {
+  const { verdict, reasons, checked, notChecked, expectations, findings } = await own.finalReport();
+  const details = expectations.map(({ detail }) => detail).join(" ");
+  return { verdict, text: [...reasons, ...checked, ...notChecked].join("\n"), details, findings, expectations };
+}
+
+const result = (verdict: string, text: string) => ({ verdict, text: expect.stringContaining(text) });
+
+describe("a record is done once its acknowledgement is confirmed", () => {
+  test("a correct member meets each and lag", async () => {
+    const own = shareScene({ expect: [BY_KEY, LAG] });
+    serve(own.join());
+    expect(await judged(own)).toMatchObject(result("passed", "acknowledged the records of topic `orders` to their end"));
+  });
+
+  test.each([
+    ["accepted", ACCEPT, 5],
+    ["rejected", REJECT, 5],
+    ["released", RELEASE, 10],
+    ["renewed", RENEW, 10],
+  ])("five of ten records are %s", async (_name, type, lag) => {
+    const own = shareScene({ expect: [LAG] });
+    const member = own.join();
+    member.acknowledge(mark(member.fetch(), type));
+    expect(await judged(own)).toMatchObject(result("failed", `has a lag of ${lag} records`));
+  });
+
+  test("an acknowledgement counts if only its response was lost", async () => {
+    const own = shareScene({ expect: [BY_KEY, LAG], faults: ["ShareAcknowledge disconnect after"] });
+    const member = own.join();
+    for (const _ of [1, 2]) member.acknowledge(mark(member.work(member.fetch())));
+    expect((await judged(own)).verdict).toBe("passed");
+  });
+
+  test("a refused acknowledgement doesn't count", async () => {
+    const own = shareScene({ expect: [LAG] }, numbered(5));
+    const member = own.join();
+    const offsets = member.fetch();
+    own.group.unlock();
+    member.acknowledge(mark(offsets));
+    expect(await judged(own)).toMatchObject(result("failed", "has a lag of 5 records"));
+  });
+
+  test.each([
+    ["got", 5],
+    ["never got", 4],
+  ])("a marker is no lag if the member %s it", async (_name, maxRecords) => {
+    const own = shareScene({ expect: [LAG] }, []);
+    own.connect("test").send(numbered(4), inTransaction(0)).end(true);
+    own.group.maxRecords = maxRecords;
+    const member = own.join();
+    member.acknowledge(mark(member.fetch().slice(0, 4)));
+    expect(await judged(own)).toMatchObject(result("passed", "to their end"));
+  });
+
+  test("the records that an earlier run did are no input", async () => {
+    const own = shareScene({ expect: [BY_KEY, LAG] });
+    for (const offset of [0, 1, 4, 5]) own.group.at(offset).state = "done";
+    serve(own.join());
+    expect(await judged(own)).toMatchObject(result("passed", "6 inputs and 6 outputs"));
+  });
+
+  test("a record that another run still locks is input", async () => {
+    const own = shareScene({ expect: [BY_KEY] });
+    own.group.at(0).state = "acquired";
+    serve(own.join());
+    expect(await judged(own)).toMatchObject(result("failed", "The input at offset 0 of orders-0"));
+  });
+});
+
+describe("a group that stops", () => {
+  test("fails after a fault that it doesn't get over", async () => {
+    const own = shareScene({ faults: ["ShareFetch error=INVALID_SHARE_SESSION_EPOCH before skip=1 times=1"] });
+    const member = own.join();
+    member.fetch(mark(member.fetch()));
+    const reason = "stopped with 10 offsets of topic `orders` left, after ShareFetch got INVALID_SHARE_SESSION_EPOCH";
+    expect(await judged(own)).toMatchObject(result("failed", reason));
+  });
+
+  test("is only in doubt if its last acknowledgement failed", async () => {
+    const own = shareScene({ faults: ["ShareAcknowledge error=INVALID_SHARE_SESSION_EPOCH before"] }, numbered(5));
+    const member = own.join();
+    member.acknowledge(mark(member.fetch()));
+    expect(await judged(own)).toMatchObject(result("unknown", "stopped with 5 offsets"));
+  });
+
+  test("may want only a part if no fault came", async () => {
+    const own = shareScene();
+    const member = own.join();
+    member.acknowledge(mark(member.fetch()));
+    expect(await judged(own)).toMatchObject(result("passed", "it has 5 offsets of topic `orders` left"));
+  });
+
+  test.each([
+    [{ expect: [BY_KEY] }, "failed"],
+    [{}, "unknown"],
+  ])("without any acknowledgement, under %j", async (plan, verdict) => {
+    const own = shareScene(plan);
+    const member = own.join();
+    serve(member, (offsets) => mark(member.work(offsets), RENEW));
+    expect(await judged(own)).toMatchObject(result(verdict, "never accepted or rejected a record"));
+  });
+
+  test.each([
+    [[], "passed"],
+    [["ShareFetch disconnect before times=1"], "unknown"],
+  ])("with offsets that the tap may not read, and the faults %j", async (faults, verdict) => {
+    const own = shareScene({ faults });
+    own.group.describeError = errorCodes.GROUP_AUTHORIZATION_FAILED;
+    serve(own.join(), mark);
+    expect(await judged(own)).toMatchObject(result(verdict, "can't be read: the broker responds with GROUP_AUTH"));
+  });
+
+  test("a new group that started at the end gets advice", async () => {
+    const own = shareScene({ expect: [BY_KEY] });
+    Object.assign(own.group, { start: ORDERS.length, settings: {} });
+    serve(own.join());
+    expect(await judged(own)).toMatchObject(result("unknown", "started at the end of topic `orders`"));
+  });
+
+  test("records that came after such a start are a lag", async () => {
+    const own = shareScene({ expect: [LAG] });
+    Object.assign(own.group, { start: ORDERS.length, settings: {} });
+    own.join().fetch();
+    own.write(numbered(3));
+    expect((await judged(own)).details).toContain("has a lag of 3 records");
+  });
+});
+
+describe("redeliveries", () => {
+  test("a released record may come again", async () => {
+    const own = shareScene({ expect: [BY_KEY, LAG] });
+    const member = own.join();
+    member.acknowledge(mark(member.fetch(), RELEASE));
+    serve(member);
+    expect((await judged(own)).verdict).toBe("passed");
+  });
+
+  test.each([
+    [{ expect: [BY_KEY] }, "failed"],
+    [AT_LEAST_ONCE, "passed"],
+  ])("repeated work after a lost lock, under %j", async (plan, verdict) => {
+    const own = shareScene(plan);
+    const first = own.join();
+    first.work(first.fetch());
+    own.group.unlock();
+    serve(own.join("second"));
+    const { findings, ...rest } = await judged(own);
+    expect(rest.verdict).toBe(verdict);
+    expect(findings[0]!.details[0]).toContain("Share group `queue` got records again");
+    expect(findings[0]!.fix).toContain("no transaction covers that");
+  });
+
+  test.each([[{}], [{ expect: [LAG] }], [AT_LEAST_ONCE]])("a record at the limit fails under %j", async (plan) => {
+    const own = shareScene(plan);
+    const member = own.join();
+    serve(member, poisoned(member, RELEASE));
+    expect(await judged(own)).toMatchObject(result("failed", "Offset 7 of orders-0 was delivered 3 times"));
+  });
+
+  test("a record at the limit fails while an earlier one is still open", async () => {
+    const own = shareScene();
+    own.group.at(0).state = "acquired";
+    const member = own.join();
+    serve(member, poisoned(member, RELEASE));
+    expect(await judged(own)).toMatchObject(result("failed", "left 1 record of topic `orders` unprocessed"));
+  });
+
+  test.each([
+    ["before its first delivery", "ShareFetch disconnect before times=1", "failed"],
+    ["between its deliveries", "ShareFetch disconnect after skip=2 times=1", "unknown"],
+    ["after its last delivery", "ShareFetch disconnect before skip=8 times=1", "failed"],
+  ])("a record at the limit, with a fault %s", async (_name, fault, verdict) => {
+    const own = shareScene({ ...AT_LEAST_ONCE, faults: [fault] });
+    const member = own.join();
+    serve(member, poisoned(member, RELEASE));
+    expect(await judged(own)).toMatchObject({ verdict, expectations: [{ verdict }] });
+  });
+
+  test("records whose deliveries were all lost don't pass as skipped", async () => {
+    const own = shareScene({ ...AT_LEAST_ONCE, faults: ["ShareFetch disconnect after times=3"] });
+    serve(own.join());
+    expect(own.group.offsetsIn("archived")).toEqual([0, 1, 2, 3, 4]);
+    expect(await judged(own)).toMatchObject(result("unknown", "records that share group `queue` never got"));
+  });
+
+  test("a record that a member outside the tap finishes is a doubt", async () => {
+    const own = shareScene(AT_LEAST_ONCE);
+    const member = own.join();
+    member.acknowledge(mark(member.fetch(), RELEASE));
+    own.group.at(0).state = "done";
+    serve(member);
+    expect(await judged(own)).toMatchObject(result("unknown", "Let all members of the group use the tap"));
+  });
+});
+
+test("an idle service waits for a lock only while a record is open", async () => {
+  const own = shareScene();
+  const idle = new IdleWatch(own.watch);
+  const member = own.join();
+  const look = async () => {
+    await idle.askBrokers(own.broker.access);
+    return [idle.findOpenInput(), idle.lockMs, idle.hasUnfinishedInput];
+  };
+  const open = "share group `queue` hadn't finished orders-0";
+  idle.add({ kind: "request", exchange: { apiName: "ShareFetch" } } as never);
+  const offsets = member.fetch();
+  expect(await look()).toEqual([open, LOCK_MS, true]);
+  const { progress } = idle;
+  member.acknowledge(mark(offsets, RENEW));
+  expect(idle.progress).toBe(progress);
+  member.acknowledge(mark(offsets));
+  expect(idle.progress).toBeGreaterThan(progress);
+  expect(await look()).toEqual([open, 0, false]);
+  serve(member, poisoned(member, RELEASE));
+  expect(await look()).toEqual([undefined, 0, false]);
+});
+
+test("a random run passes if and only if each record was processed, unless the tap is to blame", async () => {
+  const faults = ["ShareFetch disconnect before", "ShareFetch disconnect after", "ShareAcknowledge disconnect after"];
+  const steps = fc.constantFrom("accept", "accept", "accept", "commit", "release", "crash", "skip", "forget");
+  const runs = fc.record({
+    seed: fc.integer({ min: 1, max: 1000 }),
+    faults: fc.subarray(faults.map((fault) => `${fault} rate=0.2 optional`)),
+    steps: fc.array(fc.tuple(fc.nat(1), steps), { maxLength: 8 }),
+    finishes: fc.boolean(),
+  });
+  const property = fc.asyncProperty(runs, async ({ seed, faults, steps, finishes }) => {
+    const orders = numbered(20).map((key) => `${key}:order`);
+    const own = shareScene({ expect: [BY_KEY, LAG], allow: ["duplicates"], faults }, orders, seed);
+    const members = [own.join("a"), own.join("b")];
+    const pending: Marks[] = [[], []];
+    for (const [index, step] of steps) {
+      const member = members[index]!;
+      const offsets = member.fetch(pending[index]!.splice(0));
+      if (step !== "skip" && step !== "release") member.work(offsets);
+      if (step === "crash") own.group.unlock();
+      else if (step === "commit") member.acknowledge(mark(offsets));
+      else if (step !== "forget") pending[index] = mark(offsets, step === "release" ? RELEASE : ACCEPT);
+    }
+    for (let round = 0; finishes && round < 3; round++) {
+      own.group.unlock();
+      serve(members[0]!);
+    }
+    const outputs = new Set([0, 1].flatMap((index) => own.broker.log("invoices", index).values));
+    const isWhole = outputs.size === orders.length && own.group.offsetsIn("done").length === orders.length;
+    const { verdict, text } = await judged(own);
+    const hasHit = own.book.list().some(({ hits }) => hits > 0);
+    if (!isWhole) expect(verdict, text).not.toBe("passed");
+    if (isWhole) expect(verdict, text).not.toBe("failed");
+    if (!hasHit && faults.length === 0 && outputs.size > 0) expect(verdict, text).toBe(isWhole ? "passed" : "failed");
+  });
+  await fc.assert(property, { numRuns: 60 });
+});
