@@ -1,6 +1,7 @@
 import type { Api } from "../../core/catalog/index.ts";
 import type { StructLayout, StructValue } from "../../core/layout/index.ts";
 import type { TopicNames } from "../../traffic/dissect/index.ts";
+import type { SessionTopics } from "./fetch-sessions.ts";
 
 /** A request that rules look at. */
 export interface RuledRequest {
@@ -12,6 +13,17 @@ export interface RuledRequest {
   names: TopicNames;
   /** The protocol of its group, if a member sent it. */
   protocol?: string | undefined;
+  /** The session of a ShareFetch or ShareAcknowledge request. */
+  shareSession?: ShareSession;
+}
+
+/** A share session as its client sees it, and how faults have made that differ from the broker's view. */
+export interface ShareSession {
+  readonly topics: SessionTopics;
+  /** The error with which a rule has refused it. The broker would let the client go on, so the tap repeats the error. */
+  refusal: number | undefined;
+  /** Whether a rule has taken partitions out of the broker's session. From then on, each ShareFetch names them all. */
+  isNarrowed: boolean;
 }
 
 /** What happens to one request and its response. */

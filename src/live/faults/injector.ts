@@ -15,6 +15,8 @@ import { type ArmedRule, RuleBook } from "./rule-book.ts";
 import { mayMatch, type Origin, select } from "./select.ts";
 import type { RequestSender } from "./sender.ts";
 import { SequenceGuard } from "./sequence-guard.ts";
+import { usesShareSession } from "./share-partitions.ts";
+import { fullShareFetch, refusalOf, ShareSessions } from "./share-sessions.ts";
 import { type Chooser, splitEntries } from "./split-entries.ts";
 
 /**
@@ -38,6 +40,7 @@ export class Injector {
   unnamedCount = 0;
   readonly #guard = new SequenceGuard();
   readonly #sessions = new FetchSessions();
+  readonly #shareSessions = new ShareSessions();
   readonly #protocols = new GroupProtocols();
   readonly #isProgramBusy: () => boolean;
   /** When the busy program got the response to its last write, in microseconds. Only rules with `stop after` set it. */
@@ -52,7 +55,9 @@ export class Injector {
   /** Whether `plan` must see the requests of an API. Sessions and groups are always tracked, because rules can be added later. */
   wants(apiKey: number): boolean {
     if (apiKey === apiKeys.Fetch || (apiKey === apiKeys.Produce && !this.#guard.isEmpty)) return true;
-    return this.#protocols.learnsFrom(apiKey) || this.rules.activeFor(apiKey).length > 0;
+    return (
+      usesShareSession({ apiKey }) || this.#protocols.learnsFrom(apiKey) || this.rules.activeFor(apiKey).length > 0
+    );
   }
 
   /** Tells the rules with `working` of a response. It only decodes one if a rule waits for this client's records. */
@@ -86,14 +91,26 @@ export class Injector {
       .filter(({ parsed }) => !parsed.kind.stopsProgram || this.#isProgramBusy());
     if (apiKey === apiKeys.Produce) return this.#planWrite(rules, target, origin);
     if (apiKey === apiKeys.Metadata) return this.#planRead(rules, target, origin);
-    if (apiKey !== apiKeys.Fetch) return this.#firstHit(rules, target, origin);
+    if (apiKey !== apiKeys.Fetch && !usesShareSession(api)) return this.#firstHit(rules, target, origin);
     // A restart, or a wait for input, isn't work on a record.
     if (this.#workStart !== undefined && !this.#isProgramBusy()) this.#workStart = undefined;
+    if (usesShareSession(api)) return this.#planShare(rules, target, origin);
     const session = this.#sessions.update(origin.broker, body);
     const plan =
       rules.length > 0 ? this.#planRead(rules, { ...target, body: fullFetch(body, version, session) }, origin) : {};
     if (body.sessionEpoch === 0) plan.onSession = (id) => this.#sessions.keep(origin.broker, id, session);
     return plan;
+  }
+
+  /** A refused session stays refused. In any other, rules see all partitions of a ShareFetch, as they do in Fetch. */
+  #planShare(rules: ArmedRule[], target: RuledRequest, origin: Origin): FaultPlan {
+    const shareSession = this.#shareSessions.update(origin.broker, target);
+    const errorCode = refusalOf(shareSession, target.body);
+    if (errorCode) return { rule: "session guard", forward: null, edit: () => ({ errorCode }) };
+    if (target.api.apiKey !== apiKeys.ShareFetch) return this.#firstHit(rules, { ...target, shareSession }, origin);
+    const body = fullShareFetch(target.body, shareSession);
+    const plan = this.#firstHit(rules, { ...target, body, shareSession }, origin);
+    return shareSession.isNarrowed ? { forward: body, ...plan } : plan;
   }
 
   /** `stop after` aims at the next record. It only hits if the program still has unfinished input then. */

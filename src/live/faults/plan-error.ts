@@ -3,15 +3,14 @@ import type { StructValue } from "../../core/layout/index.ts";
 import { canMerge, errorResponse, mergeErrors } from "./error-response.ts";
 import type { BodyPlan, RuledRequest } from "./fault-plan.ts";
 import { partitionRecords } from "./partition-records.ts";
+import { planShareError } from "./plan-share-error.ts";
 import type { Rule } from "./rule.ts";
 import type { SequenceGuard } from "./sequence-guard.ts";
 import { chooserOf, splitEntries } from "./split-entries.ts";
 
-/** The broker must see each request of a share session, or its epoch falls behind. */
-const SHARE_SESSION = ["ShareFetch", "ShareAcknowledge"];
-
 /** Fails the entries that a rule names, and keeps the others. Returns undefined if the error has no place. */
 export function planError(rule: Rule, target: RuledRequest, guard: SequenceGuard): BodyPlan | undefined {
+  if (target.shareSession) return planShareError(rule, target, target.shareSession);
   const plan = failEntries(rule, target);
   if (target.api.name !== "Produce" || plan?.forward === undefined) return plan;
   const writes = partitionRecords(target.body, target.names);
@@ -26,9 +25,7 @@ export function planReadError(rule: Rule, target: RuledRequest, response: Struct
 
 function failEntries(rule: Rule, target: RuledRequest): BodyPlan | undefined {
   const { api, version, struct, responseStruct, body, names } = target;
-  const isAfter = rule.when
-    ? rule.when === "after"
-    : hasTrait(rule.amount, "failsAfterWork") || SHARE_SESSION.includes(api.name);
+  const isAfter = rule.when ? rule.when === "after" : hasTrait(rule.amount, "failsAfterWork");
   const level = rule.level ?? defaultLevel(rule, api.name);
   const { chosen, rest = null } = splitEntries(struct, body, chooserOf(rule), names);
   const part = chosen && rule.level !== "top" && errorResponse(api, version, chosen, rule.amount, level);

@@ -20,7 +20,7 @@ export interface ConnectionObserver {
   writes?: WriteObserver | undefined;
   /**
    * Gets each frame as the client sent or got it. The bytes are valid during the call. Don't change them.
-   * @param rule the rule that hit the exchange, or `sequence guard`. For Fetch and Metadata, only the response may have it.
+   * @param rule the rule that hit the exchange, `sequence guard` or `session guard`. For Fetch and Metadata, only the response may have it.
    */
   frame(piece: RequestPiece | ResponsePiece | TokenPiece, time: number, rule: string | undefined): void;
   /** A rule has silenced the connection, so its broker never responds again. */
