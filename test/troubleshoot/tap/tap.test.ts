@@ -160,9 +160,11 @@ posixTest("the command takes rules over HTTP, and lists their hits at SIGTERM", 
   for (const rule of ["silence", "disconnect"]) await call("POST", "", rule);
   await call("DELETE", "/3");
   expect(await call("GET")).toMatchObject([200, { faults: [{ id: 2 }, { id: 4 }] }]);
+  await call("POST", "", "ShareFetch silence optional");
   child.kill();
   expect(await once(child, "close")).toEqual([0, null]);
   expect(stderr).toContain("1 hit: error=6\n0 hits: disconnect\n");
+  expect(stderr).not.toContain("0 hits: ShareFetch");
 });
 
 // test/e2e/troubleshoot/tap/closing.ts gets the same result from Kafka.

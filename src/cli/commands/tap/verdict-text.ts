@@ -57,19 +57,24 @@ export function warningLines({ warnings = [] }: Pick<Judgement, "warnings">): st
   return warnings.map((warning) => `Warning: ${warning}`);
 }
 
-/** Writes a line for each rule. */
+/** Writes a line for each rule that matters. */
 export function hitsText({ rules }: Trial): string {
-  return rules.map(ruleLine).join("\n");
+  return shownRules(rules).map(ruleLine).join("\n");
+}
+
+/** A scenario has optional rules for all kinds of clients, so those without a hit are left out, unless no rule has hit. */
+function shownRules(rules: Trial["rules"]): Trial["rules"] {
+  const hasHits = rules.some(({ hits }) => hits > 0);
+  return rules.filter(({ hits, parsed }) => hits > 0 || !parsed.isOptional || !hasHits);
 }
 
 function ruleLine({ hits, rule }: Trial["rules"][number]): string {
   return `${counted(hits, "hit")}: ${rule}`;
 }
 
-/** Also names the clients. A scenario has optional rules for all kinds of clients, so those without a hit are left out. */
+/** Also names the clients. */
 function hitsByClientText({ rules }: Trial): string {
-  const hasHits = rules.some(({ hits }) => hits > 0);
-  const shown = rules.filter(({ hits, parsed }) => hits > 0 || !parsed.isOptional || !hasHits);
+  const shown = shownRules(rules);
   if (shown.length <= MAX_LISTED_RULES) return shown.map((rule) => ruleLine(rule) + sharesOf([rule])).join("\n");
   const total = sumOf(rules, ({ hits }) => hits);
   return `${counted(total, "hit")} from ${counted(shown.length, "rule")}, which the JSON report lists${sharesOf(rules)}`;
