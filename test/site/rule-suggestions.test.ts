@@ -36,7 +36,10 @@ test("after an API come all words with their help, the faults first", () => {
 });
 
 test.for<[string, string[]]>([
-  ["Produce d", ["delay=2s", "disconnect", "down", "hold=2s", "client-id=ID", "address=ADDRESS", "mid-sequence"]],
+  [
+    "Produce d",
+    ["delay=2s", "disconnect", "down", "hold=2s", "client-id=ID", "address=ADDRESS", "mid-sequence", "acknowledging"],
+  ],
   ["Produce disconnect del", []],
   ["Produce after bef", []],
   ["Produce times=1 tim", []],

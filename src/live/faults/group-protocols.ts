@@ -8,9 +8,10 @@ const PROTOCOL_BY_API: ReadonlyMap<number, string> = new Map([
   [apiKeys.Heartbeat, "classic"],
   [apiKeys.ConsumerGroupHeartbeat, "consumer"],
   [apiKeys.StreamsGroupHeartbeat, "streams"],
+  [apiKeys.ShareGroupHeartbeat, "share"],
 ]);
 
-/** The values of Kafka's `group.protocol`. */
+/** Kafka's types of groups. */
 export const GROUP_PROTOCOLS: readonly string[] = [...new Set(PROTOCOL_BY_API.values())];
 
 /** Remembers the protocol of each group. A commit doesn't name it, but its possible errors depend on it. */
@@ -30,7 +31,9 @@ export class GroupProtocols {
   }
 
   /** Returns the protocol of a request's group, or undefined unless its sender is a member. */
-  ofMember({ groupId, generationId, memberEpoch, generationIdOrMemberEpoch }: StructValue): string | undefined {
+  ofMember(request: StructValue): string | undefined {
+    const { groupId, generationId, memberEpoch, generationIdOrMemberEpoch, shareSessionEpoch } = request;
+    if (shareSessionEpoch !== undefined) return "share";
     const isMember = Number(generationId ?? memberEpoch ?? generationIdOrMemberEpoch) > 0;
     return isMember ? this.#byGroup.get(keptName(groupId as string)) : undefined;
   }

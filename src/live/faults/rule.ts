@@ -36,6 +36,8 @@ export interface Rule<Kind = FaultKind> {
   needsWork: boolean;
   /** Whether it only matches writes that continue the sequences of an idempotent producer. */
   needsSequence: boolean;
+  /** Whether a ShareFetch or ShareAcknowledge request only matches if it accepts or rejects records. */
+  needsAcknowledgement: boolean;
   /** Only members of groups with these protocols match. */
   protocols: readonly string[] | undefined;
   /** Whether a verdict can pass although the rule never hit. */

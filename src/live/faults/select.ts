@@ -3,9 +3,11 @@ import { type RequestRow, requestMatcherOf } from "../../traffic/analysis/index.
 import { visitEntries } from "../../traffic/dissect/index.ts";
 import type { RuledRequest } from "./fault-plan.ts";
 import { partitionRecords } from "./partition-records.ts";
+import type { Rule } from "./rule.ts";
 import type { ArmedRule } from "./rule-book.ts";
 import type { RequestSender } from "./sender.ts";
 import { continuesSequence } from "./sequence-guard.ts";
+import { chosenPartitions, finishesRecords } from "./share-partitions.ts";
 import { chooserOf, coordinatedGroups, splitEntries } from "./split-entries.ts";
 
 /** Who sent a request, where and when. */
@@ -59,6 +61,7 @@ export function select(
     .filter(({ readers }) => readers?.isWorking(sender) ?? true)
     .filter(({ parsed }) => parsed.protocols?.some((one) => one === protocol) ?? true)
     .filter(({ parsed }) => !parsed.needsSequence || partitionRecords(body, names).every(continuesSequence))
+    .filter(({ parsed }) => hasNeededAcknowledgement(parsed, target))
     .filter(
       ({ parsed }) =>
         parsed.matches(row) &&
@@ -67,4 +70,10 @@ export function select(
           splitEntries(struct, body, chooserOf(parsed), names).chosen),
     );
   return { matching, sender, hasUnnamed };
+}
+
+/** `acknowledging` leaves a rule's other APIs alone, so one rule can select the commits of all kinds of groups. */
+function hasNeededAcknowledgement(rule: Rule, target: RuledRequest): boolean {
+  if (!rule.needsAcknowledgement || !target.shareSession) return true;
+  return chosenPartitions(rule, target).some(finishesRecords);
 }

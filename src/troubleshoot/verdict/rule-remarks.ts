@@ -11,7 +11,7 @@ export interface Trial {
 }
 
 const NO_STOP =
-  "The program wasn't stopped, because no rule hit while it had unfinished input. Give your service more input, and let it read in a consumer group.";
+  "The program wasn't stopped, because no rule hit while it had unfinished input. Give your service more input, and let it read in a consumer group or a share group.";
 
 /** A test whose fault didn't happen has shown nothing. */
 export function* ruleRemarks(trial: Trial, run: Evidence): Generator<Remark> {

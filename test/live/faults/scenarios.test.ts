@@ -100,12 +100,14 @@ test.each([
   ["silence chance=101%", "expected a percentage"],
   ["delay=2s..1s", "expected a range"],
   ["silence per-client=0", "per-client: expected an integer from 1"],
-  ["silence protocol=eager", 'expected one of classic, consumer, streams, got "eager"'],
+  ["silence protocol=eager", 'expected one of classic, consumer, streams, share, got "eager"'],
   ["stop after", "leave out after"],
   ["api=Produce api=Fetch stop after", "stop after needs Produce"],
   ["Produce stop before", "leave out before"],
   ["hold=1s after", "use delay"],
   ["Fetch silence mid-sequence", "mid-sequence needs Produce"],
+  ["OffsetCommit silence acknowledging", "acknowledging needs api=ShareFetch or api=ShareAcknowledge"],
+  ["silence acknowledging", "acknowledging needs"],
   ["delay=1s..", "expected a time"],
 ])("the rule %j is refused", (text, message) => {
   expect(() => parseRule(text)).toThrow(message);
