@@ -58,7 +58,9 @@ export class ShareGroup {
       case 78: {
         const { memberId, topics, maxRecords } = requests.ShareFetch(2).decodeFrame(frame).body;
         const acknowledgeErrorCode = this.#acknowledge(memberId!, topics[0]?.partitions[0]?.acknowledgementBatches);
-        const partitions = [{ acknowledgeErrorCode, ...this.#acquire(memberId!, Math.min(maxRecords, this.maxRecords)) }];
+        const partitions = [
+          { acknowledgeErrorCode, ...this.#acquire(memberId!, Math.min(maxRecords, this.maxRecords)) },
+        ];
         const body = { acquisitionLockTimeoutMs: LOCK_MS, responses: [{ topicId, partitions }] };
         return responses.ShareFetch(2).encodeFrame(header, body);
       }
@@ -88,7 +90,10 @@ export class ShareGroup {
       this.at(offset).deliveries++;
       return { firstOffset: BigInt(offset), lastOffset: BigInt(offset), deliveryCount: deliveries + 1 };
     });
-    return { acquiredRecords, records: offsets.length > 0 ? this.#broker.log().read(offsets[0]!).records! : Buffer.alloc(0) };
+    return {
+      acquiredRecords,
+      records: offsets.length > 0 ? this.#broker.log().read(offsets[0]!).records! : Buffer.alloc(0),
+    };
   }
 
   #acknowledge(member: string, batches: Batches = []): number {

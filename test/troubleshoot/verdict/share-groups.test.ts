@@ -40,7 +40,9 @@ describe("a record is done once its acknowledgement is confirmed", () => {
   test("a correct member meets each and lag", async () => {
     const own = shareScene({ expect: [BY_KEY, LAG] });
     serve(own.join());
-    expect(await judged(own)).toMatchObject(result("passed", "acknowledged the records of topic `orders` to their end"));
+    expect(await judged(own)).toMatchObject(
+      result("passed", "acknowledged the records of topic `orders` to their end"),
+    );
   });
 
   test.each([
@@ -251,7 +253,7 @@ test("a random run passes if and only if each record was processed, unless the t
   const steps = fc.constantFrom("accept", "accept", "accept", "commit", "release", "crash", "skip", "forget");
   const runs = fc.record({
     seed: fc.integer({ min: 1, max: 1000 }),
-    faults: fc.subarray(faults.map((fault) => `${fault} rate=0.2 optional`)),
+    faults: fc.subarray(faults.map((fault) => `${fault} chance=20% optional`)),
     steps: fc.array(fc.tuple(fc.nat(1), steps), { maxLength: 8 }),
     finishes: fc.boolean(),
   });
@@ -275,10 +277,10 @@ test("a random run passes if and only if each record was processed, unless the t
     const outputs = new Set([0, 1].flatMap((index) => own.broker.log("invoices", index).values));
     const isWhole = outputs.size === orders.length && own.group.offsetsIn("done").length === orders.length;
     const { verdict, text } = await judged(own);
-    const hasHit = own.book.list().some(({ hits }) => hits > 0);
+
     if (!isWhole) expect(verdict, text).not.toBe("passed");
     if (isWhole) expect(verdict, text).not.toBe("failed");
-    if (!hasHit && faults.length === 0 && outputs.size > 0) expect(verdict, text).toBe(isWhole ? "passed" : "failed");
+    if (faults.length === 0 && outputs.size > 0) expect(verdict, text).toBe(isWhole ? "passed" : "failed");
   });
   await fc.assert(property, { numRuns: 60 });
 });
