@@ -2,8 +2,8 @@ import { BATCH, LOG_OVERHEAD } from "../../../core/records/index.ts";
 import { Reader } from "../../../core/wire/index.ts";
 import { type BatchHead, batchHeadAt, isOldFormatAt, visitRecords } from "../batch-head.ts";
 
-/** The offsets that a consumer needs from a response: `start` is the first, and `end` the one after the last. */
-export interface WantedOffsets {
+/** Offsets in a row: `start` is the first, and `end` the one after the last. */
+export interface OffsetSpan {
   start: number;
   end: number;
 }
@@ -39,12 +39,12 @@ export type AbortedTransaction = { producerId: bigint; firstOffset: bigint };
 /**
  * Counts the records that a consumer takes from the batches of a response. Only a compacted batch that it needs in part
  * is opened.
- * @param wanted sorted, and without overlap
+ * @param wanted the offsets that it needs: sorted, and without overlap
  * @source Kafka 4.4.0, `CompletedFetch`
  */
 export function countFetched(
   records: Uint8Array,
-  wanted: readonly WantedOffsets[],
+  wanted: readonly OffsetSpan[],
   aborted: readonly AbortedTransaction[] | null | undefined,
   onBatch?: (bytes: Uint8Array, batch: BatchHead) => void,
 ): FetchedRecords {
@@ -77,8 +77,8 @@ export function countFetched(
 }
 
 /** A consumer rarely starts in the middle of a batch. A share consumer can get many parts of one, which aren't counted. */
-function countCompacted(fetched: FetchedRecords, batch: Uint8Array, wanted: readonly WantedOffsets[]): void {
-  const [{ start, end }] = wanted as [WantedOffsets];
+function countCompacted(fetched: FetchedRecords, batch: Uint8Array, wanted: readonly OffsetSpan[]): void {
+  const [{ start, end }] = wanted as [OffsetSpan];
   const isOnlyPart = wanted.length === 1;
   fetched.isExact &&=
     isOnlyPart &&

@@ -9,7 +9,7 @@ import { isUnheard, Occurrences, timeOf } from "../measures/occurrences.ts";
 import type { Partition } from "../partitions/partition.ts";
 import type { Partitions, TopicEntry } from "../partitions/partitions.ts";
 import type { Deliveries } from "../writes/deliveries.ts";
-import { countFetched, type FetchedRecords, findNextRecord, type WantedOffsets } from "./fetched-records.ts";
+import { countFetched, type FetchedRecords, findNextRecord, type OffsetSpan } from "./fetched-records.ts";
 import { PartitionReader, type ShareCounts } from "./partition-reader.ts";
 import { type RecordFetch, Rewinds } from "./rewinds.ts";
 import { acknowledgementReader, acquisitionsIn } from "./share-messages.ts";
@@ -227,7 +227,7 @@ export class Readers {
   #count(
     reader: PartitionReader,
     records: Uint8Array,
-    wanted: readonly WantedOffsets[],
+    wanted: readonly OffsetSpan[],
     aborted: FetchedPartition["abortedTransactions"],
     exchange: Exchange,
   ): FetchedRecords {

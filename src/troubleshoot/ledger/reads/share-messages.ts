@@ -2,7 +2,8 @@
 import { type Bodies, bodiesOf, type Exchange } from "../../../traffic/dissect/index.ts";
 import { batchHeadAt, visitRecords } from "../batch-head.ts";
 import { startOf, timeOf } from "../measures/occurrences.ts";
-import type { Acknowledgement, Acquisition, OffsetRange } from "./shared-records.ts";
+import type { OffsetSpan } from "./fetched-records.ts";
+import type { Acknowledgement, Acquisition } from "./shared-records.ts";
 
 type ShareFetchResponse = NonNullable<Bodies<"ShareFetch">["response"]>;
 type AcquiredPartition = ShareFetchResponse["responses"][number]["partitions"][number];
@@ -36,7 +37,7 @@ export function acknowledgementReader(
 
 /** One type stands for all offsets of a batch, or each offset has its own. */
 function runsIn({ firstOffset, lastOffset, acknowledgeTypes }: SentBatch) {
-  const runs: (OffsetRange & Pick<Acknowledgement, "type">)[] = [];
+  const runs: (OffsetSpan & Pick<Acknowledgement, "type">)[] = [];
   for (const [i, number] of acknowledgeTypes.entries()) {
     const start = Number(firstOffset) + i;
     const end = acknowledgeTypes.length === 1 ? Number(lastOffset) + 1 : start + 1;
@@ -70,8 +71,8 @@ export function acquisitionsIn({ records, acquiredRecords }: AcquiredPartition, 
 }
 
 /** The offsets at which some batches have records. Only a compacted batch is opened. */
-function filledRangesIn(records: Uint8Array | null): OffsetRange[] {
-  const filled: OffsetRange[] = [];
+function filledRangesIn(records: Uint8Array | null): OffsetSpan[] {
+  const filled: OffsetSpan[] = [];
   const add = (start: number, end: number): true => {
     const last = filled.at(-1);
     if (last?.end === start) last.end = end;

@@ -1,11 +1,6 @@
 import type { SeenClient } from "../connections/clients.ts";
 import type { Partition } from "../partitions/partition.ts";
-
-/** Offsets in a row: `start` is the first, and `end` the one after the last. */
-export interface OffsetRange {
-  start: number;
-  end: number;
-}
+import type { OffsetSpan } from "./fetched-records.ts";
 
 /**
  * What became of the latest delivery of a record.
@@ -18,7 +13,7 @@ export interface OffsetRange {
 export type ShareState = "acquired" | "released" | "refused" | "unconfirmed" | "done";
 
 /** Offsets that a share group got together, and has treated alike. Times are in seconds since 1970. */
-export interface ShareRange extends OffsetRange {
+export interface ShareRange extends OffsetSpan {
   state: ShareState;
   /** Whether they have no records: they are markers, or compaction has removed them. */
   isGap: boolean;
@@ -36,7 +31,7 @@ export interface ShareRange extends OffsetRange {
 export type Acquisition = Omit<ShareRange, "state" | "firstAt">;
 
 /** Offsets that a member has acknowledged in the same way. */
-export interface Acknowledgement extends OffsetRange {
+export interface Acknowledgement extends OffsetSpan {
   type: "gap" | "accept" | "release" | "reject" | "renew";
   result: "confirmed" | "refused" | "unconfirmed";
   memberId: string;
@@ -107,7 +102,7 @@ export class SharedRecords {
   }
 
   /** Splits the ranges at both ends of some offsets. Returns the indexes of those inside. */
-  #cut({ start, end }: OffsetRange): [from: number, to: number] {
+  #cut({ start, end }: OffsetSpan): [from: number, to: number] {
     return [this.#splitAt(start), this.#splitAt(end)];
   }
 

@@ -1,10 +1,10 @@
 // Joins what the tap saw of a share group with what its brokers have stored.
 import { sumOf } from "../../../core/collections/index.ts";
-import type { PartitionReading, SharedRecords, ShareRange } from "../../ledger/index.ts";
+import type { Ledger, PartitionReading, SharedRecords, ShareRange } from "../../ledger/index.ts";
 import type { LogCopy } from "../log/log-copy.ts";
 import type { PartitionLog } from "../log/partition-log.ts";
 import type { ShareOffsets, SharePosition, ShareQuestion } from "../log/read-share-offsets.ts";
-import type { TestRun } from "../remarks.ts";
+import type { GroupWatch } from "./group-watch.ts";
 import type { ShareActivity } from "./share-watch.ts";
 
 /**
@@ -27,11 +27,14 @@ export interface DeliveredRange extends ShareRange {
   fate: ShareFate;
 }
 
+/** What the tap has seen of the groups in a test. */
+type Watched = { ledger: Ledger; consumers: GroupWatch };
+
 /** @source Kafka 4.4.0, `group.share.delivery.count.limit` */
 const DEFAULT_DELIVERY_LIMIT = 5;
 
 /** Lists what to ask the brokers about the share groups of a test. */
-export function listShareQuestions(run: TestRun): ShareQuestion[] {
+export function listShareQuestions(run: Watched): ShareQuestion[] {
   return Array.from(run.consumers.shares.groups, ([group, { since, firstFetchAt = since, subscribed }]) => {
     const readings = readingsOf(group, run);
     const acknowledged = readings.filter(({ shared }) => shared!.ranges.some(({ state }) => state === "done"));
@@ -42,7 +45,7 @@ export function listShareQuestions(run: TestRun): ShareQuestion[] {
 
 /** Returns the progress of each share group of a test. */
 export function shareProgressOf(
-  run: TestRun,
+  run: Watched,
   copy: Pick<LogCopy, "shares" | "problem"> | undefined,
 ): Map<string, ShareProgress> {
   return new Map(
@@ -53,7 +56,7 @@ export function shareProgressOf(
   );
 }
 
-function readingsOf(group: string, { ledger }: TestRun): PartitionReading[] {
+function readingsOf(group: string, { ledger }: Watched): PartitionReading[] {
   return ledger.readings.filter(
     (reading) => reading.group === group && reading.shared && reading.named.hasName && !reading.named.isFormer,
   );
@@ -72,9 +75,9 @@ export class ShareProgress {
   readonly unconfirmed: readonly DeliveredRange[];
   readonly #records: ReadonlyMap<string, SharedRecords>;
   readonly #isLimitKnown: boolean;
-  readonly #run: TestRun;
+  readonly #run: Watched;
 
-  constructor(group: string, run: TestRun, answer: ShareOffsets | string = "only the final report reads them") {
+  constructor(group: string, run: Watched, answer: ShareOffsets | string = "only the final report reads them") {
     const offsets = typeof answer === "string" ? undefined : answer;
     const readings = readingsOf(group, run);
     this.group = group;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { SharedRecords } from "../../../src/troubleshoot/ledger/reads/shared-records.ts";
-import { fc } from "../../fast-check.ts";
+import { SharedRecords } from "../../../../src/troubleshoot/ledger/reads/shared-records.ts";
+import { fc } from "../../../fast-check.ts";
 
 const SIZE = 12;
 const TIMES = { memberId: "m", deliveredAt: 1, sentAt: 1, lockedUntil: 31 };
