@@ -1,7 +1,6 @@
 import type { Api } from "../../core/catalog/index.ts";
 import type { StructLayout, StructValue } from "../../core/layout/index.ts";
 import type { TopicNames } from "../../traffic/dissect/index.ts";
-import type { SessionTopics } from "./fetch-sessions.ts";
 
 /** A request that rules look at. */
 export interface RuledRequest {
@@ -16,6 +15,9 @@ export interface RuledRequest {
   /** The session of a ShareFetch or ShareAcknowledge request. */
   shareSession?: ShareSession;
 }
+
+/** The partitions of a fetch session, by the name or ID that the client uses. */
+export type SessionTopics = Map<string, Set<number>>;
 
 /** A share session as its client sees it, and how faults have made that differ from the broker's view. */
 export interface ShareSession {

@@ -1,11 +1,9 @@
 import type { StructValue } from "../../core/layout/index.ts";
+import type { SessionTopics } from "./fault-plan.ts";
 import { entriesAt } from "./split-entries.ts";
 
 /** Beyond about this many partitions, the sessions that were idle longest are forgotten. */
 const MAX_WEIGHT = 1_000_000;
-
-/** The partitions of a fetch session, by the name or ID that the client uses. */
-export type SessionTopics = Map<string, Set<number>>;
 
 /** Tracks the partitions of fetch sessions, because incremental requests and responses leave out idle ones. */
 export class FetchSessions {

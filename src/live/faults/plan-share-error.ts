@@ -42,7 +42,7 @@ export function planShareError(rule: Rule, target: RuledRequest, session: ShareS
     partitions: entriesAt(topic, "partitions").map(withoutAcknowledgements),
   }));
   const forward = { ...target.body, topics };
-  return { edit, forward: fetches(target) ? { ...forward, maxRecords: 0 } : forward };
+  return { edit, forward: fetches(target) ? withoutRecords(forward) : forward };
 }
 
 function stageOf({ amount: code, level, filter, partitions }: Rule): Stage {
@@ -82,10 +82,15 @@ function withoutAcknowledgements(entry: StructValue): StructValue {
   return { ...entry, acknowledgementBatches: [] };
 }
 
+/** Makes a ShareFetch ask for nothing. Version 0 only has a limit in bytes. */
+function withoutRecords(request: StructValue): StructValue {
+  return { ...request, ["maxRecords" in request ? "maxRecords" : "maxBytes"]: 0 };
+}
+
 /** Keeps a ShareFetch from acquiring records of some partitions. The others still deliver theirs. */
 function withoutFetching(request: StructValue, failed: readonly SharePartition[], session: ShareSession): StructValue {
   if (failed.length === 0) return request;
-  if (failed.length === sumOf([...session.topics.values()], ({ size }) => size)) return { ...request, maxRecords: 0 };
+  if (failed.length === sumOf([...session.topics.values()], ({ size }) => size)) return withoutRecords(request);
   session.isNarrowed = true;
   const keys = new Set(failed.map(({ topicId, partitionIndex }) => `${topicId} ${partitionIndex}`));
   const topics = entriesAt(request, "topics").map((topic) => ({

@@ -1,7 +1,7 @@
 import type { StructValue } from "../../core/layout/index.ts";
 import { apiKeys, errorCodes } from "../../core/messages/index.ts";
-import type { RuledRequest, ShareSession } from "./fault-plan.ts";
-import { applyChanges, FetchSessions, type SessionTopics } from "./fetch-sessions.ts";
+import type { RuledRequest, SessionTopics, ShareSession } from "./fault-plan.ts";
+import { applyChanges, FetchSessions } from "./fetch-sessions.ts";
 import { keptName } from "./sender.ts";
 import { withPartitions } from "./share-partitions.ts";
 import { entriesAt } from "./split-entries.ts";
