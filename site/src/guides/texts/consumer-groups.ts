@@ -284,7 +284,7 @@ export const consumerGroups: Guide = {
       [3, "Partitions", "0, 1", "Start reading."],
       [3, "Tagged fields", "0", "End of the topic, the assignment and the response."],
     ]),
-    excerpt("hold", "“I have 0 and 1.”", talks.hold, ["memberEpoch", "partitions", "partitions[0]", "partitions[1]"], ["Confirm this at once. After that, a heartbeat only needs the group, your ID and the epoch. Everything else is null, and the timeout is -1: [“not changed”](gotchas/#null-is-unchanged)."]),
+    excerpt("hold", "“I have 0 and 1.”", talks.hold, ["memberEpoch", "partitions", "partitions[0]", "partitions[1]"], ["Confirm this at once. After that, a heartbeat only needs the group, your ID and the epoch. Everything else is null, and the timeout is -1: [“not changed”](gotchas/#null-is-unchanged).", "**After an error or a lost response, send all fields again**, with the partitions that you hold. Otherwise, Kafka doesn't repeat an assignment that you have missed, and can fence you."]),
     excerpt("less", "“Keep 0.”", talks.less, ["partitions", "partitions[0]"], ["B has joined. Partition 1 isn't in your list any more: stop reading it, and commit its offset. Don't stop reading 0."]),
     excerpt("back", "“I have 0.”", talks.back, ["partitions", "partitions[0]"], ["Report what's left. You get a new epoch, and B gets partition 1 with its next heartbeat."]),
     excerpt("bye", "“Goodbye.”", talks.bye, ["memberEpoch"], ["Epoch -1, and you're out.", "If you get error 25 or 110, FENCED_MEMBER_EPOCH, you're out as well. Stop reading, and join again with epoch 0."]),

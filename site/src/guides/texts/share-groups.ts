@@ -58,9 +58,9 @@ export const shareGroups: Guide = {
   // biome-ignore format: a step is a line
   parts: [
     chapter("member", "Join the group", "[Find the coordinator](guides/consumer-groups/#coordinator) as for a consumer group, with key type 0. Then send it heartbeats."),
-    excerpt("join", "“I'd like to read *orders*.”", join.request, ["groupId", "memberId", "memberEpoch", "subscribedTopicNames[0]"], ["Generate a random UUID as your member ID, and write it in URL-safe base64 without padding. Epoch 0 joins the group.", "In later heartbeats, send the epoch of the last response. Send null for the topics unless they change."], WITH_COORDINATOR),
+    excerpt("join", "“I'd like to read *orders*.”", join.request, ["groupId", "memberId", "memberEpoch", "subscribedTopicNames[0]"], ["Generate a random UUID as your member ID, and write it in URL-safe base64 without padding. Epoch 0 joins the group.", "In later heartbeats, send the epoch of the last response. Send null for the topics unless they change.", "**After an error or a lost response, send the topics again.** Otherwise, Kafka doesn't repeat an assignment that you have missed."], WITH_COORDINATOR),
     excerpt("assigned", "“Read partition 0.”", heartbeat.response, ["memberEpoch", "heartbeatIntervalMs", "topicId", "partitions[0]"], ["The first response had an empty assignment, because the group was new. This is the second one, 5 seconds later.", "Other members can get the same partition. A null assignment means that nothing has changed."], WITH_COORDINATOR),
-    chapter("acquire", "Acquire records", "Fetch from the partition's leader. You send no offset, because the broker chooses the records. A new group starts at the end of the log, but this one has the group setting `share.auto.offset.reset=earliest`."),
+    chapter("acquire", "Acquire records", "Fetch from the partition's leader. You send no offset, because the broker chooses the records. A new group starts at the end of the log, but this one has the [group setting](formats/share-group-settings/) `share.auto.offset.reset=earliest`. By default, a group also gets the records of aborted transactions."),
     talk("fetch", "“Give me some records.”", firstFetch.request, [
       [6, "Size and header", "", "API key 78, version 2, correlation ID 26."],
       [2, "Group and member", "packing", "As in the heartbeat."],
