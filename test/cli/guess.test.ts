@@ -59,6 +59,8 @@ const MEANINGS = [
   ["rule min-in-sync", /^A rule of Produce\n.*NOT_ENOUGH_REPLICAS/s],
   ["linger.ms", /Java +linger.ms +5 ms.*franz-go +ProducerLinger +10 ms/s],
   ["min.insync.replicas", /topic setting.*Default +1\n.*#min-in-sync.*kwire explain/s],
+  ["share.auto.offset.reset", /share group setting.*Default +latest\n.*starts\s+at\s+the\s+end/s],
+  ["share.isolation.level", /Default +read_uncommitted\n.*aborted/s],
   ["socket.request.max.bytes", /A broker setting. Default: 104857600 bytes/],
   ["RecordBatch", /^RecordBatch \(magic 2\).*\nAttributes\n.*guides\/record-batches\//s],
   ["rules", /^kwire show rule min-in-sync$/m],

@@ -15,9 +15,12 @@ interface PlacedSetting {
   text: string;
 }
 
-/** Lists the settings of topics, and those of clients and servers that kwire's advice names. */
+/** The pages in `catalog/formats/` whose first table has a setting in each row. */
+const SETTING_PAGES = ["topic-settings", "share-group-settings"];
+
+/** Lists the settings of topics and share groups, and those of clients and servers that kwire's advice names. */
 export function listSettings(): Meaning[] {
-  const settings = [...listTopicSettings(), ...listClientSettings(), ...listServerSettings()];
+  const settings = [...SETTING_PAGES.flatMap(listPageSettings), ...listClientSettings(), ...listServerSettings()];
   return [...new Set(settings.flatMap(({ names }) => names))].map((name) => ({
     kind: "setting",
     names: [name],
@@ -30,11 +33,11 @@ export function listSettings(): Meaning[] {
   }));
 }
 
-function listTopicSettings(): PlacedSetting[] {
-  const { columns, rows } = findFormatPage("topic-settings")!.sections[0]!.table!;
+function listPageSettings(slug: string): PlacedSetting[] {
+  const { columns, rows } = findFormatPage(slug)!.sections[0]!.table!;
   return rows.map(([name, ...cells]) => ({
     names: [name!.replaceAll("`", "")],
-    text: `As a topic setting:\n\n${cells.map((cell, i) => labelled(columns[i + 1]!, cell)).join("")}`,
+    text: `As a ${columns[0]!.toLowerCase()}:\n\n${cells.map((cell, i) => labelled(columns[i + 1]!, cell)).join("")}`,
   }));
 }
 
@@ -66,7 +69,8 @@ function formatDefault({ default: amount, unit }: { default?: number; unit?: str
 
 function renderSetting(name: string, places: readonly PlacedSetting[]): string {
   const mentions = listStatements(defaultCatalog())
-    .filter(({ address, text }) => text.includes(`\`${name}\``) && !address.startsWith("formats/topic-settings/"))
+    .filter(({ text }) => text.includes(`\`${name}\``))
+    .filter(({ address }) => !SETTING_PAGES.some((slug) => address.startsWith(`formats/${slug}/`)))
     .map(({ address, text }) => `${address}\n  ${prose(text)}\n`);
   const isMeant = (other: string | undefined): boolean => places.some(({ names }) => names[0] === other);
   const namesSetting = ({ text, setting, serverSettings = [] }: SituationStep): boolean =>

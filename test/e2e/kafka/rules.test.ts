@@ -10,8 +10,10 @@ import { Cluster, until } from "./cluster.ts";
 import { testFormats } from "./formats/test-formats.ts";
 import { testClassicGroup } from "./reference/test-classic-group.ts";
 import { testEdgeCases } from "./reference/test-edge-cases.ts";
+import { testLostHeartbeats } from "./reference/test-lost-heartbeats.ts";
 import { testNewVersions } from "./reference/test-new-versions.ts";
-import { testTopicSettings } from "./reference/test-topic-settings.ts";
+import { testShareGroupSettings, testTopicSettings } from "./reference/test-settings.ts";
+import { testShareGroups } from "./reference/test-share-groups.ts";
 
 const cluster = new Cluster();
 
@@ -50,6 +52,10 @@ test.each(brokenRequests.refused!)("breaking %s has the effect that the rule nam
 
 describe("formats inside bytes fields", () => testFormats(cluster, "orders-1"));
 describe("topic settings", () => testTopicSettings(cluster));
+describe("share group settings", () => testShareGroupSettings(cluster));
+// These mostly wait for the coordinator's next assignment.
+describe.concurrent("share groups", () => testShareGroups(cluster));
+describe.concurrent("lost heartbeats", () => testLostHeartbeats(cluster));
 describe("states of a classic group", () => testClassicGroup(cluster));
 describe("rules that no check covers", () => testEdgeCases(cluster));
 describe("rules that begin with a version", () => testNewVersions(cluster));
