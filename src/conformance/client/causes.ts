@@ -97,8 +97,11 @@ function nameCause(failure: ClientResult): CauseName {
 }
 
 /** Returns the ends of a stall's key and title. One bug can stall any check, so the check has no part in them. */
-function describeStall({ loop, faultApi, libraryError }: Stall = {}): { name?: string; ending: string } {
+function describeStall(stall: Stall = {}): { name?: string; ending: string } {
+  const { loop, owesFullHeartbeat, faultApi, libraryError } = stall;
   if (loop?.error) return { name: `error/${loop.error}`, ending: ` after it gets ${loop.error} again and again` };
+  if (owesFullHeartbeat)
+    return { name: "full-heartbeat", ending: " after a heartbeat fails, and it doesn't send all fields again" };
   if (loop) return { name: `loop/${loop.api}`, ending: ` after it sends the same ${loop.api} request again and again` };
   if (faultApi)
     return { name: `resume-after-fault/${faultApi}`, ending: ` after a fault hits its ${faultApi} request` };

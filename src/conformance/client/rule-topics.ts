@@ -31,7 +31,7 @@ export const RULE_TOPICS: Readonly<Record<string, string>> = {
   "follow-coordinator": "a coordinator change", "coordinator-not-ready": "a coordinator that isn't ready",
   "coordinator-key-type": "the key type", "rejoin-unknown-member": "its removal from the group",
   "rejoin-on-rebalance": "a rebalance", "rejoin-old-generation": "an outdated generation",
-  "rejoin-when-fenced": "being fenced from its group", "keep-session": "heartbeats",
+  "rejoin-when-fenced": "being fenced from its group", "keep-session": "heartbeats", "full-heartbeat": "a failed heartbeat",
   "embedded-version": "the encoding of subscriptions or assignments",
   "newer-embedded-version": "newer subscriptions or assignments",
   "assign-to-subscribers": "other members' subscriptions", "read-assigned": "its assignment",

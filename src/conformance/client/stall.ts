@@ -5,6 +5,8 @@ import { isError, type Transcript } from "./transcript.ts";
 export interface Stall {
   /** The exchange that keeps coming back. */
   loop?: StallLoop | undefined;
+  /** Whether it has only sent heartbeats without some fields since one failed. */
+  owesFullHeartbeat?: boolean;
   /** The API of the last request that a fault has hit. */
   faultApi?: string | undefined;
   /** The library's last error, unless a result has followed it. */
@@ -53,4 +55,19 @@ export function findStallLoop(transcript: Transcript, since: number): StallLoop 
   return (
     repeated && { api: repeated.api, rules: repeated.isInsideBatch ? ["next-offset", "skip-earlier-records"] : [] }
   );
+}
+
+/** Whether heartbeats have followed the last failed one, but none with all fields. */
+export function owesFullHeartbeat({ calls }: Transcript): boolean {
+  const heartbeats = calls.filter(({ api }) => api === "ConsumerGroupHeartbeat");
+  const failedIndex = heartbeats.findLastIndex(
+    ({ delivery, lines }) => !["whole", "byte-by-byte"].includes(delivery) || lines.some(({ errorCode }) => errorCode),
+  );
+  const later = failedIndex < 0 ? [] : heartbeats.slice(failedIndex + 1);
+  return later.length > 0 && !later.some(({ isFullHeartbeat }) => isFullHeartbeat);
+}
+
+/** Lists the rules that say how to get out of a stall, the most general first. */
+export function listStallRules({ loop, owesFullHeartbeat }: Stall): readonly string[] | undefined {
+  return owesFullHeartbeat && !loop?.error ? ["full-heartbeat"] : loop?.rules;
 }

@@ -79,6 +79,8 @@ export class NodeCall {
   readonly givenOffsets: GivenOffset[] = [];
   /** The assignment in a SyncGroup response. */
   assignment: Uint8Array | undefined;
+  /** Whether a ConsumerGroupHeartbeat has all the fields for which Kafka repeats an assignment. */
+  isFullHeartbeat = false;
   /** How long the node ignores the connection after the response. */
   throttleMs = 0;
   unknownTags: "header" | "body" | undefined;

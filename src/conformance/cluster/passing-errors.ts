@@ -12,6 +12,8 @@ export interface PassingError {
   isAfterStoring?: true;
   /** Only for Produce: no follower has got the batch, and one of them becomes the leader. */
   isLostWithLeader?: true;
+  /** The member's epoch has risen, so its next heartbeat gets a new one. */
+  raisesEpoch?: true;
   /** The client can't retry. */
   isFinal?: true;
   /** Whether this request can get it. By default, all can. */
@@ -84,6 +86,8 @@ export const PASSING_ERRORS: readonly PassingError[] = [
     error: "UNSTABLE_OFFSET_COMMIT",
     isPossible: (call) => getRequest<"OffsetFetch">(call).requireStable === true,
   },
+  // A heartbeat has overtaken the request. @source `ConsumerGroup.validateOffsetFetch`
+  { api: "OffsetFetch", error: "STALE_MEMBER_EPOCH", raisesEpoch: true, isPossible: namesHeartbeatMember },
 
   // @source `TransactionCoordinator`, `TransactionStateManager.getAndMaybeAddTransactionState` and `appendTransactionToLog`
   ...combine(
@@ -123,6 +127,11 @@ function asksForEnd(call: NodeCall): boolean {
   return getRequest<"ListOffsets">(call).topics.every(({ partitions }) =>
     partitions.every(({ timestamp }) => timestamp === -1n),
   );
+}
+
+function namesHeartbeatMember(call: NodeCall, { groups }: ScriptedCluster): boolean {
+  const [asked] = getRequest<"OffsetFetch">(call).groups ?? [];
+  return groups.get(asked?.groupId ?? "")?.heartbeatMembers.has(asked?.memberId ?? "") ?? false;
 }
 
 function waitsForReplicas(call: NodeCall): boolean {

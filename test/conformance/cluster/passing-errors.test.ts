@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { getVersions } from "../../../src/conformance/cluster/apis/discovery.ts";
 import type { NodeCall } from "../../../src/conformance/cluster/call.ts";
+import type { HeartbeatMember } from "../../../src/conformance/cluster/group.ts";
 import { PASSING_ERRORS, type PassingError } from "../../../src/conformance/cluster/passing-errors.ts";
 import { RELEASES } from "../../../src/conformance/cluster/releases.ts";
 import { overlap } from "../../../src/core/catalog/api-guide.ts";
@@ -16,6 +17,7 @@ const FIELDS = {
   acks: -1,
   transactionalId: "t",
   requireStable: true,
+  groups: [{ groupId: "g", memberId: "m" }],
   ...askFor({ currentLeaderEpoch: 5, timestamp: -1n }),
 };
 
@@ -25,6 +27,7 @@ const findEntry = (api: string, error: string) =>
 function canGet({ api, isPossible }: PassingError, release: string, version: number, changes: object = {}): boolean {
   const { cluster } = makeClient(RELEASES[release]);
   cluster.producers.set("t", { producerId: 1n, producerEpoch: 0, partitions: new Set(), lastEnd: undefined });
+  cluster.getGroup("g").heartbeatMembers.set("m", {} as HeartbeatMember);
   if (!isPossible) return true;
   const decoded = decodeRequest(catalog, encodeRequest(api, version, { ...FIELDS, ...changes }));
   return isPossible({ api, version, decoded } as NodeCall, cluster);
@@ -47,7 +50,8 @@ test.each(PASSING_ERRORS)("the catalogue lists $error for $api wherever it is po
     }
   }
   expect(possibleCount).toBeGreaterThan(0);
-  expect(catalog.findError(entry.error)!.retriable).toBe(!entry.isFinal);
+  // With a new epoch, the client sends another request, which isn't a plain retry.
+  expect(catalog.findError(entry.error)!.retriable).toBe(!entry.isFinal && !entry.raisesEpoch);
 });
 
 test.each([
@@ -57,6 +61,7 @@ test.each([
   ["Fetch", "UNKNOWN_LEADER_EPOCH", "4.4", 12, askFor({ currentLeaderEpoch: -1 })],
   ["ListOffsets", "OFFSET_NOT_AVAILABLE", "4.4", 5, askFor({ timestamp: -2n })],
   ["OffsetFetch", "UNSTABLE_OFFSET_COMMIT", "4.4", 7, { requireStable: false }],
+  ["OffsetFetch", "STALE_MEMBER_EPOCH", "4.4", 9, { groups: [{ groupId: "g", memberId: null }] }],
   ["InitProducerId", "NOT_COORDINATOR", "4.4", 4, { transactionalId: null }],
   ["InitProducerId", "COORDINATOR_LOAD_IN_PROGRESS", "2.8", 4, { transactionalId: null }],
 ])("%s only gets %s in Kafka %s with the right fields", (api, error, release, version, changes) => {
@@ -72,6 +77,7 @@ test.each([
   ["Fetch", "UNKNOWN_LEADER_EPOCH", 9],
   ["ListOffsets", "OFFSET_NOT_AVAILABLE", 5],
   ["Produce", "CONCURRENT_TRANSACTIONS", 12],
+  ["OffsetFetch", "STALE_MEMBER_EPOCH", 9],
 ])("%s gets %s from v%i on", (api, error, version) => {
   const entry = findEntry(api, error);
   expect([canGet(entry, "4.4", version - 1), canGet(entry, "4.4", version)]).toEqual([false, true]);

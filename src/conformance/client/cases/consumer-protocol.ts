@@ -1,7 +1,37 @@
 import type { ClientCheck } from "../check.ts";
 import { defineConsumerChecks } from "../consumer-check.ts";
-import { moveCoordinator } from "./common.ts";
+import type { ConsumerTest } from "../consumer-test.ts";
+import { moveCoordinator, useOneLeader } from "./common.ts";
 import { rejoinAfter } from "./groups.ts";
+
+const RETURN_STORY = "Another member gets one of its partitions, and commits further. Then that partition comes back.";
+
+function raiseEpoch({ group }: ConsumerTest): void {
+  group.generation += 5;
+  for (const member of group.heartbeatMembers.values())
+    Object.assign(member, { epoch: group.generation, previousEpoch: group.generation - 1 });
+}
+
+function expireSession({ group }: ConsumerTest): void {
+  group.heartbeatMembers.clear();
+}
+
+/** Fences a settled member, which joins again without `a-2`. With one leader, a fetch that has the others' records has those of `a-2` too. */
+async function fenceAndReturn(test: ConsumerTest, fence: (test: ConsumerTest) => void): Promise<void> {
+  const log = test.cluster.getPartition("a-2");
+  useOneLeader(test.cluster);
+  await test.committed();
+  test.group.withheld.add(log);
+  fence(test);
+  await test.reassigned();
+  test.deliveries.forbid(log);
+  test.write();
+  await test.committed();
+  test.commitEarlier(Number(log.endOffset - log.startOffset), [log]);
+  test.group.withheld.clear();
+  await test.reassigned();
+  test.write();
+}
 
 /** Groups with `group.protocol=consumer`. */
 export const CONSUMER_PROTOCOL_CHECKS: readonly ClientCheck[] = defineConsumerChecks(
@@ -60,17 +90,38 @@ export const CONSUMER_PROTOCOL_CHECKS: readonly ClientCheck[] = defineConsumerCh
       id: "fenced",
       rule: "rejoin-when-fenced",
       story: "The coordinator has a much higher epoch for a settled member.",
-      run: rejoinAfter(({ group }) => {
-        group.generation += 5;
-        for (const member of group.heartbeatMembers.values())
-          Object.assign(member, { epoch: group.generation, previousEpoch: group.generation - 1 });
-      }),
+      run: rejoinAfter(raiseEpoch),
     },
     {
       id: "session-expired",
       rule: "rejoin-when-fenced",
       story: "The coordinator removes a settled member.",
-      run: rejoinAfter(({ group }) => group.heartbeatMembers.clear()),
+      run: rejoinAfter(expireSession),
+    },
+    {
+      id: "fenced-returns",
+      rule: "rejoin-when-fenced",
+      story: `The coordinator fences a settled member. ${RETURN_STORY}`,
+      run: (test) => fenceAndReturn(test, raiseEpoch),
+    },
+    {
+      id: "expired-returns",
+      rule: "rejoin-when-fenced",
+      story: `The coordinator removes a settled member. ${RETURN_STORY}`,
+      run: (test) => fenceAndReturn(test, expireSession),
+    },
+    {
+      id: "stale-offset-fetch",
+      rule: "offset-fetch-error",
+      story: "The group has commits, but the member's epoch rises during its first OffsetFetch.",
+      mayGiveUp: true,
+      faults: ["OffsetFetch times=1 error=STALE_MEMBER_EPOCH"],
+      run(test) {
+        test.commitEarlier(2);
+        test.script.before("OffsetFetch", 1, ({ groups }) => {
+          if (!groups?.[0]?.memberId) test.state.reportAbsence("The client's OffsetFetch request names no member.");
+        });
+      },
     },
     {
       id: "join-response-lost",

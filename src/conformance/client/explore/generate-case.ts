@@ -158,7 +158,8 @@ function generateFault(dice: Dice, word: string, api: string): string {
     return `${word}${value === "duration" ? `=${dice.pick(TIMES)}` : ""}${!when && dice.oneIn(2) ? " after" : ""}`;
   // Clients treat the many retriable errors alike, so each outcome of a write gets the same chance.
   const outcomes = groupsOf(
-    PASSING_ERRORS.filter((known) => known.api === api),
+    // A classic member can't get an error that raises its epoch, and a seed must keep its cases.
+    PASSING_ERRORS.filter((known) => known.api === api && !known.raisesEpoch),
     ({ isFinal, isAfterStoring }) => `${isFinal} ${isAfterStoring}`,
   );
   const { error, isAfterStoring } = dice.pick(dice.pick(outcomes));

@@ -12,6 +12,7 @@ const HEARTBEAT_INTERVAL_MS = 500;
 export const CONSUMER_GROUP_HANDLERS: Handlers<"ConsumerGroupHeartbeat"> = {
   ConsumerGroupHeartbeat(cluster, request, call) {
     const { memberEpoch, subscribedTopicNames, topicPartitions, rebalanceTimeoutMs } = request;
+    call.isFullHeartbeat = rebalanceTimeoutMs !== -1 && Boolean(subscribedTopicNames && topicPartitions);
     const group = cluster.getGroup(request.groupId);
     const owned = topicPartitions?.flatMap((topic) =>
       topic.partitions.flatMap((index) => cluster.findPartition(topic, index).partition ?? []),
@@ -35,8 +36,7 @@ export const CONSUMER_GROUP_HANDLERS: Handlers<"ConsumerGroupHeartbeat"> = {
     if (hasChanged) group.assignmentCount++;
     const { heartbeatIntervalMs = HEARTBEAT_INTERVAL_MS } = cluster.options;
     const response = { memberId, memberEpoch: member.epoch, heartbeatIntervalMs };
-    const isFull = rebalanceTimeoutMs !== -1 && subscribedTopicNames && topicPartitions;
-    if (!hasChanged && !isFull) return response;
+    if (!hasChanged && !call.isFullHeartbeat) return response;
     call.addLine(
       undefined,
       `epoch ${memberEpoch}`,

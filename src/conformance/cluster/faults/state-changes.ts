@@ -22,6 +22,7 @@ export function prepareError(hit: FaultHit): string | undefined {
   const { isAfter, amount, passingError } = hit.fault;
   if (isAfter && amount === errorCodes.NOT_LEADER_OR_FOLLOWER) return moveLeaders(hit);
   const text = `the node returns ${passingError!.error}`;
+  if (passingError!.raisesEpoch) return `${rebalance(hit)}, and ${text}`;
   return passingError!.isLostWithLeader ? `${text}, and ${moveLeaders(hit)}, which lacks this write` : text;
 }
 

@@ -21,6 +21,8 @@ export class Consumer {
   readonly #membership: Membership;
   /** By partition: `a-0`. */
   #positions = new Map<string, Position>();
+  /** What it had when it was fenced, if a quirk makes it keep that. */
+  #formerPositions = new Map<string, Position>();
   #deliveredCount = 0;
   #hasSought = false;
   #hasStaleMetadata = true;
@@ -38,7 +40,8 @@ export class Consumer {
       await this.#followGroup();
       for (const [name, position] of this.#positions)
         if (position.offset === undefined) await this.#reset(name, position);
-      const ready = [...this.#positions].filter(([, { offset }]) => offset !== undefined);
+      const former = library.has("keeps-when-fenced") ? this.#formerPositions : [];
+      const ready = [...new Map([...former, ...this.#positions])].filter(([, { offset }]) => offset !== undefined);
       const byNode = Map.groupBy(ready, ([name, { readReplica }]) => readReplica ?? library.leaders.get(name) ?? -1);
       for (const [nodeId, entries] of byNode) await this.#fetch(nodeId, new Map(entries));
       await this.#commit();
@@ -50,14 +53,28 @@ export class Consumer {
   async #followGroup(): Promise<void> {
     const change = await this.#membership.update([...this.#positions.keys()]);
     if (!change) return;
-    const { kept, assigned } = change;
+    const { kept, assigned, isFenced } = change;
+    if (isFenced) this.#formerPositions = this.#positions;
     this.#positions = new Map(assigned.map((name) => [name, kept.includes(name) ? this.#positions.get(name)! : {}]));
-    const gained = groupByTopic(assigned.filter((name) => !kept.includes(name)));
-    if (gained.length === 0) return;
-    const { topics = [] } = await this.#library.callCoordinator("OffsetFetch", {
+    const gained = assigned.filter((name) => !kept.includes(name));
+    if (gained.length > 0) await this.#fetchOffsets(gained);
+    for (const name of this.#library.has("keeps-positions") ? gained : [])
+      this.#positions.set(name, this.#formerPositions.get(name) ?? this.#positions.get(name)!);
+  }
+
+  /** After an error, it sends a heartbeat, and asks again. */
+  async #fetchOffsets(partitions: readonly string[]): Promise<void> {
+    const asked = groupByTopic(partitions).map(({ name, indexes }) => ({ name, partitionIndexes: indexes }));
+    const response = await this.#library.callCoordinator("OffsetFetch", {
       requireStable: true,
-      topics: gained.map(({ name, indexes }) => ({ name, partitionIndexes: indexes })),
+      topics: asked,
+      groups: [{ groupId: "g", ...this.#membership.identity, topics: asked }],
     });
+    const { errorCode, topics = [] } = response.groups?.[0] ?? response;
+    if (errorCode && !this.#library.has("stale-is-none")) {
+      for (const name of partitions) this.#positions.delete(name);
+      return this.#followGroup();
+    }
     for (const { name, partitions = [] } of topics)
       for (const { partitionIndex, committedOffset: offset = -1n } of partitions)
         if (offset >= 0n) this.#positions.set(`${name}-${partitionIndex}`, { offset, committed: offset });

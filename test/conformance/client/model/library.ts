@@ -34,6 +34,10 @@ export type Quirk =
   | "confirms-errors"
   | "gives-up"
   | "keeps-metadata"
+  | "keeps-when-fenced"
+  | "keeps-positions"
+  | "only-changes"
+  | "stale-is-none"
   | "crashes"
   | "no-user-data"
   | "short-assignment"
@@ -81,6 +85,7 @@ export class Library extends DirectClient {
   }
 
   chooseVersion(api: OfferedApi): number {
+    if (api === "OffsetFetch" && this.job.groupProtocol === "consumer") return 9;
     return Math.min(VERSIONS[api] ?? Infinity, getVersions(this.cluster, api).maxVersion);
   }
 

@@ -2,12 +2,18 @@ import { errorCodes, message } from "../../../../src/core/messages/index.ts";
 import { assignPartitions, listTopics, namePartitions } from "./assignor.ts";
 import { groupByTopic, type Library } from "./library.ts";
 
+interface AssignmentChange {
+  kept: readonly string[];
+  assigned: readonly string[];
+  isFenced?: boolean;
+}
+
 /** A consumer's place in group `g`. */
 export interface Membership {
   /** The fields that name the member in a commit. */
   readonly identity: object;
   /** Sends a heartbeat, and joins if it must. Returns the partitions that it has now, unless they are the same. */
-  update(owned: readonly string[]): Promise<{ kept: readonly string[]; assigned: readonly string[] } | undefined>;
+  update(owned: readonly string[]): Promise<AssignmentChange | undefined>;
   leave(): Promise<unknown>;
 }
 
@@ -86,6 +92,7 @@ export class ClassicMembership implements Membership {
 export class HeartbeatMembership implements Membership {
   readonly #library: Library;
   #epoch = 0;
+  #reported = "";
 
   constructor(library: Library) {
     this.#library = library;
@@ -102,13 +109,17 @@ export class HeartbeatMembership implements Membership {
       partitions: indexes,
     }));
     // With all fields, it gets its assignment again, in case a response was lost.
-    const request = { ...this.identity, rebalanceTimeoutMs: 5000, subscribedTopicNames: job.topics, topicPartitions };
+    const all = { rebalanceTimeoutMs: 5000, subscribedTopicNames: job.topics, topicPartitions };
+    const changes = this.#reported === owned.join() ? {} : { topicPartitions };
+    const fields = this.#library.has("only-changes") ? changes : all;
+    const request = { ...this.identity, ...(this.#epoch === 0 ? { ...all, topicPartitions: [] } : fields) };
+    this.#reported = owned.join();
     const { errorCode, memberEpoch, assignment } = await this.#library.callCoordinator(
       "ConsumerGroupHeartbeat",
       request,
     );
     this.#epoch = errorCode ? 0 : memberEpoch!;
-    if (errorCode) return { kept: [], assigned: [] };
+    if (errorCode) return { kept: [], assigned: [], isFenced: true };
     if (!assignment) return undefined;
     const assigned = assignment.topicPartitions!.flatMap(({ topicId, partitions }) =>
       partitions!.map((index) => `${cluster.findTopic({ topicId })!.name}-${index}`),
