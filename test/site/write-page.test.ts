@@ -11,11 +11,11 @@ const steps = page.match(/^\| \d\. .+/gm)!.map((row) => row.split("|").map((cell
 const catalog = defaultCatalog();
 
 test("each step names APIs, areas of rules and checks that exist", () => {
-  expect(steps).toHaveLength(12);
+  expect(steps).toHaveLength(14);
   const areas = listRuleAreas().map(({ id }) => id);
   expect(steps.flatMap((cells) => cells[2]!).filter((name) => !catalog.findApi(name))).toEqual([]);
   expect(steps.flatMap((cells) => cells[3]!).filter((area) => !areas.includes(area))).toEqual([]);
-  const folders = steps.slice(0, 6).flatMap((cells) => cells[4]!);
+  const folders = steps.slice(0, 7).flatMap((cells) => cells[4]!);
   expect(folders.filter((folder) => !CLIENT_CHECKS.some(({ id }) => id.startsWith(`${folder}/`)))).toEqual([]);
 });
 
