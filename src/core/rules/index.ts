@@ -6,4 +6,5 @@ export { describeProtection, getProtections } from "./protections.ts";
 export { formatApis, groupByRole, type ProtocolRule, type RuleArea, type RuleSummary, summarizeRule } from "./rule.ts";
 export { groupByArea, groupByReader } from "./rule-groups.ts";
 export { findRuleNotes, type RuleNote } from "./rule-notes.ts";
+export { type AcknowledgementBatch, SHARE_CHECKS } from "./share-checks.ts";
 export { TIMESTAMP_VERSIONS, TOPIC_NAME } from "./value-checks.ts";

@@ -2,6 +2,7 @@ import { COMPRESSION_TYPES } from "../compression/index.ts";
 import { BATCH, RECORD, readAttributes, TRUNCATED_BATCH } from "../records/index.ts";
 import { type FormatPart, keyOf, type Node, type NodeValue } from "../trace/index.ts";
 import { ZERO_UUID } from "../wire/index.ts";
+import { type AcknowledgementBatch, SHARE_CHECKS, type ShareRequestValues } from "./share-checks.ts";
 
 /** Tests a rule on one message, without knowing the cluster's state. The rule says in which APIs and versions. */
 export interface ValueCheck {
@@ -74,6 +75,19 @@ const IN_REQUESTS: readonly Omit<ValueCheck, "direction">[] = [
   },
   { rule: "client-member-id", field: "memberId", describe: ({ value }) => value === "" && "is empty" },
   { rule: "join-by-heartbeat", field: "memberEpoch", describe: describeIncompleteJoin },
+  { rule: "share-member-id-from-client", field: "memberId", describe: ({ value }) => value === "" && "is empty" },
+  {
+    rule: "share-join-with-topics",
+    field: "memberEpoch",
+    describe: ({ value }, above) =>
+      value === 0 && !findValue("subscribedTopicNames", above) && "is 0, but the subscription has no topic",
+  },
+  ...SHARE_CHECKS.map(({ rule, field, describe }) => ({
+    rule,
+    field,
+    describe: (node: Node, above: readonly Node[]) =>
+      node.index < 0 && describe(readShareRequest(above), readAcknowledgements(node)),
+  })),
   { rule: "null-cancels", field: "replicas", describe: ({ value }) => value === 0 && "is empty" },
   { rule: "vote-epoch-after-log", field: "lastOffsetEpoch", describe: describeLastOffsetEpoch },
   { rule: "quorum-one-partition", field: "topics", describe: ({ value }) => value !== 1 && `has ${value} topics` },
@@ -159,6 +173,20 @@ function describeIncompleteJoin({ value }: Node, above: readonly Node[]): string
   if (findValue("topicPartitions", above) !== 0) return "is 0, but the partitions aren't an empty list";
   const subscription = findValue("subscribedTopicNames", above) ?? findValue("subscribedTopicRegex", above) ?? null;
   return subscription === null && "is 0, but the subscription is null";
+}
+
+function readShareRequest(above: readonly Node[]): ShareRequestValues {
+  const body = above.find(({ children }) => children.some((child) => keyOf(child) === "shareSessionEpoch"))!;
+  return Object.fromEntries(body.children.map((field) => [keyOf(field), field.value]));
+}
+
+function readAcknowledgements(list: Node): AcknowledgementBatch[] {
+  const elementsOf = ({ children }: Node): Node[] => children.filter(({ index }) => index >= 0);
+  return elementsOf(list).map((batch) => ({
+    firstOffset: findValue("firstOffset", [batch]) as bigint,
+    lastOffset: findValue("lastOffset", [batch]) as bigint,
+    acknowledgeTypes: batch.children.flatMap(elementsOf).map(({ value }) => Number(value)),
+  }));
 }
 
 function describeLastOffsetEpoch({ value }: Node, above: readonly Node[]): string | false {

@@ -22,6 +22,12 @@ export function listBrokenRequests(name: string): [rule: string, frame: Uint8Arr
   const member = { groupId: "g", memberId: "m", rebalanceTimeoutMs: 9000, subscribedTopicNames: [name] };
   const join = (change: object) =>
     requests.ConsumerGroupHeartbeat(1).encodeFrame(header, { ...member, topicPartitions: [], ...change });
+  const joinShare = (change: object) =>
+    requests
+      .ShareGroupHeartbeat(1)
+      .encodeFrame(header, { groupId: "s", memberId: "m", subscribedTopicNames: [name], ...change });
+  const session = { groupId: "s", memberId: "m", shareSessionEpoch: 0 };
+  const accepted = acknowledging("5L6g3nShT-eMCtK--X86sw", [[0, 3, 1]]);
   const vote = (change: object, topicName = "__cluster_metadata") =>
     requests.Vote(2).encodeFrame(header, {
       topics: [{ topicName, partitions: [{ replicaId: 2, replicaEpoch: 50, lastOffsetEpoch: 4, ...change }] }],
@@ -69,6 +75,15 @@ export function listBrokenRequests(name: string): [rule: string, frame: Uint8Arr
     ["join-by-heartbeat", join({ topicPartitions: null })],
     ["join-by-heartbeat", join({ rebalanceTimeoutMs: -1 })],
     ["join-by-heartbeat", join({ subscribedTopicNames: null })],
+    ["share-member-id-from-client", joinShare({ memberId: "" })],
+    ["share-join-with-topics", joinShare({ subscribedTopicNames: null })],
+    ["share-join-with-topics", joinShare({ subscribedTopicNames: [] })],
+    ["share-session-opened-by-fetch", requests.ShareAcknowledge(2).encodeFrame(header, session)],
+    [
+      "share-first-fetch-no-acknowledgements",
+      requests.ShareFetch(2).encodeFrame(header, { ...session, topics: accepted }),
+    ],
+    ["share-renew-fetches-nothing", requests.ShareFetch(2).encodeFrame(header, { ...session, isRenewAck: true })],
     ["null-cancels", requests.AlterPartitionReassignments(0).encodeFrame(header, reassignment)],
     ["vote-epoch-after-log", vote({ lastOffsetEpoch: 50 })],
     ["vote-epoch-after-log", vote({ lastOffsetEpoch: 51, preVote: true })],
@@ -76,6 +91,33 @@ export function listBrokenRequests(name: string): [rule: string, frame: Uint8Arr
     ["quorum-one-partition", vote({ partitionIndex: 1 })],
     ["quorum-one-partition", vote({}, "orders")],
   ];
+}
+
+type Batch = [first: number, last: number, ...types: number[]];
+
+/** Kafka only looks at these in an open share session. */
+export const BROKEN_ACKNOWLEDGEMENTS: [rule: string, batches: Batch[]][] = [
+  [
+    "share-acknowledgements-ascending",
+    [
+      [5, 6, 1],
+      [0, 1, 1],
+    ],
+  ],
+  ["share-acknowledgements-ascending", [[3, 2, 1]]],
+  ["share-acknowledge-type-count", [[0, 3, 1, 2]]],
+  ["share-acknowledge-type-count", [[0, 0]]],
+  ["share-renew-needs-flag", [[0, 3, 4]]],
+];
+
+/** Returns the topics of a request with acknowledgements for partition 0. */
+export function acknowledging(topicId: string, batches: Batch[]) {
+  const acknowledgementBatches = batches.map(([first, last, ...acknowledgeTypes]) => ({
+    firstOffset: BigInt(first),
+    lastOffset: BigInt(last),
+    acknowledgeTypes,
+  }));
+  return [{ topicId, partitions: [{ acknowledgementBatches }] }];
 }
 
 /** Gives the first record of a small batch the offset delta 1. */

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
@@ -8,10 +9,20 @@ import { VALUE_CHECKS } from "../../../src/core/rules/value-checks.ts";
 import { openDoc, presetDoc } from "../../../src/inspect/edit/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { listBrokenRequests } from "./broken-requests.ts";
+import { acknowledging, BROKEN_ACKNOWLEDGEMENTS, listBrokenRequests } from "./broken-requests.ts";
 
 const catalog = defaultCatalog();
-const brokenRequests = listBrokenRequests("orders");
+const acknowledge = (batches: Parameters<typeof acknowledging>[1], isRenewAck = false) =>
+  requests
+    .ShareAcknowledge(2)
+    .encodeFrame(
+      { correlationId: 1 },
+      { shareSessionEpoch: 1, isRenewAck, topics: acknowledging("5L6g3nShT-eMCtK--X86sw", batches) },
+    );
+const brokenRequests = [
+  ...listBrokenRequests("orders"),
+  ...BROKEN_ACKNOWLEDGEMENTS.map(([rule, batches]): [string, Uint8Array] => [rule, acknowledge(batches)]),
+];
 const nameRules = (frame: Uint8Array) => findRuleNotes(decodeRequest(catalog, frame).root).map(({ rule }) => rule);
 
 test.each(brokenRequests)("a request that breaks %s is named (%#)", (rule, frame) => {
@@ -33,6 +44,31 @@ test.each([
   const { stdout, code } = await kwire(["explain", join(import.meta.dirname, `data/${name}.hex`), ...flags]);
   expect(stdout.split("\n\n")[0]!.replace(/\s+/g, " ")).toMatch(sentence);
   expect(code).toBe(0);
+});
+
+test("explain names the rule in share requests that another client wrote", () => {
+  const lines = readFileSync(join(import.meta.dirname, "data/share-requests.txt"), "utf8")
+    .trim()
+    .split("\n");
+  const rules = lines.map((line) =>
+    explain(catalog, line.split(" ")[1]!).verdicts[0]!.ruleNotes?.map(({ rule }) => rule),
+  );
+  expect(rules).toEqual(lines.map((line) => [line.split(" ")[0]]));
+});
+
+test("acknowledgements may have one type or one for each offset, and renew with the flag", () => {
+  expect(
+    nameRules(
+      acknowledge(
+        [
+          [0, 3, 1],
+          [4, 6, 1, 0, 4],
+          [9, 9, 2],
+        ],
+        true,
+      ),
+    ),
+  ).toEqual([]);
 });
 
 test("a body breaks no rule if one of its possible versions allows the value", () => {
