@@ -1,5 +1,13 @@
-import { amountOf } from "../../core/text/index.ts";
-import { bodiesOf, countRecords, type Exchange, isWhole, messagesOf, type TopicNames } from "../dissect/index.ts";
+import { amount, amountOf } from "../../core/text/index.ts";
+import {
+  ACKNOWLEDGE_TYPES,
+  bodiesOf,
+  countRecords,
+  type Exchange,
+  isWhole,
+  messagesOf,
+  type TopicNames,
+} from "../dissect/index.ts";
 import { shownTopics, someOf } from "./row-text.ts";
 
 type TopicEntry = { name?: string | null; topic?: string; topicId?: string };
@@ -43,7 +51,7 @@ const produce: Summarize = (exchange, names) => {
 };
 
 const fetch: Summarize = (exchange, names) => {
-  const response = bodiesOf(exchange, "Fetch").response ?? bodiesOf(exchange, "ShareFetch").response;
+  const response = bodiesOf(exchange, "Fetch").response;
   if (!response) return undefined;
   const places = new Places();
   let count = 0;
@@ -58,6 +66,43 @@ const fetch: Summarize = (exchange, names) => {
     places.text(exchange, names, count) ?? (exchange.errors.length > 0 ? undefined : withTopics(exchange, "no records"))
   );
 };
+
+const shareFetch: Summarize = (exchange, names) => {
+  const { response } = bodiesOf(exchange, "ShareFetch");
+  const places = new Places();
+  let count = 0;
+  for (const topic of response?.responses ?? [])
+    for (const { partitionIndex, acquiredRecords } of topic.partitions) {
+      if (acquiredRecords.length > 0) places.add(topic, partitionIndex, acquiredRecords[0]!.firstOffset);
+      for (const { firstOffset, lastOffset } of acquiredRecords) count += Number(lastOffset - firstOffset) + 1;
+    }
+  const none = response && exchange.errors.length === 0 ? "no records" : undefined;
+  const acquired = places.text(exchange, names, count);
+  const text = [acquired ?? none, ...acknowledgementTexts(exchange)].filter(Boolean).join(", ");
+  return acquired ? text : text === "" ? undefined : withTopics(exchange, text);
+};
+
+const shareAcknowledge: Summarize = (exchange) => {
+  const texts = acknowledgementTexts(exchange);
+  if (bodiesOf(exchange, "ShareAcknowledge").request!.shareSessionEpoch === -1) texts.push("close session");
+  return texts.length > 0 ? withTopics(exchange, texts.join(", ")) : undefined;
+};
+
+/** Counts the offsets of each type that a request acknowledges: `2 to accept`, `1 gap`. */
+function acknowledgementTexts(exchange: Exchange): string[] {
+  const request = bodiesOf(exchange, "ShareFetch").request ?? bodiesOf(exchange, "ShareAcknowledge").request;
+  const counts = new Map<number, number>();
+  for (const { partitions } of request!.topics)
+    for (const { acknowledgementBatches } of partitions)
+      for (const { firstOffset, lastOffset, acknowledgeTypes } of acknowledgementBatches) {
+        const each = acknowledgeTypes.length === 1 ? Number(lastOffset - firstOffset) + 1 : 1;
+        for (const type of acknowledgeTypes) counts.set(type, (counts.get(type) ?? 0) + Math.max(each, 0));
+      }
+  return ACKNOWLEDGE_TYPES.flatMap((name, type) => {
+    const count = counts.get(type);
+    return count ? (name === "gap" ? amountOf(count, name) : `${amount(count)} to ${name}`) : [];
+  });
+}
 
 const commit: Summarize = (exchange, names) => {
   const request = bodiesOf(exchange, "OffsetCommit").request ?? bodiesOf(exchange, "TxnOffsetCommit").request;
@@ -92,7 +137,8 @@ const quorumEpoch: Summarize = (exchange) => {
 const SUMMARIES: Readonly<Record<string, Summarize>> = {
   Produce: produce,
   Fetch: fetch,
-  ShareFetch: fetch,
+  ShareFetch: shareFetch,
+  ShareAcknowledge: shareAcknowledge,
   OffsetCommit: commit,
   TxnOffsetCommit: commit,
   OffsetFetch(exchange, names) {

@@ -14,7 +14,7 @@ export interface CarriedRecords {
   /** The transactions whose records a consumer with read_committed drops. */
   aborted?: readonly AbortedTransaction[] | null | undefined;
   /** The offsets that a member of a share group gets. */
-  acquired?: readonly { firstOffset: bigint; lastOffset: bigint }[] | undefined;
+  acquired?: readonly { firstOffset: bigint; lastOffset: bigint; deliveryCount: number }[] | undefined;
 }
 
 /**
@@ -69,6 +69,11 @@ function acquiredIn(exchange: Exchange): CarriedRecords[] | undefined {
   return all;
 }
 
+/** Returns how often a share group has got a record, or undefined if the member hasn't acquired it. */
+export function deliveryIn(acquired: CarriedRecords["acquired"], offset: number): number | undefined {
+  return acquired?.find(({ firstOffset, lastOffset }) => firstOffset <= offset && offset <= lastOffset)?.deliveryCount;
+}
+
 /** Returns the name of a topic, or its ID if no name is known. */
 export function topicOf({ topic: { name, topic, topicId = "" } }: CarriedRecords, names: TopicNames): string {
   return name ?? topic ?? names.find(topicId) ?? topicId;
@@ -82,7 +87,7 @@ export function takenIn(
   { topic, partition, acquired }: CarriedRecords,
   exchange: Exchange,
 ): (offset: number) => boolean {
-  if (acquired) return (offset) => acquired.some((own) => own.firstOffset <= offset && offset <= own.lastOffset);
+  if (acquired) return (offset) => deliveryIn(acquired, offset) !== undefined;
   const { fetchOffset = 0n } =
     bodiesOf(exchange, "Fetch")
       .request?.topics.find((own) => own.topic === topic.topic && own.topicId === topic.topicId)

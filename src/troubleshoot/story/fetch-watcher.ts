@@ -1,13 +1,18 @@
 import { readAttributes } from "../../core/records/index.ts";
-import { bodiesOf, type Exchange, followerIdOf } from "../../traffic/dissect/index.ts";
+import { acknowledgementCodesIn, bodiesOf, type Exchange, followerIdOf } from "../../traffic/dissect/index.ts";
 import { abortFinder, isUnheard, type Partition, type SeenClient, timeOf } from "../ledger/index.ts";
 import { batchesIn, type ScannedBatch } from "./batch-scanner.ts";
-import { type CarriedRecords, takenIn } from "./carried-records.ts";
+import { type CarriedRecords, deliveryIn, takenIn } from "./carried-records.ts";
 import type { Watch } from "./produce-watcher.ts";
 import { addRead, type LogPlace, type ReadKind } from "./sightings.ts";
 
-/** @source KIP-932 */
-const ACKNOWLEDGEMENTS: Readonly<Record<number, ReadKind>> = { 1: "accepted", 2: "released", 3: "rejected" };
+/** @source KIP-932, KIP-1222 */
+const ACKNOWLEDGEMENTS: Readonly<Record<number, ReadKind>> = {
+  1: "accepted",
+  2: "released",
+  3: "rejected",
+  4: "renewed",
+};
 const MAX_ACQUIRED = 200_000;
 
 /** Notes where responses have a record that matches, and what their clients do with it. */
@@ -45,7 +50,11 @@ export class FetchWatcher {
         if (!place) return;
         commits.follow(partition, offset);
         if (!isTaken(offset)) return;
-        addRead(place, { kind, client, follower, shareGroup }, sighting);
+        addRead(
+          place,
+          { kind, client, follower, shareGroup, delivery: deliveryIn(carried.acquired, offset) },
+          sighting,
+        );
         if (shareGroup !== undefined) this.#acquire(place);
       });
     }
@@ -56,7 +65,8 @@ export class FetchWatcher {
     if (this.#acquired.size === 0 || !exchange.received) return;
     const request = bodiesOf(exchange, "ShareFetch").request ?? bodiesOf(exchange, "ShareAcknowledge").request;
     if (!request?.groupId) return;
-    const { clients, partitions } = this.#watch.ledger;
+    const { catalog, clients, partitions } = this.#watch.ledger;
+    const codeOf = acknowledgementCodesIn(exchange);
     const reader = { client: clients.of(exchange, undefined), follower: -1, shareGroup: request.groupId };
     // A ShareFetch waits for new records after the broker has taken its acknowledgements.
     const sighting = { time: exchange.time / 1e6, exchange: exchange.number };
@@ -64,11 +74,13 @@ export class FetchWatcher {
       for (const { partitionIndex, acknowledgementBatches } of topic.partitions) {
         const partition = partitions.at(topic, partitionIndex);
         const places = this.#acquired.get(partition);
-        if (!places || hasFailed(partition, exchange)) continue;
+        const code = codeOf(topic.topicId, partitionIndex);
+        if (!places || code === undefined) continue;
+        const refusal = code === 0 ? undefined : (catalog.findError(code)?.name ?? `error ${code}`);
         for (const { firstOffset, lastOffset, acknowledgeTypes: types } of acknowledgementBatches)
           for (const place of between(places, Number(firstOffset), Number(lastOffset))) {
             const kind = ACKNOWLEDGEMENTS[types[types.length === 1 ? 0 : place.offset - Number(firstOffset)]!];
-            if (kind) addRead(place, { ...reader, kind }, sighting);
+            if (kind) addRead(place, { ...reader, kind, refusal }, sighting);
           }
       }
   }
@@ -99,10 +111,6 @@ export class FetchWatcher {
 function hasAppendTime({ bytes, head }: ScannedBatch): boolean {
   // The low byte of the attributes.
   return readAttributes(bytes[head ? 22 : 17] ?? 0, head ? 2 : 1).timestampType === "LogAppendTime";
-}
-
-function hasFailed({ topic, index }: Partition, { errors }: Exchange): boolean {
-  return errors.some((error) => error.topic === undefined || (error.topic === topic && error.partition === index));
 }
 
 /** The range can be far longer than the map. */

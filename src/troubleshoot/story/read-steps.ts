@@ -30,7 +30,10 @@ const DEEDS: Readonly<Record<Read["kind"], Pick<StoryStep, "kind" | "tone"> & { 
   accepted: { kind: "acknowledged", tone: "ok", verb: "accepted" },
   released: { kind: "acknowledged", tone: "problem", verb: "released" },
   rejected: { kind: "acknowledged", tone: "problem", verb: "rejected" },
+  renewed: { kind: "renewed", tone: "ok", verb: "renewed the lock on" },
 };
+
+const REFUSED = { kind: "refused", tone: "problem" } as const;
 
 /** Tells who fetched and committed a record, and who didn't. */
 export class ReadTeller {
@@ -127,16 +130,18 @@ function groupsReading({ client, shareGroup }: Read, readings: readonly Partitio
 
 function readSteps(read: Read, groups: readonly string[], it: string): StoryStep[] {
   const group = groups.length === 1 ? groups[0] : undefined;
-  const { client, follower, first, last, count } = read;
-  const { verb, ...facts } = { ...DEEDS[read.kind], group, clientId: client.name };
+  const { client, follower, first, last, count, delivery = 1, refusal } = read;
+  const { verb, ...facts } = { ...DEEDS[read.kind], ...(refusal ? REFUSED : {}), group, clientId: client.name };
   const member = group === undefined ? "" : ` of ${named(read.shareGroup ? "share group" : "group", group)}`;
   const who = follower >= 0 ? `Broker ${follower}` : capital(theClient(client)) + member;
   const reason = read.kind === "dropped" ? ", because its transaction was aborted" : "";
-  const steps = [stepAt(first, { ...facts, text: `${who} ${verb} ${it}${reason}.` })];
+  const deed = `${who} ${verb} ${it}${delivery > 1 ? ` (delivery ${amount(delivery)})` : ""}`;
+  const result = refusal ? ` The broker refused that with ${refusal}.` : "";
+  const steps = [stepAt(first, { ...facts, text: `${deed}${reason}.${result}` })];
   const total = count > 2 ? `, ${times(count)} in all` : "";
   const doubt = groups.length > 1 ? ` ${capital(named("group", groups))} share this client ID.` : "";
   if (count > 1 && facts.kind !== "copied" && facts.kind !== "dropped")
-    steps.push(stepAt(last, { ...facts, text: `${who} ${verb} ${it} again${total}.${doubt}` }));
+    steps.push(stepAt(last, { ...facts, text: `${deed} again${total}.${result}${doubt}` }));
   return steps;
 }
 

@@ -11,7 +11,7 @@ export interface Send extends RecordTry {
 }
 
 /** What a client did with a record. */
-export type ReadKind = "fetched" | "dropped" | "copied" | "accepted" | "released" | "rejected";
+export type ReadKind = "fetched" | "dropped" | "copied" | "accepted" | "released" | "rejected" | "renewed";
 
 /** Something that one client did with a record, and how often. */
 export interface Read {
@@ -20,6 +20,10 @@ export interface Read {
   /** The node ID of a follower, or else -1. */
   follower: number;
   shareGroup: string | undefined;
+  /** For a share group's fetch, the broker's count of deliveries. */
+  delivery?: number | undefined;
+  /** For an acknowledgement, the name of the error with which the broker refused it. */
+  refusal?: string | undefined;
   first: Sighting;
   last: Sighting;
   count: number;
@@ -205,7 +209,10 @@ export class Sightings {
 
 /** Notes what a client did with the record at a place. */
 export function addRead({ reads }: LogPlace, read: Omit<Read, "first" | "last" | "count">, sighting: Sighting): void {
-  const known = reads.find(({ kind, client }) => kind === read.kind && client === read.client);
+  const known = reads.find(
+    ({ kind, client, delivery, refusal }) =>
+      kind === read.kind && client === read.client && delivery === read.delivery && refusal === read.refusal,
+  );
   if (known) {
     known.count++;
     known.last = sighting;

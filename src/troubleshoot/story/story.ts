@@ -15,6 +15,8 @@ export interface StoryStep {
     | "fetched"
     | "dropped"
     | "acknowledged"
+    | "renewed"
+    | "refused"
     | "committed"
     | "not-fetched"
     | "not-committed";
