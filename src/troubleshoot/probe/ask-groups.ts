@@ -43,9 +43,10 @@ export async function askShareOffsets(
   connections: ClusterConnections,
   groups: readonly DescribedGroup[],
   { probe, cluster }: Ledger,
+  topicsOf: (group: DescribedGroup) => readonly string[] = ({ topics }) => topics,
 ): Promise<void> {
   for (const group of groups.filter(({ type, offsetsError }) => type === "share" && offsetsError === undefined)) {
-    const topics = group.topics.flatMap((name) => {
+    const topics = topicsOf(group).flatMap((name) => {
       const topicId = probe.topicIds.get(name);
       const partitions = cluster.topics.get(name)?.leaders.map((_, partition) => ({ partition, leaderEpoch: -1 }));
       return topicId && partitions ? { topicId, partitions } : [];

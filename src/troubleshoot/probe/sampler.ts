@@ -1,3 +1,4 @@
+import { sumOf } from "../../core/collections/index.ts";
 import { errorCodes } from "../../core/messages/index.ts";
 import type { DescribedGroup, Ledger, Partition } from "../ledger/index.ts";
 import { askCommits, askShareOffsets, describeGroups, listGroups } from "./ask-groups.ts";
@@ -11,6 +12,9 @@ export interface ProbeScope {
   topics: readonly string[];
   groups: readonly string[];
 }
+
+/** The limit for the partitions in which all share groups without members are looked for. */
+const MAX_SEARCHED = 50_000;
 
 /** Takes samples of groups and partitions. A sample has a few requests for each broker, however many partitions there are. */
 export class Sampler {
@@ -62,6 +66,7 @@ export class Sampler {
     this.began = performance.now();
     await describeGroups(connections, groups);
     await askCommits(connections, groups);
+    if (isFull) await this.#findShareTopics();
     const isNew = (topic: string): boolean => !probe.namedTopics.has(topic);
     const hasNewTopic = this.#scope.topics.length === 0 && probe.isNarrow && this.#groupTopics().some(isNew);
     if ((isFull && !hasTopics) || hasNewTopic) await this.#askTopics();
@@ -100,6 +105,22 @@ export class Sampler {
     const { topics, groups } = this.#scope;
     const names = topics.length > 0 ? topics : groups.length > 0 ? this.#groupTopics() : null;
     return this.#connections.askAny((connection) => askMetadata(connection, names));
+  }
+
+  /** Only its offsets show what a share group without members reads. So this asks for them in each topic that it may read. */
+  async #findShareTopics(): Promise<void> {
+    const { probe, cluster } = this.#ledger;
+    const scope = this.#scope;
+    const groups = (scope.groups.length > 0 ? probe.groups.named : [...probe.groups.all.values()]).filter(
+      ({ type, latest, topics }) => type === "share" && latest && topics.length === 0,
+    );
+    if (groups.length === 0) return;
+    if (scope.topics.length === 0 && scope.groups.length > 0)
+      await this.#connections.askAny((connection) => askMetadata(connection, null));
+    const topics = scope.topics.length > 0 ? probe.topics : [...cluster.topics.keys()];
+    const partitionCount = sumOf(topics, (topic) => cluster.topics.get(topic)!.leaders.length);
+    const searched = groups.slice(0, Math.floor(MAX_SEARCHED / partitionCount));
+    await askShareOffsets(this.#connections, searched, this.#ledger, () => topics);
   }
 
   /** Asks for the offsets topic, and for the topics that members subscribe to and the user hasn't named. */

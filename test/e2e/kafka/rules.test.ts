@@ -14,6 +14,8 @@ import { testLostHeartbeats } from "./reference/test-lost-heartbeats.ts";
 import { testNewVersions } from "./reference/test-new-versions.ts";
 import { testShareGroupSettings, testTopicSettings } from "./reference/test-settings.ts";
 import { testShareGroups } from "./reference/test-share-groups.ts";
+import { testShareRequests } from "./reference/test-share-requests.ts";
+import { testTopicSettings } from "./reference/test-topic-settings.ts";
 
 const cluster = new Cluster();
 
@@ -57,5 +59,6 @@ describe("share group settings", () => testShareGroupSettings(cluster));
 describe.concurrent("share groups", () => testShareGroups(cluster));
 describe.concurrent("lost heartbeats", () => testLostHeartbeats(cluster));
 describe("states of a classic group", () => testClassicGroup(cluster));
+describe("share requests", () => testShareRequests(cluster));
 describe("rules that no check covers", () => testEdgeCases(cluster));
 describe("rules that begin with a version", () => testNewVersions(cluster));

@@ -27,7 +27,7 @@ export function accountForGroups(ledger: Ledger): (Account & { group: DescribedG
   const accountFor = (group: DescribedGroup): Account => {
     const { isNamed, error, offsetsError } = group;
     if (isMissing(group, ledger.probe)) return { state: "judged" };
-    if (!chosen.has(group) && hasKnownTopics(group)) return { state: "elsewhere" };
+    if (!chosen.has(group) && hasKnownTopics(group, ledger)) return { state: "elsewhere" };
     const { reason } = judgeGroup(group, ledger);
     if (reason) return { state: "unmeasured", reason, isMajor: isNamed || !isDenial(error?.code ?? offsetsError) };
     if (error || !withLag.has(group))
@@ -38,11 +38,14 @@ export function accountForGroups(ledger: Ledger): (Account & { group: DescribedG
   return inScope.map((group) => ({ group, ...accountFor(group) }));
 }
 
-/** Whether the members and the offsets show each topic of a group. kwire finds those of a share group by its members. */
-function hasKnownTopics(group: DescribedGroup): boolean {
-  const { latest, error, showsAllTopics, type, members, samples } = group;
+/** Whether the members and the offsets show which of the topics in scope a group reads. */
+function hasKnownTopics(group: DescribedGroup, { probe, cluster, partitions }: Ledger): boolean {
+  const { latest, error, showsAllTopics, type, members, samples, unread } = group;
   if (!latest || error || !showsAllTopics) return false;
-  return type === "share" ? members.length > 0 : samples.last !== undefined;
+  if (type !== "share") return samples.last !== undefined;
+  const isUnread = (topic: string): boolean =>
+    cluster.topics.get(topic)!.leaders.every((_, index) => unread.has(partitions.find(topic, index)!));
+  return members.length > 0 || (unread.size > 0 && probe.topics.every(isUnread));
 }
 
 function accountForLag(group: DescribedGroup, watchedSeconds: number, ledger: Ledger): Account {

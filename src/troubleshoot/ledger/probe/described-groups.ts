@@ -122,9 +122,14 @@ export class DescribedGroups {
     for (const { topicId, partitions } of response.results)
       for (const { partition, errorCode, startOffset, deliveryCompleteCount = 0 } of partitions) {
         if (errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED) group.offsetsError = errorCode;
-        if (errorCode !== 0 || startOffset < 0n) continue;
+        if (errorCode !== 0) continue;
+        const own = this.#partitions.at({ topicId }, partition);
         const finished = startOffset + BigInt(Math.max(deliveryCompleteCount, 0));
-        this.#addOffset(group, this.#partitions.at({ topicId }, partition), finished, sighting);
+        if (startOffset >= 0n) this.#addOffset(group, own, finished, sighting);
+        else if (!group.unread.has(own) && this.#offsetCount < MAX_OFFSETS) {
+          group.unread.add(own);
+          this.#offsetCount++;
+        }
       }
   }
 

@@ -23,7 +23,7 @@ export const noMembers: Cause<Standstill> = {
     const groups = [...new Set(standstills.map((one) => one.group.id))];
     const topics = standstills.map(({ partition }) => partition.topic);
     const isFallingBehind = standstills.some(({ arrived, seconds }) => arrived > 0 && seconds >= MIN_STILL_SECONDS);
-    const mayNeverJoin = group.rebalances.count === 0;
+    const mayNeverJoin = group.rebalances.count === 0 && standstills.some((one) => one.group.type !== "share");
     const isShortWatch = first.seconds < RARE_COMMIT_SECONDS;
     const ages = standstills.flatMap((standstill) => ageOf(standstill) ?? []);
     const areYoung = ages.length > 0 && ages.every((age) => age < RARE_COMMIT_SECONDS);
