@@ -24,6 +24,7 @@ import { isProbe } from "./probe/probe-client.ts";
 import { ProbeFacts } from "./probe/probe-facts.ts";
 import { Activities } from "./profiles/activities.ts";
 import { Readers } from "./reads/fetches.ts";
+import { ShareBreaches } from "./reads/share-breaches.ts";
 import { Producers } from "./writes/producers.ts";
 
 interface LedgerOptions {
@@ -54,6 +55,7 @@ export class Ledger {
   readonly partitions: Partitions;
   readonly producers: Producers;
   readonly readers: Readers;
+  readonly shareBreaches: ShareBreaches;
   readonly damage: DamagedBatches;
   readonly commits: Commits;
   readonly probe: ProbeFacts;
@@ -84,6 +86,7 @@ export class Ledger {
     this.partitions = new Partitions(names);
     this.producers = new Producers(this.partitions, seesBrokers);
     this.readers = new Readers(this.partitions, this.producers.deliveries, this.groups, this.assignments);
+    this.shareBreaches = new ShareBreaches(this.partitions, this.readers);
     this.damage = new DamagedBatches(this.partitions);
     if (!skipsDamage) this.#checked = this.damage;
     this.commits = new Commits(this.partitions, this.readers);
@@ -120,7 +123,7 @@ export class Ledger {
       addresses: [brokers.all],
       "group members": [groups.all, groups.members, assignments, assignments.handovers.all],
       groups: [this.probe.groups],
-      errors: [failures.all],
+      errors: [failures.all, this.shareBreaches.all],
       partitions: [partitions, cluster.topics, cluster.troubled, writes, writes.all, this.readers.all, this.commits],
       "partitions of groups": [this.readers.groupRewinds, assignments.latestGroups],
       "partitions with damaged batches": [this.damage.sent, this.damage.fetched],
@@ -213,7 +216,9 @@ export class Ledger {
     const { apiName } = exchange;
     if (apiName === "Fetch" || apiName === "ShareFetch") this.#checked?.addFetch(exchange, client);
     if (apiName === "Fetch") return this.readers.addFetch(exchange, client, connection);
-    return (apiName === "ShareFetch" || apiName === "ShareAcknowledge") && this.readers.addShared(exchange, client);
+    if (apiName !== "ShareFetch" && apiName !== "ShareAcknowledge") return false;
+    this.shareBreaches.add(exchange, client);
+    return this.readers.addShared(exchange, client);
   }
 
   #addOther(exchange: Exchange, client: SeenClient): void {

@@ -35,6 +35,7 @@ export function wireFindingsOf(
     const { id, severity, subjects, evidence: numbers } = finding;
     if (exchangesBefore > 0 && numbers.every((number) => number <= exchangesBefore)) return false;
     if (id === "lost-writes") return !compared.some((topic) => subjects.includes(topic));
+    if (hit.length > 0 && mayFollowFault(finding, ledger)) return false;
     if (id === "repeated-records")
       return kills.length === 0 && !hit.some(({ parsed }) => parsed.kind.link?.ends === "outage");
     if (id !== "persistent-error") return true;
@@ -55,6 +56,17 @@ export function wireFindingsOf(
   return findings
     .filter(isNews)
     .map((finding) => (isExplained(finding) ? { ...finding, severity: "note", fix: NO_FIX, commands: [] } : finding));
+}
+
+/** A fault can end the session and the locks of a correct member of a share group. Its records then come again. */
+function mayFollowFault({ id, severity, subjects, evidence }: WrittenFinding, ledger: Evidence["ledger"]): boolean {
+  if (id === "repeated-records")
+    return [...ledger.readers.shared.values()].some(({ group }) => subjects.includes(group));
+  if (id === "persistent-error" && severity === "note")
+    return [...ledger.failures.all.values()].some(
+      ({ api, responses }) => /^Share(?:Fetch|Acknowledge)$/.test(api) && responses.evidence.includes(evidence[0]!),
+    );
+  return id === "share-lock-expired";
 }
 
 /** Records that a consumer jumps over because of a fault are lost to it. Without a fault, the jump may be on purpose. */

@@ -17,3 +17,23 @@ test.each([
   const [finding] = wireFindingsOf([STORM] as never, EVIDENCE as never, { rules } as never);
   expect(finding!.severity).toBe(severity);
 });
+
+test.each([
+  [{ id: "share-lock-expired" }, 0],
+  [{ id: "repeated-records", subjects: ["jobs"] }, 0],
+  [{ id: "persistent-error", severity: "note" }, 0],
+  [{ id: "repeated-records" }, 1],
+  [{ id: "persistent-error" }, 1],
+  [{ id: "share-rule-broken" }, 1],
+])("of %j about a share consumer, a fault leaves %i", (traits, count) => {
+  const book = new RuleBook(1, true);
+  book.add("ShareFetch disconnect");
+  const failures = { all: [{ api: "ShareAcknowledge", responses: { evidence: [1] } }] };
+  const evidence = { ...EVIDENCE, ledger: { ...EVIDENCE.ledger, failures, readers: { shared: [{ group: "jobs" }] } } };
+  const findingsAfter = (hits: number) => {
+    const rules = [{ rule: "ShareFetch disconnect", hits, parsed: book.list()[0]!.parsed }];
+    return wireFindingsOf([{ ...STORM, ...traits }] as never, evidence as never, { rules } as never);
+  };
+  expect(findingsAfter(0)).toHaveLength(1);
+  expect(findingsAfter(3)).toHaveLength(count);
+});

@@ -20,6 +20,7 @@ import { persistentError } from "./errors/persistent-error.ts";
 import { producerFenced } from "./errors/producer-fenced.ts";
 import { recordTooLarge } from "./errors/record-too-large.ts";
 import { replicaTimeouts } from "./errors/replica-timeouts.ts";
+import { shareLockExpired, shareRuleBroken } from "./errors/share-breaches.ts";
 import { sharedAddress } from "./errors/shared-address.ts";
 import { responseToAcks0, strayBytes } from "./errors/stray-bytes.ts";
 import { unknownTopic } from "./errors/unknown-topic.ts";
@@ -84,6 +85,7 @@ export const CHECKS: readonly ExplainedCheck[] = [
   explained(lengthCountsItself),
   explained(damagedBatch),
   explained(strayBytes, [responseToAcks0]),
+  explained(shareRuleBroken, [shareLockExpired]),
   explained(persistentError, [
     authFailed,
     notAuthorized,

@@ -18,6 +18,7 @@ import { failurePicture } from "../../picture.ts";
 import { failureText, messageText, theClient } from "../../words.ts";
 import { EFFECTS, type Effect, effectOf } from "./error-effects.ts";
 import { reasonOf } from "./reasons.ts";
+import { isShareBreach } from "./share-breaches.ts";
 
 const SEQUELS: Partial<Record<Effect, string>> = {
   loses: "These records weren't stored, and a retry can't help.",
@@ -30,7 +31,8 @@ const SEQUELS: Partial<Record<Effect, string>> = {
 /** A client gets an error, and doesn't recover from it. Without a known cause, the advice is the catalogue's. */
 export const persistentError: Check<ClientFailure> = {
   id: "persistent-error",
-  find: ({ failures }) => [...failures.all.values()].filter((failure) => !isHarmless(failure)),
+  find: (ledger) =>
+    [...ledger.failures.all.values()].filter((failure) => !isHarmless(failure) && !isShareBreach(failure, ledger)),
   // An expired login hits whichever request comes next.
   // The metadata log has other causes than a partition.
   keyOf: ({ name, api, topic, expiredSeconds }) =>
