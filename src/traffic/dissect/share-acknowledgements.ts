@@ -1,6 +1,8 @@
 import { bodiesOf } from "./bodies.ts";
 import type { Exchange } from "./exchange.ts";
 
+type PartitionResult = { partitionIndex: number; errorCode: number; acknowledgeErrorCode?: number };
+
 /** By their number. @source KIP-932, KIP-1222 */
 export const ACKNOWLEDGE_TYPES = ["gap", "accept", "release", "reject", "renew"] as const;
 
@@ -12,8 +14,8 @@ export function acknowledgementCodesIn(exchange: Exchange): (topicId: string, pa
   const response = bodiesOf(exchange, "ShareFetch").response ?? bodiesOf(exchange, "ShareAcknowledge").response;
   const codes = new Map<string, number>();
   for (const { topicId, partitions } of response?.responses ?? [])
-    for (const entry of partitions) {
-      const code = "acknowledgeErrorCode" in entry ? entry.acknowledgeErrorCode : entry.errorCode;
+    for (const entry of partitions as readonly PartitionResult[]) {
+      const code = entry.acknowledgeErrorCode ?? entry.errorCode;
       if (code !== 0) codes.set(`${topicId} ${entry.partitionIndex}`, code);
     }
   return (topicId, partition) => response && (response.errorCode || (codes.get(`${topicId} ${partition}`) ?? 0));
