@@ -15,7 +15,6 @@ import { testNewVersions } from "./reference/test-new-versions.ts";
 import { testShareGroupSettings, testTopicSettings } from "./reference/test-settings.ts";
 import { testShareGroups } from "./reference/test-share-groups.ts";
 import { testShareRequests } from "./reference/test-share-requests.ts";
-import { testTopicSettings } from "./reference/test-topic-settings.ts";
 
 const cluster = new Cluster();
 
