@@ -37,9 +37,9 @@ export function testShareRequests(cluster: Cluster): void {
       return errorCode === 0 && responses[0]!.partitions.every((partition) => partition.errorCode === 0);
     });
     for (const scope of [{ topics: [name] }, { groups: ["idle"] }, {}]) {
-      const { flows } = await diagnoseCluster({ to, ...scope });
+      const { flows } = await diagnoseCluster({ to, watchMs: 0, ...scope });
       expect(flows).toContainEqual(expect.objectContaining({ topic: name, group: "idle", lag: 3 }));
     }
-    expect(JSON.stringify(await diagnoseCluster({ to, topics: [other] }))).not.toContain("`idle`");
+    expect(JSON.stringify(await diagnoseCluster({ to, watchMs: 0, topics: [other] }))).not.toContain("`idle`");
   });
 }
