@@ -97,7 +97,7 @@ const DONE = {
   findOpenInput: () => undefined,
   findOpenWrite: () => undefined,
 };
-const askBrokers = async () => {};
+const askBrokers = async (): Promise<void> => {};
 const failedWrite = (): string => "it failed";
 
 test.each([
@@ -108,7 +108,13 @@ test.each([
   ["has input left", { findOpenInput: () => "it hadn't begun" }, false, "excuse", "after 75 s"],
   ["has committed the input of a failed write", { findOpenWrite: failedWrite }, false, "checked", "after 75 s"],
   ["has a failed write and no commit", { findOpenWrite: failedWrite, hasCommits: false }, false, "excuse", "it failed"],
-  ["holds a long lock", { findOpenInput: () => "it hadn't finished", lockMs: 90_000 }, false, "excuse", "after 110 s"],
+  [
+    "holds a long lock",
+    { findOpenInput: (): string => "it hadn't finished", lockMs: 90_000 },
+    false,
+    "excuse",
+    "after 110 s",
+  ],
   ["would fail after a long pause", { quietMs: 90_000 }, false, "checked", "after 360 s"],
   ["never gets quiet", { isWaiting: true }, true, "gap", "within 300 s"],
 ])("the stop of a service that %s", async (_name, state, passes, kind, text) => {

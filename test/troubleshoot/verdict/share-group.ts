@@ -2,7 +2,7 @@
 import { errorCodes, requests, responses } from "../../../src/core/messages/index.ts";
 import type { Broker } from "./broker.ts";
 
-export const [GAP, ACCEPT, RELEASE, REJECT, RENEW] = [0, 1, 2, 3, 4];
+export const [ACCEPT, RELEASE, REJECT, RENEW] = [1, 2, 3, 4];
 export const LOCK_MS = 30_000;
 
 interface SharedRecord {

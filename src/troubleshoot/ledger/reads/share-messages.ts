@@ -1,5 +1,11 @@
 // Reads the acquisitions and acknowledgements of ShareFetch and ShareAcknowledge.
-import { type Bodies, bodiesOf, type Exchange } from "../../../traffic/dissect/index.ts";
+import {
+  ACKNOWLEDGE_TYPES,
+  acknowledgementCodesIn,
+  type Bodies,
+  bodiesOf,
+  type Exchange,
+} from "../../../traffic/dissect/index.ts";
 import { batchHeadAt, visitRecords } from "../batch-head.ts";
 import { startOf, timeOf } from "../measures/occurrences.ts";
 import type { OffsetSpan } from "./fetched-records.ts";
@@ -9,28 +15,20 @@ type ShareFetchResponse = NonNullable<Bodies<"ShareFetch">["response"]>;
 type AcquiredPartition = ShareFetchResponse["responses"][number]["partitions"][number];
 type SentBatch = { firstOffset: bigint; lastOffset: bigint; acknowledgeTypes: number[] };
 
-/** By their number. @source KIP-932, KIP-1222 */
-const TYPES: readonly Acknowledgement["type"][] = ["gap", "accept", "release", "reject", "renew"];
-
 /** Returns a function that lists the acknowledgements of a partition in the request, with their result. */
 export function acknowledgementReader(
   exchange: Exchange,
 ): (topicId: string, partitionIndex: number, batches: readonly SentBatch[]) => Acknowledgement[] {
   const fetch = bodiesOf(exchange, "ShareFetch");
   const { request, response } = fetch.request ? fetch : bodiesOf(exchange, "ShareAcknowledge");
-  const refused = new Set<string>();
-  for (const { topicId, partitions } of response?.responses ?? [])
-    for (const entry of partitions)
-      if ("acknowledgeErrorCode" in entry ? entry.acknowledgeErrorCode : entry.errorCode)
-        refused.add(`${topicId} ${entry.partitionIndex}`);
+  const codeOf = acknowledgementCodesIn(exchange);
   const facts = {
     memberId: request?.memberId ?? "",
     sentAt: startOf(exchange),
     lockedUntil: timeOf(exchange) + (response?.acquisitionLockTimeoutMs ?? 0) / 1000,
   };
   return (topicId, partitionIndex, batches) => {
-    const isRefused = response?.errorCode || refused.has(`${topicId} ${partitionIndex}`);
-    const result = isRefused ? "refused" : response ? "confirmed" : "unconfirmed";
+    const result = codeOf(topicId, partitionIndex) ? "refused" : response ? "confirmed" : "unconfirmed";
     return batches.flatMap(runsIn).map((run) => ({ ...run, ...facts, result }));
   };
 }
@@ -41,7 +39,7 @@ function runsIn({ firstOffset, lastOffset, acknowledgeTypes }: SentBatch) {
   for (const [i, number] of acknowledgeTypes.entries()) {
     const start = Number(firstOffset) + i;
     const end = acknowledgeTypes.length === 1 ? Number(lastOffset) + 1 : start + 1;
-    const [type, last] = [TYPES[number], runs.at(-1)];
+    const [type, last] = [ACKNOWLEDGE_TYPES[number], runs.at(-1)];
     if (last && last.type === type && last.end === start) last.end = end;
     else if (type && end > start) runs.push({ start, end, type });
   }

@@ -1,3 +1,4 @@
+import type { ACKNOWLEDGE_TYPES } from "../../../traffic/dissect/index.ts";
 import type { SeenClient } from "../connections/clients.ts";
 import type { Partition } from "../partitions/partition.ts";
 import type { OffsetSpan } from "./fetched-records.ts";
@@ -32,7 +33,7 @@ export type Acquisition = Omit<ShareRange, "state" | "firstAt">;
 
 /** Offsets that a member has acknowledged in the same way. */
 export interface Acknowledgement extends OffsetSpan {
-  type: "gap" | "accept" | "release" | "reject" | "renew";
+  type: (typeof ACKNOWLEDGE_TYPES)[number];
   result: "confirmed" | "refused" | "unconfirmed";
   memberId: string;
   sentAt: number;
