@@ -105,7 +105,7 @@ test.each([
   ["would fail", {}, false, "checked", "after 20 s"],
   ["never commits", { hasCommits: false }, true, "excuse", "no commit"],
   ["never commits, and may pause", { hasCommits: false }, false, "excuse", "give --stop-when-idle more time"],
-  ["has input left", { findOpenInput: () => "it hadn't begun" }, false, "excuse", "after 75 s"],
+  ["has input left", { findOpenInput: (): string => "it hadn't begun" }, false, "excuse", "after 75 s"],
   ["has committed the input of a failed write", { findOpenWrite: failedWrite }, false, "checked", "after 75 s"],
   ["has a failed write and no commit", { findOpenWrite: failedWrite, hasCommits: false }, false, "excuse", "it failed"],
   [
