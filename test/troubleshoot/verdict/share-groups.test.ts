@@ -143,6 +143,12 @@ describe("a group that stops", () => {
     expect(await judged(own)).toMatchObject(result(verdict, "can't be read: the broker responds with GROUP_AUTH"));
   });
 
+  test("a member that never fetches leaves all its input", async () => {
+    const own = shareScene({ expect: [BY_KEY, LAG] });
+    own.join();
+    expect((await judged(own)).details).toMatch(/^10 inputs have no output.* has a lag of 10 records/);
+  });
+
   test("a new group that started at the end gets advice", async () => {
     const own = shareScene({ expect: [BY_KEY] });
     Object.assign(own.group, { start: ORDERS.length, settings: {} });
@@ -207,6 +213,16 @@ describe("redeliveries", () => {
     const member = own.join();
     serve(member, poisoned(member, RELEASE));
     expect(await judged(own)).toMatchObject({ verdict, expectations: [{ verdict }] });
+  });
+
+  test("a fault doesn't excuse a service that writes all outputs and never acknowledges", async () => {
+    const own = shareScene({ ...AT_LEAST_ONCE, faults: ["ShareFetch disconnect after skip=2 times=1"] });
+    const member = own.join();
+    for (let round = 0; round < 3; round++) {
+      serve(member, (offsets) => mark(member.work(offsets), RENEW));
+      own.group.unlock();
+    }
+    expect(await judged(own)).toMatchObject(result("failed", "never accepted or rejected a record, although"));
   });
 
   test("records whose deliveries were all lost don't pass as skipped", async () => {

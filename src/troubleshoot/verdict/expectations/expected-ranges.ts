@@ -18,7 +18,9 @@ export function namesIn(run: TestRun): UsedNames {
   const { ledger, criteria, history, consumers, exchangesBefore } = run;
   const commits = [...ledger.commits.all.values()];
   const uses = [...ledger.producers.writes.all.values(), ...ledger.readers.all.values(), ...commits];
-  const topics = [...new Set(uses.map(({ partition }) => partition.topic))];
+  // A member of a share group names no partition before it has an assignment.
+  const subscribed = [...consumers.shares.groups.values()].flatMap((activity) => [...activity.subscribed]);
+  const topics = [...new Set([...uses.map(({ partition }) => partition.topic), ...subscribed])];
   const groups = [
     ...new Set([
       ...ledger.groups.all.keys(),
