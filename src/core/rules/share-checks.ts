@@ -21,7 +21,7 @@ interface ShareCheck {
   rule: string;
   field: "shareSessionEpoch" | "isRenewAck" | "acknowledgementBatches";
   /** The error with which Kafka refuses it. */
-  error: "INVALID_REQUEST" | "INVALID_SHARE_SESSION_EPOCH";
+  error: "INVALID_REQUEST" | "INVALID_SHARE_SESSION_EPOCH" | "INVALID_RECORD_STATE";
   /** Returns what is wrong with the field, or false. It gets the batches of one partition. */
   describe(request: ShareRequestValues, batches: readonly AcknowledgementBatch[]): string | false;
 }
@@ -80,6 +80,15 @@ export const SHARE_CHECKS: readonly ShareCheck[] = [
       isRenewAck === false &&
       batches.some(({ acknowledgeTypes }) => acknowledgeTypes.includes(RENEW)) &&
       "renews a lock, but `isRenewAck` is false",
+  },
+  {
+    rule: "share-acknowledgements-ascending",
+    field: "acknowledgementBatches",
+    error: "INVALID_RECORD_STATE",
+    describe(_, batches) {
+      const second = batches.find(({ firstOffset }, i) => firstOffset === batches[i - 1]?.lastOffset);
+      return second ? `has offset ${second.firstOffset} in two batches` : false;
+    },
   },
 ];
 

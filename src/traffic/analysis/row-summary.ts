@@ -1,6 +1,7 @@
 import { amount, amountOf } from "../../core/text/index.ts";
 import {
   ACKNOWLEDGE_TYPES,
+  acknowledgedRuns,
   bodiesOf,
   countRecords,
   type Exchange,
@@ -91,15 +92,13 @@ const shareAcknowledge: Summarize = (exchange) => {
 /** Counts the offsets of each type that a request acknowledges: `2 to accept`, `1 gap`. */
 function acknowledgementTexts(exchange: Exchange): string[] {
   const request = bodiesOf(exchange, "ShareFetch").request ?? bodiesOf(exchange, "ShareAcknowledge").request;
-  const counts = new Map<number, number>();
+  const counts = new Map<string, number>();
   for (const { partitions } of request!.topics)
     for (const { acknowledgementBatches } of partitions)
-      for (const { firstOffset, lastOffset, acknowledgeTypes } of acknowledgementBatches) {
-        const each = acknowledgeTypes.length === 1 ? Number(lastOffset - firstOffset) + 1 : 1;
-        for (const type of acknowledgeTypes) counts.set(type, (counts.get(type) ?? 0) + Math.max(each, 0));
-      }
-  return ACKNOWLEDGE_TYPES.flatMap((name, type) => {
-    const count = counts.get(type);
+      for (const { start, end, type } of acknowledgementBatches.flatMap(acknowledgedRuns))
+        counts.set(type, (counts.get(type) ?? 0) + end - start);
+  return ACKNOWLEDGE_TYPES.flatMap((name) => {
+    const count = counts.get(name);
     return count ? (name === "gap" ? amountOf(count, name) : `${amount(count)} to ${name}`) : [];
   });
 }

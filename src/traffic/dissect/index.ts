@@ -47,6 +47,6 @@ export {
 export { MessageDecoder } from "./message-decoder.ts";
 export type { ProbeNote, RecordForms } from "./probe-note.ts";
 export { countRecords, offsetsIn } from "./record-count.ts";
-export { ACKNOWLEDGE_TYPES, acknowledgementCodesIn } from "./share-acknowledgements.ts";
+export { ACKNOWLEDGE_TYPES, acknowledgedRuns, acknowledgementCodesIn } from "./share-acknowledgements.ts";
 export type { StrayBytes } from "./stray-bytes.ts";
 export { TopicNames } from "./topic-names.ts";

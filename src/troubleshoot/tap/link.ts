@@ -33,6 +33,8 @@ interface Turn {
   expects: number | "token" | undefined;
   /** Its correlation ID, if it is a write that the observer follows to the broker. */
   write?: number | undefined;
+  /** The group of a ShareFetch whose response the observer wants to see before any fault. */
+  shareGroup?: string | undefined;
   request: ChunkedFrame | undefined;
   response: Framed | undefined;
   /** How many things must happen before the response's turn: forwarding, the response, open ports, a delay. */
@@ -187,6 +189,8 @@ export class Link {
 
   #prepare(turn: Turn, piece: RequestPiece): void {
     const { forward, edit } = turn.plan;
+    if (piece.request.apiKey === apiKeys.ShareFetch && this.#io.observer?.offer)
+      turn.shareGroup = (decodeBody({ piece, frame: turn.request! })?.groupId as string | null) ?? undefined;
     if (forward !== undefined) turn.request = forward ? withBody(piece, forward) : undefined;
     if (!piece.hasResponse) {
       // With acks=0, a broker reports an error by closing the connection.
@@ -205,6 +209,8 @@ export class Link {
     if (turn?.expects !== correlationId)
       throw badFrame("response", `expected ${turn ? `correlation ID ${turn.expects}` : "none"}, got ${correlationId}`);
     if (turn.write !== undefined) this.#writes!.responded(turn.write, decodeBody({ piece, frame }));
+    const offered = turn.shareGroup && decodeBody({ piece, frame });
+    if (offered) this.#io.observer!.offer!(turn.shareGroup!, offered, this.#io.now());
     if (this.#isAbandoned) return;
     if (!turn.plan.transport?.ends)
       this.#injector.noteResponse(piece.request.apiKey, this.clientId, () => decodeBody({ piece, frame }));

@@ -8,12 +8,14 @@ import {
   type TrafficListener,
 } from "../../traffic/dissect/index.ts";
 import type { WriteObserver } from "../verdict/index.ts";
-import type { TapObserver } from "./observer.ts";
+import type { ConnectionObserver, TapObserver } from "./observer.ts";
 
 /** Gets the traffic of a tap, and what only a tap knows. */
 export interface TapListener extends TrafficListener {
   /** Returns what watches the broker's side of a new connection. Only one listener can have it. */
   watchWrites?(connection: ClientConnection): WriteObserver;
+  /** Only one listener can have it. */
+  addOffer?: ConnectionObserver["offer"];
   addOutage?(time: number): void;
   addUnreachable?(): void;
 }
@@ -54,6 +56,7 @@ export function observeEvents(listeners: readonly TapListener[], names: TopicNam
       open.add(kafka);
       return {
         writes: listeners.find(({ watchWrites }) => watchWrites)?.watchWrites?.(connection),
+        offer: listeners.find(({ addOffer }) => addOffer)?.addOffer,
         silence: unreachable,
         frame(piece, time, rule) {
           connection.sentBytes[piece.direction === "request" ? "client" : "broker"] += piece.bytes.length;

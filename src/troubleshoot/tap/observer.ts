@@ -1,4 +1,5 @@
 import type { RequestPiece, ResponsePiece, TokenPiece } from "../../core/conversation/index.ts";
+import type { StructValue } from "../../core/layout/index.ts";
 import type { Endpoint } from "../../traffic/capture/index.ts";
 import type { WriteObserver } from "../verdict/index.ts";
 
@@ -23,6 +24,8 @@ export interface ConnectionObserver {
    * @param rule the rule that hit the exchange, `sequence guard` or `session guard`. For Fetch and Metadata, only the response may have it.
    */
   frame(piece: RequestPiece | ResponsePiece | TokenPiece, time: number, rule: string | undefined): void;
+  /** Gets the broker's own response to a ShareFetch, before any fault. The bytes are valid during the call. */
+  offer?: ((group: string, response: StructValue, time: number) => void) | undefined;
   /** A rule has silenced the connection, so its broker never responds again. */
   silence?(): void;
   /** If the tap closes a connection, that counts as the broker. */

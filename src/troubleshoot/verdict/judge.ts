@@ -39,7 +39,7 @@ interface Ending {
 
 /** Says whether the records have survived the faults, and whether the expectations are met. */
 export function judge(run: TestRun, diagnosis: DiagnosisReport, trial: Trial, ending: Ending): Judgement {
-  const evidence = evidenceOf(run, trial, ending.log);
+  const evidence = evidenceOf(run, ending.log);
   const records = countsOf(evidence);
   const results = checkExpectations(evidence);
   const expectations = results.map(({ expectation, verdict, detail, bypassed }) => ({
@@ -99,17 +99,14 @@ export function verdictTitle({ verdict, basis, findings }: Pick<TapReport, "verd
   return problems > 0 ? `${title}, but kwire found ${amountOf(problems, "other problem")}` : title;
 }
 
-function evidenceOf(run: TestRun, { rules }: Trial, log: LogComparison | undefined): Evidence {
+function evidenceOf(run: TestRun, log: LogComparison | undefined): Evidence {
   const { ledger, consumers, history, start } = run;
   const groups = groupWorkOf(ledger, consumers, history.batches);
   const replays = new Replays(groups);
   const outcomes = history.outcomes();
   log?.compare(outcomes, start);
   const shares = shareProgressOf(run, log?.copy);
-  const hasLateErrors = rules.some(
-    ({ hits, parsed }) => hits > 0 && parsed.kind.value === "error" && parsed.when === "after",
-  );
-  return { ...run, groups, shares, hasLateErrors, replays, log, tally: history.tally(outcomes, replays) };
+  return { ...run, groups, shares, replays, log, tally: history.tally(outcomes, replays) };
 }
 
 function weigh(remarks: readonly Remark[]): Pick<Judgement, "verdict" | "reasons" | "checked" | "limits"> {

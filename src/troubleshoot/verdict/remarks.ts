@@ -63,8 +63,6 @@ export interface Evidence extends TestRun {
   groups: GroupWork[];
   /** By the ID of each share group. */
   shares: ReadonlyMap<string, ShareProgress>;
-  /** Whether a rule has put an error into a response after the broker had done the work. */
-  hasLateErrors: boolean;
   replays: Replays;
   /** Undefined if the tap hasn't tried to read the log. */
   log: LogComparison | undefined;

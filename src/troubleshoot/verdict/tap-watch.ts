@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { defaultCatalog } from "../../core/catalog/index.ts";
 import { checkKeys } from "../../core/error/index.ts";
+import type { StructValue } from "../../core/layout/index.ts";
 import type { Faults } from "../../live/faults/index.ts";
 import { Summarizer } from "../../traffic/analysis/index.ts";
-import type { ClientConnection, TopicNames, TrafficEvent } from "../../traffic/dissect/index.ts";
+import type { Bodies, ClientConnection, TopicNames, TrafficEvent } from "../../traffic/dissect/index.ts";
 import { reportOf, toPlainFinding } from "../diagnosis/index.ts";
 import { Ledger } from "../ledger/index.ts";
 import { ClientRoles } from "./client-roles.ts";
@@ -75,6 +76,10 @@ export class TapWatch {
   watchWrites(connection: ClientConnection): WriteObserver {
     return this.writes.watch(connection);
   }
+
+  /** Takes the records that a broker has handed to a share group, whether or not they will reach the member. */
+  readonly addOffer = (group: string, response: StructValue, time: number): void =>
+    this.ledger.readers.addOffered(group, response as NonNullable<Bodies<"ShareFetch">["response"]>, time / 1e6);
 
   /** Notes that clients can't reach a broker, whether or not one of them tries. */
   addUnreachable(): void {

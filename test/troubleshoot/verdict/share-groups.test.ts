@@ -8,6 +8,7 @@ import { ACCEPT, LOCK_MS, REJECT, RELEASE, RENEW } from "./share-group.ts";
 import { type Marks, mark, shareScene } from "./share-member.ts";
 
 const LAG = "lag queue = 0";
+const FROM_LATEST = { "share.auto.offset.reset": "latest" };
 const AT_LEAST_ONCE: TestPlan = { expect: [BY_KEY], allow: ["duplicates"] };
 
 type Scene = ReturnType<typeof shareScene>;
@@ -151,14 +152,36 @@ describe("a group that stops", () => {
 
   test("a new group that started at the end gets advice", async () => {
     const own = shareScene({ expect: [BY_KEY] });
-    Object.assign(own.group, { start: ORDERS.length, settings: {} });
+    Object.assign(own.group, { start: ORDERS.length, settings: FROM_LATEST });
     serve(own.join());
     expect(await judged(own)).toMatchObject(result("unknown", "started at the end of topic `orders`"));
   });
 
+  test.each([
+    [{ "share.auto.offset.reset": "by_duration:PT1H" }, "failed", "has a lag of 10 records"],
+    [{ "share.auto.offset.reset": "by_duration:PT1S" }, "unknown", "has a lag of 0 records"],
+    [undefined, "unknown", "it has no offset in orders-0, and the tap may not read its settings"],
+  ])("a partition without an offset, with the settings %j", async (settings, verdict, text) => {
+    const own = shareScene({ expect: [LAG] });
+    own.group.settings = settings;
+    own.pass(10_000);
+    own.join();
+    expect(await judged(own)).toMatchObject(result(verdict, text));
+  });
+
+  test("a later test doesn't wait for the offsets of a deleted topic", async () => {
+    const own = shareScene();
+    const member = own.join();
+    serve(member, mark);
+    own.broker.topics.delete("orders");
+    own.startTest({ expect: [LAG] });
+    member.heartbeat();
+    expect((await judged(own)).details).toContain("never subscribed to a topic that exists");
+  });
+
   test("records that came after such a start are a lag", async () => {
     const own = shareScene({ expect: [LAG] });
-    Object.assign(own.group, { start: ORDERS.length, settings: {} });
+    Object.assign(own.group, { start: ORDERS.length, settings: FROM_LATEST });
     own.join().fetch();
     own.write(numbered(3));
     expect((await judged(own)).details).toContain("has a lag of 3 records");
@@ -207,6 +230,7 @@ describe("redeliveries", () => {
   test.each([
     ["before its first delivery", "ShareFetch disconnect before times=1", "failed"],
     ["between its deliveries", "ShareFetch disconnect after skip=2 times=1", "unknown"],
+    ["that only delays a little", "ShareFetch delay=2ms", "failed"],
     ["after its last delivery", "ShareFetch disconnect before skip=8 times=1", "failed"],
   ])("a record at the limit, with a fault %s", async (_name, fault, verdict) => {
     const own = shareScene({ ...AT_LEAST_ONCE, faults: [fault] });
@@ -229,7 +253,37 @@ describe("redeliveries", () => {
     const own = shareScene({ ...AT_LEAST_ONCE, faults: ["ShareFetch disconnect after times=3"] });
     serve(own.join());
     expect(own.group.offsetsIn("archived")).toEqual([0, 1, 2, 3, 4]);
-    expect(await judged(own)).toMatchObject(result("unknown", "records that share group `queue` never got"));
+    expect(await judged(own)).toMatchObject(result("unknown", "was delivered 3 times, and no member got it"));
+  });
+
+  test("lost deliveries count over all members, with other responses between them", async () => {
+    const own = shareScene(
+      { ...AT_LEAST_ONCE, faults: ["ShareFetch client-id=unlucky disconnect after"] },
+      numbered(5),
+    );
+    for (const id of ["a", "b", "c"]) own.join(id, "unlucky").fetch();
+    serve(own.join());
+    expect(await judged(own)).toMatchObject(result("unknown", "no member got it"));
+  });
+
+  test("requests that the broker never got use up nothing", async () => {
+    const own = shareScene({ ...AT_LEAST_ONCE, faults: ["ShareFetch disconnect before times=5"] });
+    own.group.start = 5;
+    serve(own.join());
+    expect(await judged(own)).toMatchObject(result("passed", "5 inputs and 5 outputs"));
+  });
+
+  test("acknowledgements that never reach the broker don't count", async () => {
+    const own = shareScene({ expect: [LAG], faults: ["ShareAcknowledge disconnect before"] }, numbered(5));
+    const member = own.join();
+    for (const _ of [1, 2, 3]) member.acknowledge(mark(member.fetch()));
+    expect(await judged(own)).toMatchObject(result("unknown", "its acknowledgement got no response"));
+  });
+
+  test("a loss excuses only the expectations about its group", async () => {
+    const own = shareScene({ expect: [LAG, "count dlq = 1"], faults: ["ShareFetch disconnect after times=3"] });
+    serve(own.join());
+    expect((await judged(own)).expectations.map(({ verdict }) => verdict)).toEqual(["unknown", "failed"]);
   });
 
   test("a record that a member outside the tap finishes is a doubt", async () => {

@@ -17,10 +17,10 @@ export function shareScene(plan: TestPlan = {}, orders = ORDERS, seed = 1) {
   if (orders.length > 0) own.write(orders);
   own.startTest(plan);
 
-  function join(memberId = "m") {
+  function join(memberId = "m", clientId = "member") {
     const member = { groupId: "queue", memberId };
     const producer = own.connect("producer");
-    let connection = own.connect("member").metadata();
+    let connection = own.connect(clientId).metadata();
     let shareSessionEpoch = 0;
     connection.ask(requests.ShareGroupHeartbeat(1), { ...member, subscribedTopicNames: ["orders"] });
 
@@ -35,7 +35,7 @@ export function shareScene(plan: TestPlan = {}, orders = ORDERS, seed = 1) {
       const response = connection.ask(codec, { ...member, shareSessionEpoch: shareSessionEpoch++, topics, ...fields });
       if (!connection.isOpen) {
         broker.share.unlock();
-        [connection, shareSessionEpoch] = [own.connect("member"), 0];
+        [connection, shareSessionEpoch] = [own.connect(clientId), 0];
       }
       return response;
     }

@@ -12,7 +12,7 @@ import type { Deliveries } from "../writes/deliveries.ts";
 import { countFetched, type FetchedRecords, findNextRecord, type OffsetSpan } from "./fetched-records.ts";
 import { PartitionReader, type ShareCounts } from "./partition-reader.ts";
 import { type RecordFetch, Rewinds } from "./rewinds.ts";
-import { acknowledgementReader, acquisitionsIn } from "./share-messages.ts";
+import { acknowledgementReader, acquisitionsIn, type ShareFetchResponse } from "./share-messages.ts";
 import { type Acknowledgement, type Acquisition, SharedRecords, type ShareRange } from "./shared-records.ts";
 
 type FetchRequest = NonNullable<Bodies<"Fetch">["request"]>;
@@ -111,8 +111,7 @@ export class Readers {
       return reader as PartitionReader & { share: ShareCounts };
     };
     const sharedAt = (topic: TopicEntry, index: number): SharedRecords => {
-      const shared = this.shared.at(this.#partitions.at(topic, index), group, this.#newShared);
-      this.all.isFull ||= this.shared.isFull;
+      const shared = this.#sharedAt(topic, index, group);
       if (!this.all.isFull) shared.clients.add(client);
       return shared;
     };
@@ -148,13 +147,28 @@ export class Readers {
         reader.fetched.advance(timeOf(exchange), end, exchange.number);
         addRedeliveries(reader.share, acquiredRecords, exchange);
         const shared = sharedAt(topic, partitionIndex);
-        for (const acquisition of acquisitionsIn(entry, exchange)) {
+        for (const acquisition of acquisitionsIn(entry, response!, request!.memberId ?? "", timeOf(exchange))) {
           const earlier = shared.acquire(acquisition);
           this.shareListener?.addAcquired(shared, reader, acquisition, earlier);
         }
         hasRecords = true;
       }
     return hasRecords;
+  }
+
+  /** Takes a ShareFetch response as the broker sent it. Only a tap sees those that never reach their member. */
+  addOffered(group: string, response: ShareFetchResponse, time: number): void {
+    for (const topic of response.responses)
+      for (const entry of topic.partitions) {
+        const shared = this.#sharedAt(topic, entry.partitionIndex, group);
+        for (const acquisition of acquisitionsIn(entry, response, "", time)) shared.offer(acquisition);
+      }
+  }
+
+  #sharedAt(topic: TopicEntry, index: number, group: string): SharedRecords {
+    const shared = this.shared.at(this.#partitions.at(topic, index), group, this.#newShared);
+    this.all.isFull ||= this.shared.isFull;
+    return shared;
   }
 
   #addEntry(

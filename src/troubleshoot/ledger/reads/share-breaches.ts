@@ -8,13 +8,14 @@ import { isUnheard, Occurrences, startOf, timeOf } from "../measures/occurrences
 import type { Partition } from "../partitions/partition.ts";
 import type { Partitions } from "../partitions/partitions.ts";
 import type { Readers } from "./fetches.ts";
+import { lockEndOf } from "./share-messages.ts";
 import type { SharedRecords } from "./shared-records.ts";
 
 /** What a member of a share group did wrong. */
 export type ShareMisstep =
   | { kind: "invalid-request"; rule: string; field: string; fact: string }
   | { kind: "wrong-epoch"; epoch: number; previousEpoch: number; previousApi: string }
-  | { kind: "session-not-reopened"; epoch: number; error: string }
+  | { kind: "session-not-reopened"; epoch: number; errorCode: number }
   | { kind: "past-acquired" | "not-acquired" | "gap-skipped" | "never-acknowledged"; offset: number }
   | { kind: "acknowledged-late"; offset: number; lateSeconds: number };
 
@@ -77,9 +78,9 @@ const GAP = 0;
 const LOCK_SLACK_SECONDS = 0.5;
 /** A client with several requests in flight can't react to the first refusal. */
 const MAX_REFUSALS = 3;
-const SESSION_ERRORS: ReadonlyMap<number | undefined, string> = new Map([
-  [errorCodes.SHARE_SESSION_NOT_FOUND, "SHARE_SESSION_NOT_FOUND"],
-  [errorCodes.INVALID_SHARE_SESSION_EPOCH, "INVALID_SHARE_SESSION_EPOCH"],
+const SESSION_ERRORS: ReadonlySet<number | undefined> = new Set([
+  errorCodes.SHARE_SESSION_NOT_FOUND,
+  errorCodes.INVALID_SHARE_SESSION_EPOCH,
 ]);
 
 /**
@@ -138,7 +139,7 @@ export class ShareBreaches {
       holding: this.#holdings.at(partition, memberId, createHolding),
       shared: this.#readers.shared.get(partition, group),
     });
-    const lockedUntil = timeOf(exchange) + (response?.acquisitionLockTimeoutMs ?? 0) / 1000;
+    const lockedUntil = lockEndOf(response, timeOf(exchange));
     const codeOf = acknowledgementCodesIn(exchange);
     for (const topic of request.topics)
       for (const { partitionIndex, acknowledgementBatches: batches } of topic.partitions) {
@@ -213,9 +214,8 @@ function findSessionMisstep(
 ): ShareMisstep | undefined {
   if (epoch <= 0 || previous?.connection !== connection || previous.missingBytes !== missingBytes) return undefined;
   if (previous.endedAt > startOf(exchange)) return undefined;
-  const error = SESSION_ERRORS.get(previous.code);
-  if (error && (epoch === previous.epoch || previous.refusals >= MAX_REFUSALS))
-    return { kind: "session-not-reopened", epoch, error };
+  if (SESSION_ERRORS.has(previous.code) && (epoch === previous.epoch || previous.refusals >= MAX_REFUSALS))
+    return { kind: "session-not-reopened", epoch, errorCode: previous.code! };
   const isRefused = code === errorCodes.INVALID_SHARE_SESSION_EPOCH;
   if (!isRefused || previous.code !== 0 || epoch === (previous.epoch % MAX_EPOCH) + 1) return undefined;
   return { kind: "wrong-epoch", epoch, previousEpoch: previous.epoch, previousApi: previous.api };

@@ -1,6 +1,8 @@
 // Reads the acquisitions and acknowledgements of ShareFetch and ShareAcknowledge.
+
+import type { AcknowledgementBatch } from "../../../core/rules/index.ts";
 import {
-  ACKNOWLEDGE_TYPES,
+  acknowledgedRuns,
   acknowledgementCodesIn,
   type Bodies,
   bodiesOf,
@@ -11,47 +13,40 @@ import { startOf, timeOf } from "../measures/occurrences.ts";
 import type { OffsetSpan } from "./fetched-records.ts";
 import type { Acknowledgement, Acquisition } from "./shared-records.ts";
 
-type ShareFetchResponse = NonNullable<Bodies<"ShareFetch">["response"]>;
+export type ShareFetchResponse = NonNullable<Bodies<"ShareFetch">["response"]>;
 type AcquiredPartition = ShareFetchResponse["responses"][number]["partitions"][number];
-type SentBatch = { firstOffset: bigint; lastOffset: bigint; acknowledgeTypes: number[] };
 
 /** Returns a function that lists the acknowledgements of a partition in the request, with their result. */
 export function acknowledgementReader(
   exchange: Exchange,
-): (topicId: string, partitionIndex: number, batches: readonly SentBatch[]) => Acknowledgement[] {
+): (topicId: string, partitionIndex: number, batches: readonly AcknowledgementBatch[]) => Acknowledgement[] {
   const fetch = bodiesOf(exchange, "ShareFetch");
   const { request, response } = fetch.request ? fetch : bodiesOf(exchange, "ShareAcknowledge");
   const codeOf = acknowledgementCodesIn(exchange);
   const facts = {
     memberId: request?.memberId ?? "",
     sentAt: startOf(exchange),
-    lockedUntil: timeOf(exchange) + (response?.acquisitionLockTimeoutMs ?? 0) / 1000,
+    lockedUntil: lockEndOf(response, timeOf(exchange)),
   };
   return (topicId, partitionIndex, batches) => {
     const result = codeOf(topicId, partitionIndex) ? "refused" : response ? "confirmed" : "unconfirmed";
-    return batches.flatMap(runsIn).map((run) => ({ ...run, ...facts, result }));
+    return batches.flatMap(acknowledgedRuns).map((run) => ({ ...run, ...facts, result }));
   };
 }
 
-/** One type stands for all offsets of a batch, or each offset has its own. */
-function runsIn({ firstOffset, lastOffset, acknowledgeTypes }: SentBatch) {
-  const runs: (OffsetSpan & Pick<Acknowledgement, "type">)[] = [];
-  for (const [i, number] of acknowledgeTypes.entries()) {
-    const start = Number(firstOffset) + i;
-    const end = acknowledgeTypes.length === 1 ? Number(lastOffset) + 1 : start + 1;
-    const [type, last] = [ACKNOWLEDGE_TYPES[number], runs.at(-1)];
-    if (last && last.type === type && last.end === start) last.end = end;
-    else if (type && end > start) runs.push({ start, end, type });
-  }
-  return runs;
+/** When the locks end that a response grants or renews at some time. */
+export function lockEndOf(response: { acquisitionLockTimeoutMs?: number } | undefined, time: number): number {
+  return time + (response?.acquisitionLockTimeoutMs ?? 0) / 1000;
 }
 
 /** Lists what a member acquired of a partition, with the gaps apart from the records. */
-export function acquisitionsIn({ records, acquiredRecords }: AcquiredPartition, exchange: Exchange): Acquisition[] {
-  const { request, response } = bodiesOf(exchange, "ShareFetch");
-  const deliveredAt = timeOf(exchange);
-  const lockedUntil = deliveredAt + (response?.acquisitionLockTimeoutMs ?? 0) / 1000;
-  const facts = { memberId: request?.memberId ?? "", deliveredAt, lockedUntil };
+export function acquisitionsIn(
+  { records, acquiredRecords }: AcquiredPartition,
+  response: ShareFetchResponse,
+  memberId: string,
+  deliveredAt: number,
+): Acquisition[] {
+  const facts = { memberId, deliveredAt, lockedUntil: lockEndOf(response, deliveredAt) };
   const filled = filledRangesIn(records);
   const acquisitions: Acquisition[] = [];
   let next = 0;

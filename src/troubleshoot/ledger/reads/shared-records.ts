@@ -6,12 +6,13 @@ import type { OffsetSpan } from "./fetched-records.ts";
 /**
  * What became of the latest delivery of a record.
  *
+ * - `offered`: a broker has sent it, but no member has ever got it.
  * - `acquired`: its member got it, or has renewed its lock.
  * - `released`: its member gave it back.
  * - `refused`, `unconfirmed`: its member accepted or rejected it, and got an error or no response.
  * - `done`: the broker confirmed that it was accepted or rejected.
  */
-export type ShareState = "acquired" | "released" | "refused" | "unconfirmed" | "done";
+export type ShareState = "offered" | "acquired" | "released" | "refused" | "unconfirmed" | "done";
 
 /** Offsets that a share group got together, and has treated alike. Times are in seconds since 1970. */
 export interface ShareRange extends OffsetSpan {
@@ -73,16 +74,33 @@ export class SharedRecords {
     return range && range.start <= offset ? range : undefined;
   }
 
-  /** Returns what the offsets were before, as far as they had been delivered. */
+  /** Takes offsets that a broker has sent. It leaves those alone that a member has got before. */
+  offer(acquisition: Acquisition): void {
+    if (!this.#hasRoom()) return;
+    const [from, to] = this.#cut(acquisition);
+    let { start } = acquisition;
+    for (const next of [...this.ranges.slice(from, to), { start: acquisition.end, end: acquisition.end, state: "" }]) {
+      if (next.state === "offered") continue;
+      this.#put({ ...acquisition, start, end: next.start }, "offered");
+      start = next.end;
+    }
+  }
+
+  /** Returns what the offsets were before, as far as a member had got them. */
   acquire(acquisition: Acquisition): ShareRange[] {
+    return this.#put(acquisition, "acquired").filter(({ state }) => state !== "offered");
+  }
+
+  #put(acquisition: Acquisition, state: "offered" | "acquired"): ShareRange[] {
     const { start, end, deliveries, deliveredAt } = acquisition;
     if (end <= start || !this.#hasRoom()) return [];
     const [from, to] = this.#cut(acquisition);
     const earlier = this.ranges.slice(from, to);
     // The response of an earlier delivery can be read after that of a later one.
-    if (earlier.some((range) => range.state !== "done" && range.deliveries > deliveries)) return earlier;
+    if (earlier.some((range) => range.state !== "done" && range.state !== "offered" && range.deliveries > deliveries))
+      return earlier;
     const firstAt = deliveries === 1 ? deliveredAt : (earlier[0]?.firstAt ?? 0);
-    this.ranges.splice(from, to - from, { ...acquisition, state: "acquired", firstAt });
+    this.ranges.splice(from, to - from, { ...acquisition, state, firstAt });
     this.#budget.left += earlier.length - 1;
     return earlier;
   }

@@ -2,7 +2,7 @@ import { groupsByKey, sumOf } from "../../../core/collections/index.ts";
 import { amountOf, capital, named } from "../../../core/text/index.ts";
 import type { GroupWork } from "../groups/group-work.ts";
 import type { ShareProgress } from "../groups/share-progress.ts";
-import { hasExcusedLoss } from "../groups/share-remarks.ts";
+import { isExcused } from "../groups/share-remarks.ts";
 import type { LogComparison } from "../log/log-comparison.ts";
 import type { LogCopy } from "../log/log-copy.ts";
 import { type Expectation, listDemandedTopics, listOutputs, patternsOf, type Range } from "../plan/expectation.ts";
@@ -38,11 +38,10 @@ export function checkExpectations(evidence: Evidence): CheckedExpectation[] {
   const { log, criteria } = evidence;
   if (criteria.expectations.length === 0) return [];
   const withLog = log && { ...evidence, log, names: namesIn(evidence) };
-  const isExcused = evidence.shares.values().some((progress) => hasExcusedLoss(progress, evidence));
   return criteria.expectations.map((expectation) => {
     const [verdict, detail, proof] = withLog ? check(expectation, withLog) : NO_LOG;
     const result: CheckedExpectation =
-      verdict === "failed" && isExcused
+      verdict === "failed" && isExcused(expectation, evidence)
         ? { expectation, verdict: "unknown", detail: `${detail} ${EXCUSE}`, proof: undefined }
         : { expectation, verdict, detail, proof };
     return withLog ? addBypasses(result, withLog) : result;

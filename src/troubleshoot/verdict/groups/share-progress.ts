@@ -19,7 +19,7 @@ import type { ShareActivity } from "./share-watch.ts";
  */
 export type ShareFate = "done" | "skipped" | "open" | "exhausted" | "spoiled" | "vanished";
 
-/** Records that a member got in this test. */
+/** Records that a broker sent in this test. */
 export interface DeliveredRange extends ShareRange {
   topic: string;
   /** The name of the partition. */
@@ -37,9 +37,16 @@ const DEFAULT_DELIVERY_LIMIT = 5;
 export function listShareQuestions(run: Watched): ShareQuestion[] {
   return Array.from(run.consumers.shares.groups, ([group, { since, firstFetchAt = since, subscribed }]) => {
     const readings = readingsOf(group, run);
-    const acknowledged = readings.filter(({ shared }) => shared!.ranges.some(({ state }) => state === "done"));
+    const namesWith = (isWanted: (range: ShareRange) => boolean): Set<string> =>
+      new Set(readings.filter(({ shared }) => shared!.ranges.some(isWanted)).map(({ named }) => named.name));
     const topics = [...subscribed.union(new Set(readings.map(({ named }) => named.topic)))];
-    return { group, topics, firstFetchAt, acknowledged: new Set(acknowledged.map(({ named }) => named.name)) };
+    return {
+      group,
+      topics,
+      firstFetchAt,
+      delivered: namesWith(() => true),
+      acknowledged: namesWith(({ state }) => state === "done"),
+    };
   });
 }
 
@@ -56,10 +63,13 @@ export function shareProgressOf(
   );
 }
 
-function readingsOf(group: string, { ledger }: Watched): PartitionReading[] {
-  return ledger.readings.filter(
-    (reading) => reading.group === group && reading.shared && reading.named.hasName && !reading.named.isFormer,
-  );
+/** The topics of earlier tests only count if no member has subscribed in this one. */
+function readingsOf(group: string, { ledger, consumers }: Watched): PartitionReading[] {
+  const { subscribed } = consumers.shares.groups.get(group)!;
+  return ledger.readings.filter(({ shared, named }) => {
+    if (shared?.group !== group || !named.hasName || named.isFormer) return false;
+    return subscribed.size === 0 || subscribed.has(named.topic) || consumers.firstPasses.has(shared);
+  });
 }
 
 /** How far a share group has got. */
@@ -71,7 +81,7 @@ export class ShareProgress {
   /** Why they haven't. */
   readonly problem: string | undefined;
   readonly deliveryLimit: number;
-  /** The records that members got in this test, apart from those whose acknowledgement is confirmed. */
+  /** The records that brokers sent in this test, apart from those whose acknowledgement is confirmed. */
   readonly unconfirmed: readonly DeliveredRange[];
   readonly #records: ReadonlyMap<string, SharedRecords>;
   readonly #isLimitKnown: boolean;
@@ -109,11 +119,16 @@ export class ShareProgress {
     const records = this.#records.get(name);
     const range = records?.at(offset);
     const pass = records && this.#run.consumers.firstPasses.get(records);
-    if (range && pass && pass.start <= offset && offset < pass.end) return this.#fateOfRange(name, range);
+    // Done ranges are joined, so their times don't tell the test.
+    const isOfTest =
+      range?.state === "done"
+        ? pass && pass.start <= offset && offset < pass.end
+        : range && range.deliveredAt >= this.activity.since;
+    if (isOfTest) return this.#fateOfRange(name, range!);
     return range?.state === "done" || offset < (this.positions.get(name)?.start ?? 0) ? "skipped" : "open";
   }
 
-  /** Counts the records that members got, and that have one of some fates. */
+  /** Counts the records that brokers sent, and that have one of some fates. */
   count(isWanted: (range: DeliveredRange) => boolean): number {
     return sumOf(this.unconfirmed.filter(isWanted), ({ start, end }) => end - start);
   }
@@ -133,24 +148,20 @@ export class ShareProgress {
     return Math.min(count, lag);
   }
 
-  /** Whether Kafka is done with offsets of a partition that no member has got. */
-  hasUndelivered(name: string): boolean {
-    const { start = 0, lag } = this.positions.get(name) ?? {};
-    const ranges = this.#records.get(name)?.ranges ?? [];
-    return lag !== undefined && sumOf(ranges, (range) => Math.max(Math.min(range.end, start) - range.start, 0)) < start;
-  }
-
   #fateOfRange(name: string, range: ShareRange): ShareFate {
     const { state, isGap, end, deliveries, firstAt, lockedUntil } = range;
-    const { faults, now } = this.#run.consumers;
+    const { faults, failures, now } = this.#run.consumers;
     if (state === "done" || isGap) return "done";
     const isClosed = end <= (this.positions.get(name)?.start ?? 0);
-    if (state === "unconfirmed") return isClosed ? "done" : "open";
-    if (deliveries >= this.deliveryLimit && (isClosed || (this.#isLimitKnown && lockedUntil < now)))
-      return faults && faults.first <= lockedUntil && faults.last >= firstAt ? "spoiled" : "exhausted";
+    if (deliveries >= this.deliveryLimit && (isClosed || (this.#isLimitKnown && lockedUntil < now))) {
+      // Short delays can add up to a lock's length, but they make no member release a record.
+      const times = state === "released" ? failures : faults;
+      if (times && times.first <= lockedUntil && times.last >= firstAt) return "spoiled";
+      if (state !== "unconfirmed") return "exhausted";
+    }
     if (!isClosed) return "open";
     // A broker can do the work, and still return an error.
-    if (state === "refused") return "done";
+    if (state === "unconfirmed" || state === "refused") return "done";
     return faults && faults.last >= firstAt ? "spoiled" : "vanished";
   }
 }

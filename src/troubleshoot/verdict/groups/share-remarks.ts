@@ -1,5 +1,8 @@
 import { highest } from "../../../core/collections/index.ts";
 import { amount, amountOf, capital, named, times } from "../../../core/text/index.ts";
+import type { ShareRange } from "../../ledger/index.ts";
+import type { Expectation } from "../plan/expectation.ts";
+import { fitsAny } from "../plan/name-patterns.ts";
 import type { Evidence, Remark } from "../remarks.ts";
 import type { ShareFate, ShareProgress } from "./share-progress.ts";
 
@@ -9,7 +12,6 @@ export function* droppedRemarks(progress: ShareProgress, evidence: Evidence): Ge
   const exhausted = describe(progress, "exhausted", evidence);
   const spoiled = describe(progress, "spoiled", evidence);
   const vanished = describe(progress, "vanished", evidence);
-  const advice = "Use fewer or shorter faults, or raise the group's share.delivery.count.limit.";
   if (exhausted)
     yield [
       "failure",
@@ -18,12 +20,7 @@ export function* droppedRemarks(progress: ShareProgress, evidence: Evidence): Ge
   if (spoiled)
     yield [
       "doubt",
-      `Kafka won't deliver ${spoiled.records} to ${group} again, but the tap's faults may have used up the deliveries. ${spoiled.example} ${advice}`,
-    ];
-  else if (mayHaveLostUnseen(progress, evidence))
-    yield [
-      "doubt",
-      `The tap's faults may have used up all deliveries of records that ${group} never got. At least ${amount(progress.deliveryLimit)} ShareFetch responses in a row didn't reach a member. ${advice}`,
+      `Kafka won't deliver ${spoiled.records} to ${group} again, but the tap's faults may have used up the deliveries. ${spoiled.example} Use fewer or shorter faults, or raise the group's share.delivery.count.limit.`,
     ];
   if (vanished)
     yield [
@@ -51,25 +48,23 @@ export function* describeFinish(
     yield ["checked", `${capital(group)} acknowledged the records of ${named("topic", topics)} to their end.`];
 }
 
-/** Whether records of a share group are gone, and the group may not be to blame. Its results then prove nothing. */
-export function hasExcusedLoss(progress: ShareProgress, evidence: Evidence): boolean {
-  const isExcused = ({ fate, topic }: ShareProgress["unconfirmed"][number]): boolean =>
-    (fate === "spoiled" || fate === "vanished") && evidence.isJudged(topic);
-  return progress.unconfirmed.some(isExcused) || mayHaveLostUnseen(progress, evidence);
+/** Whether an expectation is about a share group that has lost records, and may not be to blame. */
+export function isExcused(expectation: Expectation, { shares, groups, isJudged }: Evidence): boolean {
+  return shares.values().some(({ group, unconfirmed }) => {
+    const lost = unconfirmed.filter(
+      ({ fate, topic }) => (fate === "spoiled" || fate === "vanished") && isJudged(topic),
+    );
+    if (lost.length === 0) return false;
+    if (expectation.kind === "lag") return fitsAny(group, [expectation.group]);
+    if (expectation.kind === "each") return lost.some(({ topic }) => fitsAny(topic, expectation.inputs));
+    const outputs = groups.find((work) => work.group === group)?.outputs ?? [];
+    return outputs.length === 0 || outputs.some((topic) => fitsAny(topic, expectation.topics));
+  });
 }
 
 /** Whether records reached the delivery limit, without any help from the tap. */
 export function hasExhausted(progress: ShareProgress, { isJudged }: Evidence): boolean {
   return progress.unconfirmed.some(({ fate, topic }) => fate === "exhausted" && isJudged(topic));
-}
-
-/** Nothing on the wire tells a record whose deliveries were all lost from one that was done before the test. */
-function mayHaveLostUnseen(progress: ShareProgress, { isJudged, hasLateErrors }: Evidence): boolean {
-  const blindness = progress.activity.longestBlindness[hasLateErrors ? "spoiled" : "lost"];
-  return (
-    blindness >= progress.deliveryLimit &&
-    progress.positions.entries().some(([name, { topic }]) => isJudged(topic) && progress.hasUndelivered(name))
-  );
 }
 
 function describe(
@@ -82,15 +77,18 @@ function describe(
   if (!worst) return undefined;
   const count = progress.count((range) => range.fate === fate && isJudged(range.topic));
   const topics = ranges.map(({ topic }) => topic);
-  const ending = ENDINGS[worst.state === "released" || worst.state === "refused" ? worst.state : "other"];
+  const ending = ENDINGS[worst.state];
   return {
     records: `${amountOf(count, "record")} of ${named("topic", topics)}`,
     example: `Offset ${amount(worst.start)} of ${worst.name} was delivered ${times(worst.deliveries)}, and ${ending}.`,
   };
 }
 
-const ENDINGS = {
+const ENDINGS: Record<ShareRange["state"], string> = {
+  offered: "no member got it",
+  acquired: "its member didn't acknowledge it",
   released: "its member released it",
   refused: "the broker refused its acknowledgement",
-  other: "its member didn't acknowledge it",
+  unconfirmed: "its acknowledgement got no response",
+  done: "its member acknowledged it",
 };

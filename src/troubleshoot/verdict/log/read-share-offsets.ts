@@ -1,3 +1,4 @@
+/// <reference lib="esnext.temporal" />
 import type { BrokerClient, ClusterClient } from "../../../live/cluster/index.ts";
 import { askCoordinator } from "./ask-coordinator.ts";
 import { readEnds } from "./read-ends.ts";
@@ -8,7 +9,8 @@ export interface ShareQuestion {
   topics: readonly string[];
   /** When a member first fetched, in seconds since 1970. */
   firstFetchAt: number;
-  /** The names of the partitions in which the broker has confirmed an acknowledgement. */
+  /** The names of the partitions of which a broker has sent records, and in which it has confirmed an acknowledgement. */
+  delivered: ReadonlySet<string>;
   acknowledged: ReadonlySet<string>;
 }
 
@@ -39,8 +41,8 @@ const EARLIEST = -2n;
  * @source Kafka 4.4.0, `GroupCoordinatorService.describeShareGroupAllOffsets`
  */
 export function readShareOffsets(question: ShareQuestion, brokers: ClusterClient): Promise<ShareOffsets | string> {
-  const { group, topics, firstFetchAt, acknowledged } = question;
-  return askCoordinator<ShareOffsets>(brokers, async (broker) => {
+  const { group, topics, firstFetchAt, delivered, acknowledged } = question;
+  return askCoordinator<ShareOffsets | string>(brokers, async (broker) => {
     // The ends come first, so that a lag of 0 covers all offsets before them.
     const ends = await readEnds(topics, brokers);
     const request = { groups: [{ groupId: group, topics: null }] };
@@ -52,29 +54,37 @@ export function readShareOffsets(question: ShareQuestion, brokers: ClusterClient
         partitions.map((own) => [`${topicName}-${own.partitionIndex}`, own] as const),
       );
     const errorCode = result.errorCode || entries.find(([, entry]) => entry.errorCode)?.[1].errorCode;
-    if (errorCode) return { errorCode, value: { positions: new Map(), deliveryLimit: undefined } };
-    const stored = new Map(entries.filter(([, { lag = -1n }]) => lag >= 0n));
-    // While a share coordinator loads, Kafka returns no offset and no error.
-    if (!acknowledged.isSubsetOf(stored)) return undefined;
+    if (errorCode) return { errorCode, value: "the group doesn't exist" };
+    const stored = new Map<string, (typeof entries)[number][1]>(entries.filter(([, { lag = -1n }]) => lag >= 0n));
 
     const settings = await readSettings(group, broker);
     // Kafka stores where a group began with its first acknowledgement. Until then, only the settings tell.
-    const isFromEarliest = settings.get("share.auto.offset.reset") === "earliest";
-    const timestamp = isFromEarliest ? EARLIEST : BigInt(Math.floor(1000 * firstFetchAt));
-    const beginnings = await readEnds(topics, brokers, timestamp);
+    const reset = settings.get("share.auto.offset.reset");
+    const beginnings = await readEnds(topics, brokers, timestampOf(reset ?? "earliest", firstFetchAt));
     const positions = new Map<string, SharePosition>();
     for (const [topic, partitions] of ends)
       for (const [index, end] of partitions) {
-        if (!Number.isFinite(end)) return undefined;
-        const entry = stored.get(`${topic}-${index}`);
+        const name = `${topic}-${index}`;
+        const entry = stored.get(name);
+        // While a share coordinator loads, Kafka returns no offset and no error.
+        if (!Number.isFinite(end) || (acknowledged.has(name) && !entry)) return undefined;
         const start = entry ? Number(entry.startOffset) : Math.min(beginnings.get(topic)?.get(index) ?? end, end);
+        if (!entry && !reset && start < end && !delivered.has(name))
+          return { errorCode, value: `it has no offset in ${name}, and the tap may not read its settings` };
         const lag = entry && Number(entry.lag);
         // The stored start offset stays behind the last acknowledgements.
-        positions.set(`${topic}-${index}`, { topic, index, end, start: lag === 0 ? end : start, lag });
+        positions.set(name, { topic, index, end, start: lag === 0 ? end : start, lag });
       }
     const deliveryLimit = Number(settings.get("share.delivery.count.limit")) || undefined;
     return { errorCode, value: { positions, deliveryLimit } };
   });
+}
+
+/** Returns the timestamp with which ListOffsets finds where a `share.auto.offset.reset` has put a group. */
+function timestampOf(reset: string, firstFetchAt: number): bigint {
+  if (reset === "earliest") return EARLIEST;
+  const age = reset === "latest" ? 0 : Temporal.Duration.from(reset.replace("by_duration:", "")).total("seconds");
+  return BigInt(Math.max(Math.floor(1000 * (firstFetchAt - age)), 0));
 }
 
 async function readSettings(group: string, broker: BrokerClient): Promise<Map<string, string | null>> {

@@ -11,20 +11,22 @@ const acknowledge = (records: SharedRecords, start: number, end: number, more = 
   records.acknowledge({ start, end, type: "accept", result: "confirmed", ...TIMES, ...more });
 
 test("ranges say the same as a state for each offset, and stay within their budget", () => {
-  const step = fc.tuple(fc.constantFrom("acquire", "accept", "release"), fc.nat(SIZE), fc.nat(SIZE));
+  const step = fc.tuple(fc.constantFrom("offer", "acquire", "accept", "release"), fc.nat(SIZE), fc.nat(SIZE));
   const property = fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
     const budget = { left: 100 };
     const records = newRecords(budget);
     const states = new Array<string | undefined>(SIZE).fill(undefined);
     for (const [type, start, end] of steps) {
       const before = states.slice(start, end);
-      if (type === "acquire") acquire(records, start, end);
+      if (type === "offer" && start < end) records.offer({ start, end, isGap: false, deliveries: 1, ...TIMES });
+      else if (type === "acquire") acquire(records, start, end);
       else
         expect(acknowledge(records, start, end, { type })).toBe(
           type === "accept" && before.some((state) => state && state !== "done"),
         );
       for (let offset = start; offset < end; offset++)
         if (type === "acquire") states[offset] = "acquired";
+        else if (type === "offer") states[offset] ??= "offered";
         else if (states[offset] && states[offset] !== "done") states[offset] = type === "accept" ? "done" : "released";
       expect(states.map((_, offset) => records.at(offset)?.state)).toEqual(states);
       expect(budget.left).toBe(100 - records.ranges.length);

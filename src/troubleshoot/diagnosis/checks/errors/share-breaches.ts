@@ -1,3 +1,4 @@
+import { defaultCatalog } from "../../../../core/catalog/index.ts";
 import { groupsByKey, type Some, sumOf } from "../../../../core/collections/index.ts";
 import { getRule } from "../../../../core/rules/index.ts";
 import { amount, capital, duration, listed, named, times } from "../../../../core/text/index.ts";
@@ -115,7 +116,7 @@ function tell(misstep: ShareMisstep): Telling {
     case "session-not-reopened":
       return {
         rule: "share-session-opened-by-fetch",
-        fact: `After ${misstep.error}, the member sent session epoch ${misstep.epoch} instead of opening a new session.`,
+        fact: `After ${defaultCatalog().findError(misstep.errorCode)!.name}, the member sent session epoch ${misstep.epoch} instead of opening a new session.`,
       };
     case "past-acquired":
       return {
