@@ -22,6 +22,13 @@ const acknowledge = (batches: Parameters<typeof acknowledging>[1], isRenewAck = 
 const brokenRequests = [
   ...listBrokenRequests("orders"),
   ...BROKEN_ACKNOWLEDGEMENTS.map(([rule, batches]): [string, Uint8Array] => [rule, acknowledge(batches)]),
+  [
+    "share-acknowledgements-ascending",
+    acknowledge([
+      [0, 2, 1],
+      [2, 4, 1],
+    ]),
+  ],
 ];
 const nameRules = (frame: Uint8Array) => findRuleNotes(decodeRequest(catalog, frame).root).map(({ rule }) => rule);
 

@@ -22,7 +22,7 @@ function describeShareGroup({ group, positions, activity }: ShareProgress, { con
   );
   return [
     passed.every(({ lag }) => lag === undefined)
-      ? `${name} started at the end of ${topics}. To read the records that are already there, use a new group, and first set its share.auto.offset.reset to earliest on the broker.`
+      ? `${name} started at the end of ${topics}. To read the records that are already there, set the group's share.auto.offset.reset to earliest on the broker. See kwire show share-group-settings.`
       : `${name} was already done with all records of ${topics}. Write new input, or use a new group.`,
   ];
 }
