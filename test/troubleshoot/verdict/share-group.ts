@@ -36,7 +36,9 @@ export class ShareGroup {
   }
 
   offsetsIn(...states: SharedRecord["state"][]): number[] {
-    return [...(this.#broker.topics.get("orders")?.[0]!.values.keys() ?? [])].filter((offset) => states.includes(this.at(offset).state));
+    return [...(this.#broker.topics.get("orders")?.[0]!.values.keys() ?? [])].filter((offset) =>
+      states.includes(this.at(offset).state),
+    );
   }
 
   /** Ends all locks, as a timeout or a closed connection does. */

@@ -296,6 +296,42 @@ describe("redeliveries", () => {
   });
 });
 
+test("a later test judges only its own records, although its member joined before", async () => {
+  const own = shareScene();
+  const member = own.join();
+  serve(member, poisoned(member, RELEASE));
+  own.startTest({ expect: [BY_KEY, LAG] });
+  own.write(["a:order", "b:order"]);
+  serve(member);
+  expect(await judged(own)).toMatchObject(result("passed", "2 inputs and 2 outputs"));
+});
+
+test("an offset that is missing after an acknowledgement isn't taken for a new group", async () => {
+  const own = shareScene({ expect: [LAG] });
+  serve(own.join(), mark);
+  own.group.isStored = false;
+  expect(await judged(own)).toMatchObject(result("unknown", "its coordinator doesn't respond"));
+});
+
+test("a group without a stored offset begins at its first record, whatever its settings say", async () => {
+  const own = shareScene({ expect: [LAG] });
+  Object.assign(own.group, { start: 2, settings: FROM_LATEST });
+  own.join().fetch();
+  expect((await judged(own)).details).toContain("has a lag of 8 records");
+});
+
+test("an idle service doesn't wait for a gap that it hasn't acknowledged", async () => {
+  const own = shareScene({}, []);
+  own.connect("test").send(numbered(4), inTransaction(0)).end(true);
+  const member = own.join();
+  member.acknowledge(mark(member.fetch().slice(0, 4)));
+  const countOpen = async () =>
+    (await own.watch.readShareProgress(own.broker.access)).get("queue")!.countOpen("orders-0");
+  expect(await countOpen()).toBe(0);
+  own.write(numbered(3));
+  expect(await countOpen()).toBe(3);
+});
+
 test("an idle service waits for a lock only while a record is open", async () => {
   const own = shareScene();
   const idle = new IdleWatch(own.watch);
