@@ -36,7 +36,7 @@ export class ShareGroup {
   }
 
   offsetsIn(...states: SharedRecord["state"][]): number[] {
-    return [...(this.#broker.topics.get("orders")?.[0]!.values.keys() ?? [])].filter((offset) =>
+    return [...(this.#broker.topics.get("orders")?.[0]?.values.keys() ?? [])].filter((offset) =>
       states.includes(this.at(offset).state),
     );
   }
