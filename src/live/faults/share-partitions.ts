@@ -1,12 +1,13 @@
 import type { Api } from "../../core/catalog/index.ts";
 import type { StructValue } from "../../core/layout/index.ts";
 import { apiKeys } from "../../core/messages/index.ts";
+import { ACKNOWLEDGE_TYPES } from "../../traffic/dissect/index.ts";
 import type { RuledRequest } from "./fault-plan.ts";
 import type { Rule } from "./rule.ts";
 import { chooserOf, entriesAt, topicOf } from "./split-entries.ts";
 
-/** Accept and reject. A released or renewed record isn't done, and a gap is no record. @source AcknowledgeType */
-const FINAL_TYPES: readonly number[] = [1, 3];
+/** A released or renewed record isn't done, and a gap is no record. */
+const FINAL_TYPES = [ACKNOWLEDGE_TYPES.indexOf("accept"), ACKNOWLEDGE_TYPES.indexOf("reject")];
 
 /** A partition of a ShareFetch or ShareAcknowledge request. */
 export interface SharePartition {
