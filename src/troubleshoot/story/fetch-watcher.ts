@@ -1,18 +1,18 @@
 import { readAttributes } from "../../core/records/index.ts";
-import { acknowledgementCodesIn, bodiesOf, type Exchange, followerIdOf } from "../../traffic/dissect/index.ts";
+import {
+  acknowledgedRuns,
+  acknowledgementCodesIn,
+  bodiesOf,
+  type Exchange,
+  followerIdOf,
+} from "../../traffic/dissect/index.ts";
 import { abortFinder, isUnheard, type Partition, type SeenClient, timeOf } from "../ledger/index.ts";
 import { batchesIn, type ScannedBatch } from "./batch-scanner.ts";
 import { type CarriedRecords, deliveryIn, takenIn } from "./carried-records.ts";
 import type { Watch } from "./produce-watcher.ts";
-import { addRead, type LogPlace, type ReadKind } from "./sightings.ts";
+import { addRead, type LogPlace } from "./sightings.ts";
 
-/** @source KIP-932, KIP-1222 */
-const ACKNOWLEDGEMENTS: Readonly<Record<number, ReadKind>> = {
-  1: "accepted",
-  2: "released",
-  3: "rejected",
-  4: "renewed",
-};
+const ACKNOWLEDGEMENTS = { accept: "accepted", release: "released", reject: "rejected", renew: "renewed" } as const;
 const MAX_ACQUIRED = 200_000;
 
 /** Notes where responses have a record that matches, and what their clients do with it. */
@@ -62,7 +62,7 @@ export class FetchWatcher {
 
   /** Takes any exchange, and looks for the acknowledgements of a share group. */
   addAcknowledgements(exchange: Exchange): void {
-    if (this.#acquired.size === 0 || !exchange.received) return;
+    if (this.#acquired.size === 0) return;
     const request = bodiesOf(exchange, "ShareFetch").request ?? bodiesOf(exchange, "ShareAcknowledge").request;
     if (!request?.groupId) return;
     const { catalog, clients, partitions } = this.#watch.ledger;
@@ -75,13 +75,14 @@ export class FetchWatcher {
         const partition = partitions.at(topic, partitionIndex);
         const places = this.#acquired.get(partition);
         const code = codeOf(topic.topicId, partitionIndex);
-        if (!places || code === undefined) continue;
-        const refusal = code === 0 ? undefined : (catalog.findError(code)?.name ?? `error ${code}`);
-        for (const { firstOffset, lastOffset, acknowledgeTypes: types } of acknowledgementBatches)
-          for (const place of between(places, Number(firstOffset), Number(lastOffset))) {
-            const kind = ACKNOWLEDGEMENTS[types[types.length === 1 ? 0 : place.offset - Number(firstOffset)]!];
-            if (kind) addRead(place, { ...reader, kind, refusal }, sighting);
-          }
+        if (!places) continue;
+        const refusal = code ? (catalog.findError(code)?.name ?? `error ${code}`) : undefined;
+        const result = { refusal, isUnconfirmed: code === undefined };
+        for (const { start, end, type } of acknowledgementBatches.flatMap(acknowledgedRuns)) {
+          if (type === "gap") continue;
+          for (const place of between(places, start, end - 1))
+            addRead(place, { ...reader, ...result, kind: ACKNOWLEDGEMENTS[type] }, sighting);
+        }
       }
   }
 

@@ -34,6 +34,7 @@ const DEEDS: Readonly<Record<Read["kind"], Pick<StoryStep, "kind" | "tone"> & { 
 };
 
 const REFUSED = { kind: "refused", tone: "problem" } as const;
+const UNCONFIRMED = { kind: "unconfirmed", tone: "unknown" } as const;
 
 /** Tells who fetched and committed a record, and who didn't. */
 export class ReadTeller {
@@ -130,13 +131,15 @@ function groupsReading({ client, shareGroup }: Read, readings: readonly Partitio
 
 function readSteps(read: Read, groups: readonly string[], it: string): StoryStep[] {
   const group = groups.length === 1 ? groups[0] : undefined;
-  const { client, follower, first, last, count, delivery = 1, refusal } = read;
-  const { verb, ...facts } = { ...DEEDS[read.kind], ...(refusal ? REFUSED : {}), group, clientId: client.name };
+  const { client, follower, first, last, count, delivery = 1, refusal, isUnconfirmed } = read;
+  const outcome = refusal ? REFUSED : isUnconfirmed ? UNCONFIRMED : {};
+  const { verb, ...facts } = { ...DEEDS[read.kind], ...outcome, group, clientId: client.name };
   const member = group === undefined ? "" : ` of ${named(read.shareGroup ? "share group" : "group", group)}`;
   const who = follower >= 0 ? `Broker ${follower}` : capital(theClient(client)) + member;
   const reason = read.kind === "dropped" ? ", because its transaction was aborted" : "";
   const deed = `${who} ${verb} ${it}${delivery > 1 ? ` (delivery ${amount(delivery)})` : ""}`;
-  const result = refusal ? ` The broker refused that with ${refusal}.` : "";
+  const silence = isUnconfirmed ? " No response confirms that." : "";
+  const result = refusal ? ` The broker refused that with ${refusal}.` : silence;
   const steps = [stepAt(first, { ...facts, text: `${deed}${reason}.${result}` })];
   const total = count > 2 ? `, ${times(count)} in all` : "";
   const doubt = groups.length > 1 ? ` ${capital(named("group", groups))} share this client ID.` : "";

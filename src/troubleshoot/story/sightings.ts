@@ -11,7 +11,7 @@ export interface Send extends RecordTry {
 }
 
 /** What a client did with a record. */
-export type ReadKind = "fetched" | "dropped" | "copied" | "accepted" | "released" | "rejected" | "renewed";
+type ReadKind = "fetched" | "dropped" | "copied" | "accepted" | "released" | "rejected" | "renewed";
 
 /** Something that one client did with a record, and how often. */
 export interface Read {
@@ -24,6 +24,8 @@ export interface Read {
   delivery?: number | undefined;
   /** For an acknowledgement, the name of the error with which the broker refused it. */
   refusal?: string | undefined;
+  /** For an acknowledgement, whether it got no response. */
+  isUnconfirmed?: boolean | undefined;
   first: Sighting;
   last: Sighting;
   count: number;
@@ -210,8 +212,12 @@ export class Sightings {
 /** Notes what a client did with the record at a place. */
 export function addRead({ reads }: LogPlace, read: Omit<Read, "first" | "last" | "count">, sighting: Sighting): void {
   const known = reads.find(
-    ({ kind, client, delivery, refusal }) =>
-      kind === read.kind && client === read.client && delivery === read.delivery && refusal === read.refusal,
+    ({ kind, client, delivery, refusal, isUnconfirmed }) =>
+      kind === read.kind &&
+      client === read.client &&
+      delivery === read.delivery &&
+      refusal === read.refusal &&
+      isUnconfirmed === read.isUnconfirmed,
   );
   if (known) {
     known.count++;

@@ -2,6 +2,7 @@ import type { RecordContent } from "../../core/payload/index.ts";
 import { amount, capital, listed, named, times } from "../../core/text/index.ts";
 import { isIdempotent, type Ledger } from "../ledger/index.ts";
 import type { Copy, ReadTeller } from "./read-steps.ts";
+import type { Read } from "./sightings.ts";
 import type { RecordStory, StoryStep } from "./story.ts";
 import type { Trail } from "./trails.ts";
 import { endingOf, errorOf, lossStep, writeSteps } from "./write-steps.ts";
@@ -44,7 +45,7 @@ export function storyOf(content: RecordContent, trail: Trail, ledger: Ledger, re
 }
 
 function summaryOf(
-  { sends }: Trail,
+  { sends, places }: Trail,
   offsets: number[],
   steps: StoryStep[],
   isAborted: boolean,
@@ -66,7 +67,7 @@ function summaryOf(
   const doubt =
     (mayHaveMoreCopies(sends, offsets) ? " Another try may have written it too." : "") +
     (isOpen ? " The capture has no commit of its transaction." : "");
-  return `${sends.length > 0 ? "Written" : "Found"}${count} ${at(kept)}.${doubt} ${readSummary(steps)}`;
+  return `${sends.length > 0 ? "Written" : "Found"}${count} ${at(kept)}.${doubt} ${readSummary(steps, places)}`;
 }
 
 /** Without idempotence, each try that wasn't rejected can have an offset of its own. */
@@ -85,7 +86,7 @@ function unplacedSummary(sends: Trail["sends"], ledger: Ledger): string {
   return `Sent${acks === 0 ? " with acks=0" : ""}. The capture doesn't show whether it was written.`;
 }
 
-function readSummary(steps: readonly StoryStep[]): string {
+function readSummary(steps: readonly StoryStep[], places: Trail["places"]): string {
   const fetches = steps.filter(({ kind }) => kind === "fetched");
   const passed = steps.flatMap(({ kind, group }) => (kind === "committed" ? group! : []));
   if (fetches.length === 0)
@@ -94,24 +95,24 @@ function readSummary(steps: readonly StoryStep[]): string {
       : `The capture has no fetch of it, but ${named("group", passed)} committed past it.`;
   const groups = [...new Set(fetches.flatMap(({ group }) => group ?? []))];
   const clients = fetches.flatMap(({ group, clientId }) => (group === undefined ? clientId! : []));
-  const isDone = (group: string): boolean =>
-    steps.some((step) => step.group === group && step.tone === "ok" && /committed|acknowledged/.test(step.kind));
-  const done = groups.filter(isDone);
+  const confirmed = places.flatMap(({ reads }) => reads).filter((read) => !read.refusal && !read.isUnconfirmed);
+  const sharing = (kind: Read["kind"]): string[] =>
+    groups.filter((group) => confirmed.some((read) => read.kind === kind && read.shareGroup === group));
+  const endings = [
+    ["committed", "group", groups.filter((group) => passed.includes(group))],
+    ["accepted", "share group", sharing("accepted")],
+    ["rejected", "share group", sharing("rejected")],
+  ] as const;
+  const open = groups.filter((group) => !endings.some(([, , done]) => done.includes(group)));
   const others = [
-    ...(done.length < groups.length
-      ? [
-          named(
-            "group",
-            groups.filter((group) => !isDone(group)),
-          ),
-        ]
-      : []),
+    ...(open.length > 0 ? [named("group", open)] : []),
     ...(clients.length > 0 ? [named("client", clients)] : []),
   ];
   const sentences = [];
   // A fetch has no group if several share its client ID.
   const unsure = passed.filter((group) => !groups.includes(group));
-  if (done.length > 0) sentences.push(`Fetched and committed by ${named("group", done)}.`);
+  for (const [verb, kind, done] of endings)
+    if (done.length > 0) sentences.push(`Fetched and ${verb} by ${named(kind, done)}.`);
   if (others.length > 0) sentences.push(`Fetched by ${others.join(" and ")}.`);
   if (unsure.length > 0) sentences.push(`${capital(named("group", unsure))} committed past it.`);
   return sentences.join(" ");

@@ -88,6 +88,23 @@ test("one batch of acknowledgements can accept one record and reject the next", 
   expect(stories.map(({ steps }) => steps.at(-1)!.text)).toEqual(
     ["accepted", "rejected", "released"].map((kind) => expect.stringContaining(kind)),
   );
+  expect(stories.map(({ verdict }) => verdict)).toEqual([
+    "Found at offset 0. Fetched and accepted by share group `s`.",
+    "Found at offset 1. Fetched and rejected by share group `s`.",
+    "Found at offset 2. Fetched by group `s`.",
+  ]);
+});
+
+test("an acknowledgement without a response is a step, but doesn't finish the record", async () => {
+  const script = new Script();
+  acknowledge(acquire(script.connect("c"), 1, [[0, 0]], batch(write(["a"]))), 2, [[0, 0, 1]], null);
+  const [story] = (await search(script.bytes(), { key: ["a"] })).stories;
+  expect(story!.verdict).toBe("Found at offset 0. Fetched by group `s`.");
+  expect(story!.steps.at(-1)).toMatchObject({
+    kind: "unconfirmed",
+    tone: "unknown",
+    text: "Client `c` of share group `s` accepted it. No response confirms that.",
+  });
 });
 
 test.each([

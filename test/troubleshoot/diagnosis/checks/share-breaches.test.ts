@@ -58,7 +58,12 @@ describe("a recorded share consumer", () => {
   });
 
   test.for([
-    ["two-members", "k11", /fetched it\..*renewed the lock on it\..*3 times in all\..*accepted it\.$/, /committed/],
+    [
+      "two-members",
+      "k11",
+      /fetched it\..*renewed the lock on it\..*3 times in all\..*accepted it\.$/,
+      /and accepted by/,
+    ],
     ["slow", "k1", /accepted it\. The broker refused that with INVALID_RECORD_STATE\..*\(delivery 2\)/, /Fetched by/],
   ] as const)("has its deliveries and acknowledgements in a story of %s", async ([name, key, steps, verdict]) => {
     const [story] = (await search(read(name), { key: [key] })).stories;
