@@ -36,10 +36,12 @@ export function renderFormat(page: FormatPage, part: string | undefined): string
   if (part === "bytes") return joinBytes(samples.map((sample) => traceSample(sample).bytes));
   if (part === "hex" || part === "tree") return samples.map((sample) => renderSample(sample)[part]).join("\n");
   const rules = `${formatRuleList(page.rules, true)}\n${formatSourceLinks(page.rules)}`;
-  if (part === "rules") return rules;
+  const hasRules = page.rules.length > 0;
+  if (part === "rules") return hasRules ? rules : `No rules are listed for ${page.slug}.\n`;
   if (part) throw usage("show", `--${part} needs an API or a message, got ${page.slug}`);
   const opening = `${style("bold", page.title)}\n\n${prose(page.about)}\n`;
-  return [opening, ...page.sections.flatMap(renderSection), `${style("bold", "Rules")}\n`, rules].join("\n");
+  const ending = hasRules ? [`${style("bold", "Rules")}\n`, rules] : [];
+  return [opening, ...page.sections.flatMap(renderSection), ...ending].join("\n");
 }
 
 /** Says what the `bytes` fields of a message contain. Empty if it has none. */

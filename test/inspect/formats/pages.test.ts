@@ -63,6 +63,8 @@ test.each([
   ["formats", /^kwire show gzip\n.*\nkwire show coordinator\n/s],
   ["SaslAuthenticate", /Inside AuthBytes\n.*\n {2}kwire show plain\n/],
   ["topic-settings", /\nflush\.ms\n {2}Type: LONG\n {2}Default: 9223372036854775807\n {2}Valid values: 0 or more\n/],
+  ["share-group-settings", /--add-config.*\nshare\.heartbeat\.interval\.ms\n.*\nshare\.session\.timeout\.ms\n/s],
+  ["share-group-settings --rules", /^No rules are listed for share-group-settings\.\n$/],
   ["classic-group --tree", /--tree needs a page with bytes/],
   ["JoinGroup", /kwire\s+show\s+classic-group/],
   ["lz4 2", /a format has no versions/],
@@ -71,6 +73,10 @@ test.each([
 ])("show %s", async (line, expected) => {
   const { stdout, stderr } = await kwire(["show", ...line.split(" ")]);
   expect(stdout + stderr).toMatch(expected);
+});
+
+test.each(listFormats())("show $slug has no empty heading", async ({ slug }) => {
+  expect((await kwire(["show", slug])).stdout).not.toMatch(/^Rules\n\n\n|^Sources \(.*\n(?! )/m);
 });
 
 test("a part with more bytes than its type is an error", () => {
