@@ -57,6 +57,12 @@ test.each([
 });
 
 test.each([
+  "share group gets no records",
+  "my share consumer doesn't receive any messages",
+  "share group skips records",
+])('"%s" leads to the start of a share group first', (words) => expect(idsFor(words)[0]).toBe("share-start-offset"));
+
+test.each([
   ["bufer-full", "buffer-full"],
   ["stuck-consumr", "stuck-consumer"],
   ["Rebalance-Strom", "rebalance-storm"],
