@@ -36,6 +36,8 @@ export type CommandName =
   | "describeGroup"
   | "listMembers"
   | "moveOffset"
+  | "startShareGroupEarly"
+  | "rewindShareGroup"
   | "listProducers"
   | "listTransactions"
   | "findHanging"
@@ -79,6 +81,14 @@ export const COMMANDS: Readonly<Record<CommandName, readonly [tool: string, args
   moveOffset: [
     "kafka-consumer-groups.sh",
     "--reset-offsets --group {group} --topic {topic}:{partition} --to-offset {offset} --execute",
+  ],
+  startShareGroupEarly: [
+    "kafka-configs.sh",
+    "--alter --add-config share.auto.offset.reset=earliest --entity-type groups --entity-name {group}",
+  ],
+  rewindShareGroup: [
+    "kafka-share-groups.sh",
+    "--reset-offsets --group {group} --topic {topic} --to-earliest --execute",
   ],
   listProducers: ["kafka-transactions.sh", "describe-producers --topic {topic} --partition {partition}"],
   listTransactions: ["kafka-transactions.sh", "list"],

@@ -204,6 +204,7 @@ describe("commands", () => {
       return line.replace(/(?<=--topic )\S+/, own);
     }
     if (topic) await createTopic(topic);
+    if (words[0] === "kafka-share-groups.sh") return line.replace(/(?<=--group )\S+/, await createShareGroup());
     if (argument("--group")) await commit(argument("--group")!);
     return line;
   }
@@ -325,6 +326,18 @@ async function createTopic(name: string, owner: Cluster = cluster): Promise<void
 }
 
 /** Makes a group without members, which is at offset 0 of a topic. */
+/** Returns the ID of a new share group without members. */
+async function createShareGroup(): Promise<string> {
+  const member = { groupId: `share-${crypto.randomUUID()}`, memberId: "member" };
+  await until(`the coordinator of ${member.groupId}`, async () => {
+    await ask(cluster.address(), requests.FindCoordinator(3), { key: member.groupId });
+    const join = { ...member, subscribedTopicNames: ["settings"] };
+    return (await ask(cluster.address(), requests.ShareGroupHeartbeat(1), join)).errorCode === 0;
+  });
+  await ask(cluster.address(), requests.ShareGroupHeartbeat(1), { ...member, memberEpoch: -1 });
+  return member.groupId;
+}
+
 async function commit(groupId: string): Promise<void> {
   const topics = [{ name: "settings", partitions: [{ partitionIndex: 0, committedOffset: 0n }] }];
   await until(`the coordinator of ${groupId}`, async () => {

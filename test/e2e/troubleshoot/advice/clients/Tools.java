@@ -18,6 +18,7 @@ public class Tools {
       Map.entry("kafka-log-dirs.sh", "org.apache.kafka.tools.LogDirsCommand"),
       Map.entry("kafka-metadata-quorum.sh", "org.apache.kafka.tools.MetadataQuorumCommand"),
       Map.entry("kafka-reassign-partitions.sh", "org.apache.kafka.tools.reassign.ReassignPartitionsCommand"),
+      Map.entry("kafka-share-groups.sh", "org.apache.kafka.tools.consumer.group.ShareGroupCommand"),
       Map.entry("kafka-topics.sh", "org.apache.kafka.tools.TopicCommand"),
       Map.entry("kafka-transactions.sh", "org.apache.kafka.tools.TransactionsCommand"));
 
