@@ -19,7 +19,7 @@ const acknowledge = (batches: Parameters<typeof acknowledging>[1], isRenewAck = 
       { correlationId: 1 },
       { shareSessionEpoch: 1, isRenewAck, topics: acknowledging("5L6g3nShT-eMCtK--X86sw", batches) },
     );
-const brokenRequests = [
+const brokenRequests: [string, Uint8Array][] = [
   ...listBrokenRequests("orders"),
   ...BROKEN_ACKNOWLEDGEMENTS.map(([rule, batches]): [string, Uint8Array] => [rule, acknowledge(batches)]),
   [
