@@ -127,9 +127,10 @@ export class DescribedGroups {
         const finished = startOffset + BigInt(Math.max(deliveryCompleteCount, 0));
         if (startOffset >= 0n) this.#addOffset(group, own, finished, sighting);
         else if (!group.unread.has(own) && this.#offsetCount < MAX_OFFSETS) {
-          group.unread.add(own);
+          group.unread.set(own, new Series());
           this.#offsetCount++;
         }
+        if (startOffset < 0n) group.unread.get(own)?.add(sighting.time, 0, sighting.exchange);
       }
   }
 

@@ -64,7 +64,9 @@ export function memberLagsOf({ probe, partitions }: Ledger): MemberLag[] {
     const topics = new Set(group.isSettled && room > 0 ? group.members.flatMap((member) => member.topics) : []);
     const subscribed = [...topics].flatMap((topic) => byTopic.get(topic) ?? []);
     room -= subscribed.length;
-    const all = [...new Set([...group.offsets.keys(), ...owners.keys(), ...subscribed])].filter(
+    const ownTopics = new Set(group.topics);
+    const unread = [...group.unread.keys()].filter(({ topic }) => ownTopics.has(topic));
+    const all = [...new Set([...group.offsets.keys(), ...owners.keys(), ...subscribed, ...unread])].filter(
       ({ topic }) => probe.namedTopics.has(topic) || !probe.relatedTopics.has(topic),
     );
     const lags = all.flatMap((partition) => lagOf(group, partition, owners.get(partition)) ?? []);
@@ -114,7 +116,9 @@ function lagOf(
   const stables = partition.stable?.points ?? [];
   const commits = group.offsets.get(partition)?.points ?? [];
   const unknown = Math.min(ends[0]?.[1] ?? 0, commits[0]?.[1] ?? Number.POSITIVE_INFINITY);
-  const early = group.samples.points.filter(([time]) => time < (commits[0]?.[0] ?? Number.POSITIVE_INFINITY));
+  const early = (group.unread.get(partition) ?? group.samples).points.filter(
+    ([time]) => time < (commits[0]?.[0] ?? Number.POSITIVE_INFINITY),
+  );
   const offsets = [...early.map(([time, , exchange]): Point => [time, unknown, exchange]), ...commits];
   // The probe asks for the end after the offsets, so that no lag is negative. Without such an end, a sample is useless.
   const samples = offsets.flatMap(([time, offset, exchange], i): LagSample | [] => {

@@ -72,7 +72,7 @@ test.for<[Partial<Group>, string]>([
     { type: "share", members: "none", commits: [] },
     "The lag of group `a`: no member shows which topics the group reads.",
   ],
-  [{ type: "share", commits: [] }, "The lag of group `a`: no committed offsets are visible to this user."],
+  [{ type: "share", commits: [] }, "The lag of group `a`: no share coordinator returned an offset."],
   [{ members: "none", commits: [] }, "The lag of group `a`: no committed offsets are visible to this user."],
   [{ members: "none", commits: ["gone"] }, "The lag of group `a`: kwire has no end offset for any of its partitions."],
   [{ commits: [] }, "The lag of group `a`: nothing has been committed."],

@@ -1,4 +1,4 @@
-// Writes the recording of a probe by hand, for groups of all kinds. Each of two topics has one partition.
+// Writes the recording of a probe by hand, for groups of all kinds. Each of two topics has one partition by default.
 
 import { errorCodes, message } from "../../../../src/core/messages/index.ts";
 import { openSource } from "../../../../src/traffic/analysis/index.ts";
@@ -23,12 +23,20 @@ export interface Group {
   failure?: "description" | "offsets" | "denial" | "expiry" | "silence" | undefined;
   /** Whether it only appears in the last sample. */
   isLate?: boolean;
+  /** For a share group, the start offset and the count of finished records in each partition of its topic. Null is an error. */
+  shares?: ([start: number, finished: number] | null)[];
 }
 
 /** What the user has named. */
 export interface Scope {
   topic?: string;
   group?: string;
+}
+
+/** Topics that get no new records. */
+export interface QuietLog {
+  /** The end of each partition. */
+  ends: number[];
 }
 
 const CLIENT = { clientId: "kwire-diagnose-broker-1", host: 20 };
@@ -45,13 +53,13 @@ const DESCRIPTION_ERRORS: Readonly<Record<string, number>> = {
 const endAt = (time: number): number => 300 + 20 * time;
 
 /** Diagnoses a cluster with these groups, from samples at these times in seconds. */
-export async function watchGroups(groups: readonly Group[], scope: Scope = {}, times = [0, 7.5, 15]) {
+export async function watchGroups(groups: readonly Group[], scope: Scope = {}, times = [0, 7.5, 15], log?: QuietLog) {
   const network = new Network(new Dice(1));
   const ask = (question: Question): void => {
     network.now = network.ask(CLIENT, 1, question).end + 1;
   };
   const names = scope.topic ? [scope.topic] : Object.keys(TOPIC_IDS);
-  ask(listTopics(names, Boolean(scope.topic ?? scope.group)));
+  ask(listTopics(names, Boolean(scope.topic ?? scope.group), log?.ends.length));
   if (scope.group) ask(describe({ ...groups[0]!, id: scope.group, type: "classic", failure: "expiry" }));
   for (const time of times) {
     network.now = 1000 * (time + 1);
@@ -62,13 +70,18 @@ export async function watchGroups(groups: readonly Group[], scope: Scope = {}, t
       ask(describe(group));
       ask(group.type === "share" ? readShareOffsets(group, names, time) : fetchOffsets(group, time));
     }
-    for (const question of listOffsets(names, endAt(time))) ask(question);
+    for (const question of listOffsets(names, log?.ends ?? [endAt(time)])) ask(question);
   }
   return diagnoseFiles([await openSource(pcapOf(network.packets()))], {});
 }
 
-function listTopics(names: readonly string[], isNamed: boolean): Question {
-  const partitions = [{ partitionIndex: 0, leaderId: 1, replicaNodes: [1], isrNodes: [1] }];
+function listTopics(names: readonly string[], isNamed: boolean, length = 1): Question {
+  const partitions = Array.from({ length }, (_, partitionIndex) => ({
+    partitionIndex,
+    leaderId: 1,
+    replicaNodes: [1],
+    isrNodes: [1],
+  }));
   const topics = names.map((name) => ({
     name,
     topicId: TOPIC_IDS[name],
@@ -143,18 +156,31 @@ function readShareOffsets(group: Group, names: readonly string[], time: number):
     .filter((name) => names.includes(name))
     .map((name) => ({
       topicId: TOPIC_IDS[name],
-      partitions: [{ partition: 0, startOffset: offsetIn(name, group, time) }],
+      partitions: group.shares?.map((share, partition) =>
+        share
+          ? { partition, startOffset: BigInt(share[0]), deliveryCompleteCount: share[1] }
+          : { partition, errorCode: errorCodes.COORDINATOR_LOAD_IN_PROGRESS },
+      ) ?? [{ partition: 0, startOffset: offsetIn(name, group, time) }],
     }));
-  return { api: "ReadShareGroupStateSummary", version: 0, request: { groupId: group.id }, response: { results } };
+  return {
+    api: "ReadShareGroupStateSummary",
+    version: group.shares ? 1 : 0,
+    request: { groupId: group.id },
+    response: { results },
+  };
 }
 
-function listOffsets(names: readonly string[], end: number): Question[] {
-  const topics = (entry: object) => names.map((name) => ({ name, partitions: [{ partitionIndex: 0, ...entry }] }));
-  const ask = (offset: number, timestamp: bigint, isolationLevel: number): Question => ({
+function listOffsets(names: readonly string[], ends: readonly number[]): Question[] {
+  const topics = (entryOf: (end: number) => object) =>
+    names.map((name) => ({
+      name,
+      partitions: ends.map((end, partitionIndex) => ({ partitionIndex, ...entryOf(end) })),
+    }));
+  const ask = (timestamp: bigint, isolationLevel: number): Question => ({
     api: "ListOffsets",
     version: 7,
-    request: { isolationLevel, topics: topics({ timestamp }) },
-    response: { topics: topics({ offset: BigInt(offset) }) },
+    request: { isolationLevel, topics: topics(() => ({ timestamp })) },
+    response: { topics: topics((end) => ({ offset: BigInt(timestamp === -2n ? 0 : end) })) },
   });
-  return [ask(end, -1n, 0), ask(end, -1n, 1), ask(0, -2n, 0)];
+  return [ask(-1n, 0), ask(-1n, 1), ask(-2n, 0)];
 }
