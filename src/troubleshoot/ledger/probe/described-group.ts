@@ -37,6 +37,8 @@ export class DescribedGroup {
   readonly turnover: BoundedMap<string, Turnover> = new BoundedMap(MAX_CLIENTS);
   /** The committed offsets. For a share group, its start offset plus the later records that it has finished. */
   readonly offsets: Map<Partition, Series> = new Map();
+  /** For a share group, the latest start offsets. They can stay behind the acknowledgements. */
+  readonly starts: Map<Partition, number> = new Map();
   /** For a share group, the responses that show no offset in a partition. Kafka stores one at the first acknowledgement. */
   readonly unread: Map<Partition, Series> = new Map();
   /** The responses with its offsets. */

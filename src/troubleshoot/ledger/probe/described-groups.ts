@@ -131,6 +131,7 @@ export class DescribedGroups {
           this.#offsetCount++;
         }
         if (startOffset < 0n) group.unread.get(own)?.add(sighting.time, 0, sighting.exchange);
+        else if (group.offsets.has(own)) group.starts.set(own, Number(startOffset));
       }
   }
 

@@ -1,9 +1,22 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import { ProbeFacts } from "../../../../src/troubleshoot/ledger/probe/probe-facts.ts";
 import { type Group, type Scope, watchGroups } from "./many-groups.ts";
 
 const JOBS: Group = { id: "jobs", type: "share", members: "assigned", topic: "orders", commits: ["orders"] };
 const NAMED: Scope = { group: "jobs", topic: "orders" };
 const TIMES = [0, 7.5, 15];
+const LONG_TIMES = [0, 35, 70];
+
+/** Adds what a probe reads at an offset of each partition: `next` is the first record from there on. */
+function addRecords(offset: number, next: number): Disposable {
+  const { add } = ProbeFacts.prototype;
+  const forms = { topic: "orders", partition: 0, offset, next, timestamp: 700, time: 1000, exchange: 1 };
+  return vi.spyOn(ProbeFacts.prototype, "add").mockImplementation(function (this: ProbeFacts, exchange) {
+    add.call(this, exchange);
+    for (const partition of this.groups.all.get("jobs")?.offsets.keys() ?? [])
+      this.records.at(partition, offset, () => forms);
+  });
+}
 
 describe("a partition without a stored offset", () => {
   const stopped: Group = {
@@ -44,5 +57,30 @@ describe("a partition without a stored offset", () => {
     expect(result).toBe("incomplete");
     expect(notChecked.join()).toMatch(/stored no offset yet.*starts at the end.*share\.auto\.offset\.reset/);
     expect(notChecked.join()).not.toContain("visible");
+  });
+});
+
+describe("a lag of 1", () => {
+  const watch = (traits: Partial<Group>) => watchGroups([{ ...JOBS, ...traits }], NAMED, LONG_TIMES, { ends: [10] });
+
+  test("is a problem if the group has acknowledged later records", async () => {
+    using _records = addRecords(9, 9);
+    expect((await watch({ shares: [[3, 6]] })).findings).toMatchObject([{ id: "stale-commits", severity: "problem" }]);
+  });
+
+  test("gets the note of a group without members", async () => {
+    const { findings } = await watch({ members: "none", shares: [[0, 9]] });
+    expect(findings).toMatchObject([{ id: "no-members", severity: "note" }]);
+  });
+
+  test("stays open if the log ends with a marker, and an earlier record may wait", async () => {
+    using _records = addRecords(9, 10);
+    const { result, findings } = await watch({ shares: [[3, 6]] });
+    expect(result).toBe("unproven");
+    expect(findings[0]!.details.join()).toContain("It may only count transaction markers");
+  });
+
+  test("is taken for a marker if only the last offset is open", async () => {
+    expect((await watch({ shares: [[9, 0]] })).result).toBe("clean");
   });
 });

@@ -31,6 +31,8 @@ export interface Standstill extends PartitionLag {
   seconds: number;
   /** How far the end has moved in that time. */
   arrived: number;
+  /** The lowest offset that may wait. In a share group, it can be before the offset of the samples. */
+  earliest: number;
   /** Undefined if the probe couldn't read the records. */
   records: (RecordForms & Sighting) | undefined;
 }
@@ -68,7 +70,10 @@ function standstillOf(
   const still = samples.filter(({ time }) => time >= (moves.at(-1) ?? 0));
   const records = probe.records.get(partition, last.offset);
   // Markers of transactions and aborted records count as lag, but nobody reads them.
-  const next = records?.next ?? last.offset + Number(still[0]!.end === last.end);
+  // But a share group can finish the log's last records first, and then an earlier one waits.
+  const earliest = group.starts.get(partition) ?? last.offset;
+  const next =
+    earliest < last.offset ? last.offset : (records?.next ?? last.offset + Number(still[0]!.end === last.end));
   const waiting = still.find(({ end }) => end > next);
   if (!waiting || last.offset < (partition.start ?? 0)) return undefined;
   const isLasting = last.time - waiting.time >= MIN_SHARE * (last.time - first.time);
@@ -78,7 +83,13 @@ function standstillOf(
   const hasBrokenOff = reader.moves.length > 1 && isOverdue(lag, reader.moves);
   const hasReaderStopped = reader.moves.length === 0 || isDeserted || hasBrokenOff;
   const seconds = last.time - still[0]!.time;
-  return { ...lag, reader, hasReaderStopped, isLasting, steps, seconds, arrived: last.end - still[0]!.end, records };
+  const arrived = last.end - still[0]!.end;
+  return { ...lag, reader, hasReaderStopped, isLasting, steps, seconds, arrived, earliest, records };
+}
+
+/** A lag that doesn't grow can consist of markers and aborted records. */
+export function hasWaitingRecord({ records, arrived, last }: Standstill): boolean {
+  return (records !== undefined && records.next < last.end) || arrived > 0;
 }
 
 /** Whether the pause since the last of these times is far longer than each earlier pause. */
@@ -136,7 +147,10 @@ export function stillText(subject: string, standstills: readonly Standstill[]): 
   const seconds = standstills.reduce((least, one) => Math.min(least, one.seconds), Number.POSITIVE_INFINITY);
   const arrived = sumOf(standstills, (one) => one.arrived);
   const least = standstills.every(({ hasCommit }) => hasCommit) ? "" : "at least ";
-  const lag = `The lag is ${least}${amount(sumOf(standstills, ({ last }) => lagIn(last)))}.`;
+  const mayBeMarkers = standstills.every(
+    (one) => one.earliest < one.last.offset && one.records && !hasWaitingRecord(one),
+  );
+  const lag = `The lag is ${least}${amount(sumOf(standstills, ({ last }) => lagIn(last)))}.${mayBeMarkers ? " It may only count transaction markers or aborted records." : ""}`;
   if (seconds === 0) return lag;
   return `${subject} for ${duration(seconds)}${arrived > 0 ? `, while ${amountOf(arrived, "record")} arrived` : ""}. ${lag}`;
 }
