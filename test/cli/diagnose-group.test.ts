@@ -21,3 +21,15 @@ test("a large group shows 50 partitions and their members, and counts the rest",
   expect(text).toContain("Member 50: app-50\n  Member 60: app-60\n  and 9 more\n");
   expect(text).toMatch(/orders-49 +7 +no commit +60\n {2}and 10 more$/);
 });
+
+test("a partition of a share group shows all its members, or counts them", () => {
+  const partitions = [[0, 1], [0, 1, 2, 3, 4, 5], []].map((sharers, i) => ({
+    name: `jobs-${i}`,
+    end: 7,
+    lag: undefined,
+    member: undefined,
+    sharers,
+  }));
+  const text = renderGroup({ group: "jobs", state: "Stable", members: [..."abcdef"], partitions });
+  expect(text).toMatch(/jobs-0 +7 +no offset +1, 2\n +jobs-1 +7 +no offset +6 members\n +jobs-2 +7 +no offset +-$/);
+});

@@ -4,14 +4,15 @@ import { oneLine } from "../../io/style.ts";
 import { table } from "../../io/table.ts";
 
 const MAX_ROWS = 50;
+const MAX_SHARERS = 5;
 
 /** Renders a group's members, and the lag of each partition. Members get numbers, because they can share a client ID. */
 export function renderGroup({ group, state, members, partitions }: GroupTable): string {
-  const rows = partitions.slice(0, MAX_ROWS).map(({ name, end, lag, member }) => ({
+  const rows = partitions.slice(0, MAX_ROWS).map(({ name, end, lag, member, sharers }) => ({
     Partition: oneLine(name),
     "end offset": end,
-    lag: lag === undefined ? "no commit" : grouped(lag),
-    member: member === undefined ? "-" : member + 1,
+    lag: lag === undefined ? (sharers ? "no offset" : "no commit") : grouped(lag),
+    member: member === undefined ? listSharers(sharers) : member + 1,
   }));
   const owners = new Set(rows.map(({ member }) => member));
   const shown = members.flatMap((name, i) =>
@@ -26,4 +27,9 @@ export function renderGroup({ group, state, members, partitions }: GroupTable): 
   ]
     .filter(Boolean)
     .join("\n  ");
+}
+
+function listSharers(indexes: readonly number[] = []): string {
+  if (indexes.length > MAX_SHARERS) return amountOf(indexes.length, "member");
+  return indexes.map((index) => index + 1).join(", ") || "-";
 }

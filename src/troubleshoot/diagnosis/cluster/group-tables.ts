@@ -7,8 +7,11 @@ export interface GroupTable {
   state: string;
   /** Each as its client ID and host. */
   members: string[];
-  /** The highest lag comes first. `member` is an index in `members`. Without a commit, the lag is unknown. */
-  partitions: { name: string; end: number; lag: number | undefined; member: number | undefined }[];
+  /**
+   * The highest lag comes first. Without a commit, the lag is unknown. `member` is an index in `members`.
+   * In a share group, several members can have a partition, and `sharers` has their indexes.
+   */
+  partitions: { name: string; end: number; lag: number | undefined; member: number | undefined; sharers?: number[] }[];
 }
 
 /** Describes the groups of a filter, or else those that the probe was asked for. */
@@ -24,6 +27,13 @@ export function listGroupTables(ledger: Ledger, filtered: readonly string[] | un
         end: last.end,
         lag: hasCommit ? lagIn(last) : undefined,
         member: owner && indexById.get(owner.id),
+        ...(group.type === "share" && {
+          sharers: group.members.flatMap(({ assigned }, index) =>
+            assigned?.some((own) => own.topic === partition.topic && own.partitions.includes(partition.index))
+              ? index
+              : [],
+          ),
+        }),
       }))
       .sort((a, b) => (b.lag ?? 0) - (a.lag ?? 0));
     const members = group.members.map(({ clientId, host }) => `${clientId} (${host})`);

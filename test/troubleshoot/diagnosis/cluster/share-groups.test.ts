@@ -84,3 +84,20 @@ describe("a lag of 1", () => {
     expect((await watch({ shares: [[9, 0]] })).result).toBe("clean");
   });
 });
+
+test.for([TIMES, LONG_TIMES].map((times) => ({ times })))(
+  "a hung group is described as a share group, after $times s",
+  async ({ times }) => {
+    using _records = addRecords(20, 20);
+    const { findings, groupTables } = await watchGroups([{ ...JOBS, shares: [[10, 10]] }], NAMED, times, {
+      ends: [60],
+    });
+    const { summary, details, fix } = findings[0]!;
+    const text = [summary, ...details, fix].join(" ");
+    expect(text).toMatch(/^Share group `jobs` .*acknowledg.* lock/);
+    expect(text).toContain("between offset 10 and offset 20 of partition `orders-0`");
+    expect(text).toContain("the record at offset 20 of partition `orders-0` is");
+    expect(text).not.toContain("commit");
+    expect(groupTables![0]!.partitions).toMatchObject([{ lag: 40, sharers: [0] }]);
+  },
+);

@@ -5,6 +5,7 @@ import {
   ageOf,
   describeLongerWatch,
   MIN_STILL_SECONDS,
+  nothingDoneText,
   oddRecordText,
   RARE_COMMIT_SECONDS,
   type Standstill,
@@ -38,7 +39,7 @@ export const noMembers: Cause<Standstill> = {
           : `${amountOf(groups.length, "group")} have no members, and records wait for them`,
       details: [
         groups.length > 1 && `They are ${named("group", groups)}.`,
-        stillText("Nothing was committed", standstills),
+        stillText(nothingDoneText(standstills), standstills),
         groups.length === 1 && oddRecordText(standstills),
         "The application is down, uses another group ID, or can't join. For a job between two runs, this is normal.",
         mayNeverJoin &&

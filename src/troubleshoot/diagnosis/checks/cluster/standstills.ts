@@ -142,6 +142,11 @@ export function ageOf({ records }: Standstill): number | undefined {
   return age !== undefined && age >= 0 ? age : undefined;
 }
 
+/** `Nothing was committed`, in the words of the groups' protocol. */
+export function nothingDoneText(standstills: readonly Standstill[]): string {
+  return `Nothing was ${standstills.every(({ group }) => group.type === "share") ? "acknowledged" : "committed"}`;
+}
+
 /** `It committed nothing for 15 s, while 312 records arrived.` */
 export function stillText(subject: string, standstills: readonly Standstill[]): string {
   const seconds = standstills.reduce((least, one) => Math.min(least, one.seconds), Number.POSITIVE_INFINITY);
