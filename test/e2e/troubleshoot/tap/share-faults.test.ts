@@ -1,8 +1,8 @@
 // After an injected error, a real broker's delivery counts and locks show what it has done with the request.
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { errorCodes, requests } from "../../../../src/core/messages/index.ts";
+import { encodeBatch } from "../../../../src/core/records/index.ts";
 import { connect, startTap } from "../../../../src/public/live.ts";
-import { batch } from "../../../troubleshoot/tap/scripted-link.ts";
 import { ask } from "../../../troubleshoot/tap/sockets.ts";
 import { Cluster, until } from "../../kafka/cluster.ts";
 
@@ -16,7 +16,9 @@ let groupCount = 0;
 beforeAll(async () => {
   await cluster.start(1, ["group.share.assignment.interval.ms=0"]);
   topic = await cluster.createTopic();
-  const partitionData = [0, 1].map((index) => ({ index, records: batch() }));
+  // Retention would delete a record with an old timestamp during the tests.
+  const records = encodeBatch({ records: [{ timestamp: Date.now(), value: Buffer.from("job") }] });
+  const partitionData = [0, 1].map((index) => ({ index, records }));
   await ask(cluster.address(), requests.Produce(9), { acks: -1, topicData: [{ name: topic, partitionData }] });
 });
 afterAll(() => cluster[Symbol.asyncDispose]());

@@ -8,9 +8,13 @@ const TIMES = [0, 7.5, 15];
 const LONG_TIMES = [0, 35, 70];
 
 /** Adds what a probe reads at an offset of each partition: `next` is the first record from there on. */
-function addRecords(offset: number, next: number): Disposable {
+function addRecords(
+  offset: number,
+  next: number,
+  odd?: { offset: number; form: string; usual: string; usualCount: number },
+): Disposable {
   const { add } = ProbeFacts.prototype;
-  const forms = { topic: "orders", partition: 0, offset, next, timestamp: 700, time: 1000, exchange: 1 };
+  const forms = { topic: "orders", partition: 0, offset, next, timestamp: 700, time: 1000, exchange: 1, odd };
   return vi.spyOn(ProbeFacts.prototype, "add").mockImplementation(function (this: ProbeFacts, exchange) {
     add.call(this, exchange);
     for (const partition of this.groups.all.get("jobs")?.offsets.keys() ?? [])
@@ -83,6 +87,15 @@ describe("a lag of 1", () => {
   test("is taken for a marker if only the last offset is open", async () => {
     expect((await watch({ shares: [[9, 0]] })).result).toBe("clean");
   });
+});
+
+test.for([
+  [[20, 0], "stuck-consumer"],
+  [[10, 10], "stale-commits"],
+] as const)("with the start and count %j, a broken record at offset 20 gives %s", async ([share, id]) => {
+  using _records = addRecords(20, 20, { offset: 20, form: "binary", usual: "JSON", usualCount: 20 });
+  const { findings } = await watchGroups([{ ...JOBS, shares: [[...share]] }], NAMED, LONG_TIMES, { ends: [60] });
+  expect(findings[0]!.id).toBe(id);
 });
 
 test.for([TIMES, LONG_TIMES].map((times) => ({ times })))(
