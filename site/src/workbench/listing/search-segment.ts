@@ -11,11 +11,9 @@ import {
 } from "../../../../src/traffic/log/index.ts";
 import type { Chosen } from "./entry-finder.ts";
 import type { Search, SearchGaps } from "./search.ts";
+import { searchChunks } from "./search-chunks.ts";
 import { segmentFileOf } from "./segment-source.ts";
 import type { Clause } from "./typed-filter.ts";
-
-/** A search can stop after each chunk. */
-const CHUNK_BYTES = 1 << 20;
 
 /** What to look for in the first batches of a segment. */
 export interface BatchQuery {
@@ -50,12 +48,8 @@ export function segmentSearch(
     };
     let matchers: LogMatcher[] = [];
     let index = 0;
-    async function* chunks(start: number): AsyncGenerator<Uint8Array> {
-      for (let at = start; at < file.size; at += CHUNK_BYTES) {
-        onProgress({ share: at / file.size });
-        yield new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer());
-      }
-    }
+    const chunks = (start: number): AsyncGenerator<Uint8Array> =>
+      searchChunks(file, start, (share) => onProgress({ share }));
     const segment = segmentFileOf(file.name, () => file.size, chunks);
     for await (const events of readPartition([segment], { catalog, showSecrets })) {
       for (const event of events) {

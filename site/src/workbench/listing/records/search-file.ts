@@ -2,10 +2,8 @@ import { defaultCatalog } from "../../../../../src/core/catalog/index.ts";
 import type { PayloadSchemas } from "../../../../../src/core/payload/index.ts";
 import { CaptureFiles, TopicNames } from "../../../../../src/traffic/dissect/index.ts";
 import { RecordFinder } from "../../../../../src/troubleshoot/story/index.ts";
+import { searchChunks } from "../search-chunks.ts";
 import type { SearchRecords } from "./record-search.ts";
-
-/** A search can stop after each chunk, and one of a compressed file can be a hundred times as long. */
-const CHUNK_BYTES = 1 << 18;
 
 /**
  * Returns the search for the records of a capture file, which reads it again. Load the codecs first.
@@ -21,15 +19,11 @@ export function fileSearch(
     const catalog = defaultCatalog();
     const names = new TopicNames();
     const finder = new RecordFinder(catalog, names, query, { payloads, showSecrets });
-    async function* chunks(start: number): AsyncGenerator<Uint8Array> {
-      for (let at = start; at < file.size; at += CHUNK_BYTES) {
-        onProgress({ share: at / file.size, matchCount: finder.matchCount });
-        yield new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer());
-      }
-    }
+    const chunks = (start: number): AsyncGenerator<Uint8Array> =>
+      searchChunks(file, start, (share) => onProgress({ share, matchCount: finder.matchCount }));
     const traffic = new CaptureFiles([{ name: file.name, isPipe: false, size: () => file.size, chunks }], {
       catalog,
-      bytes: "owned",
+      bytes: "borrowed",
       keylog,
       names,
       findsNames: true,
