@@ -7,7 +7,7 @@ import { TopicNames } from "../../../traffic/dissect/index.ts";
 import { clusterAdviceOf, diagnoseFiles, type Gap } from "../../../troubleshoot/diagnosis/index.ts";
 import { checkOutput } from "../../io/output-file.ts";
 import { readLive } from "../../io/read-live.ts";
-import { shellWord } from "../../io/shell-word.ts";
+import { pathArgument, shellWord } from "../../io/shell-word.ts";
 import { oneLine } from "../../io/style.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { ADD_SCHEMAS_OPTION, type CatalogFlags, openCatalog, SCHEMAS_OPTION, usage } from "../arguments.ts";
@@ -133,7 +133,7 @@ async function diagnoseCaptures(
     onExchange,
     onProgress,
   }).finally(() => live?.stop());
-  const input = [...paths, ...(options.schemas === undefined ? [] : ["--schemas", options.schemas])];
+  const input = [...paths.map(pathArgument), ...(options.schemas === undefined ? [] : ["--schemas", options.schemas])];
   if (options.addSchemas !== undefined) input.push("--add-schemas", options.addSchemas);
   if (options.keylog !== undefined) input.push("--keylog", options.keylog);
   const isTimed = (options.since ?? options.until) !== undefined;
@@ -158,7 +158,7 @@ async function diagnoseCaptures(
   );
   const names = files.map(({ name }) => basename(name));
   // Others read the page, so it has no folder and no login of this machine.
-  const file = hasPipe ? undefined : names.map(shellWord).join(" ");
+  const file = hasPipe ? undefined : names.map(pathArgument).map(shellWord).join(" ");
   const target = brokerFlags.length > 0 ? ["--config", "client.properties"] : address;
   const advice = asked ? groupAdviceOf(report, target) : clusterAdviceOf(report, file);
   writePage(
