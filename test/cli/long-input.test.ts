@@ -35,6 +35,8 @@ test.each([
   ["encode", `${MESSAGE}rest`, " ", "expected a JSON object"],
   ["encode Vote 2", "", '{"voterId":"abc"}', "voterId: expected an integer"],
   ["encode", "", MESSAGE, "standard input: expected at most 536870888 bytes"],
+  ["encode --lines", '{"schema":"', "a", "got 2147483647 bytes without a line break"],
+  ["explain", "", "y\n", "a log, or at most 33554432 characters"],
 ])("%s stops reading %j, then %j", async (line, start, unit, error) => {
   const run = await kwire(line.split(" "), repeat(start, unit));
   expect(run).toEqual({ stdout: "", stderr: expect.stringContaining(error), code: 1 });
