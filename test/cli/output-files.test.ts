@@ -163,6 +163,27 @@ test("a path can lead through a link, and up from its target", async () => {
   expect(fs.readdirSync(`${folder}/x/out`)).toEqual(["page"]);
 });
 
+test.each([`diagnose ${CAPTURE} --html PATH`, `capture ${CAPTURE} --write PATH`, `${CHECK} --junit PATH`])(
+  "%s refuses a name that ends with a slash",
+  async (line) => {
+    const folder = newFolder();
+    const { code, stderr } = await kwire(listArguments(line, `${folder}/reports/`));
+    expect([code, stderr, fs.readdirSync(folder)]).toEqual([1, expect.stringContaining("got that of a folder"), []]);
+  },
+);
+
+test("printed commands don't turn a file's name into a flag", async () => {
+  const folder = newFolder();
+  fs.cpSync("examples/orders.pcap.gz", `${folder}/-x.gz`);
+  fs.writeFileSync(`${folder}/-x.hex`, "00000004 77770000");
+  await runInShell(`cd '${folder}';`, ["diagnose", "--html", "page", "--", "-x.gz"], ">text");
+  for (const name of ["text", "page"]) {
+    expect(read(`${folder}/${name}`)).toContain("kwire capture ./-x.gz");
+    expect(read(`${folder}/${name}`)).not.toMatch(/kwire \w+ -x/);
+  }
+  expect(await runInShell(`cd '${folder}';`, ["decode", "--", "-x.hex"])).toContain("kwire explain ./-x.hex");
+});
+
 test("a test that fails before its first check leaves no earlier verdict", async () => {
   const path = join(newFolder(), "junit");
   await kwire(listArguments(`${CHECK} --junit PATH`, path));
@@ -246,21 +267,42 @@ describe("a table is only replaced by that of the same input", () => {
     expect([await write(first), await write(first, second), await write(first)]).toEqual([0, 0, 1]);
   });
 
-  test("of a pipe", async () => {
+  test("which a pipe never is", async () => {
     const tables = newFolder();
     const write = async (path: string) =>
       (await kwire(["capture", "-", "--parquet", tables], fs.readFileSync(path))).code;
-    expect([await write(CAPTURE), await write(CAPTURE), await write(OTHER)]).toEqual([0, 0, 1]);
+    expect([await write(CAPTURE), await write(CAPTURE), await write(OTHER)]).toEqual([0, 1, 1]);
   });
 
-  test("of a named pipe", async () => {
+  test("which a named pipe never is", async () => {
     const [pipe, tables] = [join(newFolder(), "pipe"), newFolder()];
     execFileSync("mkfifo", [pipe]);
     const write = async (path: string) => {
       spawn("cp", [path, pipe]);
       return (await kwire(["capture", pipe, "--parquet", tables])).code;
     };
-    expect([await write(CAPTURE), await write(CAPTURE), await write(OTHER)]).toEqual([0, 0, 1]);
+    expect([await write(CAPTURE), await write(CAPTURE), await write(OTHER)]).toEqual([0, 1, 1]);
+  });
+
+  test("so a pipe keeps a stored table that doesn't name its inputs", async () => {
+    const path = join(newFolder(), "capture.parquet");
+    const stored = locateStored("tables/e8d0598/exchanges/broker.pcap.gz.parquet");
+    fs.cpSync(stored, path);
+    const { code, stderr } = await kwire(["capture", "-", "--parquet", dirname(path)], fs.readFileSync(CAPTURE));
+    expect([code, stderr, read(path)]).toEqual([1, expect.stringContaining("a pipe's table never"), read(stored)]);
+  });
+
+  test("so a file keeps the table of a pipe", async () => {
+    const [path, tables] = [join(newFolder(), "capture"), newFolder()];
+    fs.cpSync(CAPTURE, path);
+    await kwire(["capture", "-", "--parquet", tables], fs.readFileSync(path));
+    expect((await kwire(["capture", path, "--parquet", tables])).stderr).toContain("another input");
+  });
+
+  test("also if the stored table has gzip", async () => {
+    const path = join(newFolder(), "broker.pcap.gz.parquet");
+    fs.cpSync(locateStored("tables/e8d0598/exchanges/broker.pcap.gz.parquet"), path);
+    expect((await kwire(["capture", CAPTURE, "--parquet", dirname(path)])).code).toBe(0);
   });
 
   test("of a segment", async () => {

@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { KwireError } from "../../core/error/index.ts";
 
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
@@ -19,6 +20,25 @@ export function ignoreEcho(signal: NodeJS.Signals): void {
   const ignore = (): void => {};
   process.on(signal, ignore);
   setTimeout(() => process.off(signal, ignore), ECHO_MS).unref();
+}
+
+/** Runs synchronous work to its end. A signal that would have ended the process does so afterwards. */
+export async function holdSignals(work: () => void): Promise<void> {
+  const fatalSignals = SIGNALS.filter((signal) => process.listenerCount(signal) === 0);
+  let held: NodeJS.Signals | undefined;
+  const hold = (signal: NodeJS.Signals): void => {
+    held ??= signal;
+  };
+  for (const signal of fatalSignals) process.on(signal, hold);
+  try {
+    work();
+  } finally {
+    // Node delivers signals when it polls, and the first immediate can run before that.
+    await setImmediate();
+    await setImmediate();
+    for (const signal of fatalSignals) process.off(signal, hold);
+    if (held) process.kill(process.pid, held);
+  }
 }
 
 /**

@@ -1,7 +1,8 @@
-import { closeSync, openSync, readSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, ftruncateSync, openSync, readSync, rmSync, statSync, writeFileSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { KwireError } from "../../core/error/index.ts";
+import { holdSignals } from "./interruptible.ts";
 import {
   checkOutput,
   explainWriteErrors,
@@ -11,6 +12,7 @@ import {
   type OutputKind,
   RECORDING,
   writeOutput,
+  writeThroughDraft,
 } from "./output-file.ts";
 
 const BUFFER_BYTES = 1 << 20;
@@ -41,10 +43,11 @@ export class LargeOutput {
     if (this.size - this.#storedBytes >= BUFFER_BYTES) explainWriteErrors(this.#path, () => this.#store());
   }
 
-  /** Makes the file appear. */
-  finish(): void {
+  /** Makes the file appear. A signal waits for that, so that it leaves no draft. */
+  async finish(): Promise<void> {
     try {
-      writeOutput(this.#path, this.#kind, this.#readChunks());
+      if (isStream(this.#path)) writeOutput(this.#path, this.#kind, this.#readChunks());
+      else await holdSignals(() => writeThroughDraft(this.#path, this.#kind, (draft) => this.#moveTo(draft)));
     } finally {
       this.discard();
     }
@@ -61,6 +64,19 @@ export class LargeOutput {
     writeFileSync(this.#unnamed, Buffer.concat(this.#pending));
     this.#pending = [];
     this.#storedBytes = this.size;
+  }
+
+  /** Moves the last piece first, and frees its space. So the disk never has the whole output twice. */
+  #moveTo(draft: number): void {
+    writeAt(draft, Buffer.concat(this.#pending), this.#storedBytes);
+    const buffer = Buffer.allocUnsafe(Math.min(BUFFER_BYTES, this.#storedBytes));
+    for (let end = this.#storedBytes; end > 0; end -= buffer.length) {
+      const start = Math.max(0, end - buffer.length);
+      const piece = buffer.subarray(0, end - start);
+      for (let at = 0; at < piece.length;) at += readSync(this.#unnamed!, piece, at, piece.length - at, start + at);
+      ftruncateSync(this.#unnamed!, start);
+      writeAt(draft, piece, start);
+    }
   }
 
   *#readChunks(): Iterable<Uint8Array> {
@@ -82,6 +98,10 @@ export function createRecording(path: string): LargeOutput {
   const recording = new LargeOutput(path, RECORDING);
   if (findStandardStream(path) === undefined || statSync(path).isCharacterDevice()) return recording;
   throw new KwireError("kwire prints its own text there", { code: "file", location: path, hint: "Choose a file." });
+}
+
+function writeAt(file: number, bytes: Uint8Array, position: number): void {
+  for (let at = 0; at < bytes.length;) at += writeSync(file, bytes, at, bytes.length - at, position + at);
 }
 
 function createUnnamedFile(neighbor: string): number {

@@ -15,11 +15,14 @@ function newFolder(): string {
   return folder;
 }
 
-function write<Schema extends TableSchema>(schema: Schema, rows: Parameters<ParquetFile<Schema>["add"]>[0][]): Buffer {
+async function write<Schema extends TableSchema>(
+  schema: Schema,
+  rows: Parameters<ParquetFile<Schema>["add"]>[0][],
+): Promise<Buffer> {
   const folder = newFolder();
   const file = createParquet(folder, "table", schema, ["-"]);
   for (const row of rows) file.add(row);
-  file.end();
+  await file.end();
   return readFileSync(join(folder, "table.parquet"));
 }
 
@@ -46,16 +49,16 @@ test("a table has the values of every type", async () => {
     { int32: 2 ** 31 - 1, int64: -1n, double: -1e300, string: "", timestamp: 0, strings: ["b"] },
   ];
   const times = [new Date(1_796_076_722_139), null, new Date(0)];
-  expect(await readParquet(write(SCHEMA, rows))).toEqual(rows.map((row, i) => ({ ...row, timestamp: times[i] })));
+  expect(await readParquet(await write(SCHEMA, rows))).toEqual(rows.map((row, i) => ({ ...row, timestamp: times[i] })));
 });
 
 test("a table can be empty", async () => {
-  expect(await readParquet(write(SCHEMA, []))).toEqual([]);
+  expect(await readParquet(await write(SCHEMA, []))).toEqual([]);
 });
 
 test("a group of rows ends after 8 MiB, and its size is the uncompressed one", async () => {
   const rows = Array.from({ length: 20 }, (_, n) => ({ n, text: "x".repeat(1 << 20) }));
-  const file = write({ n: "int32", text: "text" }, rows);
+  const file = await write({ n: "int32", text: "text" }, rows);
   const groups = parquetMetadata(Uint8Array.from(file).buffer).row_groups;
   expect(groups.map((group) => [group.num_rows, group.total_byte_size >> 20n])).toEqual([
     [8n, 8n],
@@ -65,8 +68,13 @@ test("a group of rows ends after 8 MiB, and its size is the uncompressed one", a
   expect(await readParquet(file)).toEqual(rows);
 });
 
-test("a time says that it is in UTC", () => {
-  const { schema } = parquetMetadata(Uint8Array.from(write({ time: "timestamp" }, [])).buffer);
+test("columns are compressed with zstd", async () => {
+  const [group] = parquetMetadata(Uint8Array.from(await write({ n: "int32" }, [{ n: 1 }])).buffer).row_groups;
+  expect(group!.columns[0]!.meta_data!.codec).toBe("ZSTD");
+});
+
+test("a time says that it is in UTC", async () => {
+  const { schema } = parquetMetadata(Uint8Array.from(await write({ time: "timestamp" }, [])).buffer);
   expect(schema[1]!.logical_type).toEqual({ type: "TIMESTAMP", unit: "MICROS", isAdjustedToUTC: true });
 });
 

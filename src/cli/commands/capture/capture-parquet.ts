@@ -63,8 +63,8 @@ export class ParquetOutput implements CaptureOutput {
     );
   }
 
-  end(): void {
-    this.#file.end();
+  end(): Promise<void> {
+    return this.#file.end();
   }
 
   #textOf(exchange: Exchange, message: DissectedMessage | undefined): Uint8Array | null {

@@ -60,7 +60,7 @@ export class WriteOutput implements CaptureOutput {
     this.#copy.end();
     this.#copy.noteUnread(notRead);
     if (this.#copy.connections > 0) {
-      this.#file.finish();
+      await this.#file.finish();
       return await this.#terminal.print(this.#contents());
     }
     this.#file.discard();

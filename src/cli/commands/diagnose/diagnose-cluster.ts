@@ -9,7 +9,7 @@ import { askDirectory, probeCluster } from "../../../troubleshoot/probe/index.ts
 import { ForcedStop, interruptible } from "../../io/interruptible.ts";
 import { createRecording } from "../../io/large-output.ts";
 import { limitHeap } from "../../io/limit-heap.ts";
-import { shellWord } from "../../io/shell-word.ts";
+import { pathArgument, shellWord } from "../../io/shell-word.ts";
 import type { Terminal } from "../../io/terminal.ts";
 import { usage } from "../arguments.ts";
 import type { BrokerFlags } from "../send/broker-flags.ts";
@@ -75,11 +75,11 @@ export async function askCluster(terminal: Terminal, flags: Flags, brokerFlags: 
     html === undefined
       ? undefined
       : reportHtml(report, [basename(write ?? "A live cluster")], rows, {
-          file: write && shellWord(basename(write)),
+          file: write && shellWord(pathArgument(basename(write))),
           advice: pageAdvice,
         });
   addRecords(report, values, flags.records === true);
-  file?.finish();
+  await file?.finish();
   const advice = adviseTap(report, [...address, ...brokerFlags]);
   await printReport(
     terminal,

@@ -17,7 +17,7 @@ export type ShownSegment = Extract<LogEvent, { kind: "begin" }>;
 export interface BatchOutput {
   /** @returns why some of its records couldn't be read */
   add(batch: SegmentBatch, bytes: Uint8Array): string | undefined;
-  end?(): void;
+  end?(): Promise<void> | void;
 }
 
 /** Writes the batches of each segment to another place than standard output, and reports its own errors. */

@@ -49,16 +49,27 @@ export function createExporter(terminal: Terminal, catalog: Catalog, folder: str
     usedNames.add(parquetName(name));
     const table = recordTable(folder, name, catalog, segment);
     let hasFailed = false;
-    const attempt = <Result>(write: () => Result): Result | undefined => {
-      try {
-        return hasFailed ? undefined : write();
-      } catch (error) {
-        if (!(error instanceof KwireError) || error.code !== "file") throw error;
-        hasFailed = true;
-        return fail(error, path);
-      }
+    const giveUp = (error: unknown): undefined => {
+      if (!(error instanceof KwireError) || error.code !== "file") throw error;
+      hasFailed = true;
+      return fail(error, path);
     };
-    return { add: (batch, bytes) => attempt(() => table.add(batch, bytes)), end: () => attempt(table.end) };
+    return {
+      add(batch, bytes) {
+        try {
+          return hasFailed ? undefined : table.add(batch, bytes);
+        } catch (error) {
+          return giveUp(error);
+        }
+      },
+      async end() {
+        try {
+          if (!hasFailed) await table.end();
+        } catch (error) {
+          giveUp(error);
+        }
+      },
+    };
   };
   const end = (): void => {
     if (failedCount > 0) terminal.warn(`${counted(failedCount, "table")} couldn't be written.`);

@@ -179,6 +179,7 @@ export class LogPrinter {
     for await (const events of source)
       for (const event of events)
         try {
+          if (event.kind === "end") await this.#output?.end?.();
           if (event.kind === "begin") this.#output = this.#outputFor(event);
           else this.#printEvent(event);
         } catch (error) {
@@ -208,7 +209,6 @@ export class LogPrinter {
     } else if (event.kind === "note") this.#note(path, event.note);
     else {
       const { totals } = event;
-      this.#output?.end?.();
       if (totals.hasDamagedBatch) this.#fail(path);
       this.#out.flush();
       const isEmpty = totals.batches === 0 && !this.#damaged.has(path);
