@@ -14,7 +14,7 @@ const BROKER = "capture examples/broker.pcap.gz";
 const GROUP = "capture test/traffic/dissect/data/kafkajs-group.pcap.gz";
 const TRANSACTIONS = "log examples/kafka-logs/java-txn-0/00000000000000000002.log";
 const OFFSETS = "log examples/kafka-logs/__consumer_offsets-0/00000000000000000000.log";
-const COMMITS = sample(["e8d0598", "ec49830", "24dddce6"], { fast: 2 });
+const COMMITS = sample(["e8d0598", "ec49830", "24dddce6", "de195669"], { fast: 2 });
 const { folder } = temporaryFiles();
 
 /** Lists the columns of a Parquet file, with their types. */
@@ -57,6 +57,9 @@ const PARQUET_FILES: [file: string, command: string][] = [
   ["24dddce6/exchanges/kafkajs-group.pcap.gz.parquet", GROUP],
   ["24dddce6/records/table-__consumer_offsets-0.00000000000000000000.log.parquet", OFFSETS],
   ["24dddce6/records/java-txn-0.00000000000000000002.log.parquet", TRANSACTIONS],
+  ["de195669/exchanges/kafkajs-group.pcap.gz.parquet", GROUP],
+  ["de195669/records/table-__consumer_offsets-0.00000000000000000000.log.parquet", OFFSETS],
+  ["de195669/records/java-txn-0.00000000000000000002.log.parquet", TRANSACTIONS],
 ];
 
 test.each(PARQUET_FILES.filter(isInSample))("today's table has the columns and values of %s", async (file, command) => {
