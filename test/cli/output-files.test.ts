@@ -174,7 +174,7 @@ test.each([`diagnose ${CAPTURE} --html PATH`, `capture ${CAPTURE} --write PATH`,
 
 test("printed commands don't turn a file's name into a flag", async () => {
   const folder = newFolder();
-  fs.cpSync("examples/orders.pcap.gz", `${folder}/-x.gz`);
+  fs.cpSync("site/src/troubleshoot/captures/idle-drop.pcap.gz", `${folder}/-x.gz`);
   fs.writeFileSync(`${folder}/-x.hex`, "00000004 77770000");
   await runInShell(`cd '${folder}';`, ["diagnose", "--html", "page", "--", "-x.gz"], ">text");
   for (const name of ["text", "page"]) {
