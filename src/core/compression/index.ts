@@ -12,3 +12,4 @@ export {
 export { damagedFileError, type InflateStream, inflateStream, ZSTD_START } from "./inflate-stream.ts";
 export { codecOf, loadCodecs, rawDeflate } from "./load.ts";
 export { readLz4Header } from "./lz4-header.ts";
+export { OutputLimitError } from "./output-limit.ts";

@@ -43,13 +43,13 @@ function read(bytes: Uint8Array, output: Output): void {
   if (STREAM_MAGIC.every((byte, i) => bytes[i] === byte))
     throw corrupt("snappy: expected Java's framing or a raw block, got the official stream format", 0);
   if (!isXerial(bytes, 0)) return readBlock(0, bytes.length);
-  if (bytes.length < HEADER_SIZE) throw corrupt("snappy: truncated header", bytes.length);
-  let at = HEADER_SIZE;
+  let at = 0;
   // Kafka ignores a rest that is too short for a block size.
   while (at + 4 <= bytes.length) {
     // If streams follow each other, each has its own header.
     if (isXerial(bytes, at)) {
       at += HEADER_SIZE;
+      if (at > bytes.length) throw corrupt("snappy: truncated header", bytes.length);
       continue;
     }
     const size = int32At(bytes, at);

@@ -5,7 +5,7 @@ import { chooseChunkSize, chooseInflateChunkSize, type InflateSync, nodeZlib, tr
 import { copyToNewMemory, corrupt, inflateInto, type Output } from "./output.ts";
 import { ZlibContext } from "./zlib-context.ts";
 import { readFrame } from "./zstd/frame.ts";
-import { MAGIC, MAX_BLOCK, readFrameHeader, type ZstdFrameHeader } from "./zstd/header.ts";
+import { MAGIC, MAX_BLOCK, readFrameHeader, TruncatedFrameError, type ZstdFrameHeader } from "./zstd/header.ts";
 import { inputOf, type ZstdInput } from "./zstd/input.ts";
 
 /** A guess of how many times longer than the input the output is. */
@@ -19,6 +19,8 @@ const LARGE_WINDOW = 2 ** 26;
 const FEW_BYTES = 2 ** 16;
 /** `ZSTD_c_compressionLevel` in zstd.h. */
 const LEVEL_PARAMETER = 100;
+/** @source zstd-jni, `ZstdInputStreamNoFinalizer`, which misses a truncated frame in the same buffer as a whole one */
+const TRUNCATED_TAIL = "Kafka may store this batch, and Java may read it, but librdkafka can't";
 const scratch = new Uint8Array(MAX_BLOCK);
 /** A context keeps the memory of its window. Levels up to 19 need at most this size. */
 const MAX_KEPT_WINDOW = 2 ** 23;
@@ -91,29 +93,31 @@ function read(bytes: Uint8Array, output: Output, zlib: InflateSync | undefined):
     input ??= inputOf(bytes);
     return readFrame(input, header, output);
   };
-  for (let at = 0, frame = 0; frame === 0 || at < bytes.length; frame++) {
+  /** Returns where the frame ends. */
+  const readAt = (at: number, frame: number): number => {
     const header = readFrameHeader(bytes, at);
     output.allow(header.contentSize ?? 0);
-    if (header.isSkippable) {
-      at = header.end;
-      continue;
-    }
+    if (header.isSkippable) return header.end;
     const isWorthIt = frame < MAX_CALLS && (header.window < LARGE_WINDOW || bytes.length - at > FEW_BYTES);
     const end = zlib && isWorthIt && output.left > 0 ? measureFrame(bytes, header).end : Infinity;
-    if (!zlib || end > bytes.length) {
-      at = readByOurs(header);
-      continue;
-    }
+    if (!zlib || end > bytes.length) return readByOurs(header);
     // With more input, zlib would also read the next frame, and report no error if only its first bytes are there.
     const oneFrame = bytes.subarray(at, end);
     const inflated = tryInflate(zlib, oneFrame, output.left, header.contentSize ?? oneFrame.length * USUAL_RATIO);
-    if (!inflated) {
-      // This is final. Our decoder only finds the place of the error and the output before it, which zlib doesn't return.
-      at = readByOurs(header);
-      throw corrupt("zstd: Node's zlib rejects the frame", at);
-    }
+    // This is final. Our decoder only finds the place of the error and the output before it, which zlib doesn't return.
+    if (!inflated) throw corrupt("zstd: Node's zlib rejects the frame", readByOurs(header));
     output.adopt(inflated.bytes);
-    at += inflated.read;
+    return at + inflated.read;
+  };
+  for (let at = 0, frame = 0; frame === 0 || at < bytes.length; frame++) {
+    try {
+      at = readAt(at, frame);
+    } catch (error) {
+      // Without its four bytes of magic, the rest may not be a frame.
+      if (!(error instanceof TruncatedFrameError) || frame === 0 || at + 4 > bytes.length) throw error;
+      const reason = `${error.reason}: the data ends inside frame ${frame + 1}`;
+      throw new WireError(reason, { code: "malformed", byteOffset: error.byteOffset, hint: TRUNCATED_TAIL });
+    }
   }
 }
 

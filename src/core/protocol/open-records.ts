@@ -3,13 +3,7 @@ import type { DecodeOptions } from "../codec/index.ts";
 import type { CompressionType } from "../compression/index.ts";
 import type { StructValue } from "../layout/index.ts";
 import type { PayloadSchemas } from "../payload/index.ts";
-import {
-  type Batches,
-  checkCompressedDeltas,
-  MAX_INFLATED_BYTES,
-  type RecordsOptions,
-  readBatches,
-} from "../records/index.ts";
+import { type Batches, checkCompressedDeltas, type RecordsOptions, readBatches } from "../records/index.ts";
 import { createNode, type Found, faultsIn, MAX_NODES, type Node } from "../trace/index.ts";
 import { openControlRecord } from "./embedded/control-records.ts";
 import { openLogRecord } from "./embedded/log-records.ts";
@@ -62,9 +56,9 @@ export function decodeRecords(
 export function recordsOpener(
   catalog: Catalog,
   missing: Set<CompressionType>,
-  { maxInflatedBytes = MAX_INFLATED_BYTES, maxNodes = MAX_NODES }: RecordLimits = {},
+  { maxInflatedBytes, maxNodes = MAX_NODES }: RecordLimits = {},
 ): NonNullable<DecodeOptions["openRecords"]> {
-  const left = { maxInflatedBytes, maxNodes };
+  const left = { maxInflatedBytes, usedInflatedBytes: 0, maxNodes };
   return ({ bytes, start, end, structs, budget }) => {
     const most = Math.min(left.maxNodes, Math.max(budget.left, 0));
     const isProduced = structs[0]?.acks !== undefined;
@@ -76,7 +70,7 @@ export function recordsOpener(
       { ...left, maxNodes: most, isProduced },
       topicOf(structs),
     );
-    left.maxInflatedBytes -= batches.inflatedBytes;
+    left.usedInflatedBytes += batches.inflatedBytes;
     left.maxNodes -= most - batches.nodesLeft;
     budget.left -= most - batches.nodesLeft;
     for (const type of batches.missing) missing.add(type);

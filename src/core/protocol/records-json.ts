@@ -5,7 +5,6 @@ import {
   encodeBatch,
   encodeMessageSet,
   LOG_OVERHEAD,
-  MAX_INFLATED_BYTES,
   type NewBatch,
   type NewMessageSet,
   type RecordBatch,
@@ -48,11 +47,8 @@ const MESSAGE_FIELDS: readonly FieldName[] = ["baseOffset", "magic", "compressio
  * `raw`. `valid` (false if the CRC is wrong), `error` and a record's `control` are only information and are never encoded.
  * @param limits for everything that is written and read together
  */
-export function recordsAsJson({
-  maxInflatedBytes = MAX_INFLATED_BYTES,
-  maxNodes = MAX_NODES,
-}: RecordLimits = {}): RecordsAsJson {
-  const left = { maxInflatedBytes, maxNodes };
+export function recordsAsJson({ maxInflatedBytes, maxNodes = MAX_NODES }: RecordLimits = {}): RecordsAsJson {
+  const left = { maxInflatedBytes, usedInflatedBytes: 0, maxNodes };
   const toJson = (batch: Uint8Array): JsonObject => batchToJson(batch, left);
   return {
     write: (records) => [...splitBatches(records)].map(toJson),
@@ -73,9 +69,9 @@ export function* splitBatches(records: Uint8Array): Iterable<Uint8Array> {
   }
 }
 
-function batchToJson(bytes: Uint8Array, left: Required<RecordLimits>): JsonObject {
+function batchToJson(bytes: Uint8Array, left: RecordLimits & { usedInflatedBytes: number }): JsonObject {
   const { batches, error, inflatedBytes, nodesLeft } = readBatches(bytes, 0, bytes.length, left);
-  left.maxInflatedBytes! -= inflatedBytes;
+  left.usedInflatedBytes += inflatedBytes;
   left.maxNodes = nodesLeft;
   const [batch] = batches;
   const json: JsonObject = {};

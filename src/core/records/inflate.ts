@@ -1,4 +1,4 @@
-import { type CompressionType, codecOf } from "../compression/index.ts";
+import { type CompressionType, codecOf, OutputLimitError } from "../compression/index.ts";
 import { WireError } from "../error/index.ts";
 import { joinPath, type Node, note, notesOf, Tracer } from "../trace/index.ts";
 import { Reader } from "../wire/index.ts";
@@ -35,8 +35,8 @@ export function inflateLeaf(
   } = codec.inflate(compressed, { maxBytes: context.inflatedBytes, magic });
   context.inflatedBytes -= bytes.length;
   if (wrongChecksum) note(leaf, { code: "wrong-lz4-checksum", ...wrongChecksum });
-  const locate = ({ code, reason, byteOffset = compressed.length }: WireError): WireError =>
-    new WireError(reason, { code, path, byteOffset: start + byteOffset });
+  const locate = ({ code, reason, byteOffset = compressed.length }: WireError, remark?: string): WireError =>
+    new WireError(remark ? `${reason}. ${remark}` : reason, { code, path, byteOffset: start + byteOffset });
   if (flaw) note(leaf, { code: "error", error: locate(flaw) });
   const tracer = new Tracer(context.budget);
   const root = tracer.open(INFLATED[compression], 0);
@@ -45,7 +45,11 @@ export function inflateLeaf(
   tracer.close(bytes.length);
   notesOf(leaf).inner = { bytes, root };
   if (fault) {
-    const located = locate(fault);
+    // The codec only knows the rest of the limit. Its hint says what Kafka does if no record is missing.
+    const located =
+      fault instanceof OutputLimitError
+        ? locate(new OutputLimitError(context.maxInflatedBytes))
+        : locate(fault, error || bytes.length === 0 ? undefined : fault.hint);
     notesOf(leaf).error = located;
     return located;
   }

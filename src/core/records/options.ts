@@ -31,6 +31,8 @@ export interface RecordsOptions {
   isProduced?: boolean | undefined;
   /** Maximum decompressed size of all batches together: 64 MiB by default. */
   maxInflatedBytes?: number | undefined;
+  /** @internal The part of `maxInflatedBytes` that earlier calls have used. */
+  usedInflatedBytes?: number;
   /** Maximum number of nodes for all batches together: 2,000,000 by default. The rest isn't decoded. */
   maxNodes?: number | undefined;
 }
@@ -42,6 +44,7 @@ export const MAX_INFLATED_BYTES: number = 64 << 20;
 export class RecordsContext {
   readonly options: RecordsOptions;
   readonly budget: NodeBudget;
+  readonly maxInflatedBytes: number;
   inflatedBytes: number;
   /** Compression types in the data that aren't loaded. */
   readonly missing: Set<CompressionType> = new Set<CompressionType>();
@@ -53,6 +56,7 @@ export class RecordsContext {
     this.explainCrc = explainCrc;
     this.options = options;
     this.budget = { left: options.maxNodes ?? MAX_NODES };
-    this.inflatedBytes = options.maxInflatedBytes ?? MAX_INFLATED_BYTES;
+    this.maxInflatedBytes = options.maxInflatedBytes ?? MAX_INFLATED_BYTES;
+    this.inflatedBytes = this.maxInflatedBytes - (options.usedInflatedBytes ?? 0);
   }
 }

@@ -1,7 +1,7 @@
 import { hex32 } from "../../wire/index.ts";
 import { corrupt, type Output } from "../output.ts";
 import type { FrameState } from "./frame-state.ts";
-import { MAX_BLOCK, type ZstdFrameHeader } from "./header.ts";
+import { MAX_BLOCK, TruncatedFrameError, type ZstdFrameHeader } from "./header.ts";
 import { newHuffmanTable } from "./huffman.ts";
 import type { ZstdInput } from "./input.ts";
 import { readLiterals } from "./literals.ts";
@@ -65,5 +65,5 @@ export function readBlock(state: FrameState, start: number, type: number, size: 
 }
 
 function expectBytes({ end }: ZstdInput, at: number, count: number): void {
-  if (at + count > end) throw corrupt(`zstd: expected ${count} bytes, got ${end - at}`, at);
+  if (at + count > end) throw new TruncatedFrameError(count, end - at, at);
 }

@@ -34,7 +34,7 @@ export function readFrameHeader(bytes: Uint8Array, start: number): ZstdFrameHead
   const magic = littleEndian(bytes, start, 4);
   if (magic >>> 4 === SKIPPABLE_MAGIC) {
     const end = start + 8 + littleEndian(bytes, start + 4, 4);
-    if (end > bytes.length) throw truncated(end - start, bytes.length - start, start);
+    if (end > bytes.length) throw new TruncatedFrameError(end - start, bytes.length - start, start);
     return { end, isSkippable: true, window: 0, contentSize: undefined, hasChecksum: false };
   }
   if (magic !== MAGIC)
@@ -59,12 +59,16 @@ export function readFrameHeader(bytes: Uint8Array, start: number): ZstdFrameHead
   return { end: sizeAt + sizeWidth, isSkippable: false, window, contentSize, hasChecksum: (flags & 0x04) !== 0 };
 }
 
-function truncated(expected: number, left: number, at: number): WireError {
-  return corrupt(`zstd: expected ${expected} bytes, got ${left}`, at);
+/** The error for data that ends inside a frame. */
+export class TruncatedFrameError extends WireError {
+  constructor(expected: number, left: number, byteOffset: number) {
+    super(`zstd: expected ${expected} bytes, got ${left}`, { code: "malformed", byteOffset });
+  }
 }
 
 function littleEndian(bytes: Uint8Array, at: number, width: number): number {
-  if (at + width > bytes.length) throw truncated(width, Math.max(bytes.length - at, 0), Math.min(at, bytes.length));
+  if (at + width > bytes.length)
+    throw new TruncatedFrameError(width, Math.max(bytes.length - at, 0), Math.min(at, bytes.length));
   let value = 0;
   for (let i = 0, weight = 1; i < width; i++, weight *= 256) value += bytes[at + i]! * weight;
   return value;
