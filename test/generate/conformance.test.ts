@@ -57,12 +57,13 @@ function writtenHex({ type, schema, apiKey, version, body, stored }: Vector): st
 }
 
 describe("codecs that were generated", () => {
-  test("count strings for maxElements, but not numbers", () => {
-    // The state filter "a" and two producer IDs, then the same with two state filters.
-    const decodeFilters = (states: string) =>
-      codecOf("ListTransactionsRequest", 0).decode(fromHex(`${states}03${"00".repeat(16)}00`)!, { maxElements: 1 });
-    expect(decodeFilters("020261")).toEqual({ stateFilters: ["a"], producerIdFilters: [0n, 0n] });
-    expect(() => decodeFilters("0302610261")).toThrow(expect.objectContaining({ code: "limit" }));
+  test.each([
+    ["a string as one element, and four numbers as one", "ListTransactionsRequest", 0, `02026105${"00".repeat(33)}`, 2],
+    ["a struct with bytes as two elements", "SyncGroupRequest", 4, "010000000001000301010001010000", 4],
+  ])("count %s", (_, name, version, body, count) => {
+    const decode = (maxElements: number) => () => codecOf(name, version).decode(fromHex(body)!, { maxElements });
+    expect(decode(count)).not.toThrow();
+    expect(decode(count - 1)).toThrow(expect.objectContaining({ code: "limit" }));
   });
 
   test("are there for every version that the release has", () => {

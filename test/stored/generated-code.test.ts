@@ -66,6 +66,13 @@ describe.each(sample(GENERATING_COMMITS, { fast: 2 }))("the code of %s", async (
     expect(() => codec.decode(bytes, { maxElements: 2_000_001 })).not.toThrow();
   });
 
+  test("counts four numbers as one element", () => {
+    const bytes = fromHex(removeSpaces(`0003 00000001 0000 00000008 ${"00000001".repeat(8)} ffffffff`))!;
+    const decode = (maxElements: number) => () => codecs.consumerProtocolAssignmentV3.decode(bytes, { maxElements });
+    expect(decode(3)).not.toThrow();
+    expect(decode(2)).toThrow(expect.objectContaining({ code: "limit" }));
+  });
+
   test("throws errors with a code, and with the path of a wrong value", () => {
     const codec = codecs.metadataResponseV12;
     const truncated = fromHex(removeSpaces("00000000 02 00000001 06 636166c3a9 0000"))!;

@@ -5,6 +5,7 @@
  */
 
 export { defaultStruct, zeroValue } from "./default-value.ts";
+export { weighElement } from "./element-weight.ts";
 export { findFields } from "./find-fields.ts";
 export { FIXED_SIZES, isNumberType } from "./fixed-sizes.ts";
 export type {

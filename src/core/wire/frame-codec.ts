@@ -1,7 +1,7 @@
 import { leftoverError, WireError } from "../error/index.ts";
 import { absentFieldError } from "./absent-field.ts";
 import { checkBytes } from "./check-range.ts";
-import { type ElementLimit, MAX_ELEMENTS } from "./element-limit.ts";
+import { type ElementLimit, MAX_ELEMENTS, TAG_WEIGHT } from "./element-limit.ts";
 import type { EncodedBytes } from "./encoded-bytes.ts";
 import type { FastReader } from "./fast-reader.ts";
 import { FastWriter } from "./fast-writer.ts";
@@ -85,7 +85,8 @@ export function makeFrameCodec<Body>(codec: MessageCodec<Body>, facts: ApiFacts)
         throw new WireError(reason, { code: "malformed", byteOffset: 0, message: codec.subject });
       }
       const header = head.decodeAt(bytes, 4, length, options);
-      const maxElements = (options?.maxElements ?? MAX_ELEMENTS) - (header.value.unknownTaggedFields?.length ?? 0);
+      const tagCount = header.value.unknownTaggedFields?.length ?? 0;
+      const maxElements = (options?.maxElements ?? MAX_ELEMENTS) - tagCount * TAG_WEIGHT;
       const body = codec.decodeAt(bytes, header.end, length, { maxElements });
       if (body.end < length) throw leftoverError(length - body.end, body.end, codec.subject);
       return { header: header.value, body: body.value };

@@ -12,7 +12,7 @@ export { crc32 } from "./crc32.ts";
 export { crc32c, crc32cFrom, getCrcMemory, slicedCrc32c } from "./crc32c.ts";
 export { CRC_CHUNK } from "./crc32c-fold.ts";
 export { type ByteEdit, editedBytes } from "./edited-bytes.ts";
-export { type ElementLimit, elementLimitError, NO_ELEMENT_LIMIT } from "./element-limit.ts";
+export { type ElementLimit, elementLimitError, NO_ELEMENT_LIMIT, TAG_WEIGHT } from "./element-limit.ts";
 export type { EncodedBytes } from "./encoded-bytes.ts";
 export { FastReader } from "./fast-reader.ts";
 export { readNewText, readText } from "./fast-text.ts";

@@ -116,14 +116,20 @@ function reading<T>(
     });
   };
 
+  // If this throws, nothing holds the value any more, so `refused` can use its memory.
+  const readChecked = (reader: FastReader): T => {
+    const value = read(reader);
+    reader.end();
+    return value;
+  };
+
   return {
     decodeAt(bytes, start, end, options) {
       checkRange(bytes, start, end);
       const maxElements = options?.maxElements ?? MAX_ELEMENTS;
       const reader = new FastReader(bytes, start, end, maxElements);
       try {
-        const value = read(reader);
-        return { value, end: reader.end() - bytes.byteOffset };
+        return { value: readChecked(reader), end: reader.position - bytes.byteOffset };
       } catch (error) {
         return refused(error, reader, bytes, start, end, maxElements);
       }
@@ -133,10 +139,9 @@ function reading<T>(
       checkBytes(bytes);
       const maxElements = options?.maxElements ?? MAX_ELEMENTS;
       const reader = new FastReader(bytes, 0, bytes.length, maxElements);
-      let value: T;
       try {
-        value = read(reader);
-        if (reader.end() === reader.limit) return value;
+        const value = readChecked(reader);
+        if (reader.position === reader.limit) return value;
       } catch (error) {
         const result = refused(error, reader, bytes, 0, bytes.length, maxElements);
         if (result.end === bytes.length) return result.value;

@@ -67,9 +67,13 @@ export function makePrefixedCodec<T>(
       const body = bodyOf(at);
       if (!body) throw new WireError(`unknown version ${said}`, { code: "unknown-version", byteOffset: start });
       const read = body.decodeAt(bytes, isInside ? start : reader.position, end, options);
-      const value = at === version ? read.value : own.decode(own.encode(read.value as Input<T>), options);
+      if (at !== version) {
+        // The bytes replace the first value, so that the heap never holds both values.
+        read.value = own.encode(read.value as Input<T>) as T;
+        read.value = own.decode(read.value as Uint8Array, options);
+      }
       // Later versions add their fields at the end.
-      return { value, end: at === said ? read.end : end };
+      return { value: read.value, end: at === said ? read.end : end };
     } catch (error) {
       throw error instanceof WireError ? error.at({ message: subject }) : error;
     }

@@ -9,6 +9,7 @@ import {
   message,
   type RequestFrame,
   requests,
+  responses,
 } from "../../../src/core/messages/index.ts";
 import { fromHex } from "../../../src/core/wire/index.ts";
 
@@ -69,6 +70,17 @@ test("2,000,000 elements fit by default, and Infinity allows more", () => {
   expect(metadata.decodeFrame(writeTopics(2_000_001), { maxElements: Infinity }).body.topics?.length).toBe(2_000_001);
 });
 
+test("Metadata for 200,000 partitions with five replicas fits by default", () => {
+  const replicas = `06 ${"00000001".repeat(5)}`;
+  const partition = hex(`0000 00000000 00000001 00000000 ${replicas.repeat(3)} 00`);
+  const bytes = Buffer.concat([
+    hex(`00000000 01 00 00000001 02 0000 0274 ${"00".repeat(16)} 00 c19a0c`),
+    Buffer.alloc(200_000 * partition.length, partition),
+    hex("80000000 00 00"),
+  ]);
+  expect(responses.Metadata(12).decode(bytes).topics[0]!.partitions.length).toBe(200_000);
+});
+
 test("NaN doesn't remove the limit", () => {
   expect(() => metadata.decodeFrame(writeTopics(1), { maxElements: Number.NaN })).toThrow(LIMIT_ERROR);
 });
@@ -82,14 +94,18 @@ describe.each([
   ["without eval", compileWithoutEval],
 ])("%s", (_, makeCodec) => {
   test.each([
-    ["nested arrays add up", "OffsetDeleteRequest", 0, `0000 00000002 ${"0000 00000001 00000000".repeat(2)}`, 4],
-    ["a null array gives nothing back", "DescribeConfigsRequest", 4, "03 02 01 00 00 02 01 03 01 01 00 00 00 00", 4],
+    ["nested arrays add up", "OffsetDeleteRequest", 0, `0000 00000002 ${"0000 00000001 00000000".repeat(2)}`, 6],
+    ["a null array gives nothing back", "DescribeConfigsRequest", 4, "03 02 01 00 00 02 01 03 01 01 00 00 00 00", 6],
     ["a long compact array counts", "DeleteGroupsRequest", 2, `c901 ${"01".repeat(200)} 00`, 200],
-    ["unknown tagged fields count", "MetadataRequest", 9, "02 01 01 0700 00 00 00 02 0700 0800", 4],
-    ["int8 doesn't count", "ListConfigResourcesRequest", 1, "04 010203 01 0700", 1],
-    ["int32 doesn't count", "OffsetFetchRequest", 1, `0000 00000001 0000 00000005 ${"00000001".repeat(5)}`, 1],
-    ["compact int32 doesn't count", "OffsetFetchRequest", 6, `01 02 01 06 ${"00000001".repeat(5)} 00 00`, 1],
-    ["int64 doesn't count", "ListTransactionsRequest", 0, `02 01 03 ${"00".repeat(16)} 00`, 1],
+    ["unknown tagged fields count twice", "MetadataRequest", 9, "02 01 01 0700 00 00 00 02 0700 0800", 7],
+    ["a struct with bytes counts twice", "SyncGroupRequest", 4, "01 00000000 01 00 03 010100 010100 00", 4],
+    ["four int8 count as one", "ListConfigResourcesRequest", 1, `09 ${"01".repeat(8)} 00`, 2],
+    ["so do those of a long list", "ListConfigResourcesRequest", 1, `c901 ${"01".repeat(200)} 00`, 50],
+    ["three numbers don't count", "ListTransactionsRequest", 0, `02 01 04 ${"00".repeat(24)} 00`, 1],
+    ["four int32 count as one", "OffsetFetchRequest", 1, `0000 00000001 0000 00000005 ${"00000001".repeat(5)}`, 3],
+    ["so do compact ones", "OffsetFetchRequest", 6, `01 02 01 09 ${"00000001".repeat(8)} 00 00`, 4],
+    ["four int64 count as one", "ListTransactionsRequest", 0, `02 01 05 ${"00".repeat(32)} 00`, 2],
+    ["each UUID counts", "BrokerHeartbeatRequest", 1, `${"00".repeat(22)} 01 00 21 03 ${"00".repeat(32)}`, 2],
   ])("%s", (_, name, version, body, count) => {
     const codec = makeCodec(name, version);
     expect(() => codec.decode(hex(body), { maxElements: count })).not.toThrow();

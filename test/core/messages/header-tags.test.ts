@@ -41,7 +41,7 @@ test.each([
 test("the tags of header and body share one limit", () => {
   const frame = hex("00000012 00000007 02 0500 0600 00000000 0000 01 0700");
   const decode = (maxElements: number) => () => responses.Heartbeat(4).decodeFrame(frame, { maxElements });
-  expect(decode(3)).not.toThrow();
-  expect(decode(2)).toThrow(expect.objectContaining({ code: "limit", subject: "HeartbeatResponse v4" }));
-  expect(decode(1)).toThrow(expect.objectContaining({ code: "limit", subject: "ResponseHeader v1" }));
+  expect(decode(6)).not.toThrow();
+  expect(decode(5)).toThrow(expect.objectContaining({ code: "limit", subject: "HeartbeatResponse v4" }));
+  expect(decode(3)).toThrow(expect.objectContaining({ code: "limit", subject: "ResponseHeader v1" }));
 });

@@ -4,6 +4,7 @@ import {
   isNumberType,
   type StructLayout,
   type TypeLayout,
+  weighElement,
 } from "../../layout/index.ts";
 import { withNumbers } from "./numbers.ts";
 import {
@@ -176,8 +177,9 @@ class ReaderEmitter {
     const { length, nullable, element } = type;
     if (element.kind === "int32") return `r.${int32ListMethod(type)}()`;
     const { types } = this.#options;
-    const hasNumbers = isNumberType(element) ? ", true" : "";
-    const count = `r.${length === "uvarint" ? "compactCount" : "count"}(${smallestSize(element)}, ${nullable}${hasNumbers})`;
+    const weight = weighElement(element);
+    const counting = isNumberType(element) ? ", true" : weight > 1 ? `, false, ${weight}` : "";
+    const count = `r.${length === "uvarint" ? "compactCount" : "count"}(${smallestSize(element)}, ${nullable}${counting})`;
     const listType = types ? types.type({ ...type, nullable: false }) : "";
     const loop = [
       // Don't allocate a million elements before their bytes are read.
