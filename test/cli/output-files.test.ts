@@ -182,6 +182,7 @@ test("printed commands don't turn a file's name into a flag", async () => {
     expect(read(`${folder}/${name}`)).not.toMatch(/kwire \w+ -x/);
   }
   expect(await runInShell(`cd '${folder}';`, ["decode", "--", "-x.hex"])).toContain("kwire explain ./-x.hex");
+  expect(await runInShell(`cd '${folder}';`, ["log", "--", "-x.gz"])).toContain("kwire capture ./-x.gz");
 });
 
 test("a test that fails before its first check leaves no earlier verdict", async () => {

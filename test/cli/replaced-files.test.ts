@@ -12,7 +12,7 @@ const OTHER_ID = 54_321;
 const IMPORTS = `
   import * as fs from "node:fs";
   import { LargeOutput } from "./src/cli/io/large-output.ts";
-  import { CHECKED, writeOutput } from "./src/cli/io/output-file.ts";
+  import { CHECKED, RECORDING, writeOutput } from "./src/cli/io/output-file.ts";
   const path = process.argv[1];`;
 
 const { folder: root } = temporaryFiles();
@@ -74,6 +74,15 @@ test.runIf(isRoot)("a file keeps its owner if another user replaces it", () => {
   fs.chmodSync(dirname(path), 0o777);
   const { stderr } = runScript(`process.setuid(${OTHER_ID}); writeOutput(path, CHECKED, "new");`, path);
   expect([stderr, read(path), fs.statSync(path).uid, listNeighbors(path)]).toEqual(["", "new", 0, ["file"]]);
+});
+
+test.runIf(isRoot)("a recording in place of another user's empty file is private", () => {
+  const path = createFile(0o666, "");
+  fs.chmodSync(root, 0o755);
+  fs.chmodSync(dirname(path), 0o777);
+  const { stderr } = runScript(`process.setuid(${OTHER_ID}); writeOutput(path, RECORDING, "new");`, path);
+  const { uid, mode } = fs.statSync(path);
+  expect([stderr, read(path), uid, mode & 0o777, listNeighbors(path)]).toEqual(["", "new", OTHER_ID, 0o600, ["file"]]);
 });
 
 test("a private file keeps the reader in its ACL", ({ skip }) => {

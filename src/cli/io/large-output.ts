@@ -66,7 +66,7 @@ export class LargeOutput {
     this.#storedBytes = this.size;
   }
 
-  /** Moves the last piece first, and frees its space. So the disk never has the whole output twice. */
+  /** Moves the last piece first, and frees its space. So a disk with sparse files never has the whole output twice. */
   #moveTo(draft: number): void {
     writeAt(draft, Buffer.concat(this.#pending), this.#storedBytes);
     const buffer = Buffer.allocUnsafe(Math.min(BUFFER_BYTES, this.#storedBytes));

@@ -1,4 +1,4 @@
-// Puts a finished draft in place. A file that it replaces keeps its owner, group, ACL and other names.
+// Puts a finished draft in place. A file that it replaces keeps its owner, group and other names, and a private one its ACL.
 import * as fs from "node:fs";
 import { openFile } from "../../live/folders/index.ts";
 import { readCopies } from "./read-bounded.ts";
@@ -13,7 +13,9 @@ const OTHERS_READ = 0o004;
  */
 export function renameDraft(draft: string, target: string, mode: number | undefined): boolean {
   const earlier = fs.statSync(target, { throwIfNoEntry: false });
-  if (!earlier) {
+  // Only root can make another user's file private. A private draft takes its place.
+  const user = process.geteuid?.() ?? 0;
+  if (!earlier || (mode !== undefined && user !== 0 && user !== earlier.uid)) {
     fs.renameSync(draft, target);
     return true;
   }

@@ -1,4 +1,4 @@
-import type { WireError } from "../error/index.ts";
+import { WireError } from "../error/index.ts";
 
 /**
  * The compression types in a batch's attributes, by ID.
@@ -58,4 +58,11 @@ export interface CompressionCodec {
 export function completeCodec(codec: Omit<CompressionCodec, "deflate">): CompressionCodec {
   // A Buffer's own `slice` doesn't copy.
   return { ...codec, deflate: (bytes, level) => Uint8Array.prototype.slice.call(codec.deflateTransient(bytes, level)) };
+}
+
+/** The error for decompressed data that exceeds its limit. */
+export class OutputLimitError extends WireError {
+  constructor(maxBytes: number) {
+    super(`the decompressed data exceeds the limit of ${maxBytes} bytes`, { code: "limit" });
+  }
 }

@@ -8,8 +8,8 @@ export {
   type Inflated,
   type InflateOptions,
   type KeepOutput,
+  OutputLimitError,
 } from "./codec.ts";
 export { damagedFileError, type InflateStream, inflateStream, ZSTD_START } from "./inflate-stream.ts";
 export { codecOf, loadCodecs, rawDeflate } from "./load.ts";
 export { readLz4Header } from "./lz4-header.ts";
-export { OutputLimitError } from "./output-limit.ts";

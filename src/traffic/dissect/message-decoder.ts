@@ -8,6 +8,7 @@ import {
   type StructValue,
   structOf,
 } from "../../core/layout/index.ts";
+import { NO_ELEMENT_LIMIT } from "../../core/wire/index.ts";
 import { Cursor } from "./cursor.ts";
 import { namesTopicIds } from "./entries.ts";
 import { bodyVersionOf, type CapturedMessage, type DissectedMessage, sizeOnWire } from "./message.ts";
@@ -136,5 +137,6 @@ function canHaveRecords(struct: StructLayout): boolean {
 function valueIn({ bytes, bodyStart }: CapturedMessage, readers: Readers, isComplete: boolean): StructValue {
   if (!isComplete) return decode(readers.layout, bytes, { start: bodyStart, trace: false }).value;
   readers.decodeAt ??= compileDecoder(readers.layout);
-  return readers.decodeAt(bytes, bodyStart, bytes.length).value;
+  // The skim has already limited the elements.
+  return readers.decodeAt(bytes, bodyStart, bytes.length, NO_ELEMENT_LIMIT).value;
 }

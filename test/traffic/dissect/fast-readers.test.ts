@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { OutputBuffer } from "../../../src/cli/io/output-buffer.ts";
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { decode } from "../../../src/core/codec/index.ts";
 import { presentFields, type TypeLayout } from "../../../src/core/layout/index.ts";
+import { responses } from "../../../src/core/messages/index.ts";
 import { type CapturedMessage, JsonWriter } from "../../../src/traffic/dissect/index.ts";
 import { MessageDecoder } from "../../../src/traffic/dissect/message-decoder.ts";
 import { catalogOf, readVectors } from "../../core/vectors/vectors.ts";
@@ -70,3 +72,25 @@ test("the skimmer and the JSON writer agree with the reference decoder on Kafka'
   expect(differences.slice(0, 3), `seed ${SEED}`).toEqual([]);
   expect(verdicts.size).toBe(2);
 }, 180_000);
+
+test("a message within the dissector's limit is decoded, although the library would weigh it as too large", () => {
+  const count = 1_100_000;
+  // Metadata v0: no broker, and one topic without a name. Each partition has 18 bytes of zeros.
+  const bytes = Buffer.alloc(16 + 18 * count);
+  bytes.writeInt32BE(1, 4);
+  bytes.writeInt32BE(count, 12);
+  const catalog = defaultCatalog();
+  expect(() => responses.Metadata(0).decode(bytes)).toThrow("array elements");
+  const request = { apiKey: 3, apiVersion: 0, correlationId: 1 };
+  const frame = {
+    kind: "response",
+    direction: "response",
+    bytes,
+    bodyStart: 0,
+    headerVersion: 0,
+    apiVersion: 0,
+    request,
+  };
+  const message = new MessageDecoder(catalog).decode(frame as unknown as CapturedMessage);
+  expect(message).toMatchObject({ isComplete: true, isTooLarge: false });
+});
