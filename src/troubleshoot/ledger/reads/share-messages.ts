@@ -13,6 +13,7 @@ import { startOf, timeOf } from "../measures/occurrences.ts";
 import type { OffsetSpan } from "./fetched-records.ts";
 import type { Acknowledgement, Acquisition } from "./shared-records.ts";
 
+/** The body of a response, in any version. */
 export type ShareFetchResponse = NonNullable<Bodies<"ShareFetch">["response"]>;
 type AcquiredPartition = ShareFetchResponse["responses"][number]["partitions"][number];
 
