@@ -6,7 +6,8 @@ const MIB = 1 << 20;
 const bytes = randomBytes(4 * MIB + 1000);
 
 test.each([0, 999, bytes.length])("the chunks from byte %i on are the rest of the file", async (start) => {
-  const chunks = await Array.fromAsync(searchChunks(new Blob([bytes]), start, () => {}));
+  const chunks: Uint8Array[] = [];
+  for await (const chunk of searchChunks(new Blob([bytes]), start, () => {})) chunks.push(chunk);
   expect(Buffer.concat(chunks).equals(bytes.subarray(start))).toBe(true);
   expect(chunks.filter(({ length }) => length > MIB / 4)).toEqual([]);
 });

@@ -36,6 +36,7 @@ export type CommandName =
   | "describeGroup"
   | "listMembers"
   | "moveOffset"
+  | "describeShareGroup"
   | "startShareGroupEarly"
   | "rewindShareGroup"
   | "listProducers"
@@ -82,6 +83,7 @@ export const COMMANDS: Readonly<Record<CommandName, readonly [tool: string, args
     "kafka-consumer-groups.sh",
     "--reset-offsets --group {group} --topic {topic}:{partition} --to-offset {offset} --execute",
   ],
+  describeShareGroup: ["kafka-share-groups.sh", "--describe --group {group}"],
   startShareGroupEarly: [
     "kafka-configs.sh",
     "--alter --add-config share.auto.offset.reset=earliest --entity-type groups --entity-name {group}",
