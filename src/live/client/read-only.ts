@@ -55,7 +55,7 @@ const EFFECTS: Readonly<Partial<Record<ApiName, Effect>>> = {
   FindCoordinator: () => "can create an internal topic",
   // Kafka only asks the share coordinator about partitions that the request names, or that the group already has.
   DescribeShareGroupOffsets: ({ groups }) =>
-    (groups as StructValue[]).every(({ topics }) => topics === null)
+    (groups as StructValue[] | undefined)?.every(({ topics }) => topics === null)
       ? undefined
       : "can create an internal topic, unless each group's topics are null",
   ReadShareGroupState: () => "can store a leader epoch",
