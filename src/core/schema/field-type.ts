@@ -25,7 +25,7 @@ export type FieldType =
   | { kind: "struct"; name: string }
   | { kind: "array"; element: Exclude<FieldType, { kind: "array" }> };
 
-const primitives = new Set<string>(PRIMITIVE_TYPES);
+const primitives = /* @__PURE__ */ new Set<string>(PRIMITIVE_TYPES);
 
 /**
  * Parses `int32`, `TopicData` or `[]TopicData`. Returns undefined if the text isn't a type.
