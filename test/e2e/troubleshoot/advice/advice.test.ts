@@ -203,7 +203,9 @@ describe("commands", () => {
       await beginTransaction(cluster, own, own, 12);
       return line.replace(/(?<=--topic )\S+/, own);
     }
-    if (topic) await createTopic(topic);
+    // The topic of the groups has tombstones, so it can't be read as numbers.
+    if (topic === "__consumer_offsets") await commit("first");
+    else if (topic) await createTopic(topic);
     if (words[0] === "kafka-share-groups.sh") return line.replace(/(?<=--group )\S+/, await createShareGroup());
     if (argument("--group")) await commit(argument("--group")!);
     return line;
