@@ -26,7 +26,7 @@ test("after the launch, the README's first screen has the site and a command for
   const readme = toPublishedReadme(readText("README.md"), published);
   const firstScreen = readme.split("\n![")[0]!;
   expect(firstScreen).toContain("[Open the site](https://example.org/kwire/)");
-  expect(firstScreen.match(/(?<=`npx kafka-wire )\w+/g)).toEqual(["show", "explain", "test", "tap"]);
+  expect(firstScreen.match(/(?<=`npx kafka-wire )\w+/g)).toEqual(["show", "explain", "test", "diagnose"]);
   expect(firstScreen).toContain("`npm install -g kafka-wire`");
   expect(firstScreen).toContain("With npx, type `npx kafka-wire` wherever you see `kwire`.");
   expect(readme).toContain("The package is called `kafka-wire`. The npm package `kwire` is a different project.");

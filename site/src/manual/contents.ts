@@ -66,7 +66,7 @@ export const GROUPS: readonly Group[] = [
       listPage("clients-reference", "Client checks", "Results, random faults with `--explore`, and limits."),
       listPage("adapters-reference", "The adapter contract", "What a client's adapter reads and prints."),
       listPage("cases", "Case files", "Describe faults for a client in a few lines."),
-      listPage("ci", "Checks in CI", "Baselines and known failures, for all three kinds of test."),
+      listPage("ci", "Checks in CI", "Baselines and known failures, for each kind of test."),
     ],
   },
   {

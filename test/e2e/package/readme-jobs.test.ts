@@ -13,7 +13,7 @@ const ANSWERS: Record<string, RegExp> = {
   show: /VoteRequest message v2/,
   explain: /The size is wrong: expected 10, got 11/,
   test: /^127\.0\.0\.1:\d+ wasn't checked completely\.$.*^\d+ checks passed, \d+ skipped/ms,
-  tap: /127\.0\.0\.1:19092/,
+  diagnose: /Group `dispatch` rebalanced 14 times/,
 };
 
 const readme = readFileSync(join(ROOT, "README.md"), "utf8");
@@ -28,7 +28,7 @@ test.each([...jobs])("%s gives its answer", async (command, name) => {
   const cwd = command.startsWith("npx") ? project : ROOT;
   const script = `${command.replace("localhost:9092", broker.to)} 2>&1`;
   const shell = spawn("sh", ["-c", script], { cwd, env: createUserEnvironment(), detached: true });
-  // The tap runs until it's stopped, and npx passes no signal on.
+  // npx passes no signal on.
   onTestFinished(() => void (shell.exitCode === null && process.kill(-shell.pid!, "SIGKILL")));
   let output = "";
   for await (const chunk of shell.stdout) {
