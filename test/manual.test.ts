@@ -104,10 +104,10 @@ posixTest("the first command works in a shell", () => {
 
 test("kwire test broker really names a failure, and prints its details", async () => {
   using broker = await startExample("mock-broker", (source) => source.replace("producerId !== -1n", "false"));
-  const [, named, details] = blocks("text", read("docs/broker-checks.md"));
+  const [details] = blocks("text", read("docs/broker-checks.md"));
   const [, command, shown] = /^\$ (.*)\n([\s\S]*)$/.exec(details!)!;
   const { stdout, stderr } = await runOnBroker(command!, broker);
-  expect(stderr).toContain(named);
+  expect(stderr).toContain("FAIL behaviour/idempotence/retry: Produce stores a repeated batch again.\n");
   expect(elided(stdout, shown!)).toBe(shown);
 });
 
@@ -117,13 +117,8 @@ test("send really names the values that it lacks", async () => {
   expect(await kwire(args)).toEqual({ code: 2, stdout: "", stderr: shown });
 });
 
-test("the table of clients is that of the real report for the mock broker", () => {
-  const shown = `…\n${blocks("text", read("docs/broker-checks.md"))[0]}`;
-  expect(elided(read("site/src/testing/broker.txt"), shown)).toBe(shown);
-});
-
 posixTest("a durability check really tells its story", async () => {
-  const shown = `…\n${blocks("text", read("docs/broker-checks.md"))[4]}`;
+  const shown = `…\n${blocks("text", read("docs/broker-checks.md"))[1]}`;
   const port = await freePort();
   const broker = [
     `${ROOT}test/conformance/broker/durability/serve.ts`,
@@ -206,7 +201,7 @@ test("the manual's case with calls gives an adapter the calls of the contract", 
 });
 
 test("the manual has no other blocks", () => {
-  expect(blocks("text")).toHaveLength(15);
+  expect(blocks("text")).toHaveLength(11);
   expect(blocks("json")).toHaveLength(3);
   expect(new Set(manual.match(/(?<=^```)\w+/gm))).toEqual(
     new Set(["console", "java", "json", "properties", "sh", "shell", "text", "ts"]),
