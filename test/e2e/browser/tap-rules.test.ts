@@ -61,6 +61,14 @@ test("the keyboard builds a rule from suggestions, which hits the traffic until 
   expect(await focused(page)).toBe("Rule or scenario");
 });
 
+test("a scenario adds none of its rules if the tap refuses a later one", async () => {
+  const page = await open((await startUi()).link);
+  await add(page, "crash-before-delivery");
+  await shows(page, "#rule-error", "kill needs a program");
+  await add(page, "Heartbeat silence");
+  await hasRules(page, ["Heartbeat silence"]);
+});
+
 test("a wrong rule keeps its text and gets the tap's error, as text", async () => {
   const page = await open((await startUi()).link);
   await add(page, "Produce <b>disconect</b>");

@@ -23,10 +23,18 @@ export class RulesClient {
     return (await this.#get<{ faults: TapRule[] }>("faults")).faults;
   }
 
-  async add(rule: string): Promise<void> {
-    const body = JSON.stringify({ rule });
-    const response = await sendToTap("faults", this.#token, { method: "POST", body, signal: this.#signal });
-    if (!response.ok) throw new Error((await response.json()).error);
+  /** Adds all of these rules, or none. */
+  async add(rules: readonly string[]): Promise<void> {
+    const added: TapRule[] = [];
+    for (const rule of rules) {
+      const body = JSON.stringify({ rule });
+      const response = await sendToTap("faults", this.#token, { method: "POST", body, signal: this.#signal });
+      if (response.ok) added.push(await response.json());
+      else {
+        for (const { id } of added) await this.remove(id);
+        throw new Error((await response.json()).error);
+      }
+    }
   }
 
   /** Returns the rule with its last count; undefined if another page or a test has already removed it. */

@@ -98,7 +98,7 @@ export class RulesPanel {
     this.#isAdding = true;
     try {
       this.#showError("");
-      for (const rule of rules) await withStatus("Adding the rule", this.#client.add(rule));
+      await withStatus("Adding the rule", this.#client.add(rules));
       if (input.value.trim() === text) input.value = "";
       setOption("rule", input.value);
       this.#status.textContent = `Added ${text}`;
