@@ -101,6 +101,18 @@ test("a search says that the tap has dropped traffic, and large sizes fit their 
   await shows(page, "#records .remark", /^No results.*the tap has dropped 1 exchange\./);
 });
 
+test("a search says that the tap lacks a schema which only the page has", async () => {
+  const { address, link } = await startUi();
+  await write(address, encodeBatch({ records: [{ timestamp: 1n, key: null, value: Uint8Array.of(0xa4, 0x13) }] }));
+  const page = await open(link);
+  await page.click("#records-tab");
+  const schema = JSON.stringify({ type: "record", name: "Sale", fields: [{ name: "cents", type: "long" }] });
+  await page.setInputFiles("#schema-file", { name: "sale.avsc", mimeType: "text/plain", buffer: Buffer.from(schema) });
+  await shows(page, "#records .values", '"cents": 1234');
+  await page.fill("#records input", "1234");
+  await shows(page, "#records .remark", "The tap searched without the schemas that you added here.");
+});
+
 test("the page and its search use the schemas of the tap", async () => {
   const fields = [{ name: "cents", type: "long" }];
   const registry = await startRegistry({

@@ -14,6 +14,8 @@ export interface SearchGaps {
   unreadCount: number;
   /** Whether keys or values name a schema, but only their bytes could be searched. */
   hasUndecoded?: boolean;
+  /** Whether a tap has searched without the schemas that only the page has. */
+  lacksPageSchemas?: boolean;
   /** Sentences about the parts of the metadata log that were left out. */
   metadataGaps?: string[];
   /** How many exchanges the tap no longer has. */
@@ -32,13 +34,17 @@ export type SearchReply<Found> = SearchProgress | { found: Found } | { error: st
 
 /** Returns a sentence for each gap. */
 export function remarksOnGaps(gaps: SearchGaps, unit: string): string[] {
-  const { unreadCount, hasUndecoded, metadataGaps = [], droppedCount } = gaps;
+  const { unreadCount, hasUndecoded, lacksPageSchemas, metadataGaps = [], droppedCount } = gaps;
   const remarks = [...metadataGaps];
   if (droppedCount)
     remarks.push(
       `Older traffic wasn't searched: the tap has dropped ${amountOf(droppedCount, "exchange")}. To keep everything, record with --write.`,
     );
   if (hasUndecoded) remarks.push("Some records lack their schema, so only their bytes were searched.");
+  if (lacksPageSchemas)
+    remarks.push(
+      "The tap searched without the schemas that you added here. To use them, start it with --registry or --value-schema.",
+    );
   if (unreadCount > 0) remarks.push(`Skipped ${amountOf(unreadCount, `truncated or damaged ${unit}`)}.`);
   return remarks;
 }

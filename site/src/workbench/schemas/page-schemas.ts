@@ -33,6 +33,11 @@ export class PageSchemas {
   /** Resolves when the schemas from before a reload are in use. */
   readonly restored: Promise<void> = this.#restore();
 
+  /** The files that the reader has added. A tap doesn't have them. */
+  get ownFiles(): PayloadSchemaFile[] {
+    return this.files.filter(({ name }) => !this.#ofTap.includes(name));
+  }
+
   /**
    * Adds files, and returns a sentence on what they are for. A single one without an ID is the schema for values without one.
    * @throws Error if they are too large, or if that schema is broken. Nothing changes then.
@@ -123,10 +128,7 @@ export class PageSchemas {
   /** Draws the records again, and stores the reader's files. Returns whether there was room. */
   #publish(): boolean {
     dispatchEvent(new Event(SCHEMAS_CHANGED));
-    return remember(
-      "schemas",
-      this.files.filter(({ name }) => !this.#ofTap.includes(name)),
-    );
+    return remember("schemas", this.ownFiles);
   }
 
   async #use(files: readonly PayloadSchemaFile[]): Promise<void> {

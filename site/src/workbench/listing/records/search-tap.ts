@@ -1,4 +1,5 @@
 import type { RecordStory } from "../../../../../src/troubleshoot/story/index.ts";
+import { pageSchemas } from "../../schemas/page-schemas.ts";
 import type { SearchProgress } from "../search.ts";
 import { askTap, parseWithBytes } from "../tap-client.ts";
 import type { FoundRecords, SearchRecords } from "./record-search.ts";
@@ -10,13 +11,14 @@ type Line = SearchProgress | { story: RecordStory } | Omit<FoundRecords, "storie
 export function tapSearch(token: string): SearchRecords {
   return async (query, onProgress, signal) => {
     const stories: RecordStory[] = [];
+    const lacksPageSchemas = (query.key ?? query.contains) !== undefined && pageSchemas.ownFiles.length > 0;
     try {
       const response = await askTap(`records?query=${encodeURIComponent(JSON.stringify(query))}`, token, signal);
       for await (const text of linesOf(response)) {
         const line = parseWithBytes<Line>(text);
         if ("share" in line) onProgress(line);
         else if ("story" in line) stories.push(line.story);
-        else return { ...line, stories };
+        else return { ...line, stories, lacksPageSchemas };
       }
       throw new Error("the tap stopped it because a newer search started.");
     } catch (error) {
