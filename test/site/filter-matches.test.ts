@@ -19,6 +19,12 @@ const TRANSACTIONS = pathOf("../cli/logdir/java-txn-0/00000000000000000002.log")
 const OFFSETS = pathOf("../cli/logdir/__consumer_offsets-0/00000000000000000000.log");
 const PEOPLE = pathOf("data/people.pcap");
 const REBALANCES = pathOf("../../examples/rebalances.pcap.gz");
+const SHARES = pathOf("../traffic/dissect/data/java-share.pcap.gz");
+const UNKNOWN_API = pathOf("../traffic/dissect/data/raw-unknown.pcap.gz");
+/** kcat writes and reads topic `wide`. */
+const WIDE = pathOf("data/60-partitions.pcapng.gz");
+/** Three writes, with the client IDs null, "" and "shop". */
+const NO_CLIENT_ID = pathOf("data/no-client-id.pcapng");
 const { signal } = new AbortController();
 
 const fileOf = (path: string): File => new File([readFileSync(path)], "file");
@@ -98,6 +104,7 @@ test("the search of a segment counts the batches that it can't read", async () =
 
 test.each([
   ['api=Produce topic="shipments"', {}, ["--api", "Produce", "--topic", "shipments"]],
+  ["api=JoinGroupRequest api=sync-group", {}, ["--api", "JoinGroupRequest", "--api", "sync-group"]],
   ["api=Fetch slow=100", { topic: "shipments" }, ["--api", "Fetch", "--slow", "100", "--topic", "shipments"]],
 ])("in the exchanges, %s in the scope %j finds those of kwire capture %j", async (text, scope, flags) => {
   const found = await entriesFound(REBALANCES, text, scope);
@@ -105,8 +112,47 @@ test.each([
   expect(new Set(found.map(({ number }) => number))).toEqual(new Set(printed));
 });
 
-test.each(["error=MEMBER_ID_REQUIRED", "error=79"])("%s finds the exchanges with that error", async (text) => {
-  expect(await entriesFound(REBALANCES, text)).toHaveLength(11);
+test.each(["error=MEMBER_ID_REQUIRED", "error=member_id_required", "error=MemberIdRequiredException", "error=79"])(
+  "%s finds the exchanges with that error",
+  async (text) => {
+    expect(await entriesFound(REBALANCES, text)).toHaveLength(11);
+  },
+);
+
+test("a misspelled API is refused, but an unknown key isn't", async () => {
+  await expect(entriesFound(REBALANCES, "api=Prodcue")).rejects.toThrow('unknown API "Prodcue"');
+  const [unknown] = (await entriesFound(UNKNOWN_API, "")).filter(({ row }) => !row!.apiName);
+  expect(await entriesFound(UNKNOWN_API, `api=${unknown!.row!.apiKey}`)).toContainEqual(unknown);
+});
+
+test("a client without an ID is found by the name that it's shown with", async () => {
+  const scope = { clientId: "127.0.0.1" };
+  const search = fileSearch(fileOf(NO_CLIENT_ID), undefined, undefined);
+  const { stories, unsearched } = await search(recordQueryOf("", scope), () => {}, signal);
+  expect(stories.map(({ key }) => new TextDecoder().decode(key!))).toEqual(["null", "empty"]);
+  expect(unsearched!.reasons).toEqual([]);
+  expect(await entriesFound(NO_CLIENT_ID, "", scope)).toHaveLength(2);
+  expect(await entriesFound(NO_CLIENT_ID, "client-id=127.0.0.1")).toHaveLength(2);
+  expect(await printedValues(["capture", NO_CLIENT_ID, "--client-id", "127.0.0.1"], "number")).toEqual([1, 2]);
+  expect(await printedValues(["capture", NO_CLIENT_ID, "--client-id", ""], "number")).toEqual([2]);
+});
+
+test("an offset finds the request in which a share group acknowledges it", async () => {
+  const found = await entriesFound(SHARES, "api=ShareAcknowledge partition=0 offset=1");
+  expect(found.map(({ number }) => number)).toEqual([35]);
+});
+
+test.each([
+  ["partition=99", {}, "In 9 large exchanges"],
+  ["-partition=99", {}, "In 9 large exchanges"],
+  ["", { topic: "wide", partition: 99 }, "In 9 large exchanges"],
+  ["api=Produce partition=59", {}, undefined],
+  ["", { topic: "wide" }, undefined],
+])("the filter %j in the scope %j says if rows only match because they lack partitions", async (text, scope, start) => {
+  const finder = new EntryFinder((await new ListedFile(fileOf(WIDE), () => {}).list())!);
+  const [clauses, inScope] = [clausesOf(termsIn(text), "exchanges"), finder.inScope(scope)];
+  const [remark] = finder.remarksOnPlaces(clauses, scope, inScope, finder.find(clauses, inScope));
+  expect(remark?.split(",")[0]).toBe(start);
 });
 
 test.each([

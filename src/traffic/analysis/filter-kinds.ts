@@ -1,4 +1,5 @@
 import type { ExchangeRow } from "../dissect/index.ts";
+import { clientNameOf } from "./client-name.ts";
 import { hasAnyError, hasFailed } from "./failed.ts";
 import { addressMatcher, timeMatcher } from "./matchers.ts";
 import type { PlaceFilter } from "./place-matcher.ts";
@@ -7,6 +8,7 @@ import type { PlaceFilter } from "./place-matcher.ts";
 export interface Filter {
   /** Names in any case, or keys. */
   api?: readonly string[] | undefined;
+  /** For a client without an ID, pass its IP address. */
   clientId?: readonly string[] | undefined;
   topic?: readonly string[] | undefined;
   group?: readonly string[] | undefined;
@@ -65,7 +67,7 @@ export const FILTER_KINDS: FilterKinds = {
     placeholder: "id",
     help: "only this client ID",
     reads: "request",
-    matcher: (ids) => (row) => row.clientId !== null && ids.includes(row.clientId),
+    matcher: (ids) => (row) => ids.includes(clientNameOf(row)) || (row.clientId === "" && ids.includes("")),
   },
   topic: {
     form: "list",

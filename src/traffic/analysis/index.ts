@@ -2,6 +2,7 @@
 
 export { type BatchScreen, createBatchScreen } from "./batch-screen.ts";
 export { type Blindspot, faultOf } from "./blindspot.ts";
+export { clientNameOf } from "./client-name.ts";
 export { Coverage } from "./coverage.ts";
 export { CoveredFiles } from "./covered-files.ts";
 export { hasFailed, isFallback } from "./failed.ts";
@@ -21,7 +22,7 @@ export {
   parseOffsetRange,
   placeMatcher,
 } from "./place-matcher.ts";
-export { placesOf } from "./places.ts";
+export { placesOf, withoutRest } from "./places.ts";
 export {
   type Capture,
   type CapturedExchange,

@@ -1,12 +1,13 @@
 import { closestNames } from "../../core/catalog/index.ts";
 import type { ExchangeRow } from "../dissect/index.ts";
+import { clientNameOf } from "./client-name.ts";
 import type { Filter } from "./filter-kinds.ts";
 
 /** The filters that take names, and where an exchange has such names. */
 const KINDS = [
   { key: "topic", word: "topic", namesIn: (row: ExchangeRow) => row.topics },
   { key: "group", word: "group", namesIn: (row: ExchangeRow) => row.groups },
-  { key: "clientId", word: "client ID", namesIn: (row: ExchangeRow) => (row.clientId ? [row.clientId] : []) },
+  { key: "clientId", word: "client ID", namesIn: (row: ExchangeRow) => [clientNameOf(row)] },
 ] as const;
 
 const MAX_NAMES = 20_000;

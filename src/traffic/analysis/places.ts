@@ -66,7 +66,7 @@ function addFetched(exchange: Exchange, add: AddPlace): void {
     }
 }
 
-/** Adds the offsets that a client asks for, commits or looks up. */
+/** Adds the offsets that a client asks for, commits, acknowledges or looks up. */
 function addNamed(exchange: Exchange, add: AddPlace): void {
   for (const topic of bodiesOf(exchange, "Fetch").request?.topics ?? [])
     for (const { partition, fetchOffset } of topic.partitions) add(topic, partition, fetchOffset);
@@ -77,6 +77,11 @@ function addNamed(exchange: Exchange, add: AddPlace): void {
   for (const { topics = [] } of commit ? [commit] : (stored?.groups ?? (stored ? [stored] : [])))
     for (const topic of topics)
       for (const { partitionIndex, committedOffset } of topic.partitions) add(topic, partitionIndex, committedOffset);
+  const share = bodiesOf(exchange, "ShareFetch").request ?? bodiesOf(exchange, "ShareAcknowledge").request;
+  for (const topic of share?.topics ?? [])
+    for (const { partitionIndex, acknowledgementBatches } of topic.partitions)
+      for (const { firstOffset, lastOffset } of acknowledgementBatches)
+        add(topic, partitionIndex, firstOffset, Number(lastOffset));
 }
 
 /** Keeps the first places of a list. One more place, in any partition, spans the offsets of the others. */
@@ -86,4 +91,9 @@ export function shortened(places: ExchangePlace[], limit: number): ExchangePlace
   const first = others.reduce((least, place) => Math.min(least, place[2]), others[0]?.[2] ?? -1);
   const last = others.reduce((most, place) => Math.max(most, place[3]), -1);
   return [...places.slice(0, limit), ["", ANY_PARTITION, first, last]];
+}
+
+/** Returns the places that a {@link shortened} list has kept. */
+export function withoutRest(places: readonly ExchangePlace[]): readonly ExchangePlace[] {
+  return places.at(-1)?.[1] === ANY_PARTITION ? places.slice(0, -1) : places;
 }

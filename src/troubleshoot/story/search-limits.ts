@@ -1,5 +1,5 @@
 import { duration, listed, named } from "../../core/text/index.ts";
-import { type CommandFilter, formatTime, type PlaceMatcher } from "../../traffic/analysis/index.ts";
+import { type CommandFilter, clientNameOf, formatTime, type PlaceMatcher } from "../../traffic/analysis/index.ts";
 import type { ExchangeRow } from "../../traffic/dissect/index.ts";
 import { type Ledger, leadersOf, seenBrokersOf } from "../ledger/index.ts";
 
@@ -26,11 +26,12 @@ export class SearchLimits {
     this.#unmet = { topic: new Set(topic), group: new Set(group), client: new Set(clientId) };
   }
 
-  add({ topics, groups, clientId }: ExchangeRow): void {
+  add(row: ExchangeRow): void {
+    const { topics, groups, clientId } = row;
     const { topic, group, client } = this.#unmet;
     if (topic.size > 0) for (const name of topics) topic.delete(name);
     if (group.size > 0) for (const name of groups) group.delete(name);
-    if (client.size > 0) client.delete(clientId ?? "");
+    if (client.size > 0) for (const name of [clientId ?? "", clientNameOf(row)]) client.delete(name);
   }
 
   unsearchedIn(ledger: Ledger): Unsearched {

@@ -1,5 +1,6 @@
-import { grouped } from "../../../../src/core/text/index.ts";
-import { type ListedRow, matcherOf } from "../../../../src/traffic/analysis/index.ts";
+import { defaultCatalog, findCopiedError, resolveApi } from "../../../../src/core/catalog/index.ts";
+import { amountOf, grouped } from "../../../../src/core/text/index.ts";
+import { type ListedRow, matcherOf, withoutRest } from "../../../../src/traffic/analysis/index.ts";
 import type { Entry, Listing } from "./listing.ts";
 import type { Scope } from "./scope.ts";
 import type { Clause, TypedFilter } from "./typed-filter.ts";
@@ -63,11 +64,11 @@ export class EntryFinder {
   }
 
   /** Chooses the exchanges in a scope. */
-  inScope({ clientId, topic, partition, group, connection, hidesReplication }: Scope): Chosen {
+  inScope(scope: Scope): Chosen {
+    const { clientId, topic, group, connection, hidesReplication } = scope;
     const tests: ((entry: Entry) => boolean)[] = [];
-    if (clientId !== undefined) tests.push(({ lane, row }) => (row!.clientId || lane) === clientId);
-    if (topic !== undefined)
-      tests.push(rowTest({ topic: [topic], partition: partition === undefined ? undefined : [`${partition}`] }));
+    if (clientId !== undefined) tests.push(rowTest({ clientId: [clientId] }));
+    if (topic !== undefined) tests.push(rowTest(placeFilterOf(scope)));
     if (group !== undefined) tests.push(rowTest({ group: [group] }));
     if (connection) tests.push(({ row }) => row!.client === connection.client && row!.broker === connection.broker);
     if (hidesReplication) {
@@ -76,6 +77,22 @@ export class EntryFinder {
       tests.push(({ row }) => !followers.has(row!.client));
     }
     return tests.reduce((among, test) => this.passing(test, among), this.all);
+  }
+
+  /** Says how many exchanges in a scope only match a partition or an offset because their rows lack some of their places. */
+  remarksOnPlaces(clauses: readonly Clause[], scope: Scope, inScope: Chosen, found: Chosen): string[] {
+    const guessedBy = (filter: TypedFilter, among: Chosen): Entry[] => {
+      if (this.#kind === "segment" || !(filter.partition ?? filter.offset)) return [];
+      const [mayMatch, matches] = [rowTest(filter), rowTest(filter, ({ places }) => withoutRest(places))];
+      return this.#entries.filter((entry, i) => among[i] && mayMatch(entry) && !matches(entry));
+    };
+    const { size } = new Set([
+      ...guessedBy(placeFilterOf(scope), found),
+      ...clauses.flatMap(({ filter, isExcluded }) => guessedBy(filter, isExcluded ? inScope : found)),
+    ]);
+    if (size === 0) return [];
+    const exchanges = amountOf(size, "large exchange");
+    return [`In ${exchanges}, only the first partitions were searched. The others count as matches.`];
   }
 
   /** Chooses the entries that pass a test. */
@@ -122,10 +139,22 @@ export class EntryFinder {
   }
 }
 
-function rowTest({ error, ...filter }: TypedFilter): (entry: Entry) => boolean {
-  const matches = matcherOf(filter, undefined, ({ places }: ListedRow) => places);
-  const errors = error?.map((name) => name.toUpperCase());
-  const hasError = (row: ListedRow): boolean =>
-    !errors || row.errors.some(({ code, name }) => errors.includes(`${code}`) || errors.includes(name!));
+/** Returns the part of a scope that chooses a topic or a partition. */
+function placeFilterOf({ topic, partition }: Scope): TypedFilter {
+  return topic === undefined
+    ? {}
+    : { topic: [topic], partition: partition === undefined ? undefined : [`${partition}`] };
+}
+
+function rowTest(
+  { error, api, ...filter }: TypedFilter,
+  placesIn = (row: ListedRow) => row.places,
+): (entry: Entry) => boolean {
+  const catalog = defaultCatalog();
+  // The traffic can have an API key or an error code that kwire doesn't know.
+  const apis = api?.map((name) => (/^\d+$/.test(name) ? name : resolveApi(catalog, name).name));
+  const codes = error?.map((name) => `${findCopiedError(catalog, name)?.code ?? name}`);
+  const matches = matcherOf({ ...filter, api: apis }, undefined, placesIn);
+  const hasError = (row: ListedRow): boolean => !codes || row.errors.some(({ code }) => codes.includes(`${code}`));
   return ({ row }) => hasError(row!) && matches(row!);
 }

@@ -1,6 +1,7 @@
 import { formatMs } from "../../../../src/core/text/index.ts";
 import {
   apiTitle,
+  clientNameOf,
   delayText,
   hasFailed,
   type ListedRow,
@@ -16,7 +17,7 @@ const MAX_CELL = 300;
 /** Describes an exchange. Its start is in milliseconds since 1970, or 0 if it has no time. */
 export function entryOf(row: ListedRow): Entry {
   const { number, time, latencyMs, client, broker, clientSoftware, groups, errors, flaws } = row;
-  const lane = clipped(row.clientId || hostOf(client));
+  const lane = clipped(clientNameOf(row));
   const title = `${apiTitle(row)} v${row.apiVersion}`;
   const allTopics = shownTopics(row).join(", ");
   const topics = clipped(allTopics);
@@ -67,11 +68,6 @@ function shortErrors(errors: ListedRow["errors"]): ListedRow["errors"] {
     codes.add(code);
     return isNew || i < 8;
   });
-}
-
-/** Returns an address without its port. */
-function hostOf(address: string): string {
-  return address.replace(/^\[|\]?:\d+$/g, "");
 }
 
 /** Copies the start of a long text, because a slice would keep all of it in memory. */
