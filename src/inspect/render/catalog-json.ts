@@ -1,5 +1,6 @@
 import { type Api, type ApiError, type Catalog, headerVersionOf } from "../../core/catalog/index.ts";
 import type { MessageSchema } from "../../core/schema/index.ts";
+import { findReleases } from "./first-releases.ts";
 import { schemaObject } from "./schema-json.ts";
 
 /**
@@ -65,7 +66,7 @@ function versionObject(catalog: Catalog, schema: MessageSchema, version: number)
   const api = catalog.apiOf(schema);
   const isPart = api && (type === "request" || type === "response");
   return {
-    ...catalog.releasesOf(name, version),
+    ...findReleases(catalog, name, version),
     ...(isPart ? { header: headerVersionOf(catalog, api, type, version) } : {}),
     note: catalog.versionNote(name, version),
     ...(kips.length > 0 ? { kips } : {}),

@@ -10,6 +10,7 @@ import {
 import type { Specimen } from "../../core/protocol/index.ts";
 import { type MessageSchema, VersionRange } from "../../core/schema/index.ts";
 import type { PagePreset } from "../edit/index.ts";
+import { findReleases } from "./first-releases.ts";
 import { counted } from "./words/index.ts";
 
 /** A fact on a page: its label and value. */
@@ -103,7 +104,7 @@ export function describeReleases(
   version: number,
   format?: (release: string) => string,
 ): string | undefined {
-  const releases = catalog.releasesOf(messageName, version);
+  const releases = findReleases(catalog, messageName, version);
   const exception = isInPatchGap(messageName, version) ? `, except ${PATCH_GAP.release}` : "";
   return releases && formatReleases(releases, format) + exception;
 }

@@ -2,6 +2,7 @@ import type { Catalog, VersionReleases } from "../../core/catalog/index.ts";
 import type { Specimen } from "../../core/protocol/index.ts";
 import { toHex } from "../../core/wire/index.ts";
 import { type ByteRow, type DiffLeaf, diffBytes } from "./byte-diff.ts";
+import { findReleases } from "./first-releases.ts";
 import { diffLayouts, type LayoutDiff } from "./layout-diff.ts";
 import { counted, typeOf, valueText } from "./words/index.ts";
 
@@ -73,7 +74,7 @@ export function messageDiffJson(catalog: Catalog, { older, newer, changes, bytes
 
 function sideJson(catalog: Catalog, { layout, headerVersion, bytes }: Specimen): SideJson {
   const { name, version, flexible } = layout;
-  return { version, flexible, headerVersion, size: bytes.length, releases: catalog.releasesOf(name, version) };
+  return { version, flexible, headerVersion, size: bytes.length, releases: findReleases(catalog, name, version) };
 }
 
 function leafJson(catalog: Catalog, { node, parent, name, bytes }: DiffLeaf): LeafJson {
