@@ -121,7 +121,9 @@ function jsonIn(text: string): string {
   const trimmed = text.trim();
   if (trimmed.startsWith("{") && !/\}\s*\n\s*\{/.test(trimmed)) return text;
   const lines = trimmed.split("\n").filter((line) => line.includes("{"));
-  const line = lines.find((line) => /"requestApiKey"\s*:\s*18\b/.test(line)) ?? lines[0];
+  const responses = lines.filter((line) => /"requestApiKey"\s*:\s*18\b/.test(line));
+  // A node with both roles logs its controller's responses first. Only a broker's complete response lists Produce.
+  const line = responses.find((line) => /"apiKey"\s*:\s*0\b/.test(line)) ?? responses[0] ?? lines[0];
   if (line === undefined)
     throw new KwireError("expected bytes, hex digits or JSON", {
       code: "syntax",

@@ -74,6 +74,16 @@ describe("a real response", () => {
       expect(read(text).versions).toEqual(wanted);
     expect(read(formatJson(log)).responseVersions).toEqual([3]);
   });
+
+  test("in a request log is the broker's, even after the controller's and after a refusal", () => {
+    const logLine = (name: string): string => {
+      const frame = decodeFrame(catalog, catalog.api("ApiVersions"), "response", 0, fromHex(hexOf(name))!);
+      const { response } = frameJson(catalog, frame) as { response: object };
+      return `Completed request:${formatJson({ requestHeader: { requestApiKey: 18 }, response })}\n`;
+    };
+    expect(read(["controller-v0", "broker-v99", "broker-v0"].map(logLine).join("")).versions.size).toBe(79);
+    expect(read(logLine("controller-v0")).versions.size).toBe(42);
+  });
 });
 
 describe("what is no response is refused, and says where", () => {
