@@ -4,13 +4,18 @@ import {
   type ApiVersionRanges,
   cautions,
   guessRelease,
-  listenersOf,
   negotiate,
   supportedVersions,
 } from "../../../src/core/catalog/index.ts";
 import { readApiVersions } from "../../../src/core/protocol/index.ts";
 import { type MessageSchema, VersionRange } from "../../../src/core/schema/index.ts";
-import { describeGuesses, type GuessText, type UnusedApis, unusedApis } from "../../../src/inspect/render/index.ts";
+import {
+  describeGuessedServer,
+  describeGuesses,
+  type GuessText,
+  type UnusedApis,
+  unusedApis,
+} from "../../../src/inspect/render/index.ts";
 
 /** What the page shows about a client and this server. */
 export interface Met {
@@ -46,10 +51,7 @@ export async function meetResponse(client: string, text: string): Promise<Met> {
     return only(error.message, hint ? [hint] : []);
   }
   const guesses = versions.size > 0 ? guessRelease(history, versions) : [];
-  const [guess] = guesses;
   const rows = negotiate(history, supportedVersions(history, client), versions);
-  const listenersAt = (apiKey: number): readonly string[] =>
-    guess?.distance === 0 ? listenersOf(history, apiKey, guess.release) : [];
   const used = rows.filter(({ version }) => version !== undefined);
   return {
     texts: [...describeGuesses(history, guesses), ...cautions(rows).map((title) => ({ title, details: [] })), ...texts],
@@ -60,7 +62,7 @@ export async function meetResponse(client: string, text: string): Promise<Met> {
       version: `v${version}`,
       range: String(server),
     })),
-    groups: unusedApis(rows, { serverName: "server", listenersAt }),
+    groups: unusedApis(rows, describeGuessedServer(history, guesses[0])),
   };
 }
 

@@ -37,7 +37,7 @@ export { diffLayouts, type FieldChange, type LayoutDiff } from "./layout-diff.ts
 export { fieldsOf } from "./layout-fields.ts";
 export { LITERALS } from "./literals.ts";
 export { diffMessages, type MessageDiff, messageDiffJson, sizeChange } from "./message-diff.ts";
-export { type ServerWords, type UnusedApis, unusedApis } from "./negotiation.ts";
+export { describeGuessedServer, type ServerWords, type UnusedApis, unusedApis } from "./negotiation.ts";
 export { bytesCount, type FieldReading, readingOf, summaryOf } from "./reading.ts";
 export { REGIONS, type Region, type RegionLeaf, regionInside, regionLeaves, regionOf } from "./regions.ts";
 export { describeGuesses, type GuessText } from "./release-guess.ts";

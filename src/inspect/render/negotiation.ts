@@ -1,4 +1,4 @@
-import type { Negotiated } from "../../core/catalog/index.ts";
+import { type ApiHistory, listenersOf, type Negotiated, type ReleaseGuess } from "../../core/catalog/index.ts";
 import { apiText } from "./release-guess.ts";
 
 /** APIs that a client and a server can't use together, grouped by reason. */
@@ -13,6 +13,20 @@ export interface ServerWords {
   serverName: string;
   /** Returns the servers of its release that support an API; by default, none are known. */
   listenersAt?: (apiKey: number) => readonly string[];
+}
+
+/**
+ * Describes a server that is only known by its ApiVersions response.
+ * @param guess the release that it looks most like
+ */
+export function describeGuessedServer(history: ApiHistory, guess: ReleaseGuess | undefined): ServerWords {
+  const listenersAt = (apiKey: number): readonly string[] => {
+    if (guess?.distance !== 0) return [];
+    const listeners = listenersOf(history, apiKey, guess.release);
+    // If its own kind of server can have the API, this one isn't configured for it.
+    return listeners.includes(guess.listener) ? [] : listeners;
+  };
+  return { serverName: "server", listenersAt };
 }
 
 /** Groups the APIs that a client and a server can't use together by reason. Empty groups are omitted. */

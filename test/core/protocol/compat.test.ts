@@ -18,7 +18,7 @@ import {
   supportedVersions,
 } from "../../../src/core/catalog/index.ts";
 import { VersionRange } from "../../../src/core/schema/index.ts";
-import { describeGuesses, unusedApis } from "../../../src/inspect/render/index.ts";
+import { describeGuessedServer, describeGuesses, unusedApis } from "../../../src/inspect/render/index.ts";
 import { advertised } from "./api-versions-data.ts";
 
 const history = apiHistory(defaultCatalog().history!);
@@ -173,6 +173,17 @@ describe("negotiation takes the highest version that both have", () => {
     expect(row).toMatchObject({ apiKey: 999, name: undefined, reason: "only the server supports it" });
     expect(unusedApis([row!], { serverName: "server" })).toEqual([
       { title: "Only the server supports", names: ["API 999"] },
+    ]);
+  });
+
+  test("a broker without a metrics plug-in doesn't point to other brokers for its telemetry", () => {
+    const server = new Map(advertisedVersions(history, "4.4", { listeners: ["broker"] }));
+    for (const apiKey of [71, 72]) server.delete(apiKey);
+    const rows = negotiate(history, ranges("52:0 71:0 72:0"), server);
+    const words = describeGuessedServer(history, guessRelease(history, server)[0]);
+    expect(unusedApis(rows, words).slice(0, 2)).toEqual([
+      { title: "Only the client supports", names: ["GetTelemetrySubscriptions", "PushTelemetry"] },
+      { title: "Only on other servers, not on this server", names: ["Vote (controller)"] },
     ]);
   });
 

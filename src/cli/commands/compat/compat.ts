@@ -19,7 +19,7 @@ import { type AdvertisedApis, readApiVersions } from "../../../core/protocol/ind
 import { findEncoding } from "../../../core/text/index.ts";
 import { encodeUtf8 } from "../../../core/wire/index.ts";
 import { textOfBytes } from "../../../inspect/input/index.ts";
-import { counted, describeGuesses } from "../../../inspect/render/index.ts";
+import { counted, describeGuessedServer, describeGuesses } from "../../../inspect/render/index.ts";
 import { expectKind } from "../../io/file-kind.ts";
 import { inFile, readInput, STANDARD_INPUT, type StartCheck } from "../../io/input.ts";
 import { maxTextBytes } from "../../io/read-bounded.ts";
@@ -262,10 +262,7 @@ async function meetResponse(
     await terminal.print(`The response has an error, ${name} (${errorCode}), so the release is unknown.\n`);
   }
   if (live) await terminal.print(live.text);
-  const [guess] = guesses;
-  const listenersAt = (apiKey: number): readonly string[] =>
-    guess?.distance === 0 ? listenersOf(history, apiKey, guess.release) : [];
-  const words = { serverName: "server", listenersAt };
+  const words = describeGuessedServer(history, guesses[0]);
   await terminal.print(`\n${negotiationText(`A client of Kafka ${release} and this server`, rows, words)}`);
   if (live) await terminal.print(live.pointer);
   for (const warning of warnings.slice(0, MAX_WARNINGS)) terminal.warn(warning);
