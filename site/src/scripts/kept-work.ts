@@ -1,3 +1,6 @@
+/** A pasted text can have a TLS secret. The workbench's `toStoredText` leaves out the same. */
+const KEY_LOG_LINE = /(RANDOM|SECRET(?:_\d+)?)\s+[\da-f]{64}\s+[\da-f]+/gi;
+
 /**
  * Keeps the reader's work on this page for a reload and for Back. A link to the page starts afresh.
  * @param current returns the work when the reader leaves
@@ -8,7 +11,7 @@ export function keepWork<Work>(name: string, current: () => Work): Work | undefi
   addEventListener("pagehide", () => {
     try {
       sessionStorage.removeItem(key);
-      sessionStorage.setItem(key, JSON.stringify(current()));
+      sessionStorage.setItem(key, JSON.stringify(current(), omitSecrets));
     } catch {
       // The tab's storage is full or blocked. The page then starts afresh.
     }
@@ -19,6 +22,10 @@ export function keepWork<Work>(name: string, current: () => Work): Work | undefi
   } catch {
     return undefined;
   }
+}
+
+function omitSecrets(_key: string, value: unknown): unknown {
+  return typeof value === "string" ? value.replace(KEY_LOG_LINE, "$1 [not stored]") : value;
 }
 
 /** Whether a link or an address opened the page. After a reload and Back, the browser restores the scroll position. */
