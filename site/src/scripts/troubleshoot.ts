@@ -1,5 +1,6 @@
 // The start of "Troubleshoot". The recognizer loads when somebody uses the box, and the form only with `kwire serve --to`.
-import { openWithText, takeText } from "../search/hand-over.ts";
+import { openPage, takeText } from "../search/hand-over.ts";
+import { describeNoRoom, passText } from "../search/pass-text.ts";
 import { brokerAddress } from "../send/broker-address.ts";
 import { answerView } from "../troubleshoot/answer-view.ts";
 import { withCopyButton } from "../troubleshoot/copy-button.ts";
@@ -10,11 +11,13 @@ import { forwardFiles } from "./to-workbench.ts";
 
 /** The recognizer waits for a pause in typing, since each new text restarts a busy worker. */
 const PAUSE_MS = 150;
+const WORKBENCH = "../workbench/";
 
 const box = document.querySelector<HTMLTextAreaElement>("#error")!;
 const view = document.getElementById("explained")!;
 const status = document.getElementById("explained-status")!;
 const captureFile = document.querySelector<HTMLInputElement>("#capture-file")!;
+const noRoomNote = Object.assign(document.createElement("p"), { className: "note", role: "alert" });
 const recognizer = new Recognizer();
 let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -33,9 +36,15 @@ function explainBox(): void {
     const [first] = answer.recognized.opinions;
     show(
       first ? headlineOf(first) : "",
-      answerView(answer.recognized, () => openWithText("../workbench/", text)),
+      answerView(answer.recognized, () => openInWorkbench(text)),
     );
   });
+}
+
+function openInWorkbench(text: string): void {
+  if (passText(text)) return openPage(WORKBENCH);
+  noRoomNote.textContent = describeNoRoom(WORKBENCH);
+  view.querySelector(".button.main")!.parentElement!.after(noRoomNote);
 }
 
 /** Not all browsers unfold the area that a link leads to. */

@@ -1,7 +1,8 @@
 import type { Opinion } from "../workbench/recognition.ts";
 import { Recognizer } from "../workbench/recognizer.ts";
 import type { Entry } from "./entry.ts";
-import { openPage, openTabWithText, openWithText } from "./hand-over.ts";
+import { openPage } from "./hand-over.ts";
+import { describeNoRoom, openTabWithText, passText } from "./pass-text.ts";
 import { createNameSearch, createSearch } from "./results.ts";
 
 /** The recognizer waits for a pause in typing, since each new text restarts a busy worker. */
@@ -36,6 +37,7 @@ export function connectDialog(
 ): Update {
   const input = dialog.querySelector("input")!;
   const results = dialog.querySelector<HTMLElement>(".results")!;
+  const status = dialog.querySelector("output")!;
   let search = createNameSearch(names, "Loading more results…");
   let hasAllEntries = false;
   let hasFailed = false;
@@ -55,16 +57,20 @@ export function connectDialog(
   };
   const go = (option: HTMLAnchorElement | undefined, isForTab = false): void => {
     if (!option) return;
-    if (isForTab) return option.dataset.takesText ? openTabWithText(option.href, query()) : void open(option.href);
+    const { takesText } = option.dataset;
+    if (takesText && !passText(query())) {
+      status.textContent = describeNoRoom(option.href);
+      return;
+    }
+    if (isForTab) return takesText ? openTabWithText(option.href) : void open(option.href);
     dialog.close();
-    if (option.dataset.takesText) openWithText(option.href, query());
-    else openPage(option.href);
+    openPage(option.href);
   };
   const show = (text: string, opinions?: readonly Opinion[]): void => {
     const { groups, count } = search(text, opinions);
     results.replaceChildren(...groups);
     for (const option of options()) option.href = root + (option.dataset.answerUrl ?? option.dataset.url!);
-    dialog.querySelector("output")!.textContent = count;
+    status.textContent = count;
     select(options().find(({ dataset }) => dataset.url === chosenUrl) ?? options()[0]);
   };
 
