@@ -6,6 +6,7 @@ const form = document.querySelector<HTMLFormElement>("#filter")!;
 const rows = [...document.querySelectorAll<HTMLElement>("tr[data-kind]")];
 const words = form.elements.namedItem("q") as HTMLInputElement;
 const kinds = form.elements.namedItem("kind") as RadioNodeList | null;
+const printedNote = Object.assign(document.createElement("p"), { className: "note" });
 const resolve = createNameResolver(
   rows.flatMap((row) => (row.dataset.names ? { ...(JSON.parse(row.dataset.names) as KnownName), row } : [])),
 );
@@ -44,6 +45,16 @@ function revealTarget(): void {
   row.scrollIntoView();
 }
 
+/** The form isn't printed, so the paper has to say that rows are missing. */
+function addPrintedNote(): void {
+  const count = rows.filter((row) => !row.hidden).length;
+  if (count === rows.length) return;
+  const kind = form.querySelector(':checked:not([value="all"])')?.parentElement?.textContent;
+  const filters = [words.value.trim(), kind].filter(Boolean).map((text) => `"${text}"`);
+  printedNote.textContent = `Filtered by ${filters.join(" and ")}: ${count} of ${rows.length} ${form.dataset.noun}s.`;
+  form.after(printedNote);
+}
+
 const kept = keepWork("filter", () => ({ words: words.value, kind: kinds?.value }));
 if (kept) words.value = kept.words;
 if (kinds && kept?.kind) kinds.value = kept.kind;
@@ -51,6 +62,8 @@ if (kinds && kept?.kind) kinds.value = kept.kind;
 addEventListener("popstate", revealTarget);
 // The Back button restores the form after this script has run.
 addEventListener("pageshow", update);
+addEventListener("beforeprint", addPrintedNote);
+addEventListener("afterprint", () => printedNote.remove());
 form.addEventListener("input", update);
 form.addEventListener("submit", (event) => event.preventDefault());
 update();

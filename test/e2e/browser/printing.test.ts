@@ -41,6 +41,23 @@ function listFaults(): string[] {
   return faults;
 }
 
+test("a printed table says that it's filtered", async () => {
+  const page = await open("errors/");
+  await page.evaluate(() =>
+    addEventListener("beforeprint", () => {
+      document.body.dataset.printed = document.querySelector("main .note")?.textContent ?? "";
+    }),
+  );
+  const printNote = (): Promise<string | null> => page.pdf().then(() => page.getAttribute("body", "data-printed"));
+  await page.fill("#filter [name=q]", "35");
+  await page.locator("#filter label", { hasText: "Don't retry" }).click();
+  expect(await printNote()).toMatch(/^Filtered by "35" and "Don't retry": 1 of \d+ errors\.$/);
+  expect(await page.locator("main .note").count()).toBe(0);
+  await page.fill("#filter [name=q]", "");
+  await page.locator("#filter label", { hasText: "All" }).click();
+  expect(await printNote()).toBe("");
+});
+
 test("a printed page cuts off nothing, has its folded notes, and has no buttons", { timeout: 120_000 }, async () => {
   expect(MANUAL.length).toBeGreaterThan(40);
   const page = await open("", { viewport: PAPER });
