@@ -1,6 +1,7 @@
 // Turns addresses and texts into visits.
+import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { KwireError } from "../../../src/core/error/index.ts";
-import { MAX_LARGE_LINK_BYTES, MAX_LINK_BYTES, readShare } from "../../../src/inspect/edit/index.ts";
+import { MAX_LARGE_LINK_BYTES, MAX_LINK_BYTES, openDoc, readShare } from "../../../src/inspect/edit/index.ts";
 import { shareFragmentIn } from "../scripts/workbench-links.ts";
 import type { ListSource, Visit } from "./visit.ts";
 
@@ -17,6 +18,8 @@ export function visitOfText(text: string): Visit {
   if (!fragment) return { kind: "input", pasted: { input: text } };
   try {
     const { doc, expected, select } = readShare(fragment, MAX_LARGE_LINK_BYTES)!;
+    // This throws for an API or a version that only a newer kwire knows.
+    openDoc(defaultCatalog(), { ...doc, bytes: new Uint8Array() });
     return { kind: "message", doc, expected, work: { selected: select }, asksFirst: doc.bytes.length > MAX_LINK_BYTES };
   } catch (error) {
     if (!(error instanceof KwireError)) throw error;
