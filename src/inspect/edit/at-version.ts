@@ -35,6 +35,7 @@ export function atVersion(catalog: Catalog, doc: Doc, version: number): { doc: D
     dropAbsent(headerLayout(catalog, { ...next, api: catalog.api(next.api) }).struct, own, "header", dropped);
   }
   const layout = catalog.layout(messageName(catalog, next), version);
+  if (layout.name === "MetadataRequest") convertAllTopics(value, subject.version, version, dropped);
   dropAbsent(layout.struct, value, "", dropped);
   const bytes = bytesOf(catalog, next, own, withOwnVersion(layout, value));
   return { doc: { subject: next, bytes, locks: [] }, dropped: [...dropped.tags, ...dropped.fields] };
@@ -53,6 +54,15 @@ function fitsHeader(catalog: Catalog, subject: Extract<Subject, { kind: "frame" 
   const api = catalog.api(subject.api);
   if (headerVersion !== undefined && headerVersion !== headerVersionOf(catalog, api, direction, version)) return false;
   return direction === "response" || (header.requestApiKey === api.apiKey && header.requestApiVersion === version);
+}
+
+/** Metadata v0 asks for all topics with an empty list. Later versions do that with null, and an empty list asks for none. */
+function convertAllTopics(request: StructValue, from: number, to: number, dropped: Dropped): void {
+  if ((from === 0) === (to === 0)) return;
+  const isEmpty = Array.isArray(request.topics) && request.topics.length === 0;
+  if (request.topics === null) request.topics = [];
+  else if (isEmpty && from === 0) request.topics = null;
+  else if (isEmpty) dropped.fields.push("the request for no topics (in v0, an empty list means all)");
 }
 
 /** Removes what a version has no place for. */

@@ -188,3 +188,18 @@ test("a dropped field is only named if it differs from its own default", () => {
   expect(droppedOf("00000000ffffffff")).toEqual([]);
   expect(droppedOf("0000000000000000")).toEqual(["sessionEpoch"]);
 });
+
+test.each<[string, number, string, number, string, unknown[]]>([
+  ["all topics", 0, "00000000", 1, "ffffffff", []],
+  ["all topics", 1, "ffffffff", 0, "00000000", []],
+  ["no topics", 1, "00000000", 2, "00000000", []],
+  ["no topics", 1, "00000000", 0, "00000000", [expect.stringContaining("an empty list means all")]],
+  ["one topic", 0, "00000001000161", 1, "00000001000161", []],
+])(
+  "a Metadata request for %s of v%i (%s) keeps its meaning in v%i, or says so",
+  (_, from, hex, to, expected, names) => {
+    const subject = { kind: "message", name: "MetadataRequest", version: from, stored: false } as const;
+    const { doc, dropped } = atVersion(catalog, docOf(subject, hex), to);
+    expect([toHex(doc.bytes), dropped]).toEqual([expected, names]);
+  },
+);
