@@ -35,6 +35,8 @@ const CELL = /([ \t,-]+)(?:0x)?((?:[0-9a-f]{2}){1,32})(?=[\s,|>-]|$)/iy;
 /** An offset after other text, and the first cell. */
 const INNER =
   /[\s>\])]\|?(?:0x)?[0-9a-f]{4,16}(?:h?:\s|\s?\|\s|\s\s|(?<=\w{6}0)(?:\s|$))(?=\s{0,3}[0-9a-f]{2,4}(?:\s|$)|$)/i;
+/** An offset of 0, and what separates it from the first cell. */
+const FIRST_ROW = /^\s{0,40}((?:0x)?0{4,16})(:? )/;
 const NO_HEX = "expected a hex dump, got one with other cells: print it with xxd or hexdump -C";
 const MAX_LINE = 2_000;
 /** The column of characters starts at one of the last wide gaps. Trying all would take quadratic time. */
@@ -46,12 +48,22 @@ const MAX_NOTES = 5;
  * characters are dropped, rows that a `*` stands for are repeated. Returns undefined if the text isn't a dump.
  */
 export function readDump(text: string): Spelled | undefined {
-  const read = readRows(text.split("\n"));
+  const read = readJoinedRows(text) ?? readRows(text.split("\n"));
   if (read) return read;
   const bare = withoutLogPrefix(text.split("\n"));
   const found = bare && readRows(bare);
   if (found) return { ...found, notes: [...(found.notes ?? []), "skipped what a log prints before each row"] };
   return isOtherDump(text) ? { bytes: new Uint8Array(0), format: "a dump", error: slip(text, 0, NO_HEX) } : undefined;
+}
+
+/** Reports a dump whose line breaks have become spaces. The later rows would pass for the characters of the first. */
+function readJoinedRows(text: string): Spelled | undefined {
+  const [, offset, gap] = FIRST_ROW.exec(text) ?? [];
+  if (offset === undefined || text.trimEnd().includes("\n")) return undefined;
+  const at = text.indexOf(` ${offset.slice(0, -2)}10${gap}`);
+  const first = at < 0 ? undefined : readRows([text.slice(0, at)]);
+  if (first?.bytes.length !== 16) return undefined;
+  return { ...first, error: slip(text, at + 1, "expected a line break: copy the dump with its lines") };
 }
 
 /** Whether `od` or `hexdump` printed octal, decimal or character cells: all of their dumps end with an offset. */
