@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 import { expect, test } from "vitest";
 import { isInView, open, PHONE, useSite } from "./open-site.ts";
-import { bytesOf, panel, pasted, row, started } from "./workbench-page.ts";
+import { bytesOf, decode, panel, pasted, row, started, waitUntilIdle } from "./workbench-page.ts";
 
 useSite();
 
@@ -66,4 +66,21 @@ test("a wrong record length shows its own value, and entering the right one corr
   await input.fill("7");
   await page.keyboard.press("Enter");
   await expect.poll(() => bytesOf(page)).toBe(WRONG_LENGTH.replace("01 10", "01 0e").replaceAll(" ", ""));
+});
+
+test("a part of the page that loads late doesn't apply half of a typed value", async () => {
+  const page = await open("workbench/");
+  const { promise: isReleased, resolve: release } = Promise.withResolvers<void>();
+  await page.route(/\/later\./, (route) => isReleased.then(() => route.continue()));
+  await page.reload();
+  await decode(page, "0000000b 0012 0000 00000002 0001 61");
+  await page.waitForSelector('#status:text("Loading the descriptions")', { state: "attached" });
+  await row(page, "client_id").click();
+  await page.locator(".panel form input").selectText();
+  await page.keyboard.type("my-cli");
+  release();
+  await waitUntilIdle(page);
+  await page.keyboard.type("ent");
+  await page.keyboard.press("Enter");
+  expect(await bytesOf(page)).toContain(Buffer.from("my-client").toString("hex"));
 });

@@ -70,3 +70,8 @@ export async function type(page: Page, name: string, value: string): Promise<voi
   await page.keyboard.type(value);
   await page.keyboard.press("Enter");
 }
+
+/** Waits until the page has loaded what it needs, and has no other work. */
+export async function waitUntilIdle(page: Page): Promise<void> {
+  await page.waitForSelector('#status:text-is("Working…")', { state: "attached" });
+}
