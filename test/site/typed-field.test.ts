@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { pasteLines, readOtherFormat } from "../../site/src/workbench/other-formats.ts";
 import { provideFormats, type TypedField, typedFieldOf } from "../../site/src/workbench/typed-field.ts";
 import { readTime } from "../../site/src/workbench/typed-time.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
@@ -19,11 +20,10 @@ import {
   type Subject,
   type View,
 } from "../../src/inspect/edit/index.ts";
-import { readInput } from "../../src/inspect/input/index.ts";
 import { fc } from "../fast-check.ts";
 
 const catalog = defaultCatalog();
-provideFormats({ readInput, readTime });
+provideFormats({ pasteLines, readOtherFormat, readTime });
 
 const fieldAt = (view: View, place: Place): TypedField => typedFieldOf(place, editingOf(catalog, view, place));
 
@@ -155,4 +155,17 @@ test("only a timestamp takes now", () => {
     start,
   );
   expect(typeInto(view, placeOf(view, "topics[0].name")!, "now")).toBe("now");
+});
+
+test.each([
+  ["<Buffer 01 02 ... 50 more bytes>", "expected all bytes of the value, got a truncated text"],
+  ["[1, 2] [3, 4]", "expected the bytes of one value, got 2 pieces"],
+  [`00000000: ${"0001 ".repeat(8)} ................ 00000010: 0001  ..`, "expected a line break"],
+])("bytes don't become a part of %s", (text, reason) => {
+  expect(recordField(RECORD.value, "\xff").read(text)).toMatchObject({ wrong: expect.stringContaining(reason) });
+});
+
+test("the offsets of a dump's lines aren't bytes", () => {
+  const { value } = recordField(RECORD.value, "\xff").read(`000000${" 07".repeat(16)}\n000010 08\n000011`) as never;
+  expect(toHex(value)).toBe(`${"07".repeat(16)}08`);
 });

@@ -1,7 +1,7 @@
 import { TAGGED_FIELDS } from "../../../src/core/codec/index.ts";
 import { type Edit, ghostsOf, idOf, type Place } from "../../../src/inspect/edit/index.ts";
 import { button, make } from "./dom.ts";
-import { readBytes } from "./typed-field.ts";
+import { handlePaste, readBytes } from "./typed-field.ts";
 import { createFold } from "./view-options.ts";
 
 /** The tagged fields that could be added, closed at first. */
@@ -17,6 +17,8 @@ export function tagDetails(place: Place, edit: (edit: Edit) => string | undefine
     ariaLabel: "Tag",
   });
   const data = make("input", { placeholder: "bytes as hex", ariaLabel: "Bytes of the unknown tagged field" });
+  data.addEventListener("paste", (event) => handlePaste(event, (text) => readBytes(text, false)));
+  data.addEventListener("input", () => data.setCustomValidity(""));
   const addUnknown = (): void => {
     const bytes = readBytes(data.value, false);
     const wrong =

@@ -19,11 +19,16 @@ export interface TypedField {
 const QUOTED = /^\s*"(.*)"\s*$/s;
 const BOOLEANS = ["false", "true"].map((value) => ({ value, label: value }));
 
-let readers: Pick<typeof import("./later.ts"), "readInput" | "readTime"> | undefined;
+let readers: Pick<typeof import("./later.ts"), "pasteLines" | "readOtherFormat" | "readTime"> | undefined;
 
 /** Adds dates, and the formats of bytes besides hex and text, once their readers have loaded. */
 export function provideFormats(loaded: NonNullable<typeof readers>): void {
   readers = loaded;
+}
+
+/** Handles a paste into the input of a value. */
+export function handlePaste(event: ClipboardEvent, read: TypedField["read"]): void {
+  readers?.pasteLines(event, read);
 }
 
 /** Returns how to type the value of a place. Bytes that are text are shown in quotes, and other bytes as hex. */
@@ -47,7 +52,7 @@ export function typedFieldOf({ node }: Place, { input, text, choices, isTime }: 
 }
 
 /** Puts text in quotes, with the escapes of JSON. Quotes inside stay as they are, because values are often JSON. */
-function quote(text: string): string {
+export function quote(text: string): string {
   return `"${text.replace(/[\\\p{Cc}]/gu, (character) => JSON.stringify(character).slice(1, -1))}"`;
 }
 
@@ -70,13 +75,11 @@ export function readBytes(typed: string, isText: boolean): { value: Uint8Array; 
     const text = readText(typed);
     return "wrong" in text ? text : { value: encodeUtf8(text.value), format: "text" };
   }
-  const digits = typed.replace(/^0x|\s/g, "");
-  const hex = fromHex(digits);
+  // Lines can begin with offsets, which look like hex.
+  const digits = typed.replace(/^0x|[^\S\n]/g, "");
+  const hex = !typed.includes("\n") && fromHex(digits);
   if (hex) return { value: hex, format: "hex" };
   // Hex with a missing digit could be mistaken for base64.
   if (/^[\da-f]+$/i.test(digits)) return { wrong: "expected two hex digits for each byte, or text in quotes" };
-  const read = readers?.readInput(typed);
-  if (read?.kind !== "bytes") return { wrong: "expected hex, base64, a list of bytes, or text in quotes" };
-  if (typed.startsWith("0x") && read.format.startsWith("base64")) return { wrong: "expected hex digits after 0x" };
-  return read.error ? { wrong: read.error.message } : { value: read.bytes, format: read.format };
+  return readers?.readOtherFormat(typed) ?? { wrong: "expected hex, base64, a list of bytes, or text in quotes" };
 }

@@ -1,5 +1,5 @@
 import { make } from "./dom.ts";
-import type { TypedField } from "./typed-field.ts";
+import { handlePaste, type TypedField } from "./typed-field.ts";
 
 /** Something to type or choose a value with. */
 export interface ValueControl {
@@ -27,6 +27,7 @@ export function valueControl(name: string, { text, options, hasOnlyOptions, read
     if (name) control.title = 'Type text in quotes, or hex after 0x: "a\\0b\\n" or 0x6100620a';
   };
   control.addEventListener("input", showFormat);
+  control.addEventListener("paste", (event) => handlePaste(event, read));
   showFormat();
   return { control, extras: [format] };
 }

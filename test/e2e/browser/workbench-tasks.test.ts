@@ -87,6 +87,26 @@ test("a string keeps its line breaks in an input", async () => {
   expect(await bytesOf(page)).toBe(request.replace("610a63", "610a64"));
 });
 
+test("lines that are pasted as a record's value keep all of their bytes", async () => {
+  const page = await pasted(PAYMENT, { permissions: ["clipboard-read", "clipboard-write"] });
+  const input = page.locator(".panel form input");
+  const paste = async (text: string): Promise<string> => {
+    await page.evaluate((own) => navigator.clipboard.writeText(own), text);
+    await input.selectText();
+    await page.keyboard.press("ControlOrMeta+v");
+    await page.keyboard.press("Enter");
+    return input.inputValue();
+  };
+  await row(page, "value").locator("b").first().click();
+  await panel(page).locator("details").waitFor();
+  const dump = `00000000: ${"0001 ".repeat(8)} ................\n00000010: 0002  ..\n`;
+  expect(await paste(dump)).toBe(`${"0001".repeat(8)}0002`);
+  expect(await paste("[1, 2]\n[3, 4]")).toBe(`${"0001".repeat(8)}0002`);
+  expect(await paste('"text"')).toBe('"text"');
+  expect(await paste("a\nb\n")).toBe(String.raw`"a\nb"`);
+  expect(await bytesOf(page)).toContain("06610a62");
+});
+
 test("the input of a record's value says whether it reads text or hex", async () => {
   const page = await pasted(PAYMENT);
   await row(page, "value").locator("b").first().click();
