@@ -26,7 +26,12 @@ async function startKwire(...args: string[]): Promise<string> {
 
 const serve = (...files: string[]): Promise<string> => startKwire("serve", ...files, "--port", "0", "--no-open");
 
-async function takePicture(name: string, link: string, height: number, prepare: (page: Page) => Promise<unknown>): Promise<void> {
+async function takePicture(
+  name: string,
+  link: string,
+  height: number,
+  prepare: (page: Page) => Promise<unknown>,
+): Promise<void> {
   await using page = await browser.newPage({ viewport: { width: 1280, height }, serviceWorkers: "block" });
   await page.goto(link);
   await prepare(page);
@@ -42,7 +47,9 @@ async function openExchange(page: Page, text: string): Promise<void> {
 
 await takePicture("vote", `${await serve()}Vote/v2/`, 860, (page) => page.waitForLoadState("networkidle"));
 
-await takePicture("diagnose", await serve("examples/rebalances.pcap.gz"), 450, (page) => page.locator(".finding canvas").waitFor());
+await takePicture("diagnose", await serve("examples/rebalances.pcap.gz"), 450, (page) =>
+  page.locator(".finding canvas").waitFor(),
+);
 
 await takePicture("capture", await serve("examples/rebalances.pcap.gz"), 720, (page) => openExchange(page, "Produce"));
 
@@ -50,6 +57,6 @@ using broker = await startExample();
 const tapAddress = "127.0.0.1:19092";
 const rule = "Produce topic=orders error=NOT_LEADER_OR_FOLLOWER skip=2 times=3";
 const tapLink = await startKwire("tap", "--to", broker.to, "--listen", tapAddress, "--quiet", "--ui", "--fault", rule);
-const settings = ["client.id=checkout", "batch.num.messages=1", "max.in.flight=1"].flatMap((setting) => ["-X", setting]);
+const settings = ["-X", "client.id=checkout", "-X", "batch.num.messages=1", "-X", "max.in.flight=1"];
 execFileSync("kcat", ["-P", "-b", tapAddress, "-t", "orders", "-p", "0", ...settings], { input: "1\n2\n3\n4\n5\n6\n" });
 await takePicture("tap", tapLink, 720, (page) => openExchange(page, "NOT_LEADER"));
