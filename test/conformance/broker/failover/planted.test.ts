@@ -12,6 +12,8 @@ vi.setConfig({ maxConcurrency: 2 });
 
 /** For a bug that stops clients. Other runs have the default, which they never reach. */
 const SHORT_LIMIT = "--failover-limit 8";
+/** Three times the default, because that run has six faults, where the others have two. */
+const ALL_FAULTS_TIMEOUT_MS = 540_000;
 
 // A response can arrive just after the kill. The story then has "But" instead of "Now".
 // A record that is acknowledged just before a pause can be the first one that the followers lack.
@@ -62,27 +64,31 @@ function testCluster(bug: FailoverBug, flags: string) {
 }
 
 describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () => {
-  test("passes every check, although it loses responses and is out of date for a moment", async ({ expect }) => {
-    const { code, addresses, report, findings, listIds } = await testCluster(makeOddHabits(), "--only *");
-    expect([report.error, findings, listIds("skipped"), code]).toEqual([null, [], [], 0]);
-    expect(listIds("pass")).toHaveLength(23);
-    expect(report.nodes.join()).toBe(addresses);
-    const actions = report.faults.map(
-      ({ id, events }) => `${id}: ${events.map(({ action, nodes }: Body) => `${action} ${nodes.length}`).join(", ")}`,
-    );
-    expect(actions).toEqual([
-      "no-fault: ",
-      "kill: killed 1, started 1",
-      "pause: paused 1, resumed 1",
-      "behind: paused 1, killed 1, resumed 1, started 1",
-      "alone: paused 2, killed 1, resumed 2, started 1",
-      "returned: paused 2, killed 1, resumed 2, started 1, led 1",
-    ]);
-    for (const { acknowledged, stoppedMs } of report.faults) {
-      expect(Math.min(acknowledged.records, acknowledged.transactions, acknowledged.commits)).toBeGreaterThan(0);
-      expect(Object.keys(stoppedMs).sort()).toEqual(["commits", "reads", "transactions", "writes"]);
-    }
-  });
+  test(
+    "passes every check, although it loses responses and is out of date for a moment",
+    async ({ expect }) => {
+      const { code, addresses, report, findings, listIds } = await testCluster(makeOddHabits(), "--only *");
+      expect([report.error, findings, listIds("skipped"), code]).toEqual([null, [], [], 0]);
+      expect(listIds("pass")).toHaveLength(23);
+      expect(report.nodes.join()).toBe(addresses);
+      const actions = report.faults.map(
+        ({ id, events }) => `${id}: ${events.map(({ action, nodes }: Body) => `${action} ${nodes.length}`).join(", ")}`,
+      );
+      expect(actions).toEqual([
+        "no-fault: ",
+        "kill: killed 1, started 1",
+        "pause: paused 1, resumed 1",
+        "behind: paused 1, killed 1, resumed 1, started 1",
+        "alone: paused 2, killed 1, resumed 2, started 1",
+        "returned: paused 2, killed 1, resumed 2, started 1, led 1",
+      ]);
+      for (const { acknowledged, stoppedMs } of report.faults) {
+        expect(Math.min(acknowledged.records, acknowledged.transactions, acknowledged.commits)).toBeGreaterThan(0);
+        expect(Object.keys(stoppedMs).sort()).toEqual(["commits", "reads", "transactions", "writes"]);
+      }
+    },
+    ALL_FAULTS_TIMEOUT_MS,
+  );
 
   test.for(sample(PLANTED_BUGS, { slow: 3 }))("%s", async ([bug, id, symptom, story], { expect }) => {
     const flags = `--only ${id.split("/")[0]} ${/-stop|hidden|lagging/.test(symptom) ? SHORT_LIMIT : ""}`;
