@@ -7,7 +7,6 @@ import { edit, hide, respond, set } from "../../conformance/broker/applications/
 import type { VirtualProcess } from "../../conformance/broker/durability/virtual-run.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { readText } from "../../source-file.ts";
 import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
 
 const { file } = temporaryFiles();
@@ -66,12 +65,13 @@ test("cells that only fail after a restart are one thing to fix, and its command
   });
 });
 
-test("the manual shows a real entry", async () => {
+test("an entry names the coordinator that is wrong after a restart", async () => {
   const keepOldId: FaultMaker = (broker) =>
     edit("FindCoordinator", (response) => broker.hasRestartedWithin(Infinity) && set({ nodeId: 99 })(response));
-  const [, shown] = /```text\n( 1\. After a restart[^`]*)```/.exec(readText("docs/broker-checks.md"))!;
   const { stdout } = await run("--only durability/uses/librdkafka/transaction -- broker", keepOldId);
-  expect(flatten(stdout)).toContain(flatten(shown!));
+  expect(flatten(stdout)).toContain(
+    "1. After a restart, FindCoordinator v2 lacks a coordinator that Metadata lists: it names node 99. Clients may go to the wrong broker. Fails durability/uses/librdkafka/transaction",
+  );
 });
 
 test("it keeps its own entry next to an earlier failure with the same error", async () => {

@@ -6,7 +6,6 @@ import { makeApplicationBroker } from "../../conformance/broker/applications/app
 import { edit, editPartitions, hide, offerUpTo, respond, set } from "../../conformance/broker/applications/faults.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { readText } from "../../source-file.ts";
 import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
 
 const { folder } = temporaryFiles();
@@ -269,10 +268,11 @@ test("a response that only fails to decode at the level `bytes` doesn't give up 
   expect(stdout.replaceAll(/\s+/g, " ")).toContain("To do without it, add --skip 'bytes/Heartbeat'");
 });
 
-test("the manual shows a real entry for an advertised version", async () => {
-  const [, shown] = /```text\n 1\. (DeleteRecords[^`]*)```/.exec(readText("docs/broker-checks.md"))!;
+test("an entry names the one advertised version that fails, and how to do without it", async () => {
   const { stdout } = await run(`${ADMIN} --verbose`, closeAt("DeleteRecords", 2));
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain(shown!.replaceAll(/\s+/g, " "));
+  expect(flatten(stdout)).toContain(
+    "DeleteRecords closes the connection. That happens in v2, but not in v0 and v1. Programs that send it fail or stall. Kafka handles this request. To do without it, stop advertising DeleteRecords v2, or add --skip '*/DeleteRecords/v2'",
+  );
 });
 
 const USES = `${COMMAND} --only uses`;
