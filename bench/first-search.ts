@@ -51,7 +51,7 @@ async function timeSearch(query: string, result: string): Promise<number> {
       const input = document.querySelector<HTMLInputElement>("#query")!;
       input.value = text;
       input.dispatchEvent(new Event("input"));
-      const results = document.getElementById("results")!;
+      const results = document.getElementById("search-results")!;
       while (!results.textContent!.includes(wanted)) await new Promise(requestAnimationFrame);
       await new Promise(requestAnimationFrame);
       return performance.now() - start;
