@@ -28,10 +28,7 @@ const KNOWN_BUGS: Record<string, [bug: string, vectorId: string, symptom: RegExp
     ["the DescribeAcls filter has its own tag count", "DescribeAcls/v2/request/plain", /varint/],
     ["an array's empty string becomes null", "Metadata/v8/request/empty/topics.name", /got null/],
   ],
-  sarama: [
-    ["null records are rejected", "Fetch/v11/response/null/responses.partitions.records", /byteslice length/],
-    ["the last tag count is missing", "IncrementalAlterConfigs/v1/response/plain", /can't read/],
-  ],
+  sarama: [["null records are rejected", "Fetch/v11/response/null/responses.partitions.records", /byteslice length/]],
   "kafka-protocol": [["it lists versions that it can't decode", "OffsetCommit/v10/request/plain", /not supported/]],
 };
 
