@@ -1,6 +1,7 @@
 // Sets up topics, groups and other state on a Kafka cluster, and reads them back.
 import { writeFileSync } from "node:fs";
 import { basename } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { type FrameCodec, type Input, requests } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/public/records.ts";
 import { ask, dial } from "../../troubleshoot/tap/sockets.ts";
@@ -271,15 +272,24 @@ export async function readShareOffsets(name: string) {
   return PARTITIONS.map((index) => partitions.find((each) => each.partitionIndex === index)?.startOffset);
 }
 
-/** Returns the directory of each partition. For a partition that is moving, it returns the destination. */
-export async function readDirectories(topic: string) {
+/** Returns the directory of each partition, or false while one of them has two logs or none. */
+async function findDirectories(topic: string): Promise<string[] | false> {
+  const { results } = await succeed(requests.DescribeLogDirs(4), { topics: [{ topic, partitions: PARTITIONS }] });
+  const logs = results.flatMap(({ logDir, topics }) =>
+    topics.flatMap(({ partitions }) => partitions.map(({ partitionIndex }) => ({ partitionIndex, logDir }))),
+  );
+  logs.sort((a, b) => a.partitionIndex - b.partitionIndex);
+  const indexes = logs.map(({ partitionIndex }) => partitionIndex);
+  return isDeepStrictEqual(indexes, PARTITIONS) && logs.map(({ logDir }) => basename(logDir));
+}
+
+/**
+ * Returns the directory of each partition, once no move is under way.
+ * Kafka ends a move in several steps, between which a response can show only the old log. So two responses must agree.
+ */
+export function readDirectories(topic: string): Promise<string[]> {
   return until("the directories of a topic", async () => {
-    const { results } = await succeed(requests.DescribeLogDirs(4), { topics: [{ topic, partitions: PARTITIONS }] });
-    const logs = results.flatMap(({ logDir, topics }) =>
-      topics.flatMap(({ partitions }) => partitions.map((partition) => ({ ...partition, logDir }))),
-    );
-    logs.sort((a, b) => Number(b.isFutureKey) - Number(a.isFutureKey));
-    const directories = PARTITIONS.map((index) => logs.find((log) => log.partitionIndex === index)?.logDir);
-    return directories.every(Boolean) && directories.map((directory) => basename(directory!));
+    const directories = await findDirectories(topic);
+    return isDeepStrictEqual(directories, await findDirectories(topic)) && directories;
   });
 }
