@@ -143,16 +143,17 @@ test("an offset finds the request in which a share group acknowledges it", async
 });
 
 test.each([
-  ["partition=99", {}, "In 9 large exchanges"],
-  ["-partition=99", {}, "In 9 large exchanges"],
-  ["", { topic: "wide", partition: 99 }, "In 9 large exchanges"],
-  ["api=Produce partition=59", {}, undefined],
-  ["", { topic: "wide" }, undefined],
-])("the filter %j in the scope %j says if rows only match because they lack partitions", async (text, scope, start) => {
-  const finder = new EntryFinder((await new ListedFile(fileOf(WIDE), () => {}).list())!);
-  const [clauses, inScope] = [clausesOf(termsIn(text), "exchanges"), finder.inScope(scope)];
-  const [remark] = finder.remarksOnPlaces(clauses, scope, inScope, finder.find(clauses, inScope));
-  expect(remark?.split(",")[0]).toBe(start);
+  ["partition=0", ["--partition", "0"]],
+  ["partition=59", ["--partition", "59"]],
+  ["topic=wide partition=41 offset=0", ["--topic", "wide", "--partition", "41", "--offset", "0"]],
+])("in exchanges with many partitions, %s finds those of kwire capture %j", async (text, flags) => {
+  const found = await entriesFound(WIDE, text);
+  const printed = await printedValues(["capture", WIDE, ...flags], "number");
+  expect(new Set(found.map(({ number }) => number))).toEqual(new Set(printed));
+});
+
+test.each(["partition=60", "partition=30 offset=900"])("%s finds no exchange with 60 partitions", async (text) => {
+  expect(await entriesFound(WIDE, text)).toEqual([]);
 });
 
 test.each([

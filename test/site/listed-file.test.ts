@@ -1,9 +1,10 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { EntryFinder } from "../../site/src/workbench/listing/entry-finder.ts";
-import { type Limits, ListedFile } from "../../site/src/workbench/listing/listed-file.ts";
+import { LIMITS, type Limits, ListedFile } from "../../site/src/workbench/listing/listed-file.ts";
 import { clausesOf, termsIn } from "../../site/src/workbench/listing/typed-filter.ts";
 import { fromHex } from "../../src/core/wire/index.ts";
+import { unpackPlaces } from "../../src/traffic/analysis/index.ts";
 import { randomOf, SEED } from "../random.ts";
 import { chooseByTier } from "../sample.ts";
 import { readData } from "../traffic/dissect/data.ts";
@@ -14,8 +15,8 @@ const SEGMENT = readFileSync(new URL("../cli/logdir/java-txn-0/00000000000000000
 /** The positions of the batches in Kafka's dump, and the end of the file. */
 const POSITIONS = [0, 78, 307, 385, 568, 646];
 
-function fileOf(bytes: Uint8Array, limits?: Limits): ListedFile {
-  return new ListedFile(new File([Uint8Array.from(bytes)], "file"), () => {}, limits);
+function fileOf(bytes: Uint8Array, limits?: Partial<Limits>): ListedFile {
+  return new ListedFile(new File([Uint8Array.from(bytes)], "file"), () => {}, { ...LIMITS, ...limits });
 }
 
 test("every batch has its bytes, also if it didn't stay in memory", async () => {
@@ -39,6 +40,14 @@ test("a list says so if it doesn't have the whole file", async () => {
   expect(await warningsAt(70)).toEqual(["The list ends after 70 rows. To read the whole file, run `kwire capture`."]);
   expect(await warningsAt(71)).toEqual([]);
   expect((await fileOf(CAPTURE, { entries: 70, keptBytes: 1 }).list())!.isPartial).toBe(true);
+});
+
+test("a list ends before the exchange whose partitions don't fit", async () => {
+  const { entries: all } = (await fileOf(CAPTURE).list())!;
+  const [, second] = all.filter(({ row }) => row!.places.length > 0);
+  const places = unpackPlaces(all.slice(0, all.indexOf(second!)).flatMap(({ row }) => row!.places)).length;
+  const { entries, isPartial } = (await fileOf(CAPTURE, { places }).list())!;
+  expect([entries.length, isPartial]).toEqual([all.indexOf(second!), true]);
 });
 
 test("a truncated segment has its complete batches, and the place where it stops", async () => {

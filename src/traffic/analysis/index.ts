@@ -11,7 +11,7 @@ export { type CommandFilter, FILTER_KINDS, type Filter, type RequestRow } from "
 export { formatMicroseconds, formatSecond, formatTime } from "./format-time.ts";
 export { addressOf, mayBe } from "./known-addresses.ts";
 export { Latencies, type Percentiles } from "./latencies.ts";
-export { type ListedRow, listedRowOf } from "./listed-row.ts";
+export { type ListedRow, listedRowOf, MAX_LISTED_PLACES } from "./listed-row.ts";
 export { timeMatcher } from "./matchers.ts";
 export { NearNames } from "./near-names.ts";
 export { parseDuration } from "./parse-duration.ts";
@@ -22,7 +22,7 @@ export {
   parseOffsetRange,
   placeMatcher,
 } from "./place-matcher.ts";
-export { placesOf, withoutRest } from "./places.ts";
+export { countPlaces, placesOf, unpackPlaces } from "./places.ts";
 export {
   type Capture,
   type CapturedExchange,

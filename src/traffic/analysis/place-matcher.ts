@@ -1,5 +1,5 @@
 import { KwireError } from "../../core/error/index.ts";
-import { ANY_PARTITION, type ExchangePlace } from "./places.ts";
+import type { ExchangePlace } from "./places.ts";
 
 /** The filters that say where records are. */
 export interface PlaceFilter {
@@ -36,8 +36,7 @@ export function placeMatcher({ topic: topics, partition, offset }: PlaceFilter):
     hasPartition,
     hasOffset: (own = -1) => overlaps(own, own),
     hasPlace: ([topic, index, first, last]) =>
-      (index === ANY_PARTITION || (hasPartition(index) && (!topics || topics.includes(topic)))) &&
-      overlaps(first, last),
+      hasPartition(index) && (!topics || topics.includes(topic)) && overlaps(first, last),
   };
 }
 

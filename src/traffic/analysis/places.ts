@@ -12,9 +12,6 @@ import {
 /** A partition that an exchange is about, and a range of offsets there. Both offsets are -1 if it has none. */
 export type ExchangePlace = readonly [topic: string, partition: number, first: number, last: number];
 
-/** Stands for the partitions that a shortened list leaves out. */
-export const ANY_PARTITION = -1;
-
 type TopicEntry = { name?: string | null; topic?: string; topicId?: string };
 type AddPlace = (topic: TopicEntry, partition: number, first: number | bigint, last?: number) => void;
 
@@ -84,16 +81,27 @@ function addNamed(exchange: Exchange, add: AddPlace): void {
         add(topic, partitionIndex, firstOffset, Number(lastOffset));
 }
 
-/** Keeps the first places of a list. One more place, in any partition, spans the offsets of the others. */
-export function shortened(places: ExchangePlace[], limit: number): ExchangePlace[] {
-  if (places.length <= limit) return places;
-  const others = places.slice(limit).filter(([, , first]) => first >= 0);
-  const first = others.reduce((least, place) => Math.min(least, place[2]), others[0]?.[2] ?? -1);
-  const last = others.reduce((most, place) => Math.max(most, place[3]), -1);
-  return [...places.slice(0, limit), ["", ANY_PARTITION, first, last]];
+/** The places of one topic, in less memory: a partition, a first and a last offset for each. */
+export type TopicPlaces = readonly [topic: string, ...numbers: number[]];
+
+/** Groups places by their topic. */
+export function packPlaces(places: readonly ExchangePlace[]): TopicPlaces[] {
+  return Array.from(
+    Map.groupBy(places, ([topic]) => topic),
+    ([topic, own]) => [topic, ...own.flatMap(([, ...numbers]) => numbers)],
+  );
 }
 
-/** Returns the places that a {@link shortened} list has kept. */
-export function withoutRest(places: readonly ExchangePlace[]): readonly ExchangePlace[] {
-  return places.at(-1)?.[1] === ANY_PARTITION ? places.slice(0, -1) : places;
+/** Reverses {@link packPlaces}. */
+export function unpackPlaces(topics: readonly TopicPlaces[]): ExchangePlace[] {
+  const places: ExchangePlace[] = [];
+  for (const [topic, ...numbers] of topics)
+    for (let at = 0; at < numbers.length; at += 3)
+      places.push([topic, numbers[at]!, numbers[at + 1]!, numbers[at + 2]!]);
+  return places;
+}
+
+/** Counts packed places. */
+export function countPlaces(topics: readonly TopicPlaces[]): number {
+  return topics.reduce((sum, { length }) => sum + (length - 1) / 3, 0);
 }

@@ -3,7 +3,6 @@ import { make } from "../dom.ts";
 import { Status } from "../status.ts";
 import { type Chosen, type EntryFinder, numberIn } from "./entry-finder.ts";
 import type { Entry, Listing } from "./listing.ts";
-import type { Scope } from "./scope.ts";
 import { remarkOnError, remarksOnGaps, type Search } from "./search.ts";
 import type { BatchQuery, FoundBatches } from "./search-segment.ts";
 import { type Clause, clausesOf, quoteAdviceOn, termsIn } from "./typed-filter.ts";
@@ -57,8 +56,8 @@ export class EntryFilter {
     onReady();
   }
 
-  /** Chooses the entries that pass what was read last, among those in the scope. */
-  apply(listing: Listing, finder: EntryFinder, scope: Scope, among: Chosen): Filtered {
+  /** Chooses the entries that pass what was read last. */
+  apply(listing: Listing, finder: EntryFinder, among: Chosen): Filtered {
     const failure = (text: string): Filtered => ({
       found: new Uint8Array(among.length),
       remarks: [text],
@@ -68,10 +67,9 @@ export class EntryFilter {
     try {
       const found = finder.find(this.#clauses, among, this.#inRecords?.matches);
       const gaps = this.#inRecords ? remarksOnGaps(this.#inRecords, "batch") : [];
-      const onPlaces = finder.remarksOnPlaces(this.#clauses, scope, among, found);
       return {
         found,
-        remarks: [...this.#remarksOnNames(listing, among, found), ...onPlaces, ...gaps, ...this.#advice],
+        remarks: [...this.#remarksOnNames(listing, among, found), ...gaps, ...this.#advice],
         hasFailed: false,
       };
     } catch (error) {

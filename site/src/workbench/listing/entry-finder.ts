@@ -1,6 +1,6 @@
 import { defaultCatalog, findCopiedError, resolveApi } from "../../../../src/core/catalog/index.ts";
-import { amountOf, grouped } from "../../../../src/core/text/index.ts";
-import { type ListedRow, matcherOf, withoutRest } from "../../../../src/traffic/analysis/index.ts";
+import { grouped } from "../../../../src/core/text/index.ts";
+import { type ListedRow, matcherOf, unpackPlaces } from "../../../../src/traffic/analysis/index.ts";
 import type { Entry, Listing } from "./listing.ts";
 import type { Scope } from "./scope.ts";
 import type { Clause, TypedFilter } from "./typed-filter.ts";
@@ -64,11 +64,11 @@ export class EntryFinder {
   }
 
   /** Chooses the exchanges in a scope. */
-  inScope(scope: Scope): Chosen {
-    const { clientId, topic, group, connection, hidesReplication } = scope;
+  inScope({ clientId, topic, partition, group, connection, hidesReplication }: Scope): Chosen {
     const tests: ((entry: Entry) => boolean)[] = [];
     if (clientId !== undefined) tests.push(rowTest({ clientId: [clientId] }));
-    if (topic !== undefined) tests.push(rowTest(placeFilterOf(scope)));
+    if (topic !== undefined)
+      tests.push(rowTest({ topic: [topic], partition: partition === undefined ? undefined : [`${partition}`] }));
     if (group !== undefined) tests.push(rowTest({ group: [group] }));
     if (connection) tests.push(({ row }) => row!.client === connection.client && row!.broker === connection.broker);
     if (hidesReplication) {
@@ -77,22 +77,6 @@ export class EntryFinder {
       tests.push(({ row }) => !followers.has(row!.client));
     }
     return tests.reduce((among, test) => this.passing(test, among), this.all);
-  }
-
-  /** Says how many exchanges in a scope only match a partition or an offset because their rows lack some of their places. */
-  remarksOnPlaces(clauses: readonly Clause[], scope: Scope, inScope: Chosen, found: Chosen): string[] {
-    const guessedBy = (filter: TypedFilter, among: Chosen): Entry[] => {
-      if (this.#kind === "segment" || !(filter.partition ?? filter.offset)) return [];
-      const [mayMatch, matches] = [rowTest(filter), rowTest(filter, ({ places }) => withoutRest(places))];
-      return this.#entries.filter((entry, i) => among[i] && mayMatch(entry) && !matches(entry));
-    };
-    const { size } = new Set([
-      ...guessedBy(placeFilterOf(scope), found),
-      ...clauses.flatMap(({ filter, isExcluded }) => guessedBy(filter, isExcluded ? inScope : found)),
-    ]);
-    if (size === 0) return [];
-    const exchanges = amountOf(size, "large exchange");
-    return [`In ${exchanges}, only the first partitions were searched. The others count as matches.`];
   }
 
   /** Chooses the entries that pass a test. */
@@ -139,22 +123,12 @@ export class EntryFinder {
   }
 }
 
-/** Returns the part of a scope that chooses a topic or a partition. */
-function placeFilterOf({ topic, partition }: Scope): TypedFilter {
-  return topic === undefined
-    ? {}
-    : { topic: [topic], partition: partition === undefined ? undefined : [`${partition}`] };
-}
-
-function rowTest(
-  { error, api, ...filter }: TypedFilter,
-  placesIn = (row: ListedRow) => row.places,
-): (entry: Entry) => boolean {
+function rowTest({ error, api, ...filter }: TypedFilter): (entry: Entry) => boolean {
   const catalog = defaultCatalog();
   // The traffic can have an API key or an error code that kwire doesn't know.
   const apis = api?.map((name) => (/^\d+$/.test(name) ? name : resolveApi(catalog, name).name));
   const codes = error?.map((name) => `${findCopiedError(catalog, name)?.code ?? name}`);
-  const matches = matcherOf({ ...filter, api: apis }, undefined, placesIn);
+  const matches = matcherOf({ ...filter, api: apis }, undefined, ({ places }: ListedRow) => unpackPlaces(places));
   const hasError = (row: ListedRow): boolean => !codes || row.errors.some(({ code }) => codes.includes(`${code}`));
   return ({ row }) => hasError(row!) && matches(row!);
 }

@@ -1,4 +1,5 @@
 import { amountOf } from "../../../../src/core/text/index.ts";
+import { countPlaces, MAX_LISTED_PLACES } from "../../../../src/traffic/analysis/index.ts";
 import { loadAvailableCodecs } from "./available-codecs.ts";
 import { captureSource } from "./capture-source.ts";
 import { FileSecrets } from "./file-secrets.ts";
@@ -8,8 +9,12 @@ import { segmentSource } from "./segment-source.ts";
 /** Bounds for the memory that a file takes. */
 export interface Limits {
   entries: number;
+  /** The partitions of all exchanges together. */
+  places: number;
   keptBytes: number;
 }
+
+export const LIMITS: Limits = { entries: 200_000, places: MAX_LISTED_PLACES, keptBytes: 128 << 20 };
 
 const CHUNK_BYTES = 4 << 20;
 
@@ -25,11 +30,7 @@ export class ListedFile {
   /** Messages by the number of their entry, the lowest first. */
   readonly #kept = new Map<number, EntryMessage[]>();
 
-  constructor(
-    file: File,
-    progress: (share: number) => void,
-    limits: Limits = { entries: 200_000, keptBytes: 128 << 20 },
-  ) {
+  constructor(file: File, progress: (share: number) => void, limits: Limits = LIMITS) {
     this.#file = file;
     this.#progress = progress;
     this.#limits = limits;
@@ -44,8 +45,10 @@ export class ListedFile {
       const entries: Entry[] = [];
       const keep = this.#keepAround(1);
       let hasMore = false;
+      let placeCount = 0;
       const sumUp = await this.#read((entry, messages) => {
-        hasMore = entries.length === this.#limits.entries;
+        placeCount += countPlaces(entry.row?.places ?? []);
+        hasMore = entries.length === this.#limits.entries || placeCount > this.#limits.places;
         if (!hasMore) entries.push(entry);
         this.#secrets.add(entry, messages);
         keep(entry, messages);

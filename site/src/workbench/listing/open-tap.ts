@@ -1,6 +1,6 @@
 import { amountOf } from "../../../../src/core/text/index.ts";
 import { fromBase64 } from "../../../../src/core/wire/index.ts";
-import type { ListedRow } from "../../../../src/traffic/analysis/index.ts";
+import { countPlaces, type ListedRow, MAX_LISTED_PLACES } from "../../../../src/traffic/analysis/index.ts";
 import type { DiagnosisReport } from "../../../../src/troubleshoot/diagnosis/index.ts";
 import { button } from "../dom.ts";
 import { byId } from "../page.ts";
@@ -159,7 +159,7 @@ class LiveRows {
     this.#missedCount += last - this.last - rows.length;
     this.last = last;
     this.figuresEnd = newest.end;
-    const entries = [...this.listing.entries, ...rows.map((row) => this.#entryOf(row))].slice(-MAX_ROWS);
+    const entries = takeNewest([...this.listing.entries, ...rows.map((row) => this.#entryOf(row))]);
     const facts = [amountOf(last, "exchange")];
     const missed = this.#missedCount > 0 ? ` This page missed ${amountOf(this.#missedCount, "older row")}.` : "";
     const sum =
@@ -174,4 +174,14 @@ class LiveRows {
     entry.start = Math.max(entry.start - this.#origin, 0);
     return entry;
   }
+}
+
+/** Returns the last entries, as many as the page has room for. */
+function takeNewest(entries: readonly Entry[]): Entry[] {
+  let placeCount = 0;
+  const lastDropped = entries.findLastIndex(({ row }) => {
+    placeCount += countPlaces(row!.places);
+    return placeCount > MAX_LISTED_PLACES;
+  });
+  return entries.slice(lastDropped + 1).slice(-MAX_ROWS);
 }
