@@ -169,3 +169,20 @@ test("the offsets of a dump's lines aren't bytes", () => {
   const { value } = recordField(RECORD.value, "\xff").read(`000000${" 07".repeat(16)}\n000010 08\n000011`) as never;
   expect(toHex(value)).toBe(`${"07".repeat(16)}08`);
 });
+
+test("each string reads back from the text that its input shows", async () => {
+  const subject: Subject = { kind: "frame", api: "Heartbeat", direction: "request", version: 4, sizePrefix: true };
+  const view = openDoc(catalog, presetDoc(catalog, subject, "everything"));
+  const id = "groupId";
+  const pieces = fc.array(fc.constantFrom('"', "\\", "n", "\n", "\r", " "));
+  await fc.assert(
+    fc.property(pieces, (characters) => {
+      const value = characters.join("");
+      const edited = applyEdit(catalog, view, { kind: "value", id, value }).view;
+      const { text, read } = fieldAt(edited, placeOf(edited, id)!);
+      expect([read(text), /[\r\n]/.test(text)]).toEqual([{ value }, false]);
+      if (value.includes("\n")) expect(fieldAt(view, placeOf(view, id)!).read(text)).toEqual({ value });
+    }),
+    { examples: [[['"', "\\", "n", '"']]] },
+  );
+});

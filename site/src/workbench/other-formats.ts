@@ -14,22 +14,25 @@ export function readOtherFormat(typed: string): ReturnType<typeof readBytes> | u
   return { value: read.bytes, format: read.format };
 }
 
-/** An input turns line breaks into spaces. So lines that replace all of its bytes become hex, or text with escapes. */
+/** An input turns line breaks into spaces. So a value with pasted lines becomes hex, or text with escapes. */
 export function pasteLines(event: ClipboardEvent, read: TypedField["read"]): void {
   const input = event.target as HTMLInputElement;
   // Like the browser, this drops the line breaks at the end.
-  const text = (event.clipboardData?.getData("text") ?? "").replace(/(?<![\r\n])[\r\n]+$/, "");
-  const replacesAll = input.selectionStart === 0 && input.selectionEnd === input.value.length;
-  if (!replacesAll || !text.includes("\n")) return;
-  const typed = read(text);
+  const lines = (event.clipboardData?.getData("text") ?? "").replace(/(?<![\r\n])[\r\n]+$/, "");
+  if (!lines.includes("\n")) return;
+  event.preventDefault();
+  const typed = read(input.value.slice(0, input.selectionStart!) + lines + input.value.slice(input.selectionEnd!));
   if ("wrong" in typed) {
-    event.preventDefault();
     input.setCustomValidity(typed.wrong);
     input.reportValidity();
-  } else if (typed.value instanceof Uint8Array) {
-    event.preventDefault();
-    const line = typed.format === "text" ? quote(new TextDecoder().decode(typed.value)) : `0x${toHex(typed.value)}`;
-    // Unlike a new `value`, this counts as typing: leaving the input applies it, and the browser can undo it.
-    document.execCommand("insertText", false, line);
+    return;
   }
+  input.select();
+  // Unlike a new `value`, this counts as typing: leaving the input applies it, and the browser can undo it.
+  document.execCommand("insertText", false, toLine(typed.value, typed.format));
+}
+
+function toLine(value: string | Uint8Array, format: string | undefined): string {
+  if (typeof value === "string") return quote(value);
+  return format === "text" ? quote(new TextDecoder().decode(value)) : `0x${toHex(value)}`;
 }

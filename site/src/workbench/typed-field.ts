@@ -39,7 +39,8 @@ export function typedFieldOf({ node }: Place, { input, text, choices, isTime }: 
   const options = named.map(({ value, name }) => ({ value, label: `${value} ${name}` }));
   const field = { text, options, hasOnlyOptions: false, read };
   // An input drops line breaks.
-  if (/[\n\r]/.test(text)) return { ...field, text: quote(text), read: readText };
+  if (/[\n\r]/.test(text) || hasQuotedLines(text)) return { ...field, text: quote(text), read: readText };
+  if (input === "text") return { ...field, read: (value) => (hasQuotedLines(value) ? readText(value) : { value }) };
   if (input !== "bytes") return field;
   const content = decodeUtf8(node.value instanceof Uint8Array ? node.value : new Uint8Array());
   // The parts of a record usually hold text, and the bytes fields of a message don't.
@@ -49,6 +50,11 @@ export function typedFieldOf({ node }: Place, { input, text, choices, isTime }: 
   // In a field such as AuthBytes, `\0` is a separator even without quotes.
   const isLiteral = (typed: string): boolean => isText && !(isField && typed.includes("\\0"));
   return { ...field, text: shown, read: (typed) => ({ format: "hex", ...readBytes(typed, isLiteral(typed)) }) };
+}
+
+/** In a string of one line, other quotes are part of the value. */
+function hasQuotedLines(text: string): boolean {
+  return QUOTED.test(text) && text.includes("\\n");
 }
 
 /** Puts text in quotes, with the escapes of JSON. Quotes inside stay as they are, because values are often JSON. */

@@ -87,6 +87,19 @@ test("a string keeps its line breaks in an input", async () => {
   expect(await bytesOf(page)).toBe(request.replace("610a63", "610a64"));
 });
 
+test("lines that are pasted into a string stay lines", async () => {
+  // An ApiVersions request v3 whose client ID is "ad".
+  const page = await pasted("00000012001200030000000100026164000278023100", {
+    permissions: ["clipboard-read", "clipboard-write"],
+  });
+  await row(page, "client_id").locator("b").first().click();
+  await page.waitForLoadState("networkidle");
+  await page.evaluate(() => navigator.clipboard.writeText("b\nc"));
+  await page.locator(".panel form input").focus();
+  for (const key of ["End", "ArrowLeft", "ControlOrMeta+v", "Enter"]) await page.keyboard.press(key);
+  expect(await bytesOf(page)).toBe("000000150012000300000001000561620a6364000278023100");
+});
+
 test("lines that are pasted as a record's value keep all of their bytes", async () => {
   const page = await pasted(PAYMENT, { permissions: ["clipboard-read", "clipboard-write"] });
   const input = page.locator(".panel form input");
