@@ -35,8 +35,9 @@ const CELL = /([ \t,-]+)(?:0x)?((?:[0-9a-f]{2}){1,32})(?=[\s,|>-]|$)/iy;
 /** An offset after other text, and the first cell. */
 const INNER =
   /[\s>\])]\|?(?:0x)?[0-9a-f]{4,16}(?:h?:\s|\s?\|\s|\s\s|(?<=\w{6}0)(?:\s|$))(?=\s{0,3}[0-9a-f]{2,4}(?:\s|$)|$)/i;
-/** An offset of 0, and what separates it from the first cell. */
-const FIRST_ROW = /^\s{0,40}((?:0x)?0{4,16})(:? )/;
+/** An offset, and what separates it from the first cell. */
+const FIRST_ROW = /^\s{0,40}(0x|)([0-9a-f]{4,16})(:? )/i;
+const ROW_SIZES = [8, 16, 32];
 const NO_HEX = "expected a hex dump, got one with other cells: print it with xxd or hexdump -C";
 const MAX_LINE = 2_000;
 /** The column of characters starts at one of the last wide gaps. Trying all would take quadratic time. */
@@ -58,12 +59,16 @@ export function readDump(text: string): Spelled | undefined {
 
 /** Reports a dump whose line breaks have become spaces. The later rows would pass for the characters of the first. */
 function readJoinedRows(text: string): Spelled | undefined {
-  const [, offset, gap] = FIRST_ROW.exec(text) ?? [];
+  const [, prefix, offset, gap] = FIRST_ROW.exec(text) ?? [];
   if (offset === undefined || text.trimEnd().includes("\n")) return undefined;
-  const at = text.indexOf(` ${offset.slice(0, -2)}10${gap}`);
-  const first = at < 0 ? undefined : readRows([text.slice(0, at)]);
-  if (first?.bytes.length !== 16) return undefined;
-  return { ...first, error: slip(text, at + 1, "expected a line break: copy the dump with its lines") };
+  for (const size of ROW_SIZES) {
+    const next = (BigInt(`0x${offset}`) + BigInt(size)).toString(16).padStart(offset.length, "0");
+    const at = text.slice(0, MAX_LINE).search(new RegExp(`\\s${prefix}${next}${gap}`, "i"));
+    const first = at < 0 ? undefined : readRows([text.slice(0, at)]);
+    if (first?.bytes.length === size)
+      return { ...first, error: slip(text, at + 1, "expected a line break: copy the dump with its lines") };
+  }
+  return undefined;
 }
 
 /** Whether `od` or `hexdump` printed octal, decimal or character cells: all of their dumps end with an offset. */
@@ -196,7 +201,7 @@ function isTextOf(rest: string, bytes: readonly number[]): boolean {
 function baseOf(rows: readonly Row[]): number | undefined {
   const full = rows.filter(({ bytes }) => bytes.length > 0);
   const [first] = full;
-  if (!first) return undefined;
+  if (!first || isGroupedHex(full)) return undefined;
   let best = { base: 16, hits: 0 };
   for (const base of [16, 8, 10]) {
     const hits = rows.filter((row, i) => isNext(rows[i - 1], row, base)).length;
@@ -209,12 +214,25 @@ function baseOf(rows: readonly Row[]): number | undefined {
   return isSure ? 16 : undefined;
 }
 
+/** Whether short lines only have groups of one width. Then a group that fits as an offset does so by chance. */
+function isGroupedHex(rows: readonly Row[]): boolean {
+  return rows.every(
+    ({ style, orders, offset, cells, bytes }) =>
+      style === "space" && orders.length === 0 && cells[0]!.length === offset.length && bytes.length < 16,
+  );
+}
+
 /** Whether a row starts where the one before it ends. The last word of a dump may have a byte too many. */
 function isNext(before: Row | undefined, { offset, bytes, isAfterStar }: Row, base: number): boolean {
   if (!before || before.bytes.length === 0) return false;
-  const distance = Number.parseInt(offset, base) - Number.parseInt(before.offset, base);
+  const distance = parseOffset(offset, base) - parseOffset(before.offset, base);
   if (isAfterStar) return distance > 0 && distance % before.bytes.length === 0;
   return distance === before.bytes.length || (bytes.length === 0 && distance === before.bytes.length - 1);
+}
+
+/** Returns NaN if the base lacks one of the digits. `parseInt` would read those before it. */
+function parseOffset(digits: string, base: number): number {
+  return [...digits].every((digit) => Number.parseInt(digit, 16) < base) ? Number.parseInt(digits, base) : Number.NaN;
 }
 
 /** One dump, or one direction of a stream. */
