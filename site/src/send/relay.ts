@@ -38,6 +38,8 @@ export async function relay({ bytes }: PreparedRequest, isConfirmed: boolean): P
       doc: { subject, bytes: new Uint8Array(await response.arrayBuffer()), locks: [] },
     };
   } catch {
-    return { kind: "no-broker", why: "The server has stopped. " };
+    // Only a confirmed request can have changed something.
+    const doubt = isConfirmed ? "The broker may have received the request, so check before you repeat it. " : "";
+    return { kind: "no-broker", why: `The server has stopped. ${doubt}` };
   }
 }

@@ -129,6 +129,18 @@ test("double clicks send a request once, and leave its response open", async () 
   expect(connections).toBe(before + 1);
 });
 
+test("if the server stops, the dialog says whether a change may have arrived", async () => {
+  const page = await visit("DeleteGroups/v2/", "--to", broker.to, "--allow-changes");
+  await page.route("**/broker/send?confirmed", (route) => route.abort());
+  await press(page, "Send");
+  await press(page, "Send anyway");
+  await expect.poll(dialogOf(page), POLL).toContain("The server has stopped. The broker may have received the request");
+  await page.keyboard.press("Escape");
+  await page.route("**/broker/send", (route) => route.abort());
+  await press(page, "Send");
+  await expect.poll(dialogOf(page), POLL).toMatch(/The server has stopped\. (?!The broker may)/);
+});
+
 test("a share link sends nothing until you press Send and confirm", async () => {
   const page = await visit("DeleteGroups/v2/", "--to", broker.to, "--allow-changes");
   const before = connections;
