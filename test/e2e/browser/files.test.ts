@@ -76,6 +76,13 @@ test("every link has a target", () => {
   expect(broken).toEqual([]);
 });
 
+// Outside a dialog, that method does nothing. Any other would reload the page, or put the text into its address.
+test("no form is sent if you submit it before the page's script has loaded", () => {
+  const forms = pages.flatMap((page) => (read(page).match(/<form\b[^>]*>/g) ?? []).map((tag) => `${page}: ${tag}`));
+  expect(forms.length).toBeGreaterThan(pages.length / 2);
+  expect(forms.filter((form) => !/ method="dialog"| hidden\b/.test(form))).toEqual([]);
+});
+
 test("no page has an ID twice, even with the search open", () => {
   const listIds = (html: string): string[] => Array.from(html.matchAll(/<\w[^<>]*? id="([^"]*)"/g), ([, id]) => id!);
   const searchIds = listIds(readFileSync(join(DIST, "../src/scripts/search.ts"), "utf8"));
