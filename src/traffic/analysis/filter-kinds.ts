@@ -65,7 +65,7 @@ export const FILTER_KINDS: FilterKinds = {
   clientId: {
     form: "list",
     placeholder: "id",
-    help: "only this client ID",
+    help: "only this client ID, or IP if it has none",
     reads: "request",
     matcher: (ids) => (row) => ids.includes(clientNameOf(row)) || (row.clientId === "" && ids.includes("")),
   },
