@@ -140,6 +140,9 @@ test("a client without an ID is found by the name that it's shown with", async (
 test("an offset finds the request in which a share group acknowledges it", async () => {
   const found = await entriesFound(SHARES, "api=ShareAcknowledge partition=0 offset=1");
   expect(found.map(({ number }) => number)).toEqual([35]);
+  // Three responses have this record, and the last request acknowledges it.
+  const fetches = await entriesFound(SHARES, "api=ShareFetch partition=0 offset=8");
+  expect(fetches.map(({ number }) => number)).toEqual([32, 36, 53, 56]);
 });
 
 test.each([

@@ -9,7 +9,7 @@ const ROWS: Record<string, [size: number, print: (offset: string) => string]> = 
     16,
     (offset) => `${offset.padStart(8, "0")}  ${"61 62 61 62 61 62 61 62  ".repeat(2)}|abababababababab|`,
   ],
-  Wireshark: [16, (offset) => `${offset.padStart(4, "0")}   ${"61 62 ".repeat(8)}  abababababababab`],
+  Wireshark: [16, (offset) => `${offset.toUpperCase().padStart(4, "0")}   ${"61 62 ".repeat(8)}  abababababababab`],
   "tcpdump -X": [16, (offset) => `\t0x${offset.padStart(4, "0")}:  ${"6162 ".repeat(8)} abababababababab`],
 };
 
