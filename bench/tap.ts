@@ -116,7 +116,7 @@ function pipe(port: number): string[] {
 function toxiproxy(port: number): string[] {
   const GOBIN = resolve(".cache/toxiproxy");
   if (!existsSync(`${GOBIN}/server`))
-    execFileSync("go", ["install", "github.com/Shopify/toxiproxy/v2/cmd/server@v2.11.0"], {
+    execFileSync("go", ["install", "github.com/Shopify/toxiproxy/v2/cmd/server@v2.13.0"], {
       env: { ...process.env, GOBIN },
     });
   writeFileSync(

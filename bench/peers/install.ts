@@ -8,10 +8,10 @@ import { pathToFileURL } from "node:url";
 export const WORK: string = join(import.meta.dirname, "../../.cache/peers");
 
 const dependencies = {
-  "@platformatic/kafka": "2.12.1",
+  "@platformatic/kafka": "2.20.0",
   // These two pin the CRC and compression code that @platformatic/kafka uses.
   "@node-rs/crc32": "1.10.8",
-  "@platformatic/wasm-utils": "0.2.1",
+  "@platformatic/wasm-utils": "0.5.0",
   kafkajs: "2.2.4",
 };
 
@@ -46,7 +46,11 @@ export function javaClassPath(): string {
 }
 
 function installed(): NodeJS.Require {
-  if (!existsSync(join(WORK, "node_modules/.package-lock.json"))) {
+  const hasAll = Object.entries(dependencies).every(([name, version]) => {
+    const manifest = join(WORK, "node_modules", name, "package.json");
+    return existsSync(manifest) && JSON.parse(readFileSync(manifest, "utf8")).version === version;
+  });
+  if (!hasAll) {
     mkdirSync(WORK, { recursive: true });
     writeFileSync(join(WORK, "package.json"), JSON.stringify({ private: true, dependencies }));
     run("npm", "install", "--ignore-scripts", "--no-audit", "--no-fund");
