@@ -106,7 +106,9 @@ function compare(ownCommand: string[], otherCommand: string[]): string {
 
 /** Runs a program whose output goes through a pipe. GNU time reports its memory. */
 function measure(command: readonly string[]): { seconds: number; text: string } {
-  const { seconds, stdout, stderr } = cpuTime(["env", "time", "-f", "%M", ...command], "", "| wc -c");
+  // This input has more clients than a diagnosis follows, so its result is incomplete.
+  const exitCodes = basename(command.at(-1)!) === "clients.pcap" ? [1] : undefined;
+  const { seconds, stdout, stderr } = cpuTime(["env", "time", "-f", "%M", ...command], "", "| wc -c", exitCodes);
   const kibibytes = Number(stderr.split("\n").at(-1));
   const [memory, output] = [kibibytes * 1024, Number(stdout)].map((bytes) => (bytes / 1e6).toFixed(0));
   return { seconds, text: `${seconds.toFixed(2)} s, ${memory} MB of memory, ${output} MB of output` };
