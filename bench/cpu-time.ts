@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 /**
  * Runs a program and measures its CPU time and how long it takes. Bash's `time` has milliseconds.
  * @param output where its output goes, in Bash's syntax
- * @param exitCodes those that are no failure. 3 means that a check has found something
+ * @param exitCodes the exit codes to accept. 3 means that a check has found something
  * @throws Error if the program fails
  */
 export function cpuTime(

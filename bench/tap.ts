@@ -114,9 +114,10 @@ function pipe(port: number): string[] {
 }
 
 function toxiproxy(port: number): string[] {
-  const GOBIN = resolve(".cache/toxiproxy");
+  const version = "2.13.0";
+  const GOBIN = resolve(`.cache/toxiproxy-${version}`);
   if (!existsSync(`${GOBIN}/server`))
-    execFileSync("go", ["install", "github.com/Shopify/toxiproxy/v2/cmd/server@v2.13.0"], {
+    execFileSync("go", ["install", `github.com/Shopify/toxiproxy/v2/cmd/server@v${version}`], {
       env: { ...process.env, GOBIN },
     });
   writeFileSync(

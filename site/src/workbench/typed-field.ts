@@ -52,7 +52,7 @@ export function typedFieldOf({ node }: Place, { input, text, choices, isTime }: 
   return { ...field, text: shown, read: (typed) => ({ format: "hex", ...readBytes(typed, isLiteral(typed)) }) };
 }
 
-/** In a string of one line, other quotes are part of the value. */
+/** Whether a text is in quotes and has an escaped line break. Without one, a string's quotes are part of its value. */
 function hasQuotedLines(text: string): boolean {
   return QUOTED.test(text) && text.includes("\\n");
 }

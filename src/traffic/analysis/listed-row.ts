@@ -14,7 +14,7 @@ export interface ListedRow extends ExchangeRow {
   lacksNames?: boolean;
 }
 
-/** A list of rows has at most this many places. Each takes 12 to 36 bytes in a browser. */
+/** Limits a list's memory: its rows have at most this many places together. */
 export const MAX_LISTED_PLACES = 10_000_000;
 
 const NONE: readonly TopicPlaces[] = [];
