@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { startRegistry } from "../../live/registry/stub-registry.ts";
+import { longTest } from "../../sample.ts";
 import { dial } from "../../troubleshoot/tap/sockets.ts";
 import { axeViolations } from "./axe.ts";
 import { metadata, open, POLL, shows, startUi, useBrokerAndBrowser, write } from "./tap-ui.ts";
@@ -85,6 +86,34 @@ test("one failed request for rows loses none of them", async () => {
   await write(address);
   await shows(page, "#exchanges .entries", /Metadata.*Produce/);
   expect(await page.locator(".warnings").count()).toBe(0);
+});
+
+longTest("the list drops its oldest rows once they name more than 10 million partitions", async () => {
+  const { address, link } = await startUi();
+  const page = await open(link);
+  await shows(page, ".nothing", "No traffic yet");
+  // Real traffic of that size would take minutes, so each row gets 5 million places as it arrives.
+  await page.evaluate(() => {
+    const places = [
+      Array(1 + 3 * 5_000_000)
+        .fill(0)
+        .with(0, "orders"),
+    ];
+    const { json } = Response.prototype;
+    Response.prototype.json = async function () {
+      const body = await json.call(this);
+      for (const row of body.rows ?? []) row.places = places;
+      return body;
+    };
+  });
+  const listRows = () => page.$$eval("#exchanges .entries [id^=entry-]", (rows) => rows.map(({ id }) => id));
+  await metadata(address);
+  await metadata(address);
+  await expect.poll(listRows, POLL).toEqual(["entry-1", "entry-2"]);
+  await metadata(address);
+  await expect.poll(listRows, POLL).toEqual(["entry-2", "entry-3"]);
+  await page.click("#overview-tab");
+  await shows(page, "#listing", "The list has the newest 2 exchanges.");
 });
 
 test("a search says that the tap has dropped traffic, and large sizes fit their column", async () => {
