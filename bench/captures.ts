@@ -68,6 +68,9 @@ const COMPARISONS: Record<string, [own: string[], other: string[] | "busy" | "te
   "log-records": [["log", "--records"], [...DUMP, "--print-data-log", "--files"], []],
 };
 
+/** The input `clients` has more clients than a diagnosis follows, so its result is incomplete. */
+const EXIT_CODES: Record<string, number[]> = { clients: [1] };
+
 const [wanted, ...given] = positionals;
 if (wanted && !COMPARISONS[wanted])
   throw new Error(`expected one of ${Object.keys(COMPARISONS).join(", ")}, got "${wanted}"`);
@@ -76,7 +79,9 @@ for (const [kind, [own, other, inputs]] of Object.entries(COMPARISONS))
     for (const input of given.length > 0 ? given : inputs) {
       const command = [process.execPath, KWIRE, ...own, await fileOf(input)];
       const rival = await rivalOf(command, input, values.against ?? other);
-      console.log(`${kind}, ${basename(input)}: ${rival ? compare(command, rival) : measure(command).text}`);
+      const exitCodes = EXIT_CODES[input];
+      const result = rival ? compare(command, rival, exitCodes) : measure(command, exitCodes).text;
+      console.log(`${kind}, ${basename(input)}: ${result}`);
     }
 
 function decodeAs(layer: string, protocol: string): string {
@@ -94,10 +99,10 @@ async function rivalOf(command: string[], input: string, other?: string[] | stri
   return typeof other === "string" ? command.with(1, other) : other && [...other, command.at(-1)!];
 }
 
-function compare(ownCommand: string[], otherCommand: string[]): string {
+function compare(ownCommand: string[], otherCommand: string[], exitCodes?: number[]): string {
   const pairs = Array.from({ length: Number(values.pairs) }, () => ({
-    own: measure(ownCommand),
-    other: measure(otherCommand),
+    own: measure(ownCommand, exitCodes),
+    other: measure(otherCommand, exitCodes),
   }));
   const ratios = pairs.map(({ own, other }) => other.seconds / own.seconds).sort((a, b) => a - b);
   const [median, lowest, highest] = [(ratios.length - 1) >> 1, 0, -1].map((i) => ratios.at(i)!.toPrecision(3));
@@ -105,9 +110,7 @@ function compare(ownCommand: string[], otherCommand: string[]): string {
 }
 
 /** Runs a program whose output goes through a pipe. GNU time reports its memory. */
-function measure(command: readonly string[]): { seconds: number; text: string } {
-  // This input has more clients than a diagnosis follows, so its result is incomplete.
-  const exitCodes = basename(command.at(-1)!) === "clients.pcap" ? [1] : undefined;
+function measure(command: readonly string[], exitCodes?: number[]): { seconds: number; text: string } {
   const { seconds, stdout, stderr } = cpuTime(["env", "time", "-f", "%M", ...command], "", "| wc -c", exitCodes);
   const kibibytes = Number(stderr.split("\n").at(-1));
   const [memory, output] = [kibibytes * 1024, Number(stdout)].map((bytes) => (bytes / 1e6).toFixed(0));
