@@ -209,9 +209,10 @@ test("the manual has no other blocks", () => {
 });
 
 test("the README's figures are those of bench/README.md", () => {
-  const rows = [...read("bench/README.md").matchAll(/^\| `table`, [^|]+\| ([\d.]+) .*\| (\d+) MB \|$/gm)];
+  const rows = [...read("bench/README.md").matchAll(/^\| `table`, [^|]+\| ([\d.]+) /gm)];
   const ratios = rows.map(([, ratio]) => Number(ratio));
-  const memory = Math.max(...rows.map(([, , megabytes]) => Number(megabytes)));
+  const peaks = read("bench/README.md").matchAll(/^\| `(?:table|ipv6|connections)`.*\| (\d+) MB \|$/gm);
+  const memory = Math.max(...peaks.map(([, megabytes]) => Number(megabytes)));
   expect(read("README.md")).toContain(
     `${Math.min(...ratios)} to ${Math.max(...ratios)} times as fast as tshark, in at most ${memory} MB`,
   );
