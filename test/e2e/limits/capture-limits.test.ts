@@ -63,7 +63,7 @@ test("a key log at its limit, and one above it", async () => {
   expect(await diagnosed([opened(0, request)], "--keylog", file)).toMatch(/keys: .*16/);
 });
 
-test("600 MB in TLS handshakes that never end", async () => {
+longTest("600 MB in TLS handshakes that never end", async () => {
   const start = Buffer.alloc(60_000, "x");
   // Four records of 15,000 bytes have the start of one ClientHello.
   for (let at = 0; at < start.length; at += 15_000) start.write("1603013a93", at, "hex");

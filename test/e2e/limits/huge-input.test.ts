@@ -8,6 +8,7 @@ import { join, resolve } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, expect, test } from "vitest";
 import { kwire } from "../../cli/run.ts";
+import { TIER } from "../../tiers.ts";
 
 const MAIN = resolve("dist/bin/kwire.cjs");
 const MAX_RSS_BYTES = 300e6;
@@ -104,7 +105,18 @@ const CASES = [
   ["kwire compat --response json", OVER_512_MIB],
 ] as [string, string][];
 
-test.skipIf(process.platform === "win32").each(CASES)("%s", { timeout: 120_000 }, async (line, error) => {
+/** These read gigabytes before they refuse. A plain `.ci/run` has no time for them. */
+const LONG_LINES = [
+  "kwire decode --lines < ./zeros",
+  `${ZEROS} kwire decode --lines < /dev/stdin`,
+  "kwire explain ./zeros",
+  `${ZEROS} kwire explain /dev/stdin`,
+  `${ZEROS} kwire log -`,
+  "cat pcap /dev/zero | kwire capture -",
+];
+
+test.skipIf(process.platform === "win32").for(CASES)("%s", { timeout: 120_000 }, async ([line, error], { skip }) => {
+  skip(TIER !== "all" && LONG_LINES.includes(line));
   // The limit on data ends a run that goes on reading, before it harms the machine.
   const script = `ulimit -d 1500000; kwire() { "$NODE" --import "$WATCH" "$MAIN" "$@"; }; ${line.replace("TO", TO)}`;
   const shell = spawn("sh", ["-c", script], {
