@@ -209,15 +209,16 @@ test("the manual has no other blocks", () => {
 });
 
 test("the README's figures are those of bench/README.md", () => {
-  const rows = [...read("bench/README.md").matchAll(/^\| `table`, [^|]+\| ([\d.]+) /gm)];
+  const figures = read("bench/README.md");
+  const rows = [...figures.matchAll(/^\| `table`, [^|]+\| ([\d.]+) /gm)];
   const ratios = rows.map(([, ratio]) => Number(ratio));
-  const peaks = read("bench/README.md").matchAll(/^\| `(?:table|ipv6|connections)`.*\| (\d+) MB \|$/gm);
+  const peaks = figures.matchAll(/^\| `(?:table|ipv6|connections)`.*\| (\d+) MB \|$/gm);
   const memory = Math.max(...peaks.map(([, megabytes]) => Number(megabytes)));
   expect(read("README.md")).toContain(
     `${Math.min(...ratios)} to ${Math.max(...ratios)} times as fast as tshark, in at most ${memory} MB`,
   );
   // Each group has a simple and a fast column for Produce, and then for Fetch.
-  const means = read("bench/README.md")
+  const means = figures
     .match(/^\| \*\*(?:bytes|strings|other), geometric mean.*/gm)!
     .map((row) => row.split("|").slice(2).map(Number));
   const formatRange = (column: number): string => {

@@ -6,9 +6,9 @@ import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { text } from "node:stream/consumers";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { kwire } from "../../cli/run.ts";
-import { TIER } from "../../tiers.ts";
+import { longTest } from "../../sample.ts";
 
 const MAIN = resolve("dist/bin/kwire.cjs");
 const MAX_RSS_BYTES = 300e6;
@@ -105,8 +105,8 @@ const CASES = [
   ["kwire compat --response json", OVER_512_MIB],
 ] as [string, string][];
 
-/** These read gigabytes before they refuse. A plain `.ci/run` has no time for them. */
-const LONG_LINES = [
+/** These commands read gigabytes before they refuse their input. */
+const SLOW_COMMANDS = [
   "kwire decode --lines < ./zeros",
   `${ZEROS} kwire decode --lines < /dev/stdin`,
   "kwire explain ./zeros",
@@ -115,8 +115,12 @@ const LONG_LINES = [
   "cat pcap /dev/zero | kwire capture -",
 ];
 
-test.skipIf(process.platform === "win32").for(CASES)("%s", { timeout: 120_000 }, async ([line, error], { skip }) => {
-  skip(TIER !== "all" && LONG_LINES.includes(line));
+describe.skipIf(process.platform === "win32")("in a shell", () => {
+  for (const [line, error] of CASES)
+    (SLOW_COMMANDS.includes(line) ? longTest : test)(line, { timeout: 120_000 }, () => expectRefusal(line, error));
+});
+
+async function expectRefusal(line: string, error: string): Promise<void> {
   // The limit on data ends a run that goes on reading, before it harms the machine.
   const script = `ulimit -d 1500000; kwire() { "$NODE" --import "$WATCH" "$MAIN" "$@"; }; ${line.replace("TO", TO)}`;
   const shell = spawn("sh", ["-c", script], {
@@ -132,7 +136,7 @@ test.skipIf(process.platform === "win32").for(CASES)("%s", { timeout: 120_000 },
   expect(stderr).toContain(error);
   expect([code, connectionCount]).toEqual([1, 0]);
   expect(Number(peakBytes)).toBeLessThan(MAX_RSS_BYTES);
-});
+}
 
 const longRequest = writeSparse("request", requestStart(LONG), LONG + 18);
 const longBody = writeSparse("body", hex(`0024 0001 00000001 ffff ${sizeOf(LONG)}`), LONG + 14);
