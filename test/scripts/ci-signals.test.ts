@@ -15,6 +15,7 @@ echo "$CHECKOUT/broker" >>"$KAFKA_STARTED"
 setsid node -e 'setTimeout(() => {}, 60000)' "$CHECKOUT/broker/server.properties" >/dev/null 2>&1 &
 echo $! >"$CHECKOUT/broker/broker.pid"
 until grep -qa '^node' /proc/$!/cmdline; do sleep 0.05; done
+echo "✗ an early failure"
 echo "running $! $$"
 sleep 60
 `;
@@ -53,6 +54,7 @@ test.runIf(process.platform === "linux").each([
     });
     expect(await once(script, "close")).toEqual([code, null]);
     expect(output).not.toContain("a later part");
+    expect(output).toMatch(/\nrunning .*\n✗ an early failure\n.*tests: 0 passed, 1 failed, 0 skipped\n$/s);
     expect(/running (\d+) (\d+)/.exec(output)!.slice(1).map(isRunning)).toEqual([false, false]);
   },
 );
