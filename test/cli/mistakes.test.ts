@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { writePcap } from "../e2e/tools/wireshark/pcap.ts";
 import { startScripted } from "../live/client/brokers.ts";
+import { longTest } from "../sample.ts";
 import { kwire } from "./run.ts";
 
 /** Its first response has a tag buffer in a header that must have none. */
@@ -76,7 +77,7 @@ describe("decode", () => {
     expect([stderr.match(/^frame/gm)!.length, stderr.match(/likely mistake/g)!.length, code]).toEqual([200, 1, 1]);
   });
 
-  test("a segment that is too large for the search is still printed", { timeout: 60_000 }, async () => {
+  longTest("a segment that is too large for the search is still printed", { timeout: 60_000 }, async () => {
     const segment = Buffer.from(WRONG_BATCH.replaceAll(" ", "").repeat(25_000), "hex");
     const { code, stdout } = await kwire(["decode", "--records", "--json"], segment);
     expect([code, stdout.match(/^\}$/gm)?.length]).toEqual([1, 25_000]);

@@ -6,7 +6,7 @@ import { findResults } from "../../site/src/search/with-situations.ts";
 import { recognize } from "../../site/src/workbench/recognition.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { API_FORMS, fillForm, LIBRARY_NAMES } from "../core/names/forms.ts";
-import { sample } from "../sample.ts";
+import { longTest, sample } from "../sample.ts";
 
 const catalog = defaultCatalog();
 /** Without its key, Wireshark's `Offsets` is a field. Java's client also throws its TimeoutException by itself. */
@@ -28,7 +28,7 @@ test.each(API_FORMS)("%s opens each API's page, also before the index has loaded
   expect(misses.map(({ text }) => text)).toEqual([]);
 });
 
-test("each library's name of an API opens its page", () => {
+longTest("each library's name of an API opens its page", () => {
   const misses = libraryNames.filter(({ kind, text, number }) => {
     const [first] = kind === "api" ? search(text).found : [];
     return kind === "api" && !(first?.kind === "APIs" && first.number === number);
@@ -36,7 +36,7 @@ test("each library's name of an API opens its page", () => {
   expect(misses.map(({ text }) => text)).toEqual([]);
 });
 
-test("each library's name of an error opens its row, or the page that its own name has under Troubleshoot", () => {
+longTest("each library's name of an error opens its row, or the page that its own name has under Troubleshoot", () => {
   const misses = libraryNames.filter(({ kind, text, number }) => {
     if (kind !== "error") return false;
     const { name } = catalog.findError(number)!;

@@ -7,7 +7,7 @@ import { createSymptomSearch } from "../../site/src/search/symptoms.ts";
 import { findResults } from "../../site/src/search/with-situations.ts";
 import { recognize } from "../../site/src/workbench/recognition.ts";
 import { allSituations, findSituation, follows } from "../../src/troubleshoot/situations/index.ts";
-import { sample } from "../sample.ts";
+import { longTest, sample } from "../sample.ts";
 
 const find = await createFind(searchEntries);
 /** Searches as the dialog does, with the recognizer. */
@@ -58,7 +58,7 @@ test("the names alone find every API, message, error and type first", () => {
   ]);
 });
 
-test("the name of an API, an error or a field never finds a symptom first", () => {
+longTest("the name of an API, an error or a field never finds a symptom first", () => {
   const named = searchEntries.filter(({ kind }) => ["APIs", "Errors", "Fields"].includes(kind));
   const names = [...new Set(named.map(({ title }) => title))];
   expect(names).toEqual(expect.arrayContaining(["Fetch", "DUPLICATE_VOTER", "Lag"]));
@@ -78,7 +78,7 @@ test("every symptom finds its own page first, or next to another page that has i
   expect(missed).toEqual([]);
 });
 
-test("every message finds the page of its situation first, or of its cause", () => {
+longTest("every message finds the page of its situation first, or of its cause", () => {
   const messages = allSituations().flatMap((own) =>
     Object.entries(own.messages ?? {}).flatMap(([program, texts]) =>
       program === "any" ? [] : texts.map((text) => ({ own, text })),

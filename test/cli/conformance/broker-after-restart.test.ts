@@ -7,6 +7,7 @@ import { edit, hide, respond, set } from "../../conformance/broker/applications/
 import type { VirtualProcess } from "../../conformance/broker/durability/virtual-run.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { longTest } from "../../sample.ts";
 import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
 
 const { file } = temporaryFiles();
@@ -49,7 +50,7 @@ test("a correct broker passes each cell again, with new topics and after the oth
   expect(new Set(topics.filter((topic) => topic.endsWith("-java-write"))).size).toBe(2);
 });
 
-test("cells that only fail after a restart are one thing to fix, and its command repeats that", async () => {
+longTest("cells that only fail after a restart are one thing to fix, and its command repeats that", async () => {
   const { code, stdout } = await run("--skip bytes,manners,behaviour,durability/running -- broker", refuseJoins);
   expect(code).toBe(3);
   expect(stdout).toContain("has 1 thing that you must fix");
@@ -92,7 +93,7 @@ test.each([
   expect((await run("--only durability/kill/commits -- broker", load)).code).toBe(code);
 });
 
-test("a cell that is unclear after a restart gives no all-clear", async () => {
+longTest("a cell that is unclear after a restart gives no all-clear", async () => {
   const failHeartbeats: FaultMaker = (broker) =>
     respond("Heartbeat", () => broker.hasRestartedWithin(Infinity) && { errorCode: -1 });
   const { code, stdout } = await run("--skip bytes,manners,behaviour,durability/running -- broker", failHeartbeats);

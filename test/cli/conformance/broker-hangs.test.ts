@@ -8,6 +8,7 @@ import { makeApplicationBroker } from "../../conformance/broker/applications/app
 import { StoredBroker } from "../../conformance/broker/durability/stored-broker.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { longTest } from "../../sample.ts";
 import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
 
 const { file } = temporaryFiles();
@@ -170,7 +171,7 @@ test("a broker that ignores one version of Produce in the table has no hang", as
   expect([titles, error]).toEqual([["Produce v7 gets no response within 30 s."], null]);
 });
 
-test("a restart doesn't clear an API that had stopped responding", async () => {
+longTest("a restart doesn't clear an API that had stopped responding", async () => {
   const broker = makeApplicationBroker();
   const stalling = stall("EndTxn");
   broker.faults.push({ intercept: (request) => broker.receivedSignals.length === 0 && stalling.intercept!(request) });

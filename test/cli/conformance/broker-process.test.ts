@@ -4,12 +4,15 @@ import { once } from "node:events";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { split } from "shlex";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { StoredBroker } from "../../conformance/broker/durability/stored-broker.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { keepOneIn, longTest } from "../../sample.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { kwire, type Run } from "../run.ts";
+
+beforeEach(keepOneIn(2));
 
 const { file, folder } = temporaryFiles();
 const posixDescribe = describe.skipIf(process.platform === "win32");
@@ -282,7 +285,7 @@ posixDescribe("bad input:", () => {
     expect(listResults(run)).toEqual(["pass"]);
   });
 
-  test("a broker that ignores SIGTERM fails the check that sends it, and is killed", async () => {
+  longTest("a broker that ignores SIGTERM fails the check that sends it, and is killed", async () => {
     const program = track(await makeRelay([], "ignores-sigterm"));
     const run = await testBroker(program, "--only durability/term/records,durability/kill/records --timeout 1 --json");
     expect(listResults(run)).toEqual(["fail", "pass"]);
@@ -359,7 +362,7 @@ posixDescribe("bad input:", () => {
     );
   });
 
-  test("Ctrl-C during a stop ends the wait, and doesn't start the broker again", async () => {
+  longTest("Ctrl-C during a stop ends the wait, and doesn't start the broker again", async () => {
     const signalFile = `${folder}/signal`;
     const program = track(await makeRelay([], "ignores-sigterm", signalFile));
     await expectCleanInterrupt(program, "--only durability/term/records --timeout 600", () => existsSync(signalFile));

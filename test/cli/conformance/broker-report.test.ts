@@ -1,12 +1,15 @@
 // Whole reports, in virtual time.
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
 import { makeApplicationBroker } from "../../conformance/broker/applications/application-broker.ts";
 import { edit, editPartitions, hide, offerUpTo, respond, set } from "../../conformance/broker/applications/faults.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
+import { keepOneIn, longTest } from "../../sample.ts";
 import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
+
+beforeEach(keepOneIn(2));
 
 const { folder } = temporaryFiles();
 const COMMAND = "kwire test broker 127.0.0.1:1 --allow-changes";
@@ -115,7 +118,7 @@ test("in JSON, each cause has its class", async () => {
   ]);
 });
 
-test("differences alone fail the run, until the suggested command has written a baseline", async () => {
+longTest("differences alone fail the run, until the suggested command has written a baseline", async () => {
   const { code, stdout } = await run(FEW, ...DIFFERENCES);
   expect(code).toBe(3);
   expect(stdout).toMatchInlineSnapshot(`
@@ -243,7 +246,7 @@ test.each<[string, RoughFault]>([
   expect(await readAdvice(`${ADMIN} --skip ${advice.split(" ").at(-1)}`)).toHaveLength(before.length - 1);
 });
 
-test("one line names the common APIs that the broker lacks, unless they have an entry", async () => {
+longTest("one line names the common APIs that the broker lacks, unless they have an entry", async () => {
   const readLine = async (command: string, ...faults: RoughFault[]) =>
     /It lacks [^:]*: ([^.]*)\./.exec((await run(command, ...faults)).stdout)?.[1]?.split(/,\s| and /);
   const names = await readLine(FEW, hide("CreatePartitions", "DescribeLogDirs", "EndTxn"));

@@ -72,32 +72,35 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
     expect([code, stderr.includes("FAIL"), pids]).toEqual([0, false, []]);
   });
 
-  test("only uses what the cluster advertises, and sends no batch twice without idempotence", async ({ expect }) => {
-    const usedApis = new Set<string>();
-    const plant = ({ cluster }: FakeCluster): void => {
-      cluster.script.after("any", "each", (_response, { api }) => usedApis.add(api));
-      cluster.script.after("ApiVersions", "each", (response: Body) => {
-        const hidden: number[] = [apiKeys.InitProducerId, apiKeys.OffsetCommit];
-        response.apiKeys = response.apiKeys.filter(({ apiKey }: Body) => !hidden.includes(apiKey));
-      });
-    };
-    const { code, stdout } = await testCluster({ plant }, "--only kill");
-    expect([...usedApis].sort()).toEqual([
-      "ApiVersions",
-      "CreateTopics",
-      "Fetch",
-      "ListOffsets",
-      "Metadata",
-      "Produce",
-    ]);
-    expect(stdout).toMatch(/^kill +kept +- +-( +[\d.]+ m?s){2} +-$/m);
-    expect(squeeze(stdout)).toContain(
-      "Not checked: commits, because the cluster has no version of OffsetCommit that librdkafka sends.",
-    );
-    expect(code).toBe(0);
-  });
+  longTest(
+    "only uses what the cluster advertises, and sends no batch twice without idempotence",
+    async ({ expect }) => {
+      const usedApis = new Set<string>();
+      const plant = ({ cluster }: FakeCluster): void => {
+        cluster.script.after("any", "each", (_response, { api }) => usedApis.add(api));
+        cluster.script.after("ApiVersions", "each", (response: Body) => {
+          const hidden: number[] = [apiKeys.InitProducerId, apiKeys.OffsetCommit];
+          response.apiKeys = response.apiKeys.filter(({ apiKey }: Body) => !hidden.includes(apiKey));
+        });
+      };
+      const { code, stdout } = await testCluster({ plant }, "--only kill");
+      expect([...usedApis].sort()).toEqual([
+        "ApiVersions",
+        "CreateTopics",
+        "Fetch",
+        "ListOffsets",
+        "Metadata",
+        "Produce",
+      ]);
+      expect(stdout).toMatch(/^kill +kept +- +-( +[\d.]+ m?s){2} +-$/m);
+      expect(squeeze(stdout)).toContain(
+        "Not checked: commits, because the cluster has no version of OffsetCommit that librdkafka sends.",
+      );
+      expect(code).toBe(0);
+    },
+  );
 
-  test("sends the user's settings", async ({ expect }) => {
+  longTest("sends the user's settings", async ({ expect }) => {
     const sent = new Set<string>();
     const plant = ({ cluster }: FakeCluster): void => {
       cluster.script.before("Produce", "each", ({ acks }) => sent.add(`acks ${acks}`));
@@ -110,16 +113,17 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
     expect(squeeze(stdout)).toContain("Not checked: transactions, because transactions need acks=all.");
   });
 
-  test("doesn't repeat a transaction's offset that got no response, because Kafka 3.9 would hide it", async ({
-    expect,
-  }) => {
-    const offsets: bigint[] = [];
-    const swallows: FailoverBug["swallows"] = ({ api, body }) =>
-      api.name === "TxnOffsetCommit" && offsets.push((body as Body).topics[0].partitions[0].committedOffset) === 1;
-    const { stdout } = await testCluster({ swallows }, "--only no-fault");
-    expect(stdout).toMatch(/^no-fault +kept +kept +kept$/m);
-    expect(offsets.lastIndexOf(offsets[0]!)).toBe(0);
-  });
+  longTest(
+    "doesn't repeat a transaction's offset that got no response, because Kafka 3.9 would hide it",
+    async ({ expect }) => {
+      const offsets: bigint[] = [];
+      const swallows: FailoverBug["swallows"] = ({ api, body }) =>
+        api.name === "TxnOffsetCommit" && offsets.push((body as Body).topics[0].partitions[0].committedOffset) === 1;
+      const { stdout } = await testCluster({ swallows }, "--only no-fault");
+      expect(stdout).toMatch(/^no-fault +kept +kept +kept$/m);
+      expect(offsets.lastIndexOf(offsets[0]!)).toBe(0);
+    },
+  );
 
   longTest("passes no column whose coordinator the fault didn't hit", async ({ expect }) => {
     const plant = ({ cluster }: FakeCluster): void =>
@@ -172,7 +176,7 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
     expect([code, stdout, pids]).toEqual([1, "", []]);
   });
 
-  test("points to the broker's test if the load can't run", async ({ expect }) => {
+  longTest("points to the broker's test if the load can't run", async ({ expect }) => {
     const plant = ({ cluster }: FakeCluster): void =>
       cluster.script.after("Produce", "each", ({ responses }: Body) => {
         responses[0].partitionResponses[0].errorCode = errorCodes.UNKNOWN_SERVER_ERROR;
@@ -202,7 +206,7 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
     expect([code, pids]).toEqual([1, []]);
   });
 
-  test("suggests the order of the addresses if a signal hits another node", async ({ expect }) => {
+  longTest("suggests the order of the addresses if a signal hits another node", async ({ expect }) => {
     const { code, stderr } = await withFakeCluster({}, (fake) => {
       const [first, ...others] = fake.addresses.split(",");
       return kwire(listWords(fake, "--only kill").with(2, [...others, first].join(",")));

@@ -10,6 +10,7 @@ import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { responses } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { startScripted, startServer } from "../../live/client/brokers.ts";
+import { longTest } from "../../sample.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "kwire-endings-"));
@@ -125,7 +126,7 @@ test.each([
 });
 
 // Only a real process ends if nothing keeps its event loop busy.
-test("a broker that hangs in the login of new connections gets its entry", { timeout: 120_000 }, async () => {
+longTest("a broker that hangs in the login of new connections gets its entry", { timeout: 120_000 }, async () => {
   let isHanging = false;
   const apiKeys = [
     { apiKey: 18 },

@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { type ClusterTraits, ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { errorCodes } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
+import { longTest } from "../../sample.ts";
 
 async function play(
   only: string,
@@ -95,7 +96,7 @@ test.each<[string, (cluster: ScriptedCluster) => void, RegExp]>([
   expect(await play("uses/java/read-in-group", prepare)).toEqual([expect.stringMatching(cell)]);
 });
 
-test("a group that always rebalances and a Fetch that hangs both stop the use", async () => {
+longTest("a group that always rebalances and a Fetch that hangs both stop the use", async () => {
   const cells = await Promise.all([
     play(
       "uses/java/read-in-group",

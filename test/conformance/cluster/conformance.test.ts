@@ -1,11 +1,12 @@
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { OFFERED_VERSIONS } from "../../../src/conformance/cluster/bodies.ts";
 import { ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { kwire } from "../../cli/run.ts";
+import { longTest } from "../../sample.ts";
 import { UNSCRIPTED_CHECKS, UNSCRIPTED_USES } from "./unscripted-checks.ts";
 
-test("the scripted cluster responds like Kafka in each API that it offers", { timeout: 180_000 }, async () => {
+longTest("the scripted cluster responds like Kafka in each API that it offers", { timeout: 180_000 }, async () => {
   await loadCodecs();
   const bugs: Error[] = [];
   const cluster = new ScriptedCluster({ createsTopics: true, hasCreateTopics: true, namesLeaders: true });

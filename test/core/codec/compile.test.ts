@@ -7,7 +7,7 @@ import type { MessageLayout, StructValue } from "../../../src/core/layout/index.
 import { FastWriter, fromHex, toHex } from "../../../src/core/wire/index.ts";
 import { fc } from "../../fast-check.ts";
 import { randomOf, SEED } from "../../random.ts";
-import { chooseByTier } from "../../sample.ts";
+import { chooseByTier, longTest } from "../../sample.ts";
 import { readVectors, type Vector } from "../vectors/vectors.ts";
 import { layouts, messages } from "./arbitrary.ts";
 
@@ -394,7 +394,7 @@ describe("where no code may be made from strings", () => {
     }
   }
 
-  test("large messages are read as by compiled code, and errors have a place", { timeout: 60_000 }, () => {
+  longTest("large messages are read as by compiled code, and errors have a place", { timeout: 60_000 }, () => {
     const partitions = Array.from({ length: 300_000 }, (_, partitionIndex) => ({
       partitionIndex,
       replicaNodes: [1, 2, 3],

@@ -1,6 +1,9 @@
 /// <reference lib="dom" />
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
+import { keepOneIn } from "../../sample.ts";
 import { open, useSite } from "./open-site.ts";
+
+beforeEach(keepOneIn(3));
 
 useSite();
 

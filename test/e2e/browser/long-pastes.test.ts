@@ -1,7 +1,10 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
+import { keepOneIn } from "../../sample.ts";
 import { open, PHONE, useSite } from "./open-site.ts";
+
+beforeEach(keepOneIn(2));
 
 useSite();
 

@@ -1,9 +1,12 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { locatePaste } from "../../inspect/recognize/paste-forms.ts";
+import { keepOneIn } from "../../sample.ts";
 import { open, useSite } from "./open-site.ts";
 import { type } from "./workbench-page.ts";
+
+beforeEach(keepOneIn(2));
 
 useSite();
 

@@ -1,8 +1,11 @@
 /// <reference lib="dom" />
 import { existsSync, readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
+import { keepOneIn } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
+
+beforeEach(keepOneIn(3));
 
 useSite();
 

@@ -1,7 +1,10 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
-import { describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
+import { keepOneIn } from "../../sample.ts";
 import { focused, isInView, open, useSite } from "./open-site.ts";
+
+beforeEach(keepOneIn(3));
 
 useSite();
 

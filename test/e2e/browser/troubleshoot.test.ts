@@ -1,9 +1,12 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { allSituations, type Situation, SYMPTOMS } from "../../../src/troubleshoot/situations/index.ts";
+import { keepOneIn } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
+
+beforeEach(keepOneIn(2));
 
 useSite();
 

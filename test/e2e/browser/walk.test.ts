@@ -15,7 +15,7 @@ import type { Links } from "./walk/actions.ts";
 import { chromiumTab, scriptedTab, type Tab } from "./walk/tab.ts";
 import { fixedSteps, randomSteps, walk } from "./walk/walk.ts";
 
-const { KWIRE_WALK, KWIRE_WALK_COUNT = chooseByTier({ all: 60, slow: 4 }) } = process.env;
+const { KWIRE_WALK, KWIRE_WALK_COUNT = chooseByTier({ all: 60, slow: 2 }) } = process.env;
 const DESKTOP = { viewport: { width: 1400, height: 900 } };
 const STEP_COUNT = 20;
 const WALKS = KWIRE_WALK
@@ -79,7 +79,9 @@ async function expectWalk(tab: Tab, steps: string): Promise<void> {
 }
 
 describe.concurrent("each entry of the history keeps its view", { timeout: 240_000 }, () => {
-  test.each(WALKS)("on a desktop, after %s", (steps) => inChromium(DESKTOP, (tab) => expectWalk(tab, steps)));
+  test.each(sample(WALKS, { slow: 5 }))("on a desktop, after %s", (steps) =>
+    inChromium(DESKTOP, (tab) => expectWalk(tab, steps)),
+  );
   test.each(sample(WALKS, { slow: 2 }))("on a phone, after %s", (steps) =>
     inChromium(PHONE, (tab) => expectWalk(tab, steps)),
   );

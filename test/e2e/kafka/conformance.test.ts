@@ -14,6 +14,7 @@ import { effectOf, splitRequests } from "../../../src/live/client/index.ts";
 import { connect } from "../../../src/public/live.ts";
 import { kwire } from "../../cli/run.ts";
 import { startEditingProxy } from "../../conformance/broker/editing-proxy.ts";
+import { sample } from "../../sample.ts";
 import { startWatchingProxy } from "../clients/uses/watching-proxy.ts";
 import { APPLICATION_FAULTS } from "./application-faults.ts";
 import { Cluster } from "./cluster.ts";
@@ -184,18 +185,21 @@ test("behind a proxy that changes nothing, every cell passes", async () => {
   expect(await playUses(proxy.to, "uses")).toEqual({ code: 0, causes: [], cellCount: 38, others: [] });
 });
 
-test.each(APPLICATION_FAULTS)("$name fails $row for $libraries", async ({ api, edit, row, libraries, blame }) => {
-  using proxy = await startWatchingProxy(
-    cluster.address(),
-    (response) => response.api.name === api && edit(response.body),
-  );
-  const reason = expect.stringMatching(blame);
-  expect(await playUses(proxy.to, `uses/*/${row}`)).toMatchObject({
-    code: 3,
-    others: libraries.split(" ").map((library) => ({ id: `uses/${library}/${row}`, cell: "stops", reason })),
-    causes: [{ class: "must-fix", title: reason }],
-  });
-});
+test.each(sample(APPLICATION_FAULTS, { slow: 1 }))(
+  "$name fails $row for $libraries",
+  async ({ api, edit, row, libraries, blame }) => {
+    using proxy = await startWatchingProxy(
+      cluster.address(),
+      (response) => response.api.name === api && edit(response.body),
+    );
+    const reason = expect.stringMatching(blame);
+    expect(await playUses(proxy.to, `uses/*/${row}`)).toMatchObject({
+      code: 3,
+      others: libraries.split(" ").map((library) => ({ id: `uses/${library}/${row}`, cell: "stops", reason })),
+      causes: [{ class: "must-fix", title: reason }],
+    });
+  },
+);
 
 async function runBehindProxies(nodes: readonly number[], check: string, bug?: PlantedBug): Promise<string[]> {
   using proxies = await startProxies(

@@ -1,12 +1,15 @@
 // The checks of what ordinary programs need, on a real Kafka: behind a proxy with one fault, and with ordinary settings.
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import { apiKeys, requests } from "../../../src/core/messages/index.ts";
 import { connect } from "../../../src/public/live.ts";
 import { kwire } from "../../cli/run.ts";
+import { keepOneIn, longTest } from "../../sample.ts";
 import { startWatchingProxy } from "../clients/uses/watching-proxy.ts";
 import { Cluster, until } from "./cluster.ts";
+
+beforeEach(keepOneIn(2));
 
 const cluster = new Cluster();
 beforeAll(() => cluster.start(1));
@@ -92,7 +95,7 @@ test("old records that return to a recreated topic get an entry", async () => {
   expect(await runBehindProxy("reused-topic-name")).toMatchObject({ code: 0, causes: [], leftovers: [] });
 });
 
-test("a join that waits on after a dead member's session gets an entry", async () => {
+longTest("a join that waits on after a dead member's session gets an entry", async () => {
   let joinCount = 0;
   const holdLastJoin = async ({ api }: Body) =>
     api.name === "JoinGroup" && ++joinCount === 4 ? sleep(15_000, undefined, { ref: false }) : undefined;

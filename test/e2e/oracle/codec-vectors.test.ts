@@ -25,7 +25,7 @@ test.for(RELEASES)("Kafka %s reads each valid vector to its value, and rejects t
   const judged = sets.filter((_, i) => judges[i] === release);
   expect(judged.length).toBeGreaterThan(0);
   try {
-    for (const set of sample(judged, { slow: judged.length / 3 })) {
+    for (const set of sample(judged, { slow: judged.length / 6 })) {
       const lines = formatVectorLines(set)
         .trimEnd()
         .split("\n")

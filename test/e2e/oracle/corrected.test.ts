@@ -33,7 +33,7 @@ async function checkFrame(kafka: Decoder, frame: WrongFrame, hex: string): Promi
 
 test.each(FILES)("Kafka reads each corrected frame and batch of %s", { timeout: FIRST_BUILDS_MS }, async (file) => {
   const frames = readWrongFrames(file);
-  const unread = new Set(sample(frames, { slow: frames.length / 3 }));
+  const unread = new Set(sample(frames, { slow: frames.length / 6 }));
   let fixCount = 0;
   for (const release of RELEASES) {
     const versions = versionsOf(release);

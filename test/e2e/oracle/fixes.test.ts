@@ -2,6 +2,7 @@ import { afterAll, expect, test } from "vitest";
 import { defaultCatalog, headerVersionOf } from "../../../src/core/catalog/index.ts";
 import { explainAndFix, hintOf, readWrongFrames } from "../../inspect/recognize/wrong-frames.ts";
 import { SUBSCRIPTION, WRONG_MEMBERS, writeJoin, writeSync } from "../../inspect/recognize/wrong-members.ts";
+import { longTest } from "../../sample.ts";
 import { FIRST_BUILDS_MS, startDecoder } from "./client.ts";
 
 const catalog = defaultCatalog();
@@ -34,7 +35,7 @@ function readMember(role: string, hex: string) {
   });
 }
 
-test(
+longTest(
   "Java reads each corrected frame that had no size",
   async () => {
     let fixedCount = 0;

@@ -7,6 +7,7 @@ import { decodeFrame } from "../../../src/core/protocol/index.ts";
 import { applyFix, type Expected } from "../../../src/inspect/recognize/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
+import { longTest } from "../../sample.ts";
 import { int } from "./batch-writer.ts";
 
 const catalog = defaultCatalog();
@@ -27,7 +28,7 @@ describe("a response's title", () => {
     return versions.filter((version) => !decodeFrame(catalog, api, "response", version, frame).error);
   }
 
-  test("names every version in which a recorded response is intact", () => {
+  longTest("names every version in which a recorded response is intact", () => {
     const differences = recordings.flatMap(({ api, version, response }) => {
       const verdicts = [...explainHex(response), explainHex(response, { name: api, direction: "response" })[0]!];
       return verdicts

@@ -5,6 +5,7 @@ import { decodeReading } from "../../../src/inspect/recognize/decode-reading.ts"
 import { applyFix, type Verdict } from "../../../src/inspect/recognize/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
+import { longTest } from "../../sample.ts";
 import { damaged, readRecorded } from "./faults.ts";
 
 const catalog = defaultCatalog();
@@ -14,7 +15,7 @@ function first(input: string | Uint8Array): Verdict {
 }
 
 describe("a fix is only offered if the changed bytes decode", () => {
-  test("real frames with one fault decode after their fix", { timeout: 120_000 }, () => {
+  longTest("real frames with one fault decode after their fix", { timeout: 120_000 }, () => {
     const verdicts = damaged(readRecorded(), 1)
       .filter((_, i) => i % 7 === 0)
       .flatMap(({ bytes }) => explain(catalog, bytes).verdicts)

@@ -1,7 +1,7 @@
 import { deepStrictEqual } from "node:assert";
 import { hash } from "node:crypto";
 import { globSync } from "node:fs";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { ROOT } from "../../../scripts/lib/repository.mjs";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { decodeFrame } from "../../../src/core/protocol/index.ts";
@@ -10,6 +10,7 @@ import { applyFix, defaultCatalog, explain } from "../../../src/public/index.ts"
 import { CoveredFiles } from "../../../src/traffic/analysis/covered-files.ts";
 import { openSource } from "../../../src/traffic/analysis/source.ts";
 import type { TrafficEvent } from "../../../src/traffic/dissect/index.ts";
+import { longTest } from "../../sample.ts";
 
 const catalog = defaultCatalog();
 
@@ -41,7 +42,7 @@ function listValues(bytes: Uint8Array): unknown[] {
   return values;
 }
 
-test("no fix changes what a real client's request means", { timeout: 600_000 }, async () => {
+longTest("no fix changes what a real client's request means", { timeout: 600_000 }, async () => {
   await loadCodecs();
   const requests = await listAcceptedRequests();
   const fixed = requests.flatMap((bytes) =>

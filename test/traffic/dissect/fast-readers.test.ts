@@ -11,7 +11,7 @@ import { damaged, randomOf, SEED } from "../../random.ts";
 import { chooseByTier } from "../../sample.ts";
 
 /** The first run has the intact bytes. */
-const RUNS_PER_VECTOR = chooseByTier({ all: 12, slow: 4 });
+const RUNS_PER_VECTOR = chooseByTier({ all: 12, slow: 2 });
 
 /** Brings a decoded value and the JSON of a request log into one form. A missing tagged field has its default. */
 function comparable(type: TypeLayout, value: unknown): unknown {

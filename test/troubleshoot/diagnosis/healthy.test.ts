@@ -15,7 +15,7 @@ test("at most a quarter of the healthy captures have a note", () => {
   expect(HEALTHY.filter(({ notes }) => notes).length).toBeLessThanOrEqual(HEALTHY.length / 4);
 });
 
-describe.for(sample(HEALTHY, { fast: 2, slow: HEALTHY.length / 3 }))(
+describe.for(sample(HEALTHY, { fast: 2, slow: HEALTHY.length / 6 }))(
   "$file",
   { timeout: 60_000 * RUNS },
   ({ file, notes = [] }) => {

@@ -4,10 +4,11 @@ import { basename } from "node:path";
 import { expect, test } from "vitest";
 import { diagnose } from "../../../src/public/traffic.ts";
 import { kwire } from "../../cli/run.ts";
+import { longTest } from "../../sample.ts";
 
 const WARNING = "also drops the earlier records that aren't committed";
 
-test("of all captures, only a reset that skips no record has a number", async () => {
+longTest("of all captures, only a reset that skips no record has a number", async () => {
   const withNumber: string[] = [];
   const withoutWarning: string[] = [];
   for (const file of globSync("{test/troubleshoot,site/src/troubleshoot,examples}/**/*.pcap{,ng}{,.gz}").sort())

@@ -3,8 +3,8 @@ import { chooseByTier } from "../../sample.ts";
 import { produce } from "./random-producer.ts";
 import { serve } from "./random-service.ts";
 
-const RUNS = chooseByTier({ all: 384, slow: 128 });
-const SERVICES = chooseByTier({ all: 400, slow: 200 });
+const RUNS = chooseByTier({ all: 384, slow: 64 });
+const SERVICES = chooseByTier({ all: 400, slow: 100 });
 
 test(`in ${RUNS} random runs, the counts are those of the broker's log`, async () => {
   const harms = new Set<string>();

@@ -1,12 +1,13 @@
 import { expect, test } from "vitest";
 import { DURABILITY_CHECKS } from "../../../../src/conformance/broker/index.ts";
+import { longTest } from "../../../sample.ts";
 import { edit } from "../applications/faults.ts";
 import { runVirtually, VirtualProcess } from "./virtual-run.ts";
 
 /** All durability checks, without the table of uses after the restarts. */
 const RESTARTS = "running term kill";
 
-test("without bugs, all checks pass, share four restarts and leave no topic", async () => {
+longTest("without bugs, all checks pass, share four restarts and leave no topic", async () => {
   const broker = new VirtualProcess();
   const run = await runVirtually(RESTARTS, broker);
   expect(run).toMatchObject({ others: [], error: undefined, restartCount: 4, crashCount: 0 });

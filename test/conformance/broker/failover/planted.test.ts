@@ -64,7 +64,7 @@ function testCluster(bug: FailoverBug, flags: string) {
 }
 
 describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () => {
-  test(
+  longTest(
     "passes every check, although it loses responses and is out of date for a moment",
     async ({ expect }) => {
       const { code, addresses, report, findings, listIds } = await testCluster(makeOddHabits(), "--only *");
@@ -90,7 +90,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     ALL_FAULTS_TIMEOUT_MS,
   );
 
-  test.for(sample(PLANTED_BUGS, { slow: 3 }))("%s", async ([bug, id, symptom, story], { expect }) => {
+  test.for(sample(PLANTED_BUGS, { slow: 1 }))("%s", async ([bug, id, symptom, story], { expect }) => {
     const flags = `--only ${id.split("/")[0]} ${/-stop|hidden|lagging/.test(symptom) ? SHORT_LIMIT : ""}`;
     const { code, stderr, report, findings, listIds } = await testCluster(FAILOVER_BUGS[bug](), flags);
     expect(report.error).toBeNull();

@@ -150,7 +150,7 @@ describe.concurrent("a healthy broker", () => {
       expect(LIBRARIES.find(({ name }) => name === profile.id)!.version).toBe(profile.release);
     });
 
-    test("sends what its imitation sends", { timeout: 600_000 }, async () => {
+    longTest("sends what its imitation sends", { timeout: 600_000 }, async () => {
       const client = clients.get(profile.id)!;
       using real = await startWatchingProxy(kafka.address());
       // What a library sends in a rebalance depends on races, such as which member had read a partition.

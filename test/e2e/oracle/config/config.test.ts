@@ -7,6 +7,7 @@ import { KwireError } from "../../../../src/core/error/index.ts";
 import { targetOf } from "../../../../src/live/client/index.ts";
 import { temporaryFiles } from "../../../live/client/temporary-files.ts";
 import { JAVA_CASES, JAVA_LINES, KCAT_CASES, startTlsServer } from "../../../live/client/trust-cases.ts";
+import { longTest } from "../../../sample.ts";
 import { javaFiles, kcatFiles } from "./seeded-files.ts";
 
 const SEED = Number(process.env.KWIRE_FUZZ_SEED ?? 1);
@@ -32,7 +33,7 @@ function readWithKwire(configFile: string): string[] | "refused" {
   }
 }
 
-test("200 seeded files give the same login as in Java, and the same ones are refused", async () => {
+longTest("200 seeded files give the same login as in Java, and the same ones are refused", async () => {
   vi.stubEnv("KWIRE_SECRET", "from env");
   const variables = [`\${env:KWIRE_SECRET}`, `\${file:${file("key : grö\\u00dfe")}:key}`];
   const paths = (await javaFiles(SEED, 200, variables)).map((bytes) => file(bytes));

@@ -5,7 +5,7 @@ import { copyInstalledProject } from "../installed-project.ts";
 import { GuideReader } from "./follow-guide.ts";
 import { FOLLOWED_GUIDES } from "./followed-guides.ts";
 
-test.skipIf(process.platform === "win32").each(sample(FOLLOWED_GUIDES, { slow: 4 }))(
+test.skipIf(process.platform === "win32").each(sample(FOLLOWED_GUIDES, { slow: 2 }))(
   "%s works as written, in an empty project",
   async (page) => {
     const folder = copyInstalledProject();
