@@ -10,7 +10,7 @@ import { ROOT } from "../../lib/repository.mjs";
 import { listAllRules } from "./cited-names.ts";
 
 /** The start of a title such as `test("first-rule, second-rule: what happens"`, also after `test.each(...)`. */
-const RULES_IN_TITLE = /(?:\btest|\))\(\s*"([a-z\d, -]+): /g;
+const RULES_IN_TITLE = /(?:\btest|\blongTest|\))\(\s*"([a-z\d, -]+): /g;
 
 /** Returns the broker checks with a recorded response of the newest Kafka. One that is absent there has none. */
 export function listRecordedChecks(): ListedCheck[] {
