@@ -64,9 +64,12 @@ test("a page takes its first verdict, even if it has asked again in the meantime
   const { page } = await openFailed();
   const held: (() => Promise<void>)[] = [];
   await page.route("**/live-tap/verdict?*", (route) => {
+    // Until the reload, the old page still polls. The new one knows no verdict yet.
+    if (held.length === 0 && !route.request().url().endsWith("known=0")) return;
     held.push(() => route.continue());
     if (held.length === 2) void held[0]!();
   });
+  await page.waitForRequest("**/live-tap/verdict?*");
   await page.reload();
   await shows(page, ".tap-verdict .state", HAS_READ);
 });
