@@ -5,6 +5,9 @@ import type { Tab } from "./tab.ts";
 export type View = NonNullable<ReturnType<typeof readPage>>["view"];
 export type Seen = NonNullable<ReturnType<typeof readPage>>;
 
+/** Five walks run at once, and each may read a capture. */
+const SETTLE_LIMIT_MS = 120_000;
+
 /** Runs in the page. Returns what a reader sees, apart from notices and scroll positions, or null while the page works. */
 function readPage() {
   const status = document.getElementById("status")?.textContent ?? "Working…";
@@ -56,7 +59,7 @@ export function differences(a: View, b: View): (keyof View)[] {
 /** Waits until the page has no work, and two looks at it agree. */
 export async function settle(tab: Tab, isReady: (seen: Seen) => boolean = () => true): Promise<Seen> {
   let last = "";
-  for (const end = Date.now() + 30_000; Date.now() < end; await sleep(110)) {
+  for (const end = Date.now() + SETTLE_LIMIT_MS; Date.now() < end; await sleep(110)) {
     const text = await tab.evaluate(`JSON.stringify((${readPage})())`).catch(() => "null");
     const seen: Seen | null = JSON.parse(text ?? "null");
     if (seen && text === last && isReady(seen)) return seen;
