@@ -23,7 +23,7 @@ export function slowTest(title: string, run: () => unknown): void {
 /** A test that only runs with all cases. A plain `.ci/run` has no time for it, and lists it as skipped. */
 export const longTest = test.runIf(TIER === "all");
 
-/** Returns a hook for `beforeEach`. With it, a plain `.ci/run` runs one in so many tests, and lists the others as skipped. */
+/** After `beforeEach(keepOneIn(3))`, a plain `.ci/run` runs every third test of the file, and skips the others. */
 export function keepOneIn(count: number, tier = TIER): (context: Pick<TestContext, "skip">) => void {
   let started = 0;
   return ({ skip }) => {

@@ -46,7 +46,7 @@ test("a tier without its own sample takes that of the next larger one", () => {
   expect(tiers.map((tier) => chooseByTier({ all: 100, slow: 10 }, tier))).toEqual([10, 10, 100]);
 });
 
-test("only a plain .ci/run keeps one in so many tests, and it keeps the first", () => {
+test("keepOneIn(3) keeps every third test in a plain .ci/run, and all tests elsewhere", () => {
   const listKept = (tier: Tier) => {
     const hook = keepOneIn(3, tier);
     return [1, 2, 3, 4, 5, 6, 7].filter(() => {

@@ -64,7 +64,7 @@ test("a page takes its first verdict, even if it has asked again in the meantime
   const { page } = await openFailed();
   const held: (() => Promise<void>)[] = [];
   await page.route("**/live-tap/verdict?*", (route) => {
-    // Until the reload, the old page still polls. The new one knows no verdict yet.
+    // Ignore the old page's polls. The reloaded page has no verdict yet, so it starts with `known=0`.
     if (held.length === 0 && !route.request().url().endsWith("known=0")) return;
     held.push(() => route.continue());
     if (held.length === 2) void held[0]!();
