@@ -1,6 +1,6 @@
 // A wide test takes a fixed sample of its cases: a small one in `npm test`, and perhaps a larger one in `.ci/run`.
 // `.ci/run PART`, `npm test -- PATH`, `npm run test:all` and the workflows on GitHub take all cases.
-import { type TestContext, test } from "vitest";
+import { test } from "vitest";
 import { TIER } from "./tiers.ts";
 
 /** Chooses the input for the running tier. A tier without its own gets that of the next larger one. */
@@ -22,11 +22,3 @@ export function slowTest(title: string, run: () => unknown): void {
 
 /** A test that only runs with all cases. A plain `.ci/run` has no time for it, and lists it as skipped. */
 export const longTest = test.runIf(TIER === "all");
-
-/** After `beforeEach(keepOneIn(3))`, a plain `.ci/run` runs every third test of the file, and skips the others. */
-export function keepOneIn(count: number, tier = TIER): (context: Pick<TestContext, "skip">) => void {
-  let started = 0;
-  return ({ skip }) => {
-    if (tier === "slow" && started++ % count !== 0) skip();
-  };
-}

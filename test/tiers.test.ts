@@ -1,6 +1,6 @@
-import { expect, test, vi } from "vitest";
-import { chooseByTier, keepOneIn, sample } from "./sample.ts";
-import { isEndToEnd, listTestFiles, mocksModules, needsIsolation, SLOW_FILES, type Tier } from "./tiers.ts";
+import { expect, test } from "vitest";
+import { chooseByTier, sample } from "./sample.ts";
+import { isEndToEnd, listTestFiles, mocksModules, needsIsolation, SLOW_FILES } from "./tiers.ts";
 
 const [all, fast, slow] = [listTestFiles("all"), listTestFiles("fast"), listTestFiles("slow")];
 
@@ -44,17 +44,4 @@ test("a tier without its own sample takes that of the next larger one", () => {
   expect(tiers.map((tier) => sample(cases, { fast: 3 }, tier))).toEqual([[1, 4, 7], cases, cases]);
   expect(tiers.map((tier) => sample(cases, { fast: 1, slow: 2 }, tier))).toEqual([[1], [1, 5], cases]);
   expect(tiers.map((tier) => chooseByTier({ all: 100, slow: 10 }, tier))).toEqual([10, 10, 100]);
-});
-
-test("keepOneIn(3) keeps every third test in a plain .ci/run, and all tests elsewhere", () => {
-  const listKept = (tier: Tier) => {
-    const hook = keepOneIn(3, tier);
-    return [1, 2, 3, 4, 5, 6, 7].filter(() => {
-      const skip = vi.fn<() => never>();
-      hook({ skip });
-      return skip.mock.calls.length === 0;
-    });
-  };
-  expect(listKept("slow")).toEqual([1, 4, 7]);
-  expect([listKept("fast").length, listKept("all").length]).toEqual([7, 7]);
 });

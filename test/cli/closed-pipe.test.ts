@@ -4,15 +4,12 @@ import { once } from "node:events";
 import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { afterAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { Terminal } from "../../src/cli/io/terminal.ts";
 import { createProgram } from "../../src/cli/program.ts";
 import { startExample } from "../live/client/brokers.ts";
 import { exampleFixture } from "../live/client/example-fixture.ts";
-import { keepOneIn } from "../sample.ts";
 import { MAIN } from "./run.ts";
-
-beforeEach(keepOneIn(2));
 
 const { broker, folder } = await exampleFixture();
 const wrongBroker = await startExample("mock-broker", (source) =>

@@ -4,15 +4,12 @@ import { once } from "node:events";
 import * as fs from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { afterAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { startExample } from "../live/client/brokers.ts";
 import { temporaryFiles } from "../live/client/temporary-files.ts";
-import { keepOneIn } from "../sample.ts";
 import { locateStored } from "../stored/stored-files.ts";
 import { readParquet } from "./parquet/read-parquet.ts";
 import { kwire, MAIN } from "./run.ts";
-
-beforeEach(keepOneIn(2));
 
 interface Writer {
   /** PATH is the file, FOLDER its folder, and NODE a program that does nothing. */

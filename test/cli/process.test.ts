@@ -5,12 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { spawn } from "cross-spawn";
-import { beforeEach, expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { posixTest } from "../posix.ts";
-import { keepOneIn } from "../sample.ts";
 import { kwireProcess, MAIN } from "./run.ts";
-
-beforeEach(keepOneIn(2));
 
 // The other tests run commands in their own process. These show what is between the command and the system.
 const KWIRE = fileURLToPath(new URL("../../kwire", import.meta.url));

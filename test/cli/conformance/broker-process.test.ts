@@ -4,15 +4,13 @@ import { once } from "node:events";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { split } from "shlex";
-import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { StoredBroker } from "../../conformance/broker/durability/stored-broker.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { keepOneIn, longTest } from "../../sample.ts";
+import { longTest } from "../../sample.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { kwire, type Run } from "../run.ts";
-
-beforeEach(keepOneIn(2));
 
 const { file, folder } = temporaryFiles();
 const posixDescribe = describe.skipIf(process.platform === "win32");

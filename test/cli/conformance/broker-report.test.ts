@@ -1,15 +1,13 @@
 // Whole reports, in virtual time.
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import type { ApiName } from "../../../src/core/messages/index.ts";
 import { makeApplicationBroker } from "../../conformance/broker/applications/application-broker.ts";
 import { edit, editPartitions, hide, offerUpTo, respond, set } from "../../conformance/broker/applications/faults.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { keepOneIn, longTest } from "../../sample.ts";
+import { longTest } from "../../sample.ts";
 import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
-
-beforeEach(keepOneIn(2));
 
 const { folder } = temporaryFiles();
 const COMMAND = "kwire test broker 127.0.0.1:1 --allow-changes";

@@ -4,12 +4,9 @@ import { appendFileSync, existsSync, openSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
-import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { kwire } from "../../cli/run.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { keepOneIn } from "../../sample.ts";
-
-beforeEach(keepOneIn(2));
 
 vi.setConfig({ testTimeout: 120_000 });
 const ADAPTER = join(import.meta.dirname, "faulty-adapter.ts");

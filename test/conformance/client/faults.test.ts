@@ -1,11 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeEach, expect, test, vi } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
 import { kwire } from "../../cli/run.ts";
-import { keepOneIn } from "../../sample.ts";
-
-beforeEach(keepOneIn(2));
 
 vi.setConfig({ testTimeout: 120_000 });
 const ADAPTER = join(import.meta.dirname, "faulty-adapter.ts");

@@ -1,11 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeEach, expect, test } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { kwire } from "../../cli/run.ts";
-import { keepOneIn } from "../../sample.ts";
-
-beforeEach(keepOneIn(2));
 
 const folder = mkdtempSync(join(tmpdir(), "kwire-codec-"));
 afterAll(() => rmSync(folder, { recursive: true }));

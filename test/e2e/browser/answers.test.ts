@@ -1,9 +1,6 @@
 /// <reference lib="dom" />
-import { beforeEach, expect, test } from "vitest";
-import { keepOneIn } from "../../sample.ts";
+import { expect, test } from "vitest";
 import { open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 useSite();
 

@@ -1,10 +1,7 @@
 /// <reference lib="dom" />
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { listKnownLibraries } from "../../../src/troubleshoot/known-problems/index.ts";
-import { keepOneIn } from "../../sample.ts";
 import { isInView, open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 useSite();
 

@@ -1,13 +1,11 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
-import { beforeEach, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { apiHistory, BROKERS, defaultCatalog, negotiate, supportedVersions } from "../../../src/core/catalog/index.ts";
 import { responses } from "../../core/protocol/api-versions-data.ts";
-import { keepOneIn, sample } from "../../sample.ts";
+import { sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 useSite();
 

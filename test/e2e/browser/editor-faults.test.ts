@@ -1,10 +1,7 @@
 /// <reference lib="dom" />
-import { beforeEach, expect, test } from "vitest";
-import { keepOneIn } from "../../sample.ts";
+import { expect, test } from "vitest";
 import { isInView, open, PHONE, useSite } from "./open-site.ts";
 import { bytesOf, decode, panel, pasted, row, started, waitUntilIdle } from "./workbench-page.ts";
-
-beforeEach(keepOneIn(2));
 
 useSite();
 

@@ -2,13 +2,10 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import type { BrowserContextOptions, Page } from "playwright-core";
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { kwire } from "../../cli/run.ts";
-import { keepOneIn } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(2));
 
 useSite();
 

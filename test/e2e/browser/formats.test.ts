@@ -1,10 +1,7 @@
 /// <reference lib="dom" />
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { kwire } from "../../cli/run.ts";
-import { keepOneIn } from "../../sample.ts";
 import { open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 useSite();
 

@@ -1,12 +1,10 @@
 /// <reference lib="dom" />
 
-import { beforeEach, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { guides } from "../../../site/src/guides/index.ts";
-import { chooseByTier, keepOneIn, sample } from "../../sample.ts";
+import { chooseByTier, sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { isInView, open, PHONE, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 useSite();
 

@@ -7,11 +7,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
-import { keepOneIn } from "../../sample.ts";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { isInView, open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 const COMMAND = fileURLToPath(new URL("../../../dist/bin/kwire.cjs", import.meta.url));
 const BASE = "team/tools/kafka/";

@@ -1,15 +1,12 @@
 /// <reference lib="dom" />
 import { readFileSync } from "node:fs";
 import type { BrowserContextOptions, Page } from "playwright-core";
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { encodeBatch, encodeMessageSet } from "../../../src/core/records/index.ts";
-import { keepOneIn } from "../../sample.ts";
 import { readData } from "../../traffic/dissect/data.ts";
 import { axeViolations } from "./axe.ts";
 import { isInView, open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(2));
 
 useSite();
 

@@ -1,10 +1,7 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
-import { beforeEach, expect, test } from "vitest";
-import { keepOneIn } from "../../sample.ts";
+import { expect, test } from "vitest";
 import { open, PHONE, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(2));
 
 useSite();
 

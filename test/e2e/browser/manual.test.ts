@@ -1,9 +1,7 @@
-import { beforeEach, expect, test } from "vitest";
-import { keepOneIn, sample } from "../../sample.ts";
+import { expect, test } from "vitest";
+import { sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, PHONE, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 useSite();
 

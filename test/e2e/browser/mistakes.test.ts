@@ -1,15 +1,12 @@
 /// <reference lib="dom" />
 import { readFileSync } from "node:fs";
 import type { BrowserContextOptions, Page } from "playwright-core";
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { fromHex } from "../../../src/core/wire/index.ts";
 import { shareFragment } from "../../../src/inspect/edit/index.ts";
-import { keepOneIn } from "../../sample.ts";
 import { PLAIN_LOGIN, withSize, writeProduceResponse } from "../../site/wrong-messages.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(2));
 
 useSite();
 

@@ -2,12 +2,9 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Page } from "playwright-core";
-import { beforeEach, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { kwire } from "../../cli/run.ts";
-import { keepOneIn } from "../../sample.ts";
 import { isInView, open, PHONE, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(2));
 
 useSite();
 

@@ -1,12 +1,9 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { locatePaste } from "../../inspect/recognize/paste-forms.ts";
-import { keepOneIn } from "../../sample.ts";
 import { open, useSite } from "./open-site.ts";
 import { type } from "./workbench-page.ts";
-
-beforeEach(keepOneIn(2));
 
 useSite();
 

@@ -1,11 +1,8 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
-import { beforeEach, expect, test } from "vitest";
-import { keepOneIn } from "../../sample.ts";
+import { expect, test } from "vitest";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 useSite();
 

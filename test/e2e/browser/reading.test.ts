@@ -1,11 +1,9 @@
 /// <reference lib="dom" />
 
-import { beforeEach, describe, expect, test } from "vitest";
-import { keepOneIn, longTest, sample } from "../../sample.ts";
+import { describe, expect, test } from "vitest";
+import { longTest, sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 const PAGES = [
   "",

@@ -1,15 +1,13 @@
 /// <reference lib="dom" />
 
 import { readFileSync } from "node:fs";
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { firstApis } from "../../../site/src/lib/api-groups.ts";
 import { listOfferedPresets, listSamplePages } from "../../../site/src/lib/samples.ts";
 import type { RecordedExchange } from "../../../src/inspect/samples/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { keepOneIn, longTest } from "../../sample.ts";
+import { longTest } from "../../sample.ts";
 import { isInView, open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 const LAPTOP = { viewport: { width: 1440, height: 900 } };
 const votes: RecordedExchange<string>[] = JSON.parse(

@@ -1,10 +1,7 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
-import { beforeEach, describe, expect, test } from "vitest";
-import { keepOneIn } from "../../sample.ts";
+import { describe, expect, test } from "vitest";
 import { focused, isInView, open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 useSite();
 

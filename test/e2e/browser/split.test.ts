@@ -1,11 +1,9 @@
 /// <reference lib="dom" />
 // Bytes and tree side by side.
 import type { Page } from "playwright-core";
-import { beforeEach, describe, expect, test } from "vitest";
-import { chooseByTier, keepOneIn, sample } from "../../sample.ts";
+import { describe, expect, test } from "vitest";
+import { chooseByTier, sample } from "../../sample.ts";
 import { isInView, open, PHONE, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 useSite();
 

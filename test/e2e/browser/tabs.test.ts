@@ -2,14 +2,11 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import type { BrowserContextOptions, Page } from "playwright-core";
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { listFolder } from "../../../src/live/folders/index.ts";
-import { keepOneIn } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { focused, open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(3));
 
 useSite();
 

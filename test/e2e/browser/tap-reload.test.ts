@@ -1,13 +1,10 @@
 /// <reference lib="dom" />
 import { once } from "node:events";
 import type { Page } from "playwright-core";
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { CHECK_FAILED } from "../../../src/cli/io/report.ts";
-import { keepOneIn } from "../../sample.ts";
 import { batch } from "../../troubleshoot/tap/scripted-link.ts";
 import { metadata, open, shows, startUi, useBrokerAndBrowser, write } from "./tap-ui.ts";
-
-beforeEach(keepOneIn(2));
 
 useBrokerAndBrowser();
 

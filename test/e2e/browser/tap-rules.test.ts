@@ -2,15 +2,12 @@
 import { once } from "node:events";
 import { type OutgoingHttpHeaders, request } from "node:http";
 import type { Page } from "playwright-core";
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { readScenario } from "../../../src/live/faults/index.ts";
-import { keepOneIn } from "../../sample.ts";
 import { ask, dial } from "../../troubleshoot/tap/sockets.ts";
 import { axeViolations } from "./axe.ts";
 import { metadata, open, POLL, shows, startUi, useBrokerAndBrowser, write } from "./tap-ui.ts";
-
-beforeEach(keepOneIn(3));
 
 useBrokerAndBrowser();
 

@@ -1,16 +1,14 @@
 /// <reference lib="dom" />
 import { once } from "node:events";
 import { get } from "node:http";
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { startRegistry } from "../../live/registry/stub-registry.ts";
-import { keepOneIn, longTest } from "../../sample.ts";
+import { longTest } from "../../sample.ts";
 import { dial } from "../../troubleshoot/tap/sockets.ts";
 import { axeViolations } from "./axe.ts";
 import { metadata, open, POLL, shows, startUi, useBrokerAndBrowser, write } from "./tap-ui.ts";
-
-beforeEach(keepOneIn(2));
 
 useBrokerAndBrowser();
 

@@ -1,12 +1,9 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { allSituations, type Situation, SYMPTOMS } from "../../../src/troubleshoot/situations/index.ts";
-import { keepOneIn } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
-
-beforeEach(keepOneIn(2));
 
 useSite();
 

@@ -1,10 +1,9 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
-import { beforeEach, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { fromHex } from "../../../src/core/wire/index.ts";
 import { shareFragment } from "../../../src/inspect/edit/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { keepOneIn } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { focused, isInView, open, useSite } from "./open-site.ts";
 import {
@@ -20,8 +19,6 @@ import {
   title,
   type,
 } from "./workbench-page.ts";
-
-beforeEach(keepOneIn(3));
 
 useSite();
 

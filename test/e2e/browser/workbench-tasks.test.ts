@@ -2,12 +2,9 @@
 // Whole tasks in the workbench: nothing that is open gets lost, and a file or a link opens from anywhere.
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
-import { beforeEach, expect, test } from "vitest";
-import { keepOneIn } from "../../sample.ts";
+import { expect, test } from "vitest";
 import { open, PHONE, useSite } from "./open-site.ts";
 import { bytesOf, panel, pasted, RESPONSE, row, started, type } from "./workbench-page.ts";
-
-beforeEach(keepOneIn(2));
 
 useSite();
 

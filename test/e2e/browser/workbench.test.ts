@@ -1,13 +1,12 @@
 /// <reference lib="dom" />
 import type { Page } from "playwright-core";
-import { beforeEach, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { encodeFrame } from "../../../src/core/protocol/index.ts";
 import { fromHex } from "../../../src/core/wire/index.ts";
 import { shareFragment } from "../../../src/inspect/edit/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { readRecordsVectors } from "../../core/records/vectors.ts";
-import { keepOneIn } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
 import {
@@ -25,8 +24,6 @@ import {
   title,
   type,
 } from "./workbench-page.ts";
-
-beforeEach(keepOneIn(2));
 
 useSite();
 

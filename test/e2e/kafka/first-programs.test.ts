@@ -1,15 +1,13 @@
 // The checks of what ordinary programs need, on a real Kafka: behind a proxy with one fault, and with ordinary settings.
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import { apiKeys, requests } from "../../../src/core/messages/index.ts";
 import { connect } from "../../../src/public/live.ts";
 import { kwire } from "../../cli/run.ts";
-import { keepOneIn, longTest } from "../../sample.ts";
+import { longTest } from "../../sample.ts";
 import { startWatchingProxy } from "../clients/uses/watching-proxy.ts";
 import { Cluster, until } from "./cluster.ts";
-
-beforeEach(keepOneIn(2));
 
 const cluster = new Cluster();
 beforeAll(() => cluster.start(1));

@@ -1,14 +1,11 @@
 // Leaves out each field of each request that changes something. `kwire send` must refuse it, or change only what it names.
 import { isDeepStrictEqual } from "node:util";
-import { afterAll, beforeAll, beforeEach, expect, type TestContext, test } from "vitest";
+import { afterAll, beforeAll, expect, type TestContext, test } from "vitest";
 import { type ApiName, apiKeys } from "../../../src/core/messages/index.ts";
 import { effectOfBody } from "../../../src/live/client/index.ts";
 import { kwire, type Run } from "../../cli/run.ts";
-import { keepOneIn } from "../../sample.ts";
 import { cluster, settle, startCluster } from "./cluster-state.ts";
 import { CHANGES, type Change, type Fixture, LEFT_OUT } from "./whole-requests.ts";
-
-beforeEach(keepOneIn(2));
 
 type Path = readonly string[];
 

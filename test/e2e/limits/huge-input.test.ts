@@ -6,11 +6,9 @@ import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { text } from "node:stream/consumers";
-import { afterAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { kwire } from "../../cli/run.ts";
-import { keepOneIn, longTest } from "../../sample.ts";
-
-beforeEach(keepOneIn(2));
+import { longTest } from "../../sample.ts";
 
 const MAIN = resolve("dist/bin/kwire.cjs");
 const MAX_RSS_BYTES = 300e6;

@@ -3,10 +3,8 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeEach, describe, expect, test } from "vitest";
-import { keepOneIn, sample } from "../../sample.ts";
-
-beforeEach(keepOneIn(2));
+import { afterAll, describe, expect, test } from "vitest";
+import { sample } from "../../sample.ts";
 
 const REPORT = 'process.on("exit", () => console.error("peak", process.resourceUsage().maxRSS * 0.001024))';
 /** A Fetch v11 request up to its topics: correlation ID 1, no client ID, and no session. */

@@ -2,15 +2,12 @@
 import { spawn } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeEach, expect, onTestFinished, test } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { toPublishedReadme } from "../../../scripts/lib/release-documents.ts";
 import { parseAddresses } from "../../../src/core/text/index.ts";
 import { startExample } from "../../live/client/brokers.ts";
-import { keepOneIn } from "../../sample.ts";
 import { copyInstalledProject } from "./installed-project.ts";
 import { createUserEnvironment, ROOT } from "./packed.ts";
-
-beforeEach(keepOneIn(2));
 
 const ANSWERS: Record<string, RegExp> = {
   show: /VoteRequest message v2/,

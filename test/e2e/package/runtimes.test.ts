@@ -2,18 +2,15 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { stripTypeScriptTypes } from "node:module";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { TESTED_NODE_MAJORS } from "../../../src/core/compression/zlib-context.ts";
 import { loadCodecs } from "../../../src/public/records.ts";
 import { readObjects } from "../../core/records/cursor-outcomes.ts";
 import { readRecordsVectors } from "../../core/records/vectors.ts";
-import { keepOneIn } from "../../sample.ts";
 import { launchBrowser } from "../browser/open-site.ts";
 import { installRuntime } from "./install-runtime.ts";
 import { copyInstalledProject } from "./installed-project.ts";
 import { outputOf } from "./packed.ts";
-
-beforeEach(keepOneIn(2));
 
 const NODES = ["26.0.0", "26.15.1"];
 const texts = ["", "order-1", "\ufeffZoë 🚀", "plain ".repeat(20), "order-2", "é".repeat(40), "long € ".repeat(90)];

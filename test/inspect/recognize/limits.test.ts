@@ -1,12 +1,9 @@
-import { beforeEach, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { fromHex } from "../../../src/core/wire/index.ts";
 import type { Explanation } from "../../../src/inspect/recognize/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { keepOneIn } from "../../sample.ts";
-
-beforeEach(keepOneIn(2));
 
 const catalog = defaultCatalog();
 

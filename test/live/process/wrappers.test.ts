@@ -3,11 +3,9 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterAll, describe, expect, test, vi } from "vitest";
 import { startGroup } from "../../../src/live/process/index.ts";
-import { keepOneIn, sample } from "../../sample.ts";
-
-beforeEach(keepOneIn(2));
+import { sample } from "../../sample.ts";
 
 /**
  * Logs each signal, and that it has saved its data. It writes these events into a file too.

@@ -1,15 +1,12 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { listFolder } from "../../../src/live/folders/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { keepOneIn } from "../../sample.ts";
 import { weakTls } from "../../troubleshoot/reach/listeners.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { startRegistry } from "./stub-registry.ts";
-
-beforeEach(keepOneIn(2));
 
 const CAPTURE = "examples/orders.pcap.gz";
 const SCHEMAS = "examples/schemas";

@@ -2,17 +2,14 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { beforeEach, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { crc32c } from "../../../src/core/wire/index.ts";
 import { PRINT_PEAK, readPeakBytes } from "../../peak-memory.ts";
 import { SEED } from "../../random.ts";
-import { keepOneIn } from "../../sample.ts";
 import { LOGS } from "./damage.ts";
 import { folderWith, log } from "./folders.ts";
 import { fuzzOnce } from "./fuzz.ts";
-
-beforeEach(keepOneIn(2));
 
 test("damaged files never crash a reader", async () => {
   for (let i = 0; i < 150; i++) expect(await fuzzOnce(SEED + i)).toBeUndefined();

@@ -1,10 +1,8 @@
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { diagnose } from "../../../src/public/traffic.ts";
-import { keepOneIn, sample } from "../../sample.ts";
+import { sample } from "../../sample.ts";
 import { Incident, WAYS } from "./hidden-culprits.ts";
 import { RECORDINGS } from "./recorded.ts";
-
-beforeEach(keepOneIn(2));
 
 /** These culprits use TLS already, and get no further than their first message. */
 const WITHOUT_REQUESTS = ["tls-mismatch-kafkajs.pcap.gz", "tls-mismatch-franz.pcap.gz"];

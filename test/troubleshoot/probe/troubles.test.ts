@@ -1,13 +1,10 @@
-import { beforeEach, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { LOGIN, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { errorCodes } from "../../../src/core/messages/index.ts";
 import { connect } from "../../../src/live/client/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { keepOneIn } from "../../sample.ts";
 import { startShop } from "./shop.ts";
-
-beforeEach(keepOneIn(2));
 
 const { file } = temporaryFiles();
 const groups = ["billing"];

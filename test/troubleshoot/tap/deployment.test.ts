@@ -1,13 +1,10 @@
 import { join } from "node:path";
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { Injector, RuleBook, readScenario } from "../../../src/live/faults/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { exampleFixture } from "../../live/client/example-fixture.ts";
 import { posixTest } from "../../posix.ts";
-import { keepOneIn } from "../../sample.ts";
 import { produce, scriptedLink } from "./scripted-link.ts";
-
-beforeEach(keepOneIn(2));
 
 const SERVICE = [process.execPath, join(import.meta.dirname, "stopped-service.ts")];
 const RESTARTED = "A rule stopped the program with SIGTERM. It starts again, with KWIRE_RESTARTS=1.";

@@ -1,10 +1,7 @@
 import { join } from "node:path";
 import { split } from "shlex";
-import { beforeEach, expect, test } from "vitest";
-import { keepOneIn } from "../../sample.ts";
+import { expect, test } from "vitest";
 import { PRODUCER, runBehindTap } from "./run-behind-tap.ts";
-
-beforeEach(keepOneIn(2));
 
 const PROGRAMS: Record<string, readonly string[]> = {
   producer: PRODUCER,

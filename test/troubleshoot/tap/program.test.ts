@@ -2,16 +2,13 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { IdleWatch } from "../../../src/troubleshoot/verdict/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { exampleFixture } from "../../live/client/example-fixture.ts";
 import { posixTest } from "../../posix.ts";
-import { keepOneIn } from "../../sample.ts";
 import { ask, freePort } from "./sockets.ts";
-
-beforeEach(keepOneIn(2));
 
 const POLL = { timeout: 40_000 };
 const PRODUCER = [process.execPath, join(import.meta.dirname, "producer.ts")];

@@ -2,18 +2,15 @@ import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, constants, existsSync, openSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { beforeEach, expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { exampleFixture } from "../../live/client/example-fixture.ts";
 import { startRegistry } from "../../live/registry/stub-registry.ts";
 import { posixTest } from "../../posix.ts";
-import { keepOneIn } from "../../sample.ts";
 import { batch } from "./scripted-link.ts";
 import { ask, dial, freePort } from "./sockets.ts";
-
-beforeEach(keepOneIn(2));
 
 const POLL = { timeout: 40_000 };
 const { broker, folder } = await exampleFixture();

@@ -1,16 +1,13 @@
 // What the verdict assumes of Kafka's share groups, tried with librdkafka's share consumer.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { requests } from "../../../../src/core/messages/index.ts";
-import { keepOneIn } from "../../../sample.ts";
 import { ask } from "../../../troubleshoot/tap/sockets.ts";
 import { Cluster } from "../../kafka/cluster.ts";
 import { installLibraries } from "./clients.ts";
 import { configureShareGroup, writeInput } from "./services/input.ts";
 import { runTap } from "./verdict/run-tap.ts";
-
-beforeEach(keepOneIn(2));
 
 const SERVICE = ["python3", join(import.meta.dirname, "clients/shares/service.py")];
 const EACH = "each *-in -> *-out by key";

@@ -1,6 +1,5 @@
 // A sample of bench/tap-verdict.ts and bench/tap-services.ts: the tap's verdict must agree with the log.
-import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { keepOneIn } from "../../../sample.ts";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { Cluster } from "../../kafka/cluster.ts";
 import { Builds } from "./services/builds.ts";
 import { compareKnown } from "./services/compare.ts";
@@ -11,8 +10,6 @@ import { runService } from "./services/service-trial.ts";
 import { EXIT_CODES, harmsIn, wrongCounts } from "./verdict/compare.ts";
 import type { Programs } from "./verdict/programs.ts";
 import { prepare, runTrial } from "./verdict/trial.ts";
-
-beforeEach(keepOneIn(2));
 
 const cluster = new Cluster();
 const builds = new Builds(cluster.directory);

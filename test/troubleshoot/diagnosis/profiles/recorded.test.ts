@@ -1,16 +1,13 @@
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { profilesText } from "../../../../src/cli/commands/diagnose/profile-text.ts";
 import { wrap } from "../../../../src/cli/io/wrap.ts";
 import { openSource } from "../../../../src/traffic/analysis/index.ts";
 import { diagnoseFiles } from "../../../../src/troubleshoot/diagnosis/index.ts";
 import { kwire } from "../../../cli/run.ts";
-import { keepOneIn } from "../../../sample.ts";
 import { WholeCapture } from "../partial-captures.ts";
 import { DATA, isLarge, RECORDINGS, read } from "../recorded.ts";
 import { range, Script } from "../script.ts";
 import { profileIn, sharesOf } from "./profile.ts";
-
-beforeEach(keepOneIn(2));
 
 const BYSTANDERS = ["kiosk", "stockroom"];
 
