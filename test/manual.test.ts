@@ -10,6 +10,7 @@ import { GROUPS, type ListedPage, PAGES } from "../site/src/manual/contents.ts";
 import { TEST_COMMANDS } from "../site/src/testing/commands.ts";
 import { readScenario } from "../src/live/faults/index.ts";
 import { listFolder } from "../src/live/folders/index.ts";
+import { MAIN } from "./built.ts";
 import { runPipeline } from "./cli/pipeline.ts";
 import { kwire, type Run } from "./cli/run.ts";
 import { FOLLOWED_GUIDES, KAFKA_GUIDES } from "./e2e/package/guides/followed-guides.ts";
@@ -137,7 +138,7 @@ test("the tap really prints its verdict, and reads its scenario", async () => {
   const [scenario] = blocks("text", read("docs/tap.md"));
   const producer = [process.execPath, `${ROOT}test/troubleshoot/tap/producer.ts`];
   const args = ["tap", "--to", broker.to, "--scenario", "lost-responses", "--quiet", "--", ...producer];
-  const { stderr } = spawnSync(process.execPath, [`${ROOT}src/cli/main.ts`, ...args], { encoding: "utf8" });
+  const { stderr } = spawnSync(process.execPath, [MAIN, ...args], { encoding: "utf8" });
   expect(elided(stderr, verdict!)).toBe(verdict);
   writeFileSync(join(directory, "own.rules"), scenario!);
   expect(readScenario(join(directory, "own.rules"))).toHaveLength(3);

@@ -13,6 +13,8 @@ const CATALOG_FOLDERS = ["catalog", "scripts/catalog", "src/core/library-outcome
 const MANIFESTS = ["package.json", "package-lock.json", "node_modules/.package-lock.json", "tsconfig.json"];
 /** The command reads `scenarios/` and `adapters/` when it runs, so they aren't in the bundle. */
 const COMMAND_SOURCES = ["src", "catalog", "scripts", ...MANIFESTS];
+/** The folders of each build that programs load. `npm start` only builds the command. */
+const BUNDLES = { command: ["dist/bin"], package: ["dist/bin", "dist/public", "dist/chunks"] };
 /** @type {string[]} The modules that `scripts/bundle-catalog.ts` writes. */
 const GENERATED = readFileSync(`${ROOT}.gitignore`, "utf8").match(/^src\/\S+/gm) ?? [];
 const CHANGED_BY_GENERATOR = new Set([...GENERATED, ...GENERATED.map(dirname)]);
@@ -51,14 +53,14 @@ function describeBuild(sources, bundle) {
   return describe(sources, CHANGED_BY_GENERATOR) + describe(GENERATED) + describe(bundle);
 }
 
-/** @type {() => string} Hashes the command's sources and its bundle. That is slower than `describe`, but a copy has the same hash. */
-function hashCommand() {
+/** @type {(bundle: string[]) => string} Hashes the sources and a bundle. That is slower than `describe`, but a copy has the same hash. */
+function hashBuild(bundle) {
   /** @type {typeof import("node:crypto")} */
   const { createHash } = require("node:crypto");
   /** @type {typeof import("../../src/core/text/macos-files.ts")} */
   const { isAddedByMacos } = require("../../src/core/text/macos-files.ts");
   const hash = createHash("sha256");
-  const queue = [...COMMAND_SOURCES, "dist/bin"];
+  const queue = [...COMMAND_SOURCES, ...bundle];
   for (const path of queue) {
     if (isAddedByMacos(path)) continue;
     const stats = statSync(ROOT + path, { throwIfNoEntry: false });
@@ -93,15 +95,19 @@ function matchesStamp(name, readState) {
 export const isCatalogCurrent = () => matchesStamp("catalog", () => describeBuild(listCatalogSources(), []));
 
 /** @type {() => boolean} */
-const isCommandUntouched = () => matchesStamp("command", () => describeBuild(COMMAND_SOURCES, ["dist/bin"]));
+const isCommandUntouched = () => matchesStamp("command", () => describeBuild(COMMAND_SOURCES, BUNDLES.command));
 
 /** @type {() => boolean} Whether `dist/bin/` is up to date. */
-export const isCommandCurrent = () => isCommandUntouched() || matchesStamp("command-hash", hashCommand);
+export const isCommandCurrent = () =>
+  isCommandUntouched() || matchesStamp("command-hash", () => hashBuild(BUNDLES.command));
+
+/** @type {() => boolean} Whether `dist/bin/` and the library are up to date. */
+export const isPackageCurrent = () => matchesStamp("package-hash", () => hashBuild(BUNDLES.package));
 
 /**
  * Generates the catalogue's modules and stamps them. It looks at the sources first, so an edit during the build counts.
  * @param {() => Promise<boolean>} generate returns whether it succeeded
- * @returns {Promise<(() => void) | undefined>} on success, a function to call after bundling the command, to stamp that
+ * @returns {Promise<((...built: (keyof typeof BUNDLES)[]) => void) | undefined>} on success, a function that stamps what you then built
  */
 export async function generateAndStamp(generate) {
   const catalogSources = describe(listCatalogSources(), CHANGED_BY_GENERATOR);
@@ -109,10 +115,12 @@ export async function generateAndStamp(generate) {
   if (!(await generate())) return undefined;
   const generated = describe(GENERATED);
   writeStamp("catalog", catalogSources + generated);
-  return () => {
-    writeStamp("command", commandSources + generated + describe(["dist/bin"]));
-    const hash = hashCommand();
-    // After an edit during the build, the hash would be that of other sources than the bundle's.
-    if (isCommandUntouched()) writeStamp("command-hash", hash);
+  return (...built) => {
+    writeStamp("command", commandSources + generated + describe(BUNDLES.command));
+    for (const name of built) {
+      const hash = hashBuild(BUNDLES[name]);
+      // After an edit during the build, the hash would be that of other sources than the bundle's.
+      if (isCommandUntouched()) writeStamp(`${name}-hash`, hash);
+    }
   };
 }

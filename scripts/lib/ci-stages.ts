@@ -9,9 +9,8 @@ export interface Stage {
 }
 
 const STAGES: readonly Stage[] = [
-  // Nothing is built yet, which shows that `slow` and `check` need no build.
-  { foreground: ["slow"], background: ["downloads", "check"] },
   { foreground: ["build-package"], background: [] },
+  { foreground: ["slow"], background: ["downloads", "check"] },
   { foreground: ["kafka", "troubleshoot"], background: ["build-site", "oracle"] },
   // `kwire test client` runs fewer checks at once if the cores are busy, even with work of low priority.
   { foreground: ["clients", "limits", "tools", "browser", "package"], background: [] },

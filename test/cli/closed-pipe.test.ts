@@ -2,14 +2,14 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterAll, describe, expect, test } from "vitest";
 import { Terminal } from "../../src/cli/io/terminal.ts";
 import { createProgram } from "../../src/cli/program.ts";
+import { MAIN } from "../built.ts";
 import { startExample } from "../live/client/brokers.ts";
 import { exampleFixture } from "../live/client/example-fixture.ts";
-import { MAIN } from "./run.ts";
 
 const { broker, folder } = await exampleFixture();
 const wrongBroker = await startExample("mock-broker", (source) =>
@@ -115,7 +115,7 @@ const SERVERS = ["serve"];
 
 async function runUnread(line: string, input?: string | Uint8Array) {
   const words = line.split(" ").map((word) => PLACEHOLDERS[word] ?? word);
-  const child = spawn(process.execPath, [resolve(MAIN), ...words], { cwd: folder, timeout: 100_000 });
+  const child = spawn(process.execPath, [MAIN, ...words], { cwd: folder, timeout: 100_000 });
   child.stdout.destroy();
   child.stdin.on("error", () => {});
   if (input) child.stdin.write(input);

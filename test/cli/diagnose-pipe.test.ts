@@ -7,10 +7,10 @@ import { PassThrough } from "node:stream";
 import { afterEach, expect, test, vi } from "vitest";
 import { Terminal } from "../../src/cli/io/terminal.ts";
 import { run } from "../../src/cli/run.ts";
+import { MAIN } from "../built.ts";
 import { batch, range, Script } from "../troubleshoot/diagnosis/script.ts";
 import { kwire } from "./run.ts";
 
-const MAIN = join(import.meta.dirname, "../../src/cli/main.ts");
 const STUCK = "Client `app` is stuck at offset 0";
 
 const BYTES = (() => {

@@ -8,9 +8,10 @@ import { MAX_FRAMES } from "../../src/inspect/recognize/frames.ts";
 import type { Explanation, Verdict } from "../../src/inspect/recognize/index.ts";
 import type { RecordedExchange } from "../../src/inspect/samples/index.ts";
 import { explain } from "../../src/troubleshoot/explain/index.ts";
+import { kwireProcess } from "../built.ts";
 import { sample, slowTest } from "../sample.ts";
 import { runPipeline } from "./pipeline.ts";
-import { kwire, kwireProcess } from "./run.ts";
+import { kwire } from "./run.ts";
 
 const EXCHANGES = new URL("../../catalog/exchanges/", import.meta.url);
 const GZIP_SEGMENT = "test/cli/logdir/java-gzip-0/00000000000000000000.log";

@@ -5,11 +5,12 @@ import * as fs from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { afterAll, describe, expect, test } from "vitest";
+import { MAIN } from "../built.ts";
 import { startExample } from "../live/client/brokers.ts";
 import { temporaryFiles } from "../live/client/temporary-files.ts";
 import { locateStored } from "../stored/stored-files.ts";
 import { readParquet } from "./parquet/read-parquet.ts";
-import { kwire, MAIN } from "./run.ts";
+import { kwire } from "./run.ts";
 
 interface Writer {
   /** PATH is the file, FOLDER its folder, and NODE a program that does nothing. */

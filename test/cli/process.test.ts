@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { spawn } from "cross-spawn";
 import { expect, onTestFinished, test } from "vitest";
+import { kwireProcess, MAIN } from "../built.ts";
 import { posixTest } from "../posix.ts";
-import { kwireProcess, MAIN } from "./run.ts";
 
 // The other tests run commands in their own process. These show what is between the command and the system.
 const KWIRE = fileURLToPath(new URL("../../kwire", import.meta.url));

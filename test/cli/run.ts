@@ -1,6 +1,4 @@
-import { spawnSync } from "node:child_process";
 import { Readable, Writable } from "node:stream";
-import { fileURLToPath } from "node:url";
 import { setFlagsFromString } from "node:v8";
 import { limitHeap } from "../../src/cli/io/limit-heap.ts";
 import { Terminal } from "../../src/cli/io/terminal.ts";
@@ -71,13 +69,4 @@ export async function kwireBytes(
   if (isTyped) Object.assign(stdin, { isTTY: true });
   const code = await run(args, new Terminal({ stdin, stdout, stderr, colours: true }));
   return { stdout: stdout.bytes, stderr: stderr.bytes.toString(), code };
-}
-
-/** The file that starts the command. */
-export const MAIN = fileURLToPath(new URL("../../src/cli/main.ts", import.meta.url));
-
-/** Runs `kwire` in a process of its own, for tests that need one. */
-export function kwireProcess(args: readonly string[], input: string | Uint8Array = ""): Run {
-  const { stdout, stderr, status } = spawnSync(process.execPath, [MAIN, ...args], { input, maxBuffer: 2 ** 26 });
-  return { stdout: stdout.toString(), stderr: stderr.toString(), code: status };
 }

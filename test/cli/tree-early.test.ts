@@ -7,8 +7,9 @@ import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
 import { constants, gunzipSync, gzipSync, zstdCompressSync } from "node:zlib";
 import { afterAll, describe, expect, test } from "vitest";
+import { MAIN } from "../built.ts";
 import { posixTest } from "../posix.ts";
-import { kwire, MAIN } from "./run.ts";
+import { kwire } from "./run.ts";
 
 const CAPTURE = gunzipSync(readFileSync("examples/rebalances.pcap.gz"));
 const TREE = ["--tree", "3"];

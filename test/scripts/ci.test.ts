@@ -35,7 +35,7 @@ test.each(LATER_PARTS)("%s runs in a later stage than all that it needs", (part)
 
 test("a part alone runs in the foreground, and only gets what it needs", () => {
   expect(planStages(["oracle"])).toEqual(
-    ["downloads", "build-package", "oracle"].map((job) => ({ foreground: [job], background: [] })),
+    ["build-package", "downloads", "oracle"].map((job) => ({ foreground: [job], background: [] })),
   );
 });
 

@@ -5,6 +5,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmdirSync, writeFil
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { split } from "shlex";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { MAIN } from "../../built.ts";
 import { StoredBroker } from "../../conformance/broker/durability/stored-broker.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
@@ -333,7 +334,7 @@ posixDescribe("bad input:", () => {
     isDue: () => boolean,
   ): Promise<void> {
     const words = listArguments(program, `--allow-changes ${flags}`);
-    const child = spawn(process.execPath, ["src/cli/main.ts", "test", "broker", ...words], {
+    const child = spawn(process.execPath, [MAIN, "test", "broker", ...words], {
       stdio: ["ignore", "pipe", "ignore"],
     });
     onTestFinished(() => void child.kill());

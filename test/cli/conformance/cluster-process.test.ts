@@ -6,12 +6,13 @@ import { createServer } from "node:net";
 import { describe, test, vi } from "vitest";
 import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import { apiKeys, errorCodes } from "../../../src/core/messages/index.ts";
+import { MAIN } from "../../built.ts";
 import { changeResponses, FAILOVER_BUGS } from "../../conformance/broker/failover/failover-bugs.ts";
 import { type FailoverBug, type FakeCluster, withFakeCluster } from "../../conformance/broker/failover/fake-cluster.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
 import { longTest, sample } from "../../sample.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
-import { kwire, MAIN, type Run } from "../run.ts";
+import { kwire, type Run } from "../run.ts";
 
 // The runs share one thread.
 vi.setConfig({ maxConcurrency: 2 });

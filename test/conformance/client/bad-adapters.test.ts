@@ -1,8 +1,8 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
-import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { MAIN } from "../../built.ts";
 import { kwire } from "../../cli/run.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -49,8 +49,7 @@ test.each(["SIGINT", "SIGKILL"] as const)("after %s, the adapter's own child has
   await once(server, "listening");
   const child = `net.connect(${(server.address() as AddressInfo).port}, "127.0.0.1")`;
   const adapter = `child_process.spawn(process.execPath, ["-e", ${JSON.stringify(child)}])`;
-  const main = join(import.meta.dirname, "../../../src/cli/main.ts");
-  const run = spawn(process.execPath, [main, "test", "client", "--", process.execPath, "-e", adapter]);
+  const run = spawn(process.execPath, [MAIN, "test", "client", "--", process.execPath, "-e", adapter]);
   const [socket] = await once(server, "connection");
   onTestFinished(() => void socket.destroy());
   run.kill(signal);

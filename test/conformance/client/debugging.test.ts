@@ -5,12 +5,12 @@ import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { MAIN } from "../../built.ts";
 import { kwire } from "../../cli/run.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 const ADAPTER = join(import.meta.dirname, "faulty-adapter.ts");
-const MAIN = join(import.meta.dirname, "../../../src/cli/main.ts");
 const { file, folder } = temporaryFiles();
 const REJECTION = "producer/idempotence/after-rejection";
 

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, expect, test, vi } from "vitest";
+import { MAIN } from "../../built.ts";
 import { kwire } from "../../cli/run.ts";
 
 vi.setConfig({ testTimeout: 300_000 });
@@ -48,8 +49,7 @@ test.concurrent("a known failure doesn't fail the run, which says what it tried"
 
 test.concurrent("Ctrl-C prints and saves what was found", async () => {
   const saved = join(folder, "interrupted");
-  const main = join(import.meta.dirname, "../../../src/cli/main.ts");
-  const child = spawn(process.execPath, [main, ...SEEDED, "--explore", "3m", "--save", saved, ...ADAPTER]);
+  const child = spawn(process.execPath, [MAIN, ...SEEDED, "--explore", "3m", "--save", saved, ...ADAPTER]);
   child.stderr.on("data", (chunk) => `${chunk}`.includes(`Found ${ID}`) && child.kill("SIGINT"));
   const [stdout, [code]] = await Promise.all([text(child.stdout), once(child, "exit")]);
   expect([code, stdout]).toEqual([1, expect.stringContaining("The run ended early. 1 new failure")]);

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { KwireError } from "../../../src/core/error/index.ts";
 import { createFrameReader, type RequestFrame } from "../../../src/core/messages/index.ts";
+import { importFromCheckout } from "../../built.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 
 const ROOT = new URL("../../../", import.meta.url);
@@ -14,15 +15,12 @@ export interface TestBroker extends Disposable {
 }
 
 /**
- * Starts an example broker from the sources, because the package may not be built.
+ * Starts an example broker.
  * @param edit changes its source
  */
 export async function startExample(name = "mock-broker", edit = (source: string) => source): Promise<TestBroker> {
   const port = await freePort();
-  const source = edit(readFileSync(new URL(`examples/${name}.ts`, ROOT), "utf8")).replace(
-    /"kafka-wire\/(\w+)"/g,
-    `"${ROOT}src/public/$1.ts"`,
-  );
+  const source = importFromCheckout(edit(readFileSync(new URL(`examples/${name}.ts`, ROOT), "utf8")));
   const child = spawn(process.execPath, ["--input-type=module-typescript", "-", `${port}`], {
     stdio: ["pipe", "pipe", "inherit"],
   });

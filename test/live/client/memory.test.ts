@@ -1,14 +1,13 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { responses } from "../../../src/core/messages/index.ts";
+import { MAIN } from "../../built.ts";
 import { PRINT_PEAK, readPeakBytes } from "../../peak-memory.ts";
 import { startScripted } from "./brokers.ts";
 import { temporaryFiles } from "./temporary-files.ts";
 
 const { file } = temporaryFiles();
-const MAIN = fileURLToPath(new URL("../../../src/cli/main.ts", import.meta.url));
 const CAPPED = [process.execPath, "--max-old-space-size=256", ...PRINT_PEAK, MAIN];
 
 async function expectRefusal([command, ...args]: string[], exitCode: number, reason: string): Promise<void> {

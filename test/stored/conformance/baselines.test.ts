@@ -3,6 +3,7 @@ import { execFile } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { join, parse } from "node:path";
 import { test } from "vitest";
+import { MAIN } from "../../built.ts";
 import { startExample } from "../../live/client/brokers.ts";
 import { chooseByTier } from "../../sample.ts";
 
@@ -19,7 +20,6 @@ interface Report {
 }
 
 const DATA = join(import.meta.dirname, "../data/conformance");
-const MAIN = join(import.meta.dirname, "../../../src/cli/main.ts");
 const CLIENT = join(import.meta.dirname, "../../conformance/client/faulty-adapter.ts");
 const CODEC = join(import.meta.dirname, "faulty-codec.ts");
 /** The faulty client only knows one partition, so most other checks would wait for their timeout. */

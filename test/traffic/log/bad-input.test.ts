@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync, truncateSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { crc32c } from "../../../src/core/wire/index.ts";
+import { MAIN } from "../../built.ts";
 import { PRINT_PEAK, readPeakBytes } from "../../peak-memory.ts";
 import { SEED } from "../../random.ts";
 import { LOGS } from "./damage.ts";
@@ -15,7 +15,6 @@ test("damaged files never crash a reader", async () => {
   for (let i = 0; i < 150; i++) expect(await fuzzOnce(SEED + i)).toBeUndefined();
 });
 
-const MAIN = fileURLToPath(new URL("../../../src/cli/main.ts", import.meta.url));
 const FIRST = "orders-0/00000000000000000000";
 const DATA = Buffer.from(
   encodeBatch({

@@ -1,9 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
+import { MAIN } from "../../built.ts";
 import { startExample, type TestBroker } from "../../live/client/brokers.ts";
 import { batch } from "./scripted-link.ts";
 import { ask } from "./sockets.ts";
@@ -16,7 +17,7 @@ let url = "";
 
 beforeAll(async () => {
   broker = await startExample();
-  const args = [resolve("src/cli/main.ts"), "tap", "--to", broker.to, "--listen", "0", "--control", "0", "--quiet"];
+  const args = [MAIN, "tap", "--to", broker.to, "--listen", "0", "--control", "0", "--quiet"];
   child = spawn(process.execPath, args, { cwd, env: { ...process.env, KWIRE_TOKEN: "secret", FORCE_COLOR: "1" } });
   let stderr = "";
   for await (const chunk of child.stderr!.iterator({ destroyOnReturn: false })) {

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { expect, onTestFinished, test } from "vitest";
-import { MAIN } from "../../cli/run.ts";
+import { MAIN } from "../../built.ts";
 import { startExample } from "../../live/client/brokers.ts";
 import { freePort } from "./sockets.ts";
 

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { IdleWatch } from "../../../src/troubleshoot/verdict/index.ts";
+import { MAIN } from "../../built.ts";
 import { kwire } from "../../cli/run.ts";
 import { exampleFixture } from "../../live/client/example-fixture.ts";
 import { posixTest } from "../../posix.ts";
@@ -15,7 +16,7 @@ const PRODUCER = [process.execPath, join(import.meta.dirname, "producer.ts")];
 const { broker, folder } = await exampleFixture();
 
 function start(...args: string[]) {
-  const child = spawn(process.execPath, ["src/cli/main.ts", "tap", "--to", broker.to, "--quiet", ...args]);
+  const child = spawn(process.execPath, [MAIN, "tap", "--to", broker.to, "--quiet", ...args]);
   onTestFinished(() => void child.kill("SIGKILL"));
   const output = { stdout: "", stderr: "" };
   child.stdout.on("data", (chunk) => (output.stdout += chunk));

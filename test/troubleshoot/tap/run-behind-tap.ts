@@ -4,7 +4,7 @@ import { mkdtempDisposableSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TapReport } from "../../../src/public/live.ts";
-import { MAIN } from "../../cli/run.ts";
+import { MAIN } from "../../built.ts";
 import { startExample } from "../../live/client/brokers.ts";
 
 /** Node's arguments for a program that sends one record until a broker confirms it. */

@@ -4,6 +4,7 @@ import { get } from "node:http";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { newTopicId, requests } from "../../../src/core/messages/index.ts";
 import { startTap } from "../../../src/troubleshoot/tap/index.ts";
+import { MAIN } from "../../built.ts";
 import { kwire } from "../../cli/run.ts";
 import { startExample, startServer } from "../../live/client/brokers.ts";
 import { posixTest } from "../../posix.ts";
@@ -136,7 +137,7 @@ test("the command refuses wrong flags", async () => {
 
 posixTest("the command takes rules over HTTP, and lists their hits at SIGTERM", async () => {
   const flags = ["--to", to, "--listen", "0", "--control", "0", "--quiet", "--fault", "Fetch silence"];
-  const child = spawn(process.execPath, ["src/cli/main.ts", "tap", ...flags]);
+  const child = spawn(process.execPath, [MAIN, "tap", ...flags]);
   onTestFinished(() => void child.kill());
   let stderr = "";
   child.stderr.on("data", (chunk) => (stderr += chunk));

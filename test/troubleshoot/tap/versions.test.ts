@@ -6,6 +6,7 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { apiKeys, errorCodes, requests, responses } from "../../../src/core/messages/index.ts";
 import { CAP_NOTICE, capVersions } from "../../../src/troubleshoot/tap/addresses.ts";
 import { startTap } from "../../../src/troubleshoot/tap/index.ts";
+import { MAIN } from "../../built.ts";
 import { startScripted, type TestBroker } from "../../live/client/brokers.ts";
 import { scriptedLink } from "./scripted-link.ts";
 import { ask } from "./sockets.ts";
@@ -88,7 +89,7 @@ test.each([
   [["--control", "0"], true],
 ])("the command with %j caps Heartbeat: %s", async (flags, isCapped) => {
   using broker = await startNewerBroker();
-  const args = ["src/cli/main.ts", "tap", "--to", broker.to, "--listen", "0", "--quiet", "--ready-json", ...flags];
+  const args = [MAIN, "tap", "--to", broker.to, "--listen", "0", "--quiet", "--ready-json", ...flags];
   const child = spawn(process.execPath, args);
   onTestFinished(() => void child.kill("SIGKILL"));
   const [readyLine] = await once(createInterface(child.stdout), "line");

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
+import { MAIN } from "../../built.ts";
 import { kwire } from "../../cli/run.ts";
 import { exampleFixture } from "../../live/client/example-fixture.ts";
 import { startRegistry } from "../../live/registry/stub-registry.ts";
@@ -17,7 +18,7 @@ const { broker, folder } = await exampleFixture();
 
 /** Nothing reads its standard output until `stop`. */
 async function startCommand(...flags: string[]) {
-  const child = spawn(process.execPath, ["src/cli/main.ts", "tap", "--to", broker.to, "--listen", "0", ...flags]);
+  const child = spawn(process.execPath, [MAIN, "tap", "--to", broker.to, "--listen", "0", ...flags]);
   onTestFinished(() => void child.kill("SIGKILL"));
   const output = { stdout: "", stderr: "" };
   child.stderr.on("data", (chunk) => (output.stderr += chunk));

@@ -11,6 +11,7 @@ import { COMMANDS, type CommandName, command } from "../../../../src/troubleshoo
 import { LIBRARIES } from "../../../../src/troubleshoot/advice/libraries.ts";
 import { SERVER_SETTINGS, type ServerSettingName } from "../../../../src/troubleshoot/advice/server-settings.ts";
 import { serverValue } from "../../../../src/troubleshoot/advice/setting-lines.ts";
+import { MAIN } from "../../../built.ts";
 import { kwire } from "../../../cli/run.ts";
 import { longTest } from "../../../sample.ts";
 import { filesBelow, readText } from "../../../source-file.ts";
@@ -234,7 +235,7 @@ describe("commands", () => {
       wordsOf(command(name, { broker }))
         .slice(1)
         .map((word) => files[word] ?? word);
-    const tap = spawn(process.execPath, ["src/cli/main.ts", ...argumentsOf("recordWithTap", cluster.address())]);
+    const tap = spawn(process.execPath, [MAIN, ...argumentsOf("recordWithTap", cluster.address())]);
     onTestFinished(() => void tap.kill());
     let printed = "";
     tap.stderr.on("data", (chunk) => (printed += chunk));

@@ -1,10 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { join } from "node:path";
 import type { Diagnosis, Finding } from "../../../../src/public/traffic.ts";
+import { MAIN } from "../../../built.ts";
 import type { Run } from "../../../cli/run.ts";
-
-const MAIN = join(import.meta.dirname, "../../../../src/cli/main.ts");
 
 /** What `kwire diagnose --json` has printed, with its exit code. */
 export interface Result extends Required<Diagnosis> {
