@@ -15,7 +15,7 @@ export const E2E_CONFIG: readonly string[] = ["--config", "test/e2e/vitest.confi
 export async function runVitest(args: readonly string[], tier: Tier = "all"): Promise<Tally> {
   using directory = mkdtempDisposableSync(join(tmpdir(), "kwire-tests-"));
   const file = join(directory.path, "report.json");
-  const reporters = ["--reporter=default", "--reporter=json"];
+  const reporters = ["default", "json", `${import.meta.dirname}/slowest-files.ts`].map((name) => `--reporter=${name}`);
   const { code } = await run("vitest", ["run", ...reporters, `--outputFile.json=${file}`, ...args], {
     env: { KWIRE_TIER: tier },
   });
