@@ -45,9 +45,9 @@ for (const [flag, commit] of Object.entries({ since, until }))
   if (commit !== undefined && !isCommit(ROOT, commit)) fail(`--${flag}: expected a commit, got "${commit}"`);
 const sampleSize = values.sample === undefined ? undefined : parseCount("--sample", values.sample);
 const seed = parseCount("--seed", values.seed);
-process.env.KWIRE_TIER = values.fast ? "fast" : "slow";
+process.env.KWIRE_TIER = "slow";
 
-const tests = keepInside(values.test, listTestFiles(values.fast ? "fast" : "all"), "tests outside test/e2e");
+const tests = keepInside(values.test, listTestFiles(values.fast ? "fast" : undefined), "tests outside test/e2e");
 const changedLines = since === undefined ? undefined : findChangedLines(ROOT, since);
 const laterLines = until === undefined ? undefined : findChangedLines(ROOT, until);
 const files = keepInside(positionals, globSync("src/**/*.ts", { cwd: ROOT }).sort(), "TypeScript files of src/").filter(

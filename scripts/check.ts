@@ -24,7 +24,7 @@ for (const path of paths) {
 
 const tallies = [tallyStep(await bundleCatalog())];
 if (paths.length === 0) {
-  const tier = args.includes("--all") ? "all" : "fast";
+  const tier = args.includes("--all") ? undefined : "fast";
   const hasTests = !args.includes("--check-only");
   tallies.push(
     await runStaticChecks(hasTests && tier === "fast" ? QUICK_CHECKS : { ...QUICK_CHECKS, ...OTHER_CHECKS }),

@@ -10,14 +10,14 @@ import { GROUPS, type ListedPage, PAGES } from "../site/src/manual/contents.ts";
 import { TEST_COMMANDS } from "../site/src/testing/commands.ts";
 import { readScenario } from "../src/live/faults/index.ts";
 import { listFolder } from "../src/live/folders/index.ts";
-import { MAIN } from "./built.ts";
+import { importFromCheckout, MAIN } from "./built.ts";
 import { runPipeline } from "./cli/pipeline.ts";
 import { kwire, type Run } from "./cli/run.ts";
 import { FOLLOWED_GUIDES, KAFKA_GUIDES } from "./e2e/package/guides/followed-guides.ts";
 import { elided } from "./elided.ts";
 import { startExample, type TestBroker } from "./live/client/brokers.ts";
+import { longTest } from "./long.ts";
 import { posixTest } from "./posix.ts";
-import { TIER } from "./tiers.ts";
 import { freePort } from "./troubleshoot/tap/sockets.ts";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
@@ -155,12 +155,18 @@ test("the README and the page Test show the real report for the mock broker", as
   const report = read("site/src/testing/broker.txt");
   expect(command).toBe(TEST_COMMANDS.broker);
   expect(elided(report, readmeOutput!)).toBe(readmeOutput);
-  // The counts need a whole run, which waits for the mock's timeouts.
-  const [flags, shown] =
-    TIER === "all" ? ["", report] : [" --only uses,durability/term", `…\n${report.split("\n\n")[1]}\n…\n`];
-  const { stdout } = await runOnBroker(`${command} --allow-changes${flags}`, broker);
+  const shown = `…\n${report.split("\n\n")[1]}\n…\n`;
+  const { stdout } = await runOnBroker(`${command} --allow-changes --only uses,durability/term`, broker);
   expect(elided(stdout, shown)).toBe(shown);
 }, 600_000);
+
+// A whole run waits for the mock's timeouts.
+longTest("the page Test shows the counts of a whole run on the mock broker", { timeout: 600_000 }, async () => {
+  using broker = await startExample();
+  const report = read("site/src/testing/broker.txt");
+  const { stdout } = await runOnBroker(`${TEST_COMMANDS.broker} --allow-changes`, broker);
+  expect(elided(stdout, report)).toBe(report);
+});
 
 test("the README has the command and the output of the tap's guide, which CI follows", () => {
   const guide = read("docs/test-an-application.md").replaceAll("$ npx kafka-wire ", "$ kwire ");
@@ -239,19 +245,18 @@ test("the benchmarks that the manual names exist", () => {
 });
 
 test.each([
-  { module: "kafka-wire", source: "../src/public/index.ts", output: "demo undefined\nApiVersionsRequest message v0" },
-  { module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "orders\n" },
-  { module: "kafka-wire/messages", source: "../src/core/messages/index.ts", output: "orders\n", page: "README.md" },
-])("the example of $module runs", ({ module, source, output, page = "docs/library-reference.md" }) => {
+  { module: "kafka-wire", output: "demo undefined\nApiVersionsRequest message v0" },
+  { module: "kafka-wire/messages", output: "orders\n" },
+  { module: "kafka-wire/messages", output: "orders\n", page: "README.md" },
+])("the example of $module runs", ({ module, output, page = "docs/library-reference.md" }) => {
   const example = blocks("ts", read(page)).find((block) => block.includes(`"${module}"`))!;
-  writeFileSync("example.mts", example.replace(`"${module}"`, `"${new URL(source, import.meta.url)}"`));
+  writeFileSync("example.mts", importFromCheckout(example));
   expect(execFileSync(process.execPath, ["example.mts"], { encoding: "utf8" })).toContain(output);
 });
 
 test("the library's guide reads its first record as text, and prints its request as JSON", () => {
   const example = blocks('ts title="record.mts"', read("docs/library.md"))[0]!;
-  const source = new URL("../src/public/", import.meta.url);
-  writeFileSync("record.mts", example.replace(/"kafka-wire\/(\w+)"/g, `"${source}$1.ts"`));
+  writeFileSync("record.mts", importFromCheckout(example));
   const [text, ...json] = execFileSync(process.execPath, ["record.mts"], { encoding: "utf8" }).split("\n");
   expect(text).toBe("paid");
   const { records } = JSON.parse(json.join("")).body.topicData[0].partitionData[0];

@@ -2,7 +2,6 @@
 import v8 from "node:v8";
 import { Visitor } from "oxc-parser";
 import { expect, test } from "vitest";
-import { sample } from "./sample.ts";
 import { filesBelow, parseSource, readText } from "./source-file.ts";
 
 // V8 can count the backtracking steps of a regular expression, so the test doesn't depend on time.
@@ -94,7 +93,7 @@ test("no regular expression of the sources takes quadratic time", { timeout: 60_
   const slow: string[] = [];
   const linear = new Set<string>();
   const files = ["src", "site/src"].flatMap((folder) => filesBelow(folder, /\.ts$/));
-  for (const file of sample(files, { fast: 100 })) {
+  for (const file of files) {
     const text = readText(file);
     new Visitor({
       Literal: (literal) => {

@@ -1,6 +1,5 @@
 import { Visitor } from "oxc-parser";
 import { expect, test } from "vitest";
-import { sample } from "./sample.ts";
 import { filesBelow, parseSource, readText } from "./source-file.ts";
 
 /** Functions that put elements into a page. A page with 100,000 elements side by side is too slow anyway. */
@@ -34,7 +33,7 @@ function spreadsIn(file: string, text: string): string[] {
 // A call with more than about 120,000 arguments ends in a RangeError, and input decides how long most lists are.
 test("no call gets a list as its arguments", () => {
   const files = [...filesBelow("src", /\.ts$/), ...filesBelow("site/src", /\.[jt]s$/)];
-  const found = sample(files, { fast: 200 }).flatMap((file) => spreadsIn(file, readText(file)));
+  const found = files.flatMap((file) => spreadsIn(file, readText(file)));
   expect(found).toEqual([]);
 });
 

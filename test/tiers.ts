@@ -1,13 +1,13 @@
-// Which test files run when. `npm test` has the fast tier, `npm run test:all` adds the slow one, and `.ci/run` adds `e2e/`.
+// Which test files run when. A file is fast, unless it's in `slow-files.txt` or in `e2e/`. `long.ts` marks what is long.
 import { globSync, readFileSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import { ROOT } from "../scripts/lib/repository.mjs";
 
-/** `all` is the fast and the slow tier together, without samples. */
-export type Tier = "fast" | "slow" | "all";
+/** `long` has the files of `slow`, with their long tests too. */
+export type Tier = "fast" | "slow" | "long";
 
-/** The tier that is running. */
-export const TIER = (process.env.KWIRE_TIER ?? "all") as Tier;
+/** The tier that is running. Without one, nothing is left out. */
+export const TIER = process.env.KWIRE_TIER as Tier | undefined;
 
 /** The files and folders that `npm test` leaves out. */
 export const SLOW_FILES: readonly string[] = readText("test/slow-files.txt").match(/^[^#\s].*/gm) ?? [];
@@ -22,12 +22,12 @@ export function isFast(path: string): boolean {
   return !SLOW_FILES.some((entry) => path.startsWith(entry));
 }
 
-/** Lists the test files of a tier. A fast file with a sample runs again in the slow tier, with more of its cases. */
-export function listTestFiles(tier: Tier): string[] {
+/** Lists the test files of a tier, or of all tiers. It leaves out `test/e2e/`. */
+export function listTestFiles(tier?: Tier): string[] {
   const paths = globSync("test/**/*.test.ts", { cwd: ROOT }).map((path) => path.replaceAll("\\", "/"));
-  const isInTier = (path: string): boolean =>
-    tier === "fast" ? isFast(path) : !isFast(path) || /^import .*\.\/sample\.ts";$/m.test(readText(path));
-  return paths.filter((path) => !isEndToEnd(path) && (tier === "all" || isInTier(path))).sort();
+  const files = paths.filter((path) => !isEndToEnd(path)).sort();
+  if (tier === undefined) return files;
+  return files.filter(tier === "fast" ? isFast : (path) => !isFast(path));
 }
 
 /** Whether a file needs a process of its own: it mocks modules, or has a line such as `// @isolated: REASON`. */

@@ -7,8 +7,8 @@ import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { listFolder } from "../../src/live/folders/index.ts";
 import type { Finding } from "../../src/troubleshoot/diagnosis/index.ts";
+import { sample } from "../long.ts";
 import { posixTest } from "../posix.ts";
-import { sample } from "../sample.ts";
 import { kwire } from "./run.ts";
 import { copyOf } from "./written-copy.ts";
 
@@ -38,15 +38,12 @@ async function findingsOf(capture: string | Uint8Array): Promise<Finding[]> {
 
 const RECORDINGS = listFolder(INCIDENTS).filter((name) => name.endsWith(".gz"));
 
-test.each(sample(RECORDINGS, { fast: 3, slow: RECORDINGS.length / 3 }))(
-  "a copy of %s has its findings",
-  async (name) => {
-    // Requests that wait at the end of a capture get their numbers in the order of their connections' last packets.
-    const texts = (findings: Finding[]) => findings.map(({ evidence, ...finding }) => finding);
-    const path = `${INCIDENTS}/${name}`;
-    expect(texts(await findingsOf(await copyOf(path)))).toEqual(texts(await findingsOf(path)));
-  },
-);
+test.each(sample(RECORDINGS, RECORDINGS.length / 3))("a copy of %s has its findings", async (name) => {
+  // Requests that wait at the end of a capture get their numbers in the order of their connections' last packets.
+  const texts = (findings: Finding[]) => findings.map(({ evidence, ...finding }) => finding);
+  const path = `${INCIDENTS}/${name}`;
+  expect(texts(await findingsOf(await copyOf(path)))).toEqual(texts(await findingsOf(path)));
+});
 
 describe("a copy", () => {
   test.each(["java-gzip", "java-snappy", "java-lz4", "java-zstd", "java-txn", "kcat-acks0", "kcat-sasl-plain"])(

@@ -1,7 +1,6 @@
 import { stripVTControlCharacters } from "node:util";
 import { describe, expect, test } from "vitest";
 import { listApiRules } from "../../src/core/rules/index.ts";
-import { sample, slowTest } from "../sample.ts";
 import { kwire } from "./run.ts";
 
 const outputs = new Map<string, string>();
@@ -77,7 +76,7 @@ describe("kwire diff with releases", () => {
     ],
   ] as const;
 
-  test.each(sample(ROWS, { fast: 9 }))("diff %s has the row %s", async (line, row) => {
+  test.each(ROWS)("diff %s has the row %s", async (line, row) => {
     expect(await listRows(line)).toContain(row);
   });
 
@@ -199,7 +198,7 @@ describe("kwire diff with releases", () => {
     expect(await print("4.0 --api ApiVersions")).toContain("An error code only counts if Kafka returns it");
   });
 
-  slowTest("a downgrade undoes exactly the changes of its upgrade", async () => {
+  test("a downgrade undoes exactly the changes of its upgrade", async () => {
     expect(await print("4.4 4.3")).not.toContain("Same version");
     const [upgrade, downgrade] = [await readJson("2.4 4.4"), await readJson("4.4 2.4")];
     const dropKind = ({ kind, ...change }: { kind: string }) => change;

@@ -9,7 +9,6 @@ import type { Explanation, Verdict } from "../../src/inspect/recognize/index.ts"
 import type { RecordedExchange } from "../../src/inspect/samples/index.ts";
 import { explain } from "../../src/troubleshoot/explain/index.ts";
 import { kwireProcess } from "../built.ts";
-import { sample, slowTest } from "../sample.ts";
 import { runPipeline } from "./pipeline.ts";
 import { kwire } from "./run.ts";
 
@@ -58,7 +57,7 @@ test("each API has a recorded exchange", () => {
   expect(listExchanges().length).toBeGreaterThanOrEqual(95);
 });
 
-test.each(sample(listExchanges(), { fast: 3 }))(
+test.each(listExchanges())(
   "the JSON of the frames, the bodies and a truncated request of $api gives their bytes back",
   async ({ api, version, request, response }) => {
     const cases = [
@@ -110,7 +109,7 @@ describe("kwire's JSON gives the bytes back", () => {
     expect((await explained(stdout)).hex).toBe(readFileSync(GZIP_SEGMENT).toHex());
   });
 
-  slowTest("of compressed batches, in a process that hasn't loaded their codec", async () => {
+  test("of compressed batches, in a process that hasn't loaded their codec", async () => {
     const { stdout } = await kwire(["decode", GZIP_SEGMENT, "--json"]);
     expect(JSON.parse(kwireProcess(["explain", "--json"], stdout).stdout).hex).toBe(readFileSync(GZIP_SEGMENT).toHex());
   });
@@ -131,7 +130,7 @@ describe("kwire's JSON gives the bytes back", () => {
     expect(hex).toBe("00020006606060e29482");
   });
 
-  slowTest("if it's long, and its values look like a log", async () => {
+  test("if it's long, and its values look like a log", async () => {
     const value = "2026-01-01 10:00:00,000 ERROR Local: Queue full. ".repeat(25_000);
     const { verdicts } = await explained({ baseOffset: 0, magic: 2, records: [{ value }] });
     expect(verdicts).toMatchObject([{ title: "Record batch", faults: [] }]);
@@ -183,7 +182,7 @@ test("truncated JSON isn't read as a log", async () => {
     });
 });
 
-slowTest("too many documents aren't called valid, or corrected", async () => {
+test("too many documents aren't called valid, or corrected", async () => {
   const text = JSON.stringify(REQUEST_JSON).repeat(1005);
   const { stdout } = await kwire(["explain", "--no-tree"], text);
   expect(stdout).toContain("only its first messages");
@@ -232,7 +231,7 @@ describe("a row of a table is named", () => {
     expect((await explained(stdout)).verdicts[0].title).toBe("Line from kwire decode --lines");
   });
 
-  slowTest("if the table is long, and has errors", async () => {
+  test("if the table is long, and has errors", async () => {
     const row = { time: "2026-01-01T10:00:00.000000Z", number: 1, apiName: "Fetch", requestBytes: 9 };
     const text = `${JSON.stringify({ ...row, errors: ["NOT_LEADER_OR_FOLLOWER"] })}\n`.repeat(10_000);
     expect((await explained(text)).verdicts[0].title).toMatch(/^Exchange from/);

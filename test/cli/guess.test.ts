@@ -9,7 +9,6 @@ import { searchMeanings } from "../../src/cli/guess/find-meanings.ts";
 import { identify } from "../../src/cli/guess/identify.ts";
 import { findMissingFeature } from "../../src/cli/guess/missing-features.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
-import { sample } from "../sample.ts";
 import { kwire } from "./run.ts";
 
 /** ApiVersions v0 from client `demo`, written by hand. */
@@ -47,7 +46,7 @@ const SAME_OUTPUTS = [
   ["decode AAAADgASAAAAAAABAARkZW1v", "decode"],
 ] as const;
 
-test.each(sample(SAME_OUTPUTS, { fast: 7 }))("%s prints the same as %s", async (guess, known) => {
+test.each(SAME_OUTPUTS)("%s prints the same as %s", async (guess, known) => {
   expect(await kwire(guess.split(" "))).toEqual({ ...(await kwire(known.split(" "), HEX)), code: 0 });
 });
 
@@ -66,7 +65,7 @@ const MEANINGS = [
   ["rules", /^kwire show rule min-in-sync$/m],
 ] as const;
 
-test.each(sample(MEANINGS, { fast: 4 }))("show finds %s", async (name, text) => {
+test.each(MEANINGS)("show finds %s", async (name, text) => {
   expect(await kwire(["show", ...name.split(" ")])).toEqual({
     code: 0,
     stderr: "",
@@ -106,7 +105,7 @@ const SUGGESTIONS = [
   ['encode Metadata 12 --from-json {"topics":null}', 1, `echo '{"topics":null}' | kwire encode Metadata 12`],
 ] as const;
 
-test.runIf(hasShell).each(sample(SUGGESTIONS, { fast: 5 }))(
+test.runIf(hasShell).each(SUGGESTIONS)(
   "%s keeps exit code %i, and suggests %s, which works",
   async (guess, code, first) => {
     const run = await kwire(guess.split(" "));
@@ -216,7 +215,7 @@ const WITHOUT_ANSWER = [
   ["send Metadata --config missing.properties --nothing", 2],
 ] as const;
 
-test.each(sample(WITHOUT_ANSWER, { fast: 5 }))("%s has no answer, and gets no suggestion", async (guess, code) => {
+test.each(WITHOUT_ANSWER)("%s has no answer, and gets no suggestion", async (guess, code) => {
   const run = await kwire(guess.split(" "));
   expect([run.code, run.stdout, listSuggestions(run.stderr)]).toEqual([code, "", []]);
 });

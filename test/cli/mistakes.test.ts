@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { writePcap } from "../e2e/tools/wireshark/pcap.ts";
 import { startScripted } from "../live/client/brokers.ts";
-import { longTest } from "../sample.ts";
+import { longTest } from "../long.ts";
 import { kwire } from "./run.ts";
 
 /** Its first response has a tag buffer in a header that must have none. */

@@ -20,6 +20,11 @@ test.each([
   expect(kwireProcess(args).code).toBe(code);
 });
 
+test("the command also runs from its sources", () => {
+  const main = fileURLToPath(new URL("../../src/cli/main.ts", import.meta.url));
+  expect(execFileSync(process.execPath, [main, "show", "Vote", "2"], { encoding: "utf8" })).toContain("PreVote");
+});
+
 posixTest("raw bytes go through pipes unchanged, and a reader may stop early", () => {
   const script = `"$0" encode Vote 2 --sample --frame --binary | "$0" decode && "$0" catalog --json | head -c 100`;
   const output = execFileSync("bash", ["-o", "pipefail", "-c", script, KWIRE], { encoding: "utf8" });

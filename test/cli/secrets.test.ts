@@ -9,8 +9,8 @@ import { message, requests, responses } from "../../src/core/messages/index.ts";
 import { encodeBatch, encodeMessageSet } from "../../src/core/records/index.ts";
 import { blankSecrets, openDoc } from "../../src/inspect/edit/index.ts";
 import { writePcap } from "../e2e/tools/wireshark/pcap.ts";
+import { sampleSize } from "../long.ts";
 import { damaged, randomOf, SEED } from "../random.ts";
-import { chooseByTier, sample } from "../sample.ts";
 import { type Chunk, record } from "../troubleshoot/tap/record.ts";
 import { readParquet } from "./parquet/read-parquet.ts";
 import { kwire } from "./run.ts";
@@ -18,7 +18,7 @@ import { copyOf } from "./written-copy.ts";
 
 const PASSWORD = "hunter2-Tr0ub4dor.horse";
 const BYTES = Buffer.from(PASSWORD);
-const DAMAGED_COPIES = chooseByTier({ all: 150, slow: 50, fast: 150 });
+const DAMAGED_COPIES = sampleSize({ slow: 50, long: 150 });
 const header = { correlationId: 7, clientId: "admin" };
 const catalog = defaultCatalog();
 const folder = mkdtempSync(join(tmpdir(), "kwire-secrets-"));
@@ -111,7 +111,7 @@ function variantsOf(frames: Uint8Array[]): Uint8Array[][] {
   ];
 }
 
-test.each(sample(Object.entries(EXCHANGES), { fast: 1 }))(
+test.each(Object.entries(EXCHANGES))(
   "a password in %s is in no output, however the message is damaged",
   async (name, frames) => {
     expect(leaksIn(await printed(captureOf(frames), "--ndjson", "--show-secrets"))).toHaveLength(1);
@@ -152,7 +152,7 @@ test.each(sample(Object.entries(EXCHANGES), { fast: 1 }))(
   },
 );
 
-describe.each(sample(COMPRESSION_TYPES, { fast: 1 }))("--write with %s", (compression) => {
+describe.each(COMPRESSION_TYPES)("--write with %s", (compression) => {
   const planted = { key: BYTES, value: Buffer.from(`{"password":"${PASSWORD}"}`) };
   const batchesOf = (magic: 0 | 1 | 2): Uint8Array =>
     magic === 2

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
+import { sampleSize } from "../long.ts";
 import { SEED } from "../random.ts";
-import { chooseByTier } from "../sample.ts";
 import { samplesOf, tryMutation } from "./mutated-captures.ts";
 
 // bench/fuzz-captures.ts runs the same for longer.
 test.each([
-  ["packets", chooseByTier({ all: 160, slow: 60 })],
-  ["tls", chooseByTier({ all: 90, slow: 40 })],
+  ["packets", sampleSize({ slow: 60, long: 160 })],
+  ["tls", sampleSize({ slow: 40, long: 90 })],
 ] as const)(`mutated captures of %s are read without a crash (seed ${SEED})`, async (kind, rounds) => {
   const samples = samplesOf(kind);
   let withExchanges = 0;

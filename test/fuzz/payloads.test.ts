@@ -2,8 +2,8 @@ import { beforeAll, expect, test } from "vitest";
 import { decodePayload, loadPayloadReaders } from "../../src/core/payload/index.ts";
 import { decodeUtf8, encodeUtf8 } from "../../src/core/wire/index.ts";
 import { recordOf, withValueSchema } from "../core/payload/helpers.ts";
+import { sampleSize } from "../long.ts";
 import { randomOf, SEED } from "../random.ts";
-import { chooseByTier } from "../sample.ts";
 import { fuzzPayload, intactPayloads } from "./mutated-payloads.ts";
 
 beforeAll(loadPayloadReaders);
@@ -18,7 +18,7 @@ test("the fuzzer starts from values that fit their schemas", () => {
 });
 
 test("damaged values and schemas give valid JSON or an error, and trees that fill their bytes", () => {
-  const faults = Array.from({ length: chooseByTier({ all: 8_000, slow: 2_000 }) }, (_, i) => fuzzPayload(SEED + i));
+  const faults = Array.from({ length: sampleSize({ slow: 2_000, long: 8_000 }) }, (_, i) => fuzzPayload(SEED + i));
   expect(faults.filter(Boolean).slice(0, 5)).toEqual([]);
 });
 

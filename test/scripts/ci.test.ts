@@ -56,15 +56,23 @@ test("the kernel's time is shared between the foreground and the background", ()
   expect(measureCpuSince(before, now)).toEqual({ foreground: 33, background: 11, idle: 8 });
 });
 
+const PLAIN_RUN = { env: { ...process.env, KWIRE_TIER: undefined }, encoding: "utf8" } as const;
+
 test.runIf(process.platform === "linux")("an unknown part gets the list of parts, and nothing runs", () => {
-  const { status, stdout, stderr } = spawnSync(`${ROOT}.ci/run`, ["fast", "kafak"], { encoding: "utf8" });
+  const { status, stdout, stderr } = spawnSync(`${ROOT}.ci/run`, ["fast", "kafak"], PLAIN_RUN);
   expect([status, stdout, stderr]).toEqual([2, "", expect.stringMatching(/one of fast .* kafka .*, got kafak\n$/)]);
+});
+
+test.runIf(process.platform === "linux")("an unknown tier is refused, and nothing runs", () => {
+  const env = { ...process.env, KWIRE_TIER: "all" };
+  const { status, stdout, stderr } = spawnSync(`${ROOT}.ci/run`, { env, encoding: "utf8" });
+  expect([status, stdout, stderr]).toEqual([2, "", "KWIRE_TIER: expected slow or long, got all\n"]);
 });
 
 test.runIf(process.platform === "linux")("a missing toolchain is named, and nothing runs", () => {
   const bin = mkdtempSync(join(tmpdir(), "kwire-ci-"));
   onTestFinished(() => rmSync(bin, { recursive: true }));
   const script = 'ln -s $(which bash dirname readlink) "$1" && PATH=$1 exec "$0" tools';
-  const { status, stdout } = spawnSync("sh", ["-c", script, `${ROOT}.ci/run`, bin], { encoding: "utf8" });
+  const { status, stdout } = spawnSync("sh", ["-c", script, `${ROOT}.ci/run`, bin], PLAIN_RUN);
   expect([status, stdout]).toEqual([1, expect.stringMatching(/^The part tools needs javac\..*\n.* 1 failed, .*\n$/)]);
 });

@@ -6,21 +6,21 @@ import { findResults } from "../../site/src/search/with-situations.ts";
 import { recognize } from "../../site/src/workbench/recognition.ts";
 import { defaultCatalog } from "../../src/core/catalog/index.ts";
 import { API_FORMS, fillForm, LIBRARY_NAMES } from "../core/names/forms.ts";
-import { longTest, sample } from "../sample.ts";
+import { longTest, sample } from "../long.ts";
 
 const catalog = defaultCatalog();
 /** Without its key, Wireshark's `Offsets` is a field. Java's client also throws its TimeoutException by itself. */
 const AMBIGUOUS = /^Offsets$|\.TimeoutException$|IncompatibleBrokerVersion$/;
 const libraryNames = sample(
   LIBRARY_NAMES.filter(({ text }) => !AMBIGUOUS.test(text)),
-  { slow: 800 },
+  800,
 );
 const find = await createFind(searchEntries);
 const findName = createNameFind(nameEntries);
 const search = (text: string) => findResults(searchEntries, find, text, recognize(text, {}).opinions);
 
 test.each(API_FORMS)("%s opens each API's page, also before the index has loaded", (form) => {
-  const misses = sample(fillForm(form), { slow: 12 }).filter(({ text, name, version, isResponse }) => {
+  const misses = sample(fillForm(form), 12).filter(({ text, name, version, isResponse }) => {
     const url = `${name}/v${version ?? catalog.newestVersion(`${name}Request`)}/${isResponse ? "#response" : ""}`;
     const { found, isPasted } = search(text);
     return isPasted || found[0]?.url !== url || findName(text)[0]?.url !== url;

@@ -3,7 +3,7 @@ import { createWrongRequest, renderRequest } from "../../site/src/home/first-req
 import { describeVerdict } from "../../site/src/home/request-verdict.ts";
 import { recognize } from "../../site/src/workbench/recognition.ts";
 import { editedBytes, toHex } from "../../src/core/wire/index.ts";
-import { sample } from "../sample.ts";
+import { sample } from "../long.ts";
 
 const WRONG = "00000020 0012 0004 00000007 00066d792d617070 00 096d792d636c69656e74 03312e30 00".replaceAll(" ", "");
 
@@ -34,7 +34,7 @@ test.each([0, 1])(
   (index) => {
     const right = [0x0a, 0x04];
     const values = Array.from({ length: 256 }, (_, value) => value);
-    for (const value of [right[index]!, ...sample(values, { slow: 32 })]) {
+    for (const value of [right[index]!, ...sample(values, 32)]) {
       const bytes = createWrongRequest(right.with(index, value));
       const opinion = examine(bytes);
       const fixed = editedBytes(bytes, opinion.fix?.edits ?? []);

@@ -5,8 +5,8 @@ import { LIMITS, type Limits, ListedFile } from "../../site/src/workbench/listin
 import { clausesOf, termsIn } from "../../site/src/workbench/listing/typed-filter.ts";
 import { fromHex } from "../../src/core/wire/index.ts";
 import { unpackPlaces } from "../../src/traffic/analysis/index.ts";
+import { sampleSize } from "../long.ts";
 import { randomOf, SEED } from "../random.ts";
-import { chooseByTier } from "../sample.ts";
 import { readData } from "../traffic/dissect/data.ts";
 import { batchOf, PASSWORD_RECORD } from "../traffic/log/metadata-values.ts";
 
@@ -74,7 +74,7 @@ test.each([
 
 test("the entries of a damaged file have a place on the time line", async () => {
   const random = randomOf(SEED);
-  for (let i = 0; i < chooseByTier({ all: 300, slow: 100 }); i++) {
+  for (let i = 0; i < sampleSize({ slow: 100, long: 300 }); i++) {
     const bytes = Uint8Array.from(i % 2 ? CAPTURE : SEGMENT);
     for (let n = 0; n < 8; n++) bytes[Math.floor(random() * bytes.length)] = random() * 256;
     const entries = (await fileOf(bytes).list())?.entries ?? [];

@@ -7,7 +7,7 @@ import { createSymptomSearch } from "../../site/src/search/symptoms.ts";
 import { findResults } from "../../site/src/search/with-situations.ts";
 import { recognize } from "../../site/src/workbench/recognition.ts";
 import { allSituations, findSituation, follows } from "../../src/troubleshoot/situations/index.ts";
-import { longTest, sample } from "../sample.ts";
+import { longTest, sample } from "../long.ts";
 
 const find = await createFind(searchEntries);
 /** Searches as the dialog does, with the recognizer. */
@@ -85,7 +85,7 @@ longTest("every message finds the page of its situation first, or of its cause",
     ),
   );
   expect(messages.length).toBeGreaterThan(1000);
-  const missed = sample(messages, { slow: messages.length / 12 }).flatMap(({ own, text }) => {
+  const missed = sample(messages, messages.length / 12).flatMap(({ own, text }) => {
     const [first, second] = search(text);
     // The name of an error code finds that code first.
     const page = first?.kind === "Errors" && compact(first.title) === compact(text) ? second : first;

@@ -4,7 +4,6 @@ import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
 import { type FrameCodec, fromHex, type MessageCodec, toHex } from "../../src/public/wire.ts";
 import { temporaryFiles } from "../live/client/temporary-files.ts";
-import { sample } from "../sample.ts";
 import { GENERATING_COMMITS, readGeneratedCode } from "./generated-code.ts";
 
 /** What the stored code exports. */
@@ -29,7 +28,7 @@ function removeSpaces(hex: string): string {
   return hex.replace(/\s/g, "");
 }
 
-describe.each(sample(GENERATING_COMMITS, { fast: 2 }))("the code of %s", async (commit) => {
+describe.each(GENERATING_COMMITS)("the code of %s", async (commit) => {
   const codecs = await importCodecs(commit);
 
   test("writes and reads a response", () => {

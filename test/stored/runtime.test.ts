@@ -4,10 +4,9 @@ import { expect, test } from "vitest";
 import { applyUpdate, planUpdate } from "../../src/cli/io/runtime-folder.ts";
 import { listFilesBelow } from "../../src/live/folders/index.ts";
 import { temporaryFiles } from "../live/client/temporary-files.ts";
-import { sample } from "../sample.ts";
 import { locateStored } from "./stored-files.ts";
 
-const COMMITS = sample(["24dddce6", "6ce290e"], { fast: 1 });
+const COMMITS = ["24dddce6", "6ce290e"];
 const NEW_RUNTIME: Record<string, string> = { "index.js": "new\n" };
 const { folder } = temporaryFiles();
 

@@ -7,14 +7,13 @@ import { expect, test } from "vitest";
 import { readParquet } from "../cli/parquet/read-parquet.ts";
 import { runPipeline } from "../cli/pipeline.ts";
 import { temporaryFiles } from "../live/client/temporary-files.ts";
-import { sample } from "../sample.ts";
 import { locateStored, parseNdjson, readStored } from "./stored-files.ts";
 
 const BROKER = "capture examples/broker.pcap.gz";
 const GROUP = "capture test/traffic/dissect/data/kafkajs-group.pcap.gz";
 const TRANSACTIONS = "log examples/kafka-logs/java-txn-0/00000000000000000002.log";
 const OFFSETS = "log examples/kafka-logs/__consumer_offsets-0/00000000000000000000.log";
-const COMMITS = sample(["e8d0598", "ec49830", "24dddce6", "de195669"], { fast: 2 });
+const COMMITS = ["e8d0598", "ec49830", "24dddce6", "de195669"];
 const { folder } = temporaryFiles();
 
 /** Lists the columns of a Parquet file, with their types. */

@@ -7,7 +7,7 @@ import { edit, hide, respond, set } from "../../conformance/broker/applications/
 import type { VirtualProcess } from "../../conformance/broker/durability/virtual-run.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
 
 const { file } = temporaryFiles();

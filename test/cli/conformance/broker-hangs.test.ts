@@ -8,7 +8,7 @@ import { makeApplicationBroker } from "../../conformance/broker/applications/app
 import { StoredBroker } from "../../conformance/broker/durability/stored-broker.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
 
 const { file } = temporaryFiles();

@@ -9,7 +9,7 @@ import { MAIN } from "../../built.ts";
 import { StoredBroker } from "../../conformance/broker/durability/stored-broker.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { kwire, type Run } from "../run.ts";
 

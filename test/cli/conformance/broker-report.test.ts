@@ -6,7 +6,7 @@ import { makeApplicationBroker } from "../../conformance/broker/applications/app
 import { edit, editPartitions, hide, offerUpTo, respond, set } from "../../conformance/broker/applications/faults.ts";
 import type { RoughFault } from "../../conformance/broker/rough-fault.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { flatten, runOnVirtualBroker } from "./virtual-command.ts";
 
 const { folder } = temporaryFiles();

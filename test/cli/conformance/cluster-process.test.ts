@@ -10,7 +10,7 @@ import { MAIN } from "../../built.ts";
 import { changeResponses, FAILOVER_BUGS } from "../../conformance/broker/failover/failover-bugs.ts";
 import { type FailoverBug, type FakeCluster, withFakeCluster } from "../../conformance/broker/failover/fake-cluster.ts";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { longTest, sample } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { kwire, type Run } from "../run.ts";
 
@@ -244,7 +244,7 @@ describe.skipIf(process.platform === "win32").concurrent("kwire test cluster", (
     expect([code, stdout.includes("\nkill "), pids]).toEqual([3, false, []]);
   });
 
-  test.for(sample(["SIGINT", "SIGTERM", "SIGHUP"] as const, { slow: 1 }))(
+  test.for(["SIGINT", "SIGTERM", "SIGHUP"] as const)(
     "leaves no node running or paused after %s",
     async (signal, { expect }) => {
       let isPaused = false;

@@ -1,6 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
 import { describe, expect, test } from "vitest";
-import { slowTest } from "../../sample.ts";
 // The command loads these later, which would count as the time of the first test.
 import "../../../src/cli/commands/conformance/test-command.ts";
 import "../../../src/cli/commands/conformance/broker/broker-command.ts";
@@ -41,7 +40,7 @@ describe("the report", () => {
     await expect(formatRun(await testBroker(ALL))).toMatchFileSnapshot("golden/test-broker.txt");
   });
 
-  slowTest("has details with --only, and everything with --verbose", async () => {
+  test("has details with --only, and everything with --verbose", async () => {
     startBroker();
     const listDetails = async (flags: string) => (await testBroker(flags)).stdout.match(/^(?:\d\. )?FAIL(?= \S+$)/gm);
     expect([await listDetails(ALL), await listDetails("--only bytes"), await listDetails(`${ALL} --verbose`)]).toEqual([

@@ -10,7 +10,7 @@ import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { responses } from "../../../src/core/messages/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { startScripted, startServer } from "../../live/client/brokers.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "kwire-endings-"));

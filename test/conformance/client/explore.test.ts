@@ -16,9 +16,8 @@ import {
 import type { ClientResult } from "../../../src/conformance/client/index.ts";
 import { CLUSTER_FAULT_KINDS, parseFault } from "../../../src/conformance/cluster/index.ts";
 import { parseRule } from "../../../src/live/faults/parse-rule.ts";
-import { chooseByTier } from "../../sample.ts";
 
-const generateMany = (hasFeatures: boolean, length = chooseByTier({ all: 300, fast: 20 })) =>
+const generateMany = (hasFeatures: boolean, length = 300) =>
   Array.from({ length }, (_, seed) =>
     generateCase(new Dice(`${seed}`), Object.keys(WORKLOADS)[seed % 5] as Workload, () => hasFeatures),
   );

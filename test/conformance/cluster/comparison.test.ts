@@ -2,7 +2,6 @@
 
 import { expect, test } from "vitest";
 import { OFFERED_VERSIONS } from "../../../src/conformance/cluster/bodies.ts";
-import { sample } from "../../sample.ts";
 import { findDifference } from "./comparison/compare.ts";
 import { listFieldTrials } from "./comparison/field-trials.ts";
 import { isKnownDifference } from "./comparison/known-differences.ts";
@@ -17,7 +16,7 @@ test("the recording has each trial", () => {
   expect(trials.map(({ id }) => id.split("/")[0])).toEqual(expect.arrayContaining(Object.keys(OFFERED_VERSIONS)));
 });
 
-test.for(sample(trials, { fast: 200 }))("the scripted cluster responds like Kafka: $id", async (trial) => {
+test.for(trials)("the scripted cluster responds like Kafka: $id", async (trial) => {
   expect(await findDifference(trial, recording.get(trial.id)!)).toEqual(
     isKnownDifference(trial.id) ? expect.any(String) : undefined,
   );

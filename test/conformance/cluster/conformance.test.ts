@@ -3,7 +3,7 @@ import { OFFERED_VERSIONS } from "../../../src/conformance/cluster/bodies.ts";
 import { ScriptedCluster, serveCluster } from "../../../src/conformance/cluster/index.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { UNSCRIPTED_CHECKS, UNSCRIPTED_USES } from "./unscripted-checks.ts";
 
 longTest("the scripted cluster responds like Kafka in each API that it offers", { timeout: 180_000 }, async () => {

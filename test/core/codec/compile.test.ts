@@ -6,8 +6,8 @@ import { KwireError } from "../../../src/core/error/index.ts";
 import type { MessageLayout, StructValue } from "../../../src/core/layout/index.ts";
 import { FastWriter, fromHex, toHex } from "../../../src/core/wire/index.ts";
 import { fc } from "../../fast-check.ts";
+import { longTest, sampleSize } from "../../long.ts";
 import { randomOf, SEED } from "../../random.ts";
-import { chooseByTier, longTest } from "../../sample.ts";
 import { readVectors, type Vector } from "../vectors/vectors.ts";
 import { layouts, messages } from "./arbitrary.ts";
 
@@ -69,7 +69,7 @@ describe("compiled codecs", () => {
   test("refuse what the reference refuses, with its words, and read what it reads", { timeout: 120_000 }, () => {
     const random = randomOf(SEED);
     const pick = <T>(list: readonly T[]): T => list[Math.floor(random() * list.length)]!;
-    const inputCount = chooseByTier({ all: 20_000, slow: 5_000 });
+    const inputCount = sampleSize({ slow: 5_000, long: 20_000 });
     let refused = 0;
     for (let i = 0; i < inputCount; i++) {
       const vector = pick(vectors);

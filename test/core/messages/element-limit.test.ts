@@ -12,7 +12,6 @@ import {
   responses,
 } from "../../../src/core/messages/index.ts";
 import { fromHex } from "../../../src/core/wire/index.ts";
-import { slowTest } from "../../sample.ts";
 
 const LIMIT_ERROR = expect.objectContaining({ name: "WireError", code: "limit" });
 const hex = (text: string): Uint8Array => fromHex(text.replaceAll(" ", ""))!;
@@ -71,7 +70,7 @@ test("2,000,000 elements fit by default, and Infinity allows more", () => {
   expect(metadata.decodeFrame(writeTopics(2_000_001), { maxElements: Infinity }).body.topics?.length).toBe(2_000_001);
 });
 
-slowTest("Metadata for 200,000 partitions with five replicas fits by default", () => {
+test("Metadata for 200,000 partitions with five replicas fits by default", () => {
   const replicas = `06 ${"00000001".repeat(5)}`;
   const partition = hex(`0000 00000000 00000001 00000000 ${replicas.repeat(3)} 00`);
   const bytes = Buffer.concat([

@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { COMPRESSION_TYPES, loadCodecs } from "../../../src/core/compression/index.ts";
 import { createBatchBuilder, encodeBatch, iterateRecords, readBatches } from "../../../src/core/records/index.ts";
 import { fc } from "../../fast-check.ts";
-import { chooseByTier } from "../../sample.ts";
 
 await loadCodecs();
 const anyBytes = fc.option(fc.uint8Array({ maxLength: 200, size: "max" }));
@@ -40,7 +39,7 @@ test("a batch takes exactly the records that fit, and both readers return them",
       expect([...iterateRecords(bytes)]).toMatchObject(expected);
     },
   );
-  await fc.assert(property, { numRuns: chooseByTier({ all: 200, fast: 20 }) });
+  await fc.assert(property, { numRuns: 200 });
 });
 
 test("a bad record changes nothing, and a batch can be built again", () => {

@@ -4,7 +4,7 @@ import { expect } from "vitest";
 import { ROOT } from "../../../scripts/lib/repository.mjs";
 import { loadCodecs, RecordCursor } from "../../../src/public/records.ts";
 import { readCapture } from "../../../src/public/traffic.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { readByCursor, readObjects } from "./cursor-outcomes.ts";
 
 longTest(

@@ -15,8 +15,8 @@ import {
   readBatches,
 } from "../../../src/core/records/index.ts";
 import { fromHex } from "../../../src/core/wire/index.ts";
+import { sampleSize } from "../../long.ts";
 import { randomOf, SEED } from "../../random.ts";
-import { chooseByTier } from "../../sample.ts";
 import { readRecordsVectors } from "./vectors.ts";
 
 await loadCodecs();
@@ -122,7 +122,7 @@ test("broken bytes end in the same records or the same error as with the reader 
 }, () => {
   const random = randomOf(SEED);
   const small = vectors.filter(({ id, hex }) => id.startsWith("v2/") && hex.length <= 4_000);
-  const inputCount = chooseByTier({ all: 1_500, slow: 500 });
+  const inputCount = sampleSize({ slow: 500, long: 1_500 });
   let refused = 0;
   for (let i = 0; i < inputCount; i++) {
     const { hex, id } = small[Math.floor(random() * small.length)]!;

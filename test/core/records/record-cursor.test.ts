@@ -4,7 +4,6 @@ import { checkCrcs } from "../../../src/core/records/check-crcs.ts";
 import { createSource } from "../../../src/core/records/lazy-batch.ts";
 import { encodeBatch, encodeMessageSet, loadCodecs, RecordCursor } from "../../../src/public/records.ts";
 import { randomOf, SEED } from "../../random.ts";
-import { chooseByTier, slowTest } from "../../sample.ts";
 import { readByCursor, readObjects } from "./cursor-outcomes.ts";
 import { generateLog } from "./random-log.ts";
 import { readRecordsVectors } from "./vectors.ts";
@@ -18,7 +17,7 @@ test.each([{}, { checkCrc: false, maxInflatedBytes: 600 }])(
   (options) => {
     const random = randomOf(SEED);
     const cursor = new RecordCursor(options);
-    const logCount = chooseByTier({ all: 400, fast: 100 });
+    const logCount = 400;
     const seen = { records: 0, errors: 0 };
     for (let i = 0; i < logCount; i++) {
       const { partition, fetchOffset } = generateLog(random);
@@ -35,7 +34,7 @@ test.each([{}, { checkCrc: false, maxInflatedBytes: 600 }])(
   },
 );
 
-slowTest("it agrees with readPartition on the batches that Java wrote", () => {
+test("it agrees with readPartition on the batches that Java wrote", () => {
   for (const { id, hex } of readRecordsVectors()) {
     const partition = { records: Buffer.from(hex, "hex") };
     deepStrictEqual(readByCursor(partition, 0n), readObjects(partition, 0n), id);

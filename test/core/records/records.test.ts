@@ -14,8 +14,8 @@ import {
 import { walk } from "../../../src/core/trace/index.ts";
 import { fromHex, toHex } from "../../../src/core/wire/index.ts";
 import { decodeLine } from "../../cli/decode-line.ts";
+import { sampleSize } from "../../long.ts";
 import { randomOf, SEED } from "../../random.ts";
-import { chooseByTier } from "../../sample.ts";
 import { tilingProblems } from "../../trace.ts";
 import { readRecordsVectors } from "./vectors.ts";
 
@@ -175,7 +175,7 @@ describe("bad bytes", () => {
 
   test("changed anywhere, they end in batches or in an error with a place", { timeout: 60_000 }, () => {
     const random = randomOf(SEED);
-    const inputCount = chooseByTier({ all: 4_000, slow: 1_000 });
+    const inputCount = sampleSize({ slow: 1_000, long: 4_000 });
     for (let i = 0; i < inputCount; i++) {
       const { id, hex } = samples[Math.floor(random() * samples.length)]!;
       const bytes = fromHex(hex)!;

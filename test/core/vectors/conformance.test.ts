@@ -10,7 +10,6 @@ import {
   messageSpecimen,
 } from "../../../src/core/protocol/index.ts";
 import { fromHex, toHex } from "../../../src/core/wire/index.ts";
-import { sample } from "../../sample.ts";
 import { leavesOf, tilingProblems } from "../../trace.ts";
 import { catalogOf, readApiVersions, readVectors, type Vector } from "./vectors.ts";
 
@@ -33,8 +32,8 @@ function leftOutOf({ unknownTags = [], records = [] }: Vector) {
 const seenToFail = new Set<string>();
 
 /** Runs a check over vectors and says which fail, and how. What is thrown is a failure of its vector. */
-function failures(check: (vector: Vector) => string | undefined, chosen = sample(vectors, { fast: 1100 })): string[] {
-  return chosen.flatMap((vector) => {
+function failures(check: (vector: Vector) => string | undefined): string[] {
+  return vectors.flatMap((vector) => {
     const fault = faultOf(check, vector);
     if (fault === undefined) return [];
     if (!KNOWN_FAILURES.includes(vector.id)) return [`${vector.id}: ${fault}`];
@@ -166,7 +165,7 @@ test("the sample of every page is the minimal instance that Kafka's code wrote",
     const named = leavesOf(root).reduce((sum, leaf) => sum + leaf.end - leaf.start, 0);
     if (named !== bytes.length || tilingProblems(root).length > 0) return "a byte has no leaf";
     return toHex(bytes) === vector.frame ? undefined : `got ${toHex(bytes)}`;
-  }, vectors);
+  });
   expect(faults).toEqual([]);
   expect(frames).toBe(738);
 });

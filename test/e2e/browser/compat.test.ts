@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { apiHistory, BROKERS, defaultCatalog, negotiate, supportedVersions } from "../../../src/core/catalog/index.ts";
 import { responses } from "../../core/protocol/api-versions-data.ts";
-import { sample } from "../../sample.ts";
+import { sample } from "../../long.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
 
@@ -51,7 +51,7 @@ describe("a client and a broker", () => {
     const page = await open("compat/");
     // Each release is a client once, and a broker once.
     const pairs = releases.map((release, i) => [release, releases.at(-1 - i)!] as const);
-    for (const [client, broker] of sample(pairs, { slow: 8 })) {
+    for (const [client, broker] of sample(pairs, 8)) {
       const [ours, theirs] = [client, broker].map((name) => supportedVersions(history, name, { listeners: BROKERS }));
       const expected = negotiate(history, ours!, theirs!).flatMap(({ name, client, version }) =>
         client ? `${name} ${version === undefined ? "lost" : `v${version}`}` : [],

@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from "vitest";
 import { guides } from "../../../site/src/guides/index.ts";
-import { chooseByTier, sample } from "../../sample.ts";
 import { axeViolations } from "./axe.ts";
 import { isInView, open, PHONE, useSite } from "./open-site.ts";
 
@@ -10,7 +9,7 @@ useSite();
 
 // Together they have everything that guides consist of.
 test.each(["read-records", "files-on-disk"])("axe finds nothing in the guide %s", async (slug) => {
-  for (const colorScheme of sample(["light", "dark"] as const, { slow: 1 })) {
+  for (const colorScheme of ["light", "dark"] as const) {
     const page = await open(`guides/${slug}/`, { bypassCSP: true, colorScheme });
     expect(await axeViolations(page), colorScheme).toEqual([]);
   }
@@ -104,7 +103,7 @@ test("a click on a step shows a copy of its bytes if the layout is out of sight"
   expect(await isInView(page, `${step} >> .f`)).toBe(true);
 });
 
-test.each(chooseByTier({ all: guides.map(({ slug }) => slug), slow: ["read-records", "build-a-broker"] }))(
+test.each(guides.map(({ slug }) => slug))(
   "on a laptop, each step of %s has its bytes in view, and so has each focused link",
   async (slug) => {
     const page = await open(`guides/${slug}/`, { viewport: { width: 1280, height: 720 } });

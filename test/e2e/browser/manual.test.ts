@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sample } from "../../sample.ts";
+import { sample } from "../../long.ts";
 import { axeViolations } from "./axe.ts";
 import { open, PHONE, useSite } from "./open-site.ts";
 
@@ -21,7 +21,7 @@ test.each(
       ["docs/tap/", "light", 390],
       ["wireshark/", "dark", 390],
     ] as const,
-    { slow: 4 },
+    4,
   ),
 )("%s is accessible in the %s theme at %i px, with all links of the top bar", async (path, colorScheme, width) => {
   const page = await open(path, { colorScheme, viewport: { width, height: 900 }, bypassCSP: true });

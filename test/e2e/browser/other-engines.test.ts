@@ -5,17 +5,17 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { serveDirectory } from "../../../scripts/lib/serve-directory.ts";
 import type { LocalServer } from "../../../src/cli/server/local-server.ts";
-import { TIER } from "../../tiers.ts";
+import { longTest } from "../../long.ts";
 import { type Engine, startFirefox, startWebKit } from "./other-engines.ts";
 
 const ROOT = new URL("../../../", import.meta.url);
 const WAIT = { timeout: 60_000, interval: 200 };
 
-for (const [name, start, isChosen] of [
-  ["WebKit", startWebKit, true],
-  ["Firefox", startFirefox, TIER === "all"],
+for (const [name, start, engineTest] of [
+  ["WebKit", startWebKit, test],
+  ["Firefox", startFirefox, longTest],
 ] as const)
-  describe.runIf(isChosen)(`in ${name}`, { timeout: 180_000 }, () => {
+  describe(`in ${name}`, { timeout: 180_000 }, () => {
     const stops: (() => unknown)[] = [];
     let engine: Engine;
     let site: LocalServer;
@@ -67,13 +67,13 @@ for (const [name, start, isChosen] of [
       await expectText(".values", "Acks");
     }
 
-    test("the home page applies its fix", async () => {
+    engineTest("the home page applies its fix", async () => {
       await open("");
       await click("button", "Apply fix");
       await expectText(".wrong-byte output", "This is a valid");
     });
 
-    test("a selected row of bytes is only hex", async () => {
+    engineTest("a selected row of bytes is only hex", async () => {
       await open("Vote/v2/");
       const text = await engine.evaluate(
         `(getSelection().selectAllChildren(${find(".layout .row")}), String(getSelection()))`,
@@ -81,7 +81,7 @@ for (const [name, start, isChosen] of [
       expect(text).toMatch(/^(\s*[0-9a-f]{2}){16}\s*$/);
     });
 
-    test("a capture shows its records and messages, also offline", async () => {
+    engineTest("a capture shows its records and messages, also offline", async () => {
       await readCapture();
       const state = "navigator.serviceWorker.getRegistration().then((own) => String(own?.active?.state))";
       await expect.poll(() => engine.evaluate(state), WAIT).toBe("activated");

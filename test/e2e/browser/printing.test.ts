@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 import { globSync } from "node:fs";
 import { expect, test } from "vitest";
-import { sample } from "../../sample.ts";
+import { sample } from "../../long.ts";
 import { open, useSite } from "./open-site.ts";
 
 useSite();
@@ -63,7 +63,7 @@ test("a printed page cuts off nothing, has its folded notes, and has no buttons"
   const page = await open("", { viewport: PAPER });
   const root = page.url();
   await page.emulateMedia({ media: "print" });
-  for (const path of [...sample(MANUAL, { slow: 4 }), ...OTHERS]) {
+  for (const path of [...sample(MANUAL, 4), ...OTHERS]) {
     await page.goto(root + path);
     expect.soft((await page.evaluate(listFaults)).slice(0, 3), path).toEqual([]);
   }

@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 
 import { describe, expect, test } from "vitest";
-import { longTest, sample } from "../../sample.ts";
+import { longTest, sample } from "../../long.ts";
 import { axeViolations } from "./axe.ts";
 import { open, useSite } from "./open-site.ts";
 
@@ -63,7 +63,7 @@ describe("without JavaScript", () => {
   });
 });
 
-test.each(sample(THEMED_PAGES, { slow: THEMED_PAGES.length / 5 }))(
+test.each(sample(THEMED_PAGES, THEMED_PAGES.length / 5))(
   "axe finds nothing on /%s in the %s theme",
   async (path, colorScheme) => {
     const page = await open(path, { bypassCSP: true, colorScheme });
@@ -85,7 +85,7 @@ test("axe finds nothing in the search and in a recorded sample", async () => {
   expect(await axeViolations(page)).toEqual([]);
 });
 
-test.each(sample([...PAGES, ...WIDE_PAGES], { slow: 9 }))("/%s fits its screen", async (path) => {
+test.each(sample([...PAGES, ...WIDE_PAGES], 9))("/%s fits its screen", async (path) => {
   const page = await open(path);
   for (const width of [320, 390, 700, 1024, 1101, 1280, 1381, 1440]) {
     await page.setViewportSize({ width, height: 800 });
@@ -108,7 +108,7 @@ test.each([
   [1440, "smallest"],
   [1440, "second"],
 ])("no reading covers another one at %i px in the %s sample", async (width, sampleName) => {
-  for (const path of sample(CROWDED_PAGES, { slow: 1 })) {
+  for (const path of sample(CROWDED_PAGES, 1)) {
     const page = await open(`${path}#response`, { viewport: { width, height: 900 } });
     if (sampleName === "second") {
       await page.locator("#response .switch a").nth(1).click();

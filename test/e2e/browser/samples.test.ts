@@ -6,7 +6,7 @@ import { firstApis } from "../../../site/src/lib/api-groups.ts";
 import { listOfferedPresets, listSamplePages } from "../../../site/src/lib/samples.ts";
 import type { RecordedExchange } from "../../../src/inspect/samples/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { isInView, open, useSite } from "./open-site.ts";
 
 const LAPTOP = { viewport: { width: 1440, height: 900 } };

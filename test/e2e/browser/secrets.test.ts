@@ -4,7 +4,6 @@ import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { captureOf, hasPassword, METADATA_LOG, PASSWORD, PLANTED, type Planted } from "../../cli/planted-password.ts";
 import { startScripted } from "../../live/client/brokers.ts";
-import { sample } from "../../sample.ts";
 import { open, useSite } from "./open-site.ts";
 import { startCommand } from "./served-file.ts";
 import { POLL, shows } from "./tap-ui.ts";
@@ -56,7 +55,7 @@ async function findLeaks(page: Page): Promise<string[]> {
   return Object.keys(texts).filter((name) => hasPassword(texts[name]!));
 }
 
-test.each(sample(PLANTED, { slow: 2 }))("no view of a capture has the password in $api", async (exchange) => {
+test.each(PLANTED)("no view of a capture has the password in $api", async (exchange) => {
   const page = await dropped(captureOf([exchange]));
   for (const [i, side] of ["Request", "Response"].entries()) {
     if (!hasPassword(Buffer.from(exchange.frames[i]!).toString("latin1"))) continue;

@@ -2,14 +2,14 @@
 // Bytes and tree side by side.
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { chooseByTier, sample } from "../../sample.ts";
+import { sample, sampleSize } from "../../long.ts";
 import { isInView, open, PHONE, useSite } from "./open-site.ts";
 
 useSite();
 
 const LAPTOP = { viewport: { width: 1440, height: 800 } };
 /** A long page has hundreds of fields. CI takes some that are spread over it. */
-const MOST_FIELDS = chooseByTier({ slow: 15, all: Number.POSITIVE_INFINITY });
+const MOST_FIELDS = sampleSize({ slow: 15, long: Number.POSITIVE_INFINITY });
 /** After Vote, Fetch and Produce come the tallest grid and the deepest tree. */
 const PAGES = [
   "Vote/v2/",
@@ -37,7 +37,7 @@ async function defineHelpers(page: Page): Promise<void> {
 declare function isShown(element: Element): boolean;
 declare function spread(elements: HTMLElement[]): HTMLElement[];
 
-describe.each(sample(PAGES, { slow: 3 }))("%s", (path) => {
+describe.each(sample(PAGES, 3))("%s", (path) => {
   test("pointing at any field shows its bytes, and the page stays where it is", async () => {
     const page = await open(path, LAPTOP);
     await defineHelpers(page);

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { encodeBatch } from "../../../src/core/records/index.ts";
 import { startRegistry } from "../../live/registry/stub-registry.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { dial } from "../../troubleshoot/tap/sockets.ts";
 import { axeViolations } from "./axe.ts";
 import { metadata, open, POLL, shows, startUi, useBrokerAndBrowser, write } from "./tap-ui.ts";

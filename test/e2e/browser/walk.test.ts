@@ -4,9 +4,8 @@ import { tmpdir } from "node:os";
 import type { Browser, BrowserContextOptions } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { startExample } from "../../live/client/brokers.ts";
+import { longTest, sample, sampleSize } from "../../long.ts";
 import { SEED } from "../../random.ts";
-import { chooseByTier, sample } from "../../sample.ts";
-import { TIER } from "../../tiers.ts";
 import { launchBrowser, PHONE } from "./open-site.ts";
 import { startFirefox, startWebKit } from "./other-engines.ts";
 import { serveFile, startCommand } from "./served-file.ts";
@@ -15,7 +14,7 @@ import type { Links } from "./walk/actions.ts";
 import { chromiumTab, scriptedTab, type Tab } from "./walk/tab.ts";
 import { fixedSteps, randomSteps, walk } from "./walk/walk.ts";
 
-const { KWIRE_WALK, KWIRE_WALK_COUNT = chooseByTier({ all: 60, slow: 2 }) } = process.env;
+const { KWIRE_WALK, KWIRE_WALK_COUNT = sampleSize({ slow: 2, long: 60 }) } = process.env;
 const DESKTOP = { viewport: { width: 1400, height: 900 } };
 const STEP_COUNT = 20;
 const WALKS = KWIRE_WALK
@@ -79,12 +78,8 @@ async function expectWalk(tab: Tab, steps: string): Promise<void> {
 }
 
 describe.concurrent("each entry of the history keeps its view", { timeout: 240_000 }, () => {
-  test.each(sample(WALKS, { slow: 5 }))("on a desktop, after %s", (steps) =>
-    inChromium(DESKTOP, (tab) => expectWalk(tab, steps)),
-  );
-  test.each(sample(WALKS, { slow: 2 }))("on a phone, after %s", (steps) =>
-    inChromium(PHONE, (tab) => expectWalk(tab, steps)),
-  );
+  test.each(WALKS)("on a desktop, after %s", (steps) => inChromium(DESKTOP, (tab) => expectWalk(tab, steps)));
+  test.each(sample(WALKS, 2))("on a phone, after %s", (steps) => inChromium(PHONE, (tab) => expectWalk(tab, steps)));
   const seeds = Array.from({ length: KWIRE_WALK ? 0 : Number(KWIRE_WALK_COUNT) }, (_, i) => SEED + i);
   test.each(seeds)("in the random walk %d", async (seed) => {
     const device = seed % 4 === 0 ? PHONE : DESKTOP;
@@ -93,11 +88,11 @@ describe.concurrent("each entry of the history keeps its view", { timeout: 240_0
   });
 });
 
-for (const [name, startEngine, isChosen] of [
-  ["WebKit", startWebKit, true],
-  ["Firefox", startFirefox, TIER === "all"],
+for (const [name, startEngine, engineTest] of [
+  ["WebKit", startWebKit, test],
+  ["Firefox", startFirefox, longTest],
 ] as const)
-  describe.runIf(isChosen)(`in ${name}, each entry of the history keeps its view`, { timeout: 240_000 }, () => {
+  describe(`in ${name}, each entry of the history keeps its view`, { timeout: 240_000 }, () => {
     let newTab: () => Promise<unknown>;
     let tab: Tab;
 
@@ -109,7 +104,7 @@ for (const [name, startEngine, isChosen] of [
       tab = scriptedTab(engine);
     }, 180_000);
 
-    test.each(sample(WALKS, { slow: 2 }))("after %s", async (steps) => {
+    engineTest.each(sample(WALKS, 2))("after %s", async (steps) => {
       await newTab();
       await expectWalk(tab, steps);
     });

@@ -4,7 +4,7 @@ import { CLIENT_CHECKS } from "../../../src/conformance/client/index.ts";
 import { compilePatterns } from "../../../src/conformance/shared/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { elided } from "../../elided.ts";
-import { chooseByTier, sample } from "../../sample.ts";
+import { longTest, sample } from "../../long.ts";
 import { readText } from "../../source-file.ts";
 import { LIBRARIES } from "./libraries.ts";
 
@@ -39,8 +39,8 @@ const JAVA_RACES = [
 ];
 
 test("Java passes each basic check, and otherwise only fails for its known bugs", async () => {
-  const ids = sample(CLIENT_CHECKS, { slow: CLIENT_CHECKS.length / 11 }).map(({ id }) => id);
-  const results = await runChecks("java", chooseByTier({ all: "--only *", slow: `--only ${ids}` }));
+  const ids = sample(CLIENT_CHECKS, CLIENT_CHECKS.length / 11).map(({ id }) => id);
+  const results = await runChecks("java", `--only ${ids}`);
   expect(results.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
   const others = results.filter((entry) => entry.result !== "pass" && !JAVA_RACES.includes(describeResult(entry)));
   const isBasic = compilePatterns(BASIC_CHECKS);
@@ -60,25 +60,26 @@ test("the page Test shows what kwire prints for a failure of kafkajs", async () 
 /** It retries a failed commit after a newer one, if the timing allows that. */
 const LIBRDKAFKA_RACE = "fail consumer/offsets/coordinator-moves: commit-in-order";
 
-test("librdkafka fails no basic check, apart from its known race", async () => {
-  const flags = chooseByTier({
-    all: `--only ${BASIC_CHECKS}`,
-    slow: "--only producer/idempotence,producer/transactions,consumer/transactions,consumer/group",
-  });
-  const problems = (await runChecks("librdkafka", flags)).filter(isProblem).map(describeResult);
+async function expectLibrdkafkaToPass(checks: string[]): Promise<void> {
+  const problems = (await runChecks("librdkafka", `--only ${checks}`)).filter(isProblem).map(describeResult);
   expect(problems.filter((problem) => problem !== LIBRDKAFKA_RACE)).toEqual([]);
-});
+}
 
-test("kafkajs fails the checks of its known bugs, and no other basic check", async () => {
-  const isSampled = compilePatterns(
-    "*/leaders-merge,*/other-*,*/idempotence,*/one-partition-rejected,*/compaction,*/aborted-*".split(","),
-  );
-  const ids = CLIENT_CHECKS.map(({ id }) => id)
-    .filter(compilePatterns(BASIC_CHECKS))
-    .filter(isSampled);
-  const problems = (
-    await runChecks("kafkajs", chooseByTier({ all: `--only ${BASIC_CHECKS}`, slow: `--only ${ids}` }))
-  ).filter(isProblem);
+const HARDEST_CHECKS = ["producer/idempotence", "producer/transactions", "consumer/transactions", "consumer/group"];
+
+test("librdkafka fails no check of idempotence, transactions or groups", () => expectLibrdkafkaToPass(HARDEST_CHECKS));
+
+longTest("librdkafka fails no other basic check, apart from its known race", () =>
+  expectLibrdkafkaToPass(BASIC_CHECKS.filter((area) => !HARDEST_CHECKS.includes(area))),
+);
+
+const BASIC_IDS = CLIENT_CHECKS.map(({ id }) => id).filter(compilePatterns(BASIC_CHECKS));
+const isNearKafkajsBug = compilePatterns(
+  "*/leaders-merge,*/other-*,*/idempotence,*/one-partition-rejected,*/compaction,*/aborted-*".split(","),
+);
+
+test("kafkajs fails the checks of its known bugs, and no similar one", async () => {
+  const problems = (await runChecks("kafkajs", `--only ${BASIC_IDS.filter(isNearKafkajsBug)}`)).filter(isProblem);
   expect(problems.map(describeResult)).toEqual([
     "fail producer/routing/leaders-merge: confirm-only-stored",
     "fail producer/routing/other-partition-offline: partition-without-leader",
@@ -89,4 +90,11 @@ test("kafkajs fails the checks of its known bugs, and no other basic check", asy
     "fail consumer/transactions/aborted-overlap: aborted-in-any-order",
     "fail consumer/mixed-group/other-topic: assign-to-subscribers",
   ]);
+});
+
+longTest("kafkajs fails no other basic check", async () => {
+  const ids = BASIC_IDS.filter((id) => !isNearKafkajsBug(id));
+  const results = await runChecks("kafkajs", `--only ${ids}`);
+  expect(results.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
+  expect(results.filter(isProblem).map(describeResult)).toEqual([]);
 });

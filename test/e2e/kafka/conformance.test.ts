@@ -14,7 +14,7 @@ import { effectOf, splitRequests } from "../../../src/live/client/index.ts";
 import { connect } from "../../../src/public/live.ts";
 import { kwire } from "../../cli/run.ts";
 import { startEditingProxy } from "../../conformance/broker/editing-proxy.ts";
-import { sample } from "../../sample.ts";
+import { sample } from "../../long.ts";
 import { startWatchingProxy } from "../clients/uses/watching-proxy.ts";
 import { APPLICATION_FAULTS } from "./application-faults.ts";
 import { Cluster } from "./cluster.ts";
@@ -185,7 +185,7 @@ test("behind a proxy that changes nothing, every cell passes", async () => {
   expect(await playUses(proxy.to, "uses")).toEqual({ code: 0, causes: [], cellCount: 38, others: [] });
 });
 
-test.each(sample(APPLICATION_FAULTS, { slow: 1 }))(
+test.each(sample(APPLICATION_FAULTS, 1))(
   "$name fails $row for $libraries",
   async ({ api, edit, row, libraries, blame }) => {
     using proxy = await startWatchingProxy(

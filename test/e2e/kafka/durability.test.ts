@@ -8,7 +8,7 @@ import { NEWEST_RELEASE } from "../../../scripts/catalog/releases.ts";
 import { DURABILITY_CHECKS } from "../../../src/conformance/broker/durability/checks.ts";
 import { RESTARTED_USES } from "../../../src/conformance/broker/uses/uses.ts";
 import { kwire } from "../../cli/run.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 
 longTest(
   "keep-records, continue-offsets, keep-topics, keep-commits, keep-sequences, keep-producer-ids, keep-topics-deleted, keep-log-start, keep-transaction-results, keep-open-transactions, keep-fencing, concurrent-changes, read-whole-log: Kafka passes all durability checks, with four restarts",

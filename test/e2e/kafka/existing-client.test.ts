@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect } from "vitest";
 import { readRecordsVectors } from "../../core/records/vectors.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { GuideReader } from "../package/guides/follow-guide.ts";
 import { installPackage, ROOT } from "../package/packed.ts";
 import { Cluster, until } from "./cluster.ts";

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { NEWEST_RELEASE } from "../../../scripts/catalog/releases.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { GuideReader } from "../package/guides/follow-guide.ts";
 import { installPackage, outputOf, ROOT } from "../package/packed.ts";
 import { prepareThreeNodes } from "./three-nodes.ts";

@@ -5,7 +5,7 @@ import type { Body } from "../../../src/conformance/broker/model/check.ts";
 import { apiKeys, requests } from "../../../src/core/messages/index.ts";
 import { connect } from "../../../src/public/live.ts";
 import { kwire } from "../../cli/run.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { startWatchingProxy } from "../clients/uses/watching-proxy.ts";
 import { Cluster, until } from "./cluster.ts";
 

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { requests, responses } from "../../../src/public/messages.ts";
 import { kwire } from "../../cli/run.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { readText } from "../../source-file.ts";
 import { freePort } from "../../troubleshoot/tap/sockets.ts";
 import { GuideReader } from "../package/guides/follow-guide.ts";
@@ -22,7 +22,6 @@ beforeAll(async () => {
   symlinkSync(ROOT, join(project, "node_modules/kafka-wire"));
   symlinkSync(join(ROOT, "node_modules/@types"), join(project, "node_modules/@types"));
   (await GuideReader.create(project)).saveFiles("docs/library.md");
-  await cluster.start(1);
 });
 afterAll(() => cluster[Symbol.asyncDispose]());
 
@@ -39,6 +38,7 @@ test("the guide's programs compile, without any", async () => {
 longTest(
   "the proxy renames the topics of all checks, and fails none",
   async () => {
+    await cluster.start(1);
     const port = await freePort();
     const proxy = [process.execPath, join(project, "proxy.mts"), `${port}`, cluster.address().split(":")[1]!];
     const flags = ["--allow-changes", "--keep", "--jobs", "4", "--skip", "durability/term,durability/kill", "--json"];

@@ -8,8 +8,8 @@ import { pipeline } from "node:stream/promises";
 import { afterAll, expect, test } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
 import { MAX_KEY_LOG_BYTES } from "../../../src/traffic/tls/index.ts";
+import { longTest } from "../../long.ts";
 import { SEED } from "../../random.ts";
-import { longTest } from "../../sample.ts";
 import { ACK, PCAP_HEAD, TcpScript } from "../../traffic/capture/tcp-script.ts";
 
 /** SECURITY.md has this cap. */

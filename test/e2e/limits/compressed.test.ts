@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { inWorker } from "../../core/compression/in-worker.ts";
 import type { Tally } from "../../core/compression/inflate-worker.ts";
+import { sampleSize } from "../../long.ts";
 import { SEED } from "../../random.ts";
-import { chooseByTier } from "../../sample.ts";
 
 /** Of each type: a twentieth of `KWIRE_FUZZ_COUNT`. */
-const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? chooseByTier({ all: 200_000, slow: 20_000 })) / 20;
+const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? sampleSize({ slow: 20_000, long: 200_000 })) / 20;
 
 test.each(["gzip", "snappy", "lz4", "zstd"] as const)(
   `${COUNT} damaged streams of %s end in an answer (seed ${SEED})`,

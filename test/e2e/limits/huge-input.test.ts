@@ -9,7 +9,7 @@ import { text } from "node:stream/consumers";
 import { afterAll, describe, expect, test } from "vitest";
 import { MAIN } from "../../built.ts";
 import { kwire } from "../../cli/run.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 
 const MAX_RSS_BYTES = 300e6;
 const HUGE = 3 * 2 ** 30;

@@ -9,12 +9,12 @@ import { readInput } from "../../../src/inspect/input/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { readRecordsVectors } from "../../core/records/vectors.ts";
 import { readVectors } from "../../core/vectors/vectors.ts";
+import { sampleSize } from "../../long.ts";
 import { damaged, randomOf, SEED } from "../../random.ts";
-import { chooseByTier } from "../../sample.ts";
 import { tilingProblems } from "../../trace.ts";
 
 /** A million takes too long for CI: set `KWIRE_FUZZ_COUNT` for that. */
-const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? chooseByTier({ all: 200_000, slow: 20_000 }));
+const COUNT = Number(process.env.KWIRE_FUZZ_COUNT ?? sampleSize({ slow: 20_000, long: 200_000 }));
 const LARGEST_HEAP = 3e9;
 const RECORD_LIMITS = { maxInflatedBytes: 1 << 20, maxNodes: 100_000 };
 

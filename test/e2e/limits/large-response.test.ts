@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { expect, test } from "vitest";
 import { startServer } from "../../live/client/brokers.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 
 /** SECURITY.md has this cap. */
 const CAP_MB = 600;

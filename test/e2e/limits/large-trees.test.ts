@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { sample } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 
 const REPORT = 'process.on("exit", () => console.error("peak", process.resourceUsage().maxRSS * 0.001024))';
 /** A Fetch v11 request up to its topics: correlation ID 1, no client ID, and no session. */
@@ -53,15 +53,15 @@ const FORMS: [string, (bytes: Buffer) => Buffer | string, string[]][] = [
 ];
 
 const SIZES = [
-  { topicCount: 25_000, capMb: 300 },
-  { topicCount: 250_000, capMb: 600 },
+  { topicCount: 25_000, capMb: 300, sizeTest: test },
+  { topicCount: 250_000, capMb: 600, sizeTest: longTest },
 ];
 
-describe.each(sample(SIZES, { slow: 1 }))(
+describe.each(SIZES)(
   "explain takes less than $capMb MB for $topicCount partitions",
   { timeout: 300_000 },
-  ({ topicCount, capMb }) => {
-    test.each(FORMS)("%s", async (_title, write, flags) => {
+  ({ topicCount, capMb, sizeTest }) => {
+    sizeTest.each(FORMS)("%s", async (_title, write, flags) => {
       const { code, lines, peakMb } = await measured(
         "explain",
         saved("request", write(requestWith(topicCount))),

@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from "vitest";
 import { chooseVectorSets, formatVectorLines } from "../../../src/conformance/vectors/index.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { loadCodecs } from "../../../src/core/compression/index.ts";
-import { sample } from "../../sample.ts";
+import { sample } from "../../long.ts";
 import { FIRST_BUILDS_MS, RELEASES, startDecoder, versionsOf } from "./client.ts";
 
 const sets = chooseVectorSets(defaultCatalog());
@@ -25,7 +25,7 @@ test.for(RELEASES)("Kafka %s reads each valid vector to its value, and rejects t
   const judged = sets.filter((_, i) => judges[i] === release);
   expect(judged.length).toBeGreaterThan(0);
   try {
-    for (const set of sample(judged, { slow: judged.length / 6 })) {
+    for (const set of sample(judged, judged.length / 6)) {
       const lines = formatVectorLines(set)
         .trimEnd()
         .split("\n")

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import { defaultCatalog, headerVersionOf } from "../../../src/core/catalog/index.ts";
 import { explainAndFix, hintOf, readWrongFrames, type WrongFrame } from "../../inspect/recognize/wrong-frames.ts";
-import { sample } from "../../sample.ts";
+import { sample } from "../../long.ts";
 import { FIRST_BUILDS_MS, RELEASES, startDecoder, versionsOf } from "./client.ts";
 
 /** Files in test/inspect/recognize/data. */
@@ -33,7 +33,7 @@ async function checkFrame(kafka: Decoder, frame: WrongFrame, hex: string): Promi
 
 test.each(FILES)("Kafka reads each corrected frame and batch of %s", { timeout: FIRST_BUILDS_MS }, async (file) => {
   const frames = readWrongFrames(file);
-  const unread = new Set(sample(frames, { slow: frames.length / 6 }));
+  const unread = new Set(sample(frames, frames.length / 6));
   let fixCount = 0;
   for (const release of RELEASES) {
     const versions = versionsOf(release);

@@ -2,7 +2,7 @@ import { afterAll, expect, test } from "vitest";
 import { defaultCatalog, headerVersionOf } from "../../../src/core/catalog/index.ts";
 import { explainAndFix, hintOf, readWrongFrames } from "../../inspect/recognize/wrong-frames.ts";
 import { SUBSCRIPTION, WRONG_MEMBERS, writeJoin, writeSync } from "../../inspect/recognize/wrong-members.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { FIRST_BUILDS_MS, startDecoder } from "./client.ts";
 
 const catalog = defaultCatalog();

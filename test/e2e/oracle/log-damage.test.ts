@@ -6,8 +6,8 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect } from "vitest";
 import { kwire } from "../../cli/run.ts";
+import { longTest } from "../../long.ts";
 import { randomOf } from "../../random.ts";
-import { longTest } from "../../sample.ts";
 import { damage, ENDINGS, filesOf, LOGS, writeCase } from "../../traffic/log/damage.ts";
 import { FIRST_BUILDS_MS } from "./client.ts";
 

@@ -4,7 +4,7 @@ import { publint } from "publint";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
 import { readRecordsVectors } from "../../core/records/vectors.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { readText } from "../../source-file.ts";
 import { locateStored } from "../../stored/stored-files.ts";
 import { launchBrowser } from "../browser/open-site.ts";

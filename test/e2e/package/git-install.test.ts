@@ -6,9 +6,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { posixTest } from "../../posix.ts";
-import { chooseByTier } from "../../sample.ts";
 import { readData } from "../../traffic/dissect/data.ts";
 import { launchBrowser } from "../browser/open-site.ts";
 import { commitAll, outputOf, ROOT } from "./packed.ts";
@@ -28,11 +27,8 @@ async function createGitUrl(): Promise<string> {
   return `git+${pathToFileURL(repository)}`;
 }
 
-/** For a git URL, npm repeats the build that `.ci/run` has just made. `prepare.test.ts` always tests that npm starts it. */
-const SOURCE = chooseByTier({ all: "a git URL", slow: "the tarball" });
-
 beforeAll(async () => {
-  const address = SOURCE === "a git URL" ? await createGitUrl() : inject("tarball");
+  const address = await createGitUrl();
   mkdirSync(project);
   await outputOf("npm", ["install", "--no-audit", "--allow-git=root", address], { cwd: project });
   writeFileSync(join(project, "my capture.pcap"), CAPTURE);
@@ -69,7 +65,7 @@ function shows(page: Page, selector: string, text: string): Promise<void> {
   return expect.poll(() => page.textContent(selector), { timeout: 30_000 }).toContain(text);
 }
 
-test(`installing from ${SOURCE} gives the command, without the tools that built it`, async () => {
+test("installing from a git URL gives the command, without the tools that built it", async () => {
   expect(await outputOf("npx", ["--no-install", "kwire", "show", "Vote", "2"], { cwd: project })).toContain("PreVote");
   expect(existsSync(join(project, "node_modules/astro"))).toBe(false);
 });

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { rmSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { copyInstalledProject } from "./installed-project.ts";
 import { outputOf, ROOT } from "./packed.ts";
 

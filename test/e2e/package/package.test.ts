@@ -10,7 +10,7 @@ import { ENTRY_POINTS } from "../../../scripts/lib/entry-points.ts";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { generateWireshark } from "../../../src/generate/index.ts";
 import { readVectors, type Vector } from "../../core/vectors/vectors.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { installRuntime } from "./install-runtime.ts";
 import { copyInstalledProject } from "./installed-project.ts";
 import { bytesBelow, outputOf, ROOT } from "./packed.ts";

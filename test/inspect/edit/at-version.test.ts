@@ -17,7 +17,7 @@ import {
   type Subject,
 } from "../../../src/inspect/edit/index.ts";
 import { findExchange } from "../../../src/inspect/samples/index.ts";
-import { sample } from "../../sample.ts";
+import { sample } from "../../long.ts";
 
 const catalog = defaultCatalog();
 await loadCodecs();
@@ -47,7 +47,7 @@ const SAMPLES = sample(
     const direction = schema.type === "request" ? "request" : "response";
     return versions.map((version) => ({ schema, api, direction, version, versions }) as const);
   }),
-  { slow: 100 },
+  100,
 ).flatMap(({ schema, api, direction, version, versions }) => {
   const subject: Subject = api
     ? frame(api, direction, version)

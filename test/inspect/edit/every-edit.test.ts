@@ -40,15 +40,15 @@ import {
   type Subject,
   type View,
 } from "../../../src/inspect/edit/index.ts";
+import { sampleSize } from "../../long.ts";
 import { randomOf, SEED } from "../../random.ts";
-import { chooseByTier } from "../../sample.ts";
 import { tilingProblems } from "../../trace.ts";
 
 const catalog = defaultCatalog();
 await loadCodecs();
 
 /** How many places of each message are edited: more finds more, and takes longer. */
-const PLACES = Number(process.env.KWIRE_EDIT_PLACES ?? chooseByTier({ all: 10, slow: 4 }));
+const PLACES = Number(process.env.KWIRE_EDIT_PLACES ?? sampleSize({ slow: 4, long: 10 }));
 
 /** A leaf, or a node whose number says what is in it. */
 interface Leaf {

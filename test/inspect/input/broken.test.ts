@@ -3,9 +3,8 @@ import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { readInput } from "../../../src/inspect/input/index.ts";
 import { randomOf, SEED } from "../../random.ts";
-import { chooseByTier } from "../../sample.ts";
 
-const COUNT = chooseByTier({ all: 4000, fast: 400 });
+const COUNT = 4000;
 const SIGNS = [
   "\n",
   "*",

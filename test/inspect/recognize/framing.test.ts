@@ -5,7 +5,6 @@ import { explainBytes } from "../../../src/inspect/recognize/explain-bytes.ts";
 import type { Expected } from "../../../src/inspect/recognize/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { sample, slowTest } from "../../sample.ts";
 import { withSize } from "../../site/wrong-messages.ts";
 import { locatePaste, toPaste } from "./paste-forms.ts";
 import { explainAndFix, hintOf, readWrongFrames } from "./wrong-frames.ts";
@@ -26,15 +25,12 @@ const toLog = (...frames: string[]) =>
   frames.map((hex) => toPaste("dump without its first row", Buffer.from(hex, "hex"), 0)).join("\n");
 
 describe("a frame without its size", () => {
-  test.each(sample(["00000001", "00000030", "000000c9", "075bcd15"], { fast: 1 }))(
-    "keeps the correlation ID %s in its fix",
-    (id) => {
-      expect(explainAndFix(`${id}00000000${BODY_1}`, METADATA_1)).toEqual({
-        faults: ["The message has ThrottleTimeMs, which only exists from v3 on. Leave it out."],
-        fixed: id + BODY_1,
-      });
-    },
-  );
+  test.each(["00000001", "00000030", "000000c9", "075bcd15"])("keeps the correlation ID %s in its fix", (id) => {
+    expect(explainAndFix(`${id}00000000${BODY_1}`, METADATA_1)).toEqual({
+      faults: ["The message has ThrottleTimeMs, which only exists from v3 on. Leave it out."],
+      fixed: id + BODY_1,
+    });
+  });
 
   test("gets both readings, and each option selects one", async () => {
     const args = ["--as", "Metadata 1 response", locatePaste("no-size.hex")];
@@ -72,18 +68,15 @@ describe("a frame without its size", () => {
   });
 });
 
-slowTest("a body's fix is a body, and its first int32 may still be a correlation ID", () => {
+test("a body's fix is a body, and its first int32 may still be a correlation ID", () => {
   const body = `00000000${REST_3.replace("ffff", "")}`;
   expect(explainAndFix(body, METADATA_3).fixed).toHaveLength(body.length + 4);
   expect(listFramings(body, METADATA_3)).toEqual(["body", "no-size-prefix"]);
 });
 
-test.each(sample(["0000001f", "00000027", "23000000", "00000000", "00000030"], { fast: 1 }))(
-  "the wrong size %s is still named",
-  (size) => {
-    expect(explainAndFix(`${size}00000007${BODY_1}`, METADATA_1).fixed).toBe(`0000002300000007${BODY_1}`);
-  },
-);
+test.each(["0000001f", "00000027", "23000000", "00000000", "00000030"])("the wrong size %s is still named", (size) => {
+  expect(explainAndFix(`${size}00000007${BODY_1}`, METADATA_1).fixed).toBe(`0000002300000007${BODY_1}`);
+});
 
 test("a request that is truncated in its header isn't corrected as a body", () => {
   expect(explainAndFix("0000005b0002000b00", { name: "ListOffsets", version: 11, direction: "request" })).toEqual({
@@ -124,14 +117,14 @@ describe("a hint doesn't hide", () => {
     expect(hinted).toBe(await run(locatePaste("control-byte.txt")));
   });
 
-  slowTest("a bare record batch", async () => {
+  test("a bare record batch", async () => {
     const batch = readWrongFrames("wrong-batches.jsonl")[0]!.correctedBatch!;
     expect(await run("--as", "Heartbeat 4 response", batch)).toMatch(/^Record batch\n.*without that hint/);
     expect(await run("--records", batch)).toMatch(/^Record batch\n.*Valid bytes/s);
   });
 });
 
-slowTest("among zeros, extra bytes are the answer", () => {
+test("among zeros, extra bytes are the answer", () => {
   const hex = readFileSync(locatePaste("zeros.hex"), "utf8").trim();
   expect(explainAndFix(hex, { name: "FetchResponse", version: 16 })).toEqual({
     faults: ["The message has 2 bytes too many.", expect.stringContaining("Among zeros")],
@@ -177,12 +170,12 @@ describe("in a log", () => {
     );
   });
 
-  slowTest("arrows separate a request from its response", () => {
+  test("arrows separate a request from its response", () => {
     const { verdicts } = explainAs(`> ${toRequest("00000007")}\n< 0000000700000000${BODY_1}`);
     expect(verdicts[0]!.faults).toEqual([expect.stringMatching(/^Frame 2: The message has ThrottleTimeMs/)]);
   });
 
-  slowTest("a later dump can lack its first row", () => {
+  test("a later dump can lack its first row", () => {
     const response = toLog(withSize(`00000007${BODY_1}`)).replace(/.*/, "Received:");
     expect(explainAs(`${toLog(withSize(toRequest("00000007")))}\n${response}`).verdicts[0]!.faults).toEqual([
       "Frame 2: The first 16 bytes are missing: the dump starts at offset 0x10.",
@@ -215,7 +208,7 @@ describe("next to the valid start of a frame, another framing", () => {
   });
 });
 
-slowTest("a fix is only possible if the steps ran out before all framings were searched", () => {
+test("a fix is only possible if the steps ran out before all framings were searched", () => {
   const bytes = Buffer.from(`075bcd1500000000${BODY_1.slice(0, -8)}`, "hex");
   const explainWithin = (steps: number) => {
     const search = { steps };

@@ -4,7 +4,6 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { applyFix, type Expected, findMistakes } from "../../../src/inspect/recognize/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { chooseByTier, slowTest } from "../../sample.ts";
 import { resize, writeProduceResponse } from "./wrong-encoders.ts";
 
 const catalog = defaultCatalog();
@@ -92,20 +91,17 @@ test("a mistake has all its places, and missing bytes are an empty place", () =>
   ]);
 });
 
-test.each(chooseByTier({ all: [2, 3, 10, 1000], fast: [2, 10] }))(
-  "the answer for %i partitions is the same",
-  (count) => {
-    const { faults, corrected } = examine(
-      writeProduceResponse(count, () => "", true),
-      "Produce 8",
-    );
-    expect(faults).toEqual([
-      "ThrottleTimeMs comes first. It belongs at the end.",
-      "Every partition lacks ErrorMessage, a nullable string after RecordErrors (new in v8). The fix makes up a value: null.",
-    ]);
-    expect(corrected).toBe(writeProduceResponse(count, () => "ffff").toString("hex"));
-  },
-);
+test.each([2, 3, 10, 1000])("the answer for %i partitions is the same", (count) => {
+  const { faults, corrected } = examine(
+    writeProduceResponse(count, () => "", true),
+    "Produce 8",
+  );
+  expect(faults).toEqual([
+    "ThrottleTimeMs comes first. It belongs at the end.",
+    "Every partition lacks ErrorMessage, a nullable string after RecordErrors (new in v8). The fix makes up a value: null.",
+  ]);
+  expect(corrected).toBe(writeProduceResponse(count, () => "ffff").toString("hex"));
+});
 
 test("a fault in one of many elements isn't blamed on all", () => {
   const { faults, corrected } = examine(
@@ -176,7 +172,7 @@ describe("no mistake is invented", () => {
   const valid = writeProduceResponse(3, () => "ffff");
 
   test("for a frame that is truncated anywhere", () => {
-    for (let end = 9; end < valid.length; end += chooseByTier({ all: 3, fast: 21 }))
+    for (let end = 9; end < valid.length; end += 3)
       expect(examine(valid.subarray(0, end), "Produce 8").faults[0]).toBe(
         `Truncated: the size is 132, but only ${end - 4} bytes follow.`,
       );
@@ -215,7 +211,7 @@ describe("no mistake is invented", () => {
   });
 });
 
-slowTest("explain numbers the mistakes, and gives the corrected bytes", async () => {
+test("explain numbers the mistakes, and gives the corrected bytes", async () => {
   const run = (count: number, ...flags: string[]) =>
     kwire(
       ["explain", "--as", "Produce 8 response", ...flags],

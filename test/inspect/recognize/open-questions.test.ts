@@ -7,7 +7,7 @@ import { decodeFrame } from "../../../src/core/protocol/index.ts";
 import { applyFix, type Expected } from "../../../src/inspect/recognize/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { int } from "./batch-writer.ts";
 
 const catalog = defaultCatalog();

@@ -5,7 +5,7 @@ import { decodeReading } from "../../../src/inspect/recognize/decode-reading.ts"
 import { applyFix, type Verdict } from "../../../src/inspect/recognize/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 import { damaged, readRecorded } from "./faults.ts";
 
 const catalog = defaultCatalog();

@@ -10,7 +10,7 @@ import { applyFix, defaultCatalog, explain } from "../../../src/public/index.ts"
 import { CoveredFiles } from "../../../src/traffic/analysis/covered-files.ts";
 import { openSource } from "../../../src/traffic/analysis/source.ts";
 import type { TrafficEvent } from "../../../src/traffic/dissect/index.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 
 const catalog = defaultCatalog();
 

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test, vi } from "vitest";
 import { startGroup } from "../../../src/live/process/index.ts";
-import { sample } from "../../sample.ts";
+import { sample } from "../../long.ts";
 
 /**
  * Logs each signal, and that it has saved its data. It writes these events into a file too.
@@ -163,17 +163,14 @@ describe.runIf(process.platform === "linux").concurrent("a service is told once 
   );
 
   // The sample takes every third pair, which still covers each wrapper and each layout.
-  test.each(sample(cases, { slow: cases.length / 3 }))(
-    "behind %s, %s",
-    async (_wrapperName, _layoutName, wrapper, layout) => {
-      // A wrapper that signals its whole group kills `tee` itself.
-      const isQuiet = wrapper.signalsGroup === true && layout !== LAYOUTS[0];
-      const result = await stopService(wrapper, layout, isQuiet);
-      const events = wrapper.usesStopFile ? "saved\n" : "signal\nsaved\n";
-      const output = isQuiet ? "ready\n" : `ready\n${events}`;
-      expect(result).toEqual({ wasEnough: true, events, output });
-    },
-  );
+  test.each(sample(cases, cases.length / 3))("behind %s, %s", async (_wrapperName, _layoutName, wrapper, layout) => {
+    // A wrapper that signals its whole group kills `tee` itself.
+    const isQuiet = wrapper.signalsGroup === true && layout !== LAYOUTS[0];
+    const result = await stopService(wrapper, layout, isQuiet);
+    const events = wrapper.usesStopFile ? "saved\n" : "signal\nsaved\n";
+    const output = isQuiet ? "ready\n" : `ready\n${events}`;
+    expect(result).toEqual({ wasEnough: true, events, output });
+  });
 
   test.each([
     ["a named pipe", `mkfifo pipe; cat pipe & ${START} > pipe`],

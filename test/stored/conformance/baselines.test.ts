@@ -5,7 +5,6 @@ import { join, parse } from "node:path";
 import { test } from "vitest";
 import { MAIN } from "../../built.ts";
 import { startExample } from "../../live/client/brokers.ts";
-import { chooseByTier } from "../../sample.ts";
 
 interface StoredFile {
   /** From `DATA`. Its folder names the commit that wrote it, and its name begins with the kind of test. */
@@ -73,7 +72,7 @@ async function runWithFile({ path, kind, flag }: StoredFile, hasNewBug: boolean,
 const listFailures = ({ checks }: Report): string[] =>
   checks.filter(({ result }) => result === "fail" || result === "timeout").map(({ id }) => id);
 
-const baselines = listFiles(chooseByTier({ all: "baselines/*/*", slow: "baselines/639189f/*" }));
+const baselines = listFiles("baselines/*/*");
 const knownFailures = listFiles("known-failures/639189f/*");
 
 test.concurrent.for(baselines)(

@@ -7,11 +7,11 @@ import { responses } from "../../../src/core/messages/index.ts";
 import { type CapturedMessage, JsonWriter } from "../../../src/traffic/dissect/index.ts";
 import { MessageDecoder } from "../../../src/traffic/dissect/message-decoder.ts";
 import { catalogOf, readVectors } from "../../core/vectors/vectors.ts";
+import { sampleSize } from "../../long.ts";
 import { damaged, randomOf, SEED } from "../../random.ts";
-import { chooseByTier } from "../../sample.ts";
 
 /** The first run has the intact bytes. */
-const RUNS_PER_VECTOR = chooseByTier({ all: 12, slow: 2 });
+const RUNS_PER_VECTOR = sampleSize({ slow: 2, long: 12 });
 
 /** Brings a decoded value and the JSON of a request log into one form. A missing tagged field has its default. */
 function comparable(type: TypeLayout, value: unknown): unknown {

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { dissectCapture, type Exchange } from "../../../src/traffic/dissect/index.ts";
 import { packetsOf, writePcap } from "../../e2e/tools/wireshark/pcap.ts";
-import { sample } from "../../sample.ts";
+import { sample } from "../../long.ts";
 import { readData } from "./data.ts";
 
 const catalog = defaultCatalog();
@@ -38,7 +38,7 @@ describe.each(["kafkajs-none", "franz-old", "franz-gzip", "java-sasl-plain", "kc
   (name) => {
     const file = Buffer.from(readData(`${name}.pcap`));
     const [head, packets] = [file.subarray(0, 24), packetsOf(file)];
-    const positions = sample([...packets.keys()], { slow: packets.length / 5 });
+    const positions = sample([...packets.keys()], packets.length / 5);
     const whole = messagesIn(head, packets);
     const invented = (part: Buffer[]): string[] => messagesIn(head, part).filter((line) => !whole.includes(line));
 

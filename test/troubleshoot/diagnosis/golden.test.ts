@@ -5,7 +5,6 @@ import { expect, test } from "vitest";
 import { listFolder } from "../../../src/live/folders/index.ts";
 import { openSource } from "../../../src/traffic/analysis/index.ts";
 import { diagnoseFiles, type PictureLine, type ShownFinding } from "../../../src/troubleshoot/diagnosis/index.ts";
-import { sample } from "../../sample.ts";
 
 const FOLDER = "test/troubleshoot/diagnosis";
 const CAPTURES = ["data", "advice"].flatMap((folder) =>
@@ -37,7 +36,7 @@ function findingLines(finding: ShownFinding, start: number): string[] {
   ].flat();
 }
 
-test.each(sample(CAPTURES, { fast: 3 }))("$golden is the whole diagnosis of its capture", async ({ path, golden }) => {
+test.each(CAPTURES)("$golden is the whole diagnosis of its capture", async ({ path, golden }) => {
   const { headline, findings, notChecked, start } = await diagnoseFiles([await openSource(path)], {});
   const lines = [
     headline,

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { diagnose } from "../../../src/public/traffic.ts";
-import { sample } from "../../sample.ts";
 import { Incident, WAYS } from "./hidden-culprits.ts";
 import { RECORDINGS } from "./recorded.ts";
 
@@ -11,7 +10,7 @@ const INCIDENTS = RECORDINGS.filter(
 );
 const FILES = [...new Set(INCIDENTS.map(({ file }) => file))];
 
-test.for(sample(FILES, { slow: 12 }))("%s never passes if its culprit is unreadable", async (file) => {
+test.for(FILES)("%s never passes if its culprit is unreadable", async (file) => {
   const incident = await Incident.open(file);
   const passes: string[] = [];
   for (const [title, way] of Object.entries(WAYS))

@@ -5,16 +5,11 @@ import { listFolder } from "../../../src/live/folders/index.ts";
 import { diagnose } from "../../../src/public/traffic.ts";
 import { kwire } from "../../cli/run.ts";
 import { packetsOf, writePcap } from "../../e2e/tools/wireshark/pcap.ts";
+import { sample } from "../../long.ts";
 import { damaged, randomOf, SEED } from "../../random.ts";
-import { sample } from "../../sample.ts";
 import { DATA, isLarge, problemsIn, RECORDINGS, read } from "./recorded.ts";
 
-test.each(
-  sample(
-    RECORDINGS.filter(({ finding }) => finding),
-    { fast: 3 },
-  ),
-)(
+test.each(RECORDINGS.filter(({ finding }) => finding))(
   "$file has $finding, and no bystander is blamed",
   async ({ file, finding, severity = "problem", also, notes = [], subject }) => {
     const { findings } = await diagnose(read(file));
@@ -30,7 +25,7 @@ test.each(
 test.each(
   sample(
     RECORDINGS.filter(({ file }) => file.endsWith(".pcap.gz") && !isLarge(file)),
-    { fast: 3, slow: 30 },
+    30,
   ),
 )("with damaged packets, $file has no missing value in its diagnosis", async ({ file }) => {
   const bytes = read(file);

@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { expect, test } from "vitest";
 import { diagnose } from "../../../src/public/traffic.ts";
 import { kwire } from "../../cli/run.ts";
-import { longTest } from "../../sample.ts";
+import { longTest } from "../../long.ts";
 
 const WARNING = "also drops the earlier records that aren't committed";
 

@@ -7,7 +7,7 @@ import { explainLog } from "../../../src/troubleshoot/error-texts/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { fc } from "../../fast-check.ts";
-import { chooseByTier, sample } from "../../sample.ts";
+import { sample, sampleSize } from "../../long.ts";
 import { readLogs } from "./recorded-logs.ts";
 import { DECORATIONS, inOneRun, JSON_DOCUMENTS, PREFIXES, RECORDS } from "./saved-forms.ts";
 
@@ -44,7 +44,7 @@ function streamed(text: string, pieceLength = 1 << 16): Promise<Explanation> {
   return explainLog(catalog, pieces());
 }
 
-describe.each(sample(FORMS, { fast: 2, slow: FORMS.length / 2 }))("%s", (_name, save) => {
+describe.each(sample(FORMS, FORMS.length / 2))("%s", (_name, save) => {
   test("a trace keeps its root cause and its time", () => {
     const saved = explain(catalog, save(TRACE));
     expect(answerOf(saved)).toEqual(answerOf(explain(catalog, TRACE.join("\n"))));
@@ -65,7 +65,7 @@ describe.each(sample(FORMS, { fast: 2, slow: FORMS.length / 2 }))("%s", (_name, 
           );
         },
       ),
-      { numRuns: chooseByTier({ all: 25, slow: 5 }) },
+      { numRuns: sampleSize({ slow: 5, long: 25 }) },
     ));
 
   test("a long log has each of its traces once", async () => {

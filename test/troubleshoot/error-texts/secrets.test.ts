@@ -4,7 +4,7 @@ import { defaultCatalog } from "../../../src/core/catalog/index.ts";
 import { explain } from "../../../src/troubleshoot/explain/index.ts";
 import { kwire } from "../../cli/run.ts";
 import { fc } from "../../fast-check.ts";
-import { chooseByTier } from "../../sample.ts";
+import { sampleSize } from "../../long.ts";
 import { JSON_DOCUMENTS, PREFIXES, RECORDS } from "./saved-forms.ts";
 
 const catalog = defaultCatalog();
@@ -115,7 +115,7 @@ describe("a planted secret isn't shown", () => {
       fc.property(marked, escapes, place, (message, own, put) => {
         expect(shown(put(own.reduce((text, write) => write(text), message)))).not.toContain("qzx");
       }),
-      { numRuns: chooseByTier({ all: 2_000, slow: 500 }) },
+      { numRuns: sampleSize({ slow: 500, long: 2_000 }) },
     );
   });
 

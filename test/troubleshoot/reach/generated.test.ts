@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { temporaryFiles } from "../../live/client/temporary-files.ts";
-import { chooseByTier } from "../../sample.ts";
+import { sampleSize } from "../../long.ts";
 import { type Program, readWithKwire, writeSettings } from "./generated-settings.ts";
 
 const { folder } = temporaryFiles();
@@ -11,11 +11,7 @@ test.each<Program>(["spring", "jaas", "librdkafka", "compose"])("generated files
   const [seed, ...expected] = readFileSync(new URL(`data/${program}.txt`, import.meta.url), "utf8")
     .trimEnd()
     .split("\n");
-  const count = chooseByTier({
-    all: expected.length,
-    slow: Math.ceil(expected.length / 3),
-    fast: program === "spring" ? 15 : 40,
-  });
+  const count = sampleSize({ slow: Math.ceil(expected.length / 3), long: expected.length });
   const paths = writeSettings(program, mkdtempSync(`${folder}/`), Number(seed), count);
   expect(paths.map((path) => readWithKwire(program, path))).toEqual(expected.slice(0, count));
 });

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { chooseByTier } from "../../sample.ts";
+import { sampleSize } from "../../long.ts";
 import { produce } from "./random-producer.ts";
 import { serve } from "./random-service.ts";
 
-const RUNS = chooseByTier({ all: 384, slow: 64 });
-const SERVICES = chooseByTier({ all: 400, slow: 100 });
+const RUNS = sampleSize({ slow: 64, long: 384 });
+const SERVICES = sampleSize({ slow: 100, long: 400 });
 
 test(`in ${RUNS} random runs, the counts are those of the broker's log`, async () => {
   const harms = new Set<string>();

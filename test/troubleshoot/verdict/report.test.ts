@@ -4,7 +4,6 @@ import { describe, expect, test } from "vitest";
 import type { DiagnosisReport } from "../../../src/troubleshoot/diagnosis/index.ts";
 import type { Judgement, TapReport } from "../../../src/troubleshoot/verdict/index.ts";
 import { judge } from "../../../src/troubleshoot/verdict/judge.ts";
-import { chooseByTier } from "../../sample.ts";
 import { inTransaction, numbered, scene } from "./scene.ts";
 
 type Scene = ReturnType<typeof scene>;
@@ -17,7 +16,7 @@ function reportOf(rules: string[], play: (scene: Scene) => unknown): TapReport {
 
 const injected = (rule: string): string => `kwire tap injected a fault here: ${rule}`;
 
-const BATCH_COUNT = chooseByTier({ all: 500, fast: 5 });
+const BATCH_COUNT = 500;
 const LOST_RESPONSE = "Produce disconnect after times=1";
 const WIRE_ALONE = "The log: this verdict rests on the wire alone. The final report reads the log.";
 const REFUSAL = "Produce error=NOT_ENOUGH_REPLICAS times=1";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { DURABILITY_CHECKS } from "../../../../src/conformance/broker/index.ts";
-import { longTest } from "../../../sample.ts";
+import { longTest } from "../../../long.ts";
 import { edit } from "../applications/faults.ts";
 import { runVirtually, VirtualProcess } from "./virtual-run.ts";
 

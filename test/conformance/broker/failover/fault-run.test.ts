@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import { FaultRun } from "../../../../src/conformance/broker/failover/fault-run.ts";
 import { FAILOVER_FAULTS } from "../../../../src/conformance/broker/failover/faults.ts";
-import { slowTest } from "../../../sample.ts";
 import { startNodes } from "./in-process.ts";
 
 const findFault = (id: string) => FAILOVER_FAULTS.find((fault) => fault.id === id)!;
@@ -77,7 +76,7 @@ async function playFault(id: string, exitingStatus?: string) {
   return { run, statuses, symptoms };
 }
 
-slowTest("a kill loses nothing on a correct cluster, and a node that exits is a finding", async () => {
+test("a kill loses nothing on a correct cluster, and a node that exits is a finding", async () => {
   const { run, statuses, symptoms } = await playFault("kill", "reading everything back");
   expect(statuses).toEqual([
     "creating topics",
@@ -101,7 +100,7 @@ test("a node that exits without a fault stops the run", async () => {
   await expect(playFault("no-fault", "starting the load")).rejects.toThrow("node 3 has exited with code 3");
 });
 
-slowTest("a node that has returned leads again, and its row has no gap", async () => {
+test("a node that has returned leads again, and its row has no gap", async () => {
   const { run, statuses, symptoms } = await playFault("returned");
   expect(run.events.map(({ action }) => action)).toEqual(["paused", "killed", "resumed", "started", "led"]);
   expect([symptoms, run.gaps, run.failedLookup]).toEqual([[], {}, undefined]);

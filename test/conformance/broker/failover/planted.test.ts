@@ -3,7 +3,7 @@ import { describe, test, vi } from "vitest";
 import type { Body } from "../../../../src/conformance/broker/model/check.ts";
 import { errorCodes } from "../../../../src/core/messages/index.ts";
 import { kwire } from "../../../cli/run.ts";
-import { longTest, sample } from "../../../sample.ts";
+import { longTest, sample } from "../../../long.ts";
 import { changeResponses, FAILOVER_BUGS, hideApi, makeOddHabits } from "./failover-bugs.ts";
 import { type FailoverBug, withFakeCluster } from "./fake-cluster.ts";
 
@@ -90,7 +90,7 @@ describe.skipIf(process.platform === "win32").concurrent("a fake cluster", () =>
     ALL_FAULTS_TIMEOUT_MS,
   );
 
-  test.for(sample(PLANTED_BUGS, { slow: 1 }))("%s", async ([bug, id, symptom, story], { expect }) => {
+  test.for(sample(PLANTED_BUGS, 1))("%s", async ([bug, id, symptom, story], { expect }) => {
     const flags = `--only ${id.split("/")[0]} ${/-stop|hidden|lagging/.test(symptom) ? SHORT_LIMIT : ""}`;
     const { code, stderr, report, findings, listIds } = await testCluster(FAILOVER_BUGS[bug](), flags);
     expect(report.error).toBeNull();

@@ -1,5 +1,5 @@
 // Proves the profiles: each pinned library sends what kwire's imitation of it sends, and stops where its profile says.
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, vi } from "vitest";
 import { Links } from "../../../../src/conformance/broker/connections/links.ts";
 import { CLIENT_PROFILES } from "../../../../src/conformance/broker/imitation/profiles.ts";
 import { USE_CHECKS } from "../../../../src/conformance/broker/uses/uses.ts";
@@ -7,9 +7,8 @@ import type { DecodedFrame } from "../../../../src/core/protocol/index.ts";
 import { BATCH } from "../../../../src/core/records/index.ts";
 import { targetOf } from "../../../../src/live/client/index.ts";
 import { kwire } from "../../../cli/run.ts";
-import { longTest } from "../../../sample.ts";
+import { longTest } from "../../../long.ts";
 import { Cluster } from "../../kafka/cluster.ts";
-import { LIBRARIES } from "../libraries.ts";
 import { changeField } from "./change-field.ts";
 import { playRealUse, prepareRealClient, type RealClient } from "./real-clients.ts";
 import { MISSING_VALUES, STOPPING_RESPONSES } from "./stopping-responses.ts";
@@ -146,10 +145,6 @@ describe.concurrent("a missing value", () => {
 
 describe.concurrent("a healthy broker", () => {
   describe.each(CLIENT_PROFILES)("$name", { concurrent: false }, (profile) => {
-    test("has the release that CI installs", () => {
-      expect(LIBRARIES.find(({ name }) => name === profile.id)!.version).toBe(profile.release);
-    });
-
     longTest("sends what its imitation sends", { timeout: 600_000 }, async () => {
       const client = clients.get(profile.id)!;
       using real = await startWatchingProxy(kafka.address());

@@ -7,7 +7,7 @@ import { KwireError } from "../../../../src/core/error/index.ts";
 import { targetOf } from "../../../../src/live/client/index.ts";
 import { temporaryFiles } from "../../../live/client/temporary-files.ts";
 import { JAVA_CASES, JAVA_LINES, KCAT_CASES, startTlsServer } from "../../../live/client/trust-cases.ts";
-import { longTest } from "../../../sample.ts";
+import { longTest } from "../../../long.ts";
 import { javaFiles, kcatFiles } from "./seeded-files.ts";
 
 const SEED = Number(process.env.KWIRE_FUZZ_SEED ?? 1);

@@ -1,11 +1,10 @@
 import { rmSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { sample } from "../../../sample.ts";
 import { copyInstalledProject } from "../installed-project.ts";
 import { GuideReader } from "./follow-guide.ts";
 import { FOLLOWED_GUIDES } from "./followed-guides.ts";
 
-test.skipIf(process.platform === "win32").each(sample(FOLLOWED_GUIDES, { slow: 2 }))(
+test.skipIf(process.platform === "win32").each(FOLLOWED_GUIDES)(
   "%s works as written, in an empty project",
   async (page) => {
     const folder = copyInstalledProject();

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { listFolder } from "../../../../src/live/folders/index.ts";
 import { kwire } from "../../../cli/run.ts";
-import { longTest } from "../../../sample.ts";
+import { longTest } from "../../../long.ts";
 import { locateStored } from "../../../stored/stored-files.ts";
 import { ENGINES, installEngines } from "./engines.ts";
 

@@ -4,7 +4,7 @@ import { linesBy, readData } from "../../../traffic/dissect/data.ts";
 import { compareBody } from "./compare-body.ts";
 import { joinCaptures, packetsOf } from "./pcap.ts";
 import { type Item, readPdml } from "./pdml.ts";
-import { runTshark, SAMPLED_TSHARKS } from "./tshark.ts";
+import { runTshark, TSHARKS } from "./tshark.ts";
 
 const MESSAGES = linesBy("messages.tsv", (line) => line.split("\t", 1)[0]!);
 const CAPTURES = [...MESSAGES.keys()].map((name) => ({ name, bytes: readData(`${name}.pcap`) }));
@@ -26,7 +26,7 @@ function exactly(_: string, value: unknown, context?: { source: string }): unkno
   return typeof value === "number" && /^-?\d{16,}$/.test(context!.source) ? BigInt(context!.source) : value;
 }
 
-describe.for(SAMPLED_TSHARKS)("in captures of real clients, the %s tshark", (tshark) => {
+describe.for(TSHARKS)("in captures of real clients, the %s tshark", (tshark) => {
   let packets: Item[][];
   let messages: { name: string; port: number; item: Item }[];
   beforeAll(async () => {

@@ -6,15 +6,12 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { defaultCatalog } from "../../../../src/core/catalog/index.ts";
 import { generateWireshark } from "../../../../src/generate/index.ts";
-import { sample } from "../../../sample.ts";
 
 const run = promisify(execFile);
 const SCRIPT = fileURLToPath(new URL("tshark.sh", import.meta.url));
 
 /** The installed tshark, and the newest one: they have different versions of Lua. */
 export const TSHARKS = ["installed", "newest"] as const;
-/** For the tests with thousands of messages. */
-export const SAMPLED_TSHARKS = sample(TSHARKS, { slow: 1 });
 export type Tshark = (typeof TSHARKS)[number];
 
 /**

@@ -13,7 +13,7 @@ import { SERVER_SETTINGS, type ServerSettingName } from "../../../../src/trouble
 import { serverValue } from "../../../../src/troubleshoot/advice/setting-lines.ts";
 import { MAIN } from "../../../built.ts";
 import { kwire } from "../../../cli/run.ts";
-import { longTest } from "../../../sample.ts";
+import { longTest } from "../../../long.ts";
 import { filesBelow, readText } from "../../../source-file.ts";
 import {
   findingCommands,

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect } from "vitest";
 import { requests } from "../../../../src/core/messages/index.ts";
 import { encodeBatch, iterateRecords } from "../../../../src/public/records.ts";
 import { kwire } from "../../../cli/run.ts";
-import { longTest } from "../../../sample.ts";
+import { longTest } from "../../../long.ts";
 import { ask } from "../../../troubleshoot/tap/sockets.ts";
 import { Cluster } from "../../kafka/cluster.ts";
 import { type ConnectorConfig, ConnectWorker } from "./connect-worker.ts";

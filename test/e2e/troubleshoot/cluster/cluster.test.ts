@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { requests } from "../../../../src/core/messages/index.ts";
 import type { Finding } from "../../../../src/public/traffic.ts";
 import type { Run } from "../../../cli/run.ts";
-import { longTest } from "../../../sample.ts";
+import { longTest } from "../../../long.ts";
 import { ask } from "../../../troubleshoot/tap/sockets.ts";
 import { until } from "../../kafka/cluster.ts";
 import { startTools, type Tools } from "../advice/tools.ts";

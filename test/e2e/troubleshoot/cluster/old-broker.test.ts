@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect } from "vitest";
-import { longTest } from "../../../sample.ts";
+import { longTest } from "../../../long.ts";
 import { Cluster } from "../../kafka/cluster.ts";
 import { Clients } from "./clients.ts";
 import { diagnose, findingsAbout, type Result } from "./command.ts";

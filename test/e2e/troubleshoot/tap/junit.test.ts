@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished } from "vitest";
-import { longTest } from "../../../sample.ts";
+import { longTest } from "../../../long.ts";
 
 const ROOT = join(import.meta.dirname, "../../../..");
 const QUICK_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";

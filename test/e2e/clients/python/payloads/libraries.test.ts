@@ -3,14 +3,14 @@ import { isLosslessNumber, parse } from "lossless-json";
 import { beforeAll, expect, test } from "vitest";
 import { decodePayload, loadPayloadReaders, type SchemaSource } from "../../../../../src/core/payload/index.ts";
 import { hex, recordOf, treeOf, withSchema1 } from "../../../../core/payload/helpers.ts";
+import { sampleSize } from "../../../../long.ts";
 import { SEED } from "../../../../random.ts";
-import { chooseByTier } from "../../../../sample.ts";
 import { tilingProblems } from "../../../../trace.ts";
 import { installLibraries, jsonLinesOf } from "./python.ts";
 
 // Other libraries write random values of random schemas. kwire must read what they read.
 
-const COUNT = chooseByTier({ all: 1_000, slow: 250 });
+const COUNT = sampleSize({ slow: 250, long: 1_000 });
 
 interface Case {
   schema: string;

@@ -5,7 +5,7 @@ import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { kwire } from "../../../../cli/run.ts";
 import { batchOf } from "../../../../core/payload/helpers.ts";
 import { startRegistry } from "../../../../live/registry/stub-registry.ts";
-import { longTest } from "../../../../sample.ts";
+import { longTest } from "../../../../long.ts";
 import { startApicurio } from "./apicurio.ts";
 import { installLibraries, jsonLinesOf } from "./python.ts";
 
