@@ -4,7 +4,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { COMPRESSION_TYPES, loadCodecs } from "../../../src/core/compression/index.ts";
-import { sample } from "../../long.ts";
 import { kwire } from "../run.ts";
 import { CAPTURES, type Input, readCapture, readFetchResponse, readSegment, SEGMENTS } from "./inputs.ts";
 import { judge } from "./judge.ts";
@@ -52,7 +51,7 @@ async function expectSound(input: Input): Promise<void> {
   expect.soft(outdated, "remove these exceptions").toEqual([]);
 }
 
-test.each(sample(CAPTURES, 4))("%s, its copy and its frames are sound in every view", async (path) => {
+test.each(CAPTURES)("%s, its copy and its frames are sound in every view", async (path) => {
   const [capture, ...frames] = await readCapture(path, folder);
   expect(frames).not.toEqual([]);
   for (const input of [capture!, ...frames]) await expectSound(input);

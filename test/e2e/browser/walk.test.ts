@@ -79,7 +79,7 @@ async function expectWalk(tab: Tab, steps: string): Promise<void> {
 
 describe.concurrent("each entry of the history keeps its view", { timeout: 240_000 }, () => {
   test.each(WALKS)("on a desktop, after %s", (steps) => inChromium(DESKTOP, (tab) => expectWalk(tab, steps)));
-  test.each(sample(WALKS, 2))("on a phone, after %s", (steps) => inChromium(PHONE, (tab) => expectWalk(tab, steps)));
+  test.each(WALKS)("on a phone, after %s", (steps) => inChromium(PHONE, (tab) => expectWalk(tab, steps)));
   const seeds = Array.from({ length: KWIRE_WALK ? 0 : Number(KWIRE_WALK_COUNT) }, (_, i) => SEED + i);
   test.each(seeds)("in the random walk %d", async (seed) => {
     const device = seed % 4 === 0 ? PHONE : DESKTOP;

@@ -4,13 +4,13 @@ import { once } from "node:events";
 import { appendFileSync, mkdtempSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, describe, expect, test } from "vitest";
-import { MAIN } from "../../built.ts";
 import { kwire } from "../../cli/run.ts";
 import { longTest } from "../../long.ts";
 
+const MAIN = resolve("dist/bin/kwire.cjs");
 const MAX_RSS_BYTES = 300e6;
 const HUGE = 3 * 2 ** 30;
 const LONG = 100 << 20;

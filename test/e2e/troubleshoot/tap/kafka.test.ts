@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { requests } from "../../../../src/core/messages/index.ts";
 import { startTap, type TapOptions } from "../../../../src/public/live.ts";
-import { longTest, sample } from "../../../long.ts";
+import { longTest } from "../../../long.ts";
 import { ask } from "../../../troubleshoot/tap/sockets.ts";
 import { Cluster } from "../../kafka/cluster.ts";
 import { makeCertificate } from "./certificate.ts";
@@ -29,7 +29,7 @@ afterAll(async () => {
 testClosing(cluster);
 
 describe.concurrent.each(CLIENT_NAMES)("%s", (name) => {
-  test.each(sample(RETRIABLE, 2))("writes each record once and in order under %s", async (rule) => {
+  test.each(RETRIABLE)("writes each record once and in order under %s", async (rule) => {
     expect(await produceUnder(cluster, clients, name, rule)).toMatchObject({ result: INTACT, hits: 3 });
   });
 
