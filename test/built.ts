@@ -1,4 +1,4 @@
-// What a test starts in a process of its own: the build if it's current, and otherwise the sources, which start slower.
+// Tests that start a process use the build if it's current. Otherwise they use the sources, which start slower.
 import { spawnSync } from "node:child_process";
 import { pathToFileURL } from "node:url";
 import { isPackageCurrent } from "../scripts/lib/build-stamps.mjs";
@@ -16,7 +16,7 @@ export function kwireProcess(args: readonly string[], input: string | Uint8Array
   return { stdout: stdout.toString(), stderr: stderr.toString(), code: status };
 }
 
-/** Makes a program import `kafka-wire` and its modules from this checkout, wherever the program is. */
+/** Rewrites a program's imports of `kafka-wire` so that they load this checkout. */
 export function importFromCheckout(program: string): string {
   return program.replace(/"kafka-wire(?:\/(\w+))?"/g, (_, name = "index") => {
     const file = IS_BUILT ? `dist/public/${name}.js` : `src/public/${name}.ts`;

@@ -1,4 +1,4 @@
-// What is long: a plain `.ci/run` leaves it out, and `.ci/run PART` runs it. Only slow files import this.
+// Marks tests and cases as long. A plain `.ci/run` skips them, and `.ci/run PART` runs them. Only slow files may import this.
 import { test } from "vitest";
 import { TIER } from "./tiers.ts";
 

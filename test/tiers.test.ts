@@ -9,7 +9,7 @@ test("each file is either fast or slow", () => {
   expect(listTestFiles("long")).toEqual(slow);
 });
 
-// npm test would get slower, because it leaves out nothing of a file.
+// npm test runs every test and every case of its files, even the long ones.
 test("no fast file has a long test or a sample", () => {
   expect(fast.filter((file) => /^import .*\.\/long\.ts";$/m.test(readText(file)))).toEqual([]);
 });

@@ -3,10 +3,10 @@ import { globSync, readFileSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import { ROOT } from "../scripts/lib/repository.mjs";
 
-/** `long` has the files of `slow`, with their long tests too. */
+/** `long` runs the same files as `slow`, and also their long tests. */
 export type Tier = "fast" | "slow" | "long";
 
-/** The tier that is running. Without one, nothing is left out. */
+/** The tier that is running. If it's undefined, all tests run. */
 export const TIER = process.env.KWIRE_TIER as Tier | undefined;
 
 /** The files and folders that `npm test` leaves out. */

@@ -13,7 +13,7 @@ const CATALOG_FOLDERS = ["catalog", "scripts/catalog", "src/core/library-outcome
 const MANIFESTS = ["package.json", "package-lock.json", "node_modules/.package-lock.json", "tsconfig.json"];
 /** The command reads `scenarios/` and `adapters/` when it runs, so they aren't in the bundle. */
 const COMMAND_SOURCES = ["src", "catalog", "scripts", ...MANIFESTS];
-/** The folders of each build that programs load. `npm start` only builds the command. */
+/** The folders that each stamp covers. `npm start` only builds the command. */
 const BUNDLES = { command: ["dist/bin"], package: ["dist/bin", "dist/public", "dist/chunks"] };
 /** @type {string[]} The modules that `scripts/bundle-catalog.ts` writes. */
 const GENERATED = readFileSync(`${ROOT}.gitignore`, "utf8").match(/^src\/\S+/gm) ?? [];
@@ -107,7 +107,7 @@ export const isPackageCurrent = () => matchesStamp("package-hash", () => hashBui
 /**
  * Generates the catalogue's modules and stamps them. It looks at the sources first, so an edit during the build counts.
  * @param {() => Promise<boolean>} generate returns whether it succeeded
- * @returns {Promise<((...built: (keyof typeof BUNDLES)[]) => void) | undefined>} on success, a function that stamps what you then built
+ * @returns {Promise<((built: keyof typeof BUNDLES) => void) | undefined>} on success, a function to call after the build, to stamp it
  */
 export async function generateAndStamp(generate) {
   const catalogSources = describe(listCatalogSources(), CHANGED_BY_GENERATOR);
@@ -115,9 +115,10 @@ export async function generateAndStamp(generate) {
   if (!(await generate())) return undefined;
   const generated = describe(GENERATED);
   writeStamp("catalog", catalogSources + generated);
-  return (...built) => {
+  return (built) => {
     writeStamp("command", commandSources + generated + describe(BUNDLES.command));
-    for (const name of built) {
+    // The package includes the command.
+    for (const name of built === "package" ? /** @type {const} */ (["command", built]) : [built]) {
       const hash = hashBuild(BUNDLES[name]);
       // After an edit during the build, the hash would be that of other sources than the bundle's.
       if (isCommandUntouched()) writeStamp(`${name}-hash`, hash);

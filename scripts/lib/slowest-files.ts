@@ -4,7 +4,7 @@ const LISTED_FILES = 10;
 
 type TimedFile = Pick<TestModule, "relativeModuleId" | "diagnostic">;
 
-/** Lists the slowest files, with their imports and hooks. vitest's JSON report leaves those out, and so a broker's start. */
+/** Lists the slowest files. Unlike in vitest's JSON report, a file's time includes its imports and hooks. */
 export function formatSlowestFiles(files: readonly TimedFile[]): string {
   const rows = files
     .map((file) => ({

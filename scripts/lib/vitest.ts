@@ -11,7 +11,7 @@ export const E2E_CONFIG: readonly string[] = ["--config", "test/e2e/vitest.confi
 /**
  * Runs vitest, shows its report on the terminal, and counts the tests. The titles of skipped and failed tests are printed.
  * @param args additional arguments, such as a configuration or files
- * @param tier without one, nothing is left out
+ * @param tier by default, all tests run
  */
 export async function runVitest(args: readonly string[], tier?: Tier): Promise<Tally> {
   using directory = mkdtempDisposableSync(join(tmpdir(), "kwire-tests-"));

@@ -65,12 +65,13 @@ async function expectLibrdkafkaToPass(checks: string[]): Promise<void> {
   expect(problems.filter((problem) => problem !== LIBRDKAFKA_RACE)).toEqual([]);
 }
 
-const HARDEST_CHECKS = ["producer/idempotence", "producer/transactions", "consumer/transactions", "consumer/group"];
+const PLAIN_RUN_CHECKS = ["producer/idempotence", "producer/transactions", "consumer/transactions", "consumer/group"];
 
-test("librdkafka fails no check of idempotence, transactions or groups", () => expectLibrdkafkaToPass(HARDEST_CHECKS));
+test("librdkafka fails no check of idempotence, transactions or groups", () =>
+  expectLibrdkafkaToPass(PLAIN_RUN_CHECKS));
 
 longTest("librdkafka fails no other basic check, apart from its known race", () =>
-  expectLibrdkafkaToPass(BASIC_CHECKS.filter((area) => !HARDEST_CHECKS.includes(area))),
+  expectLibrdkafkaToPass(BASIC_CHECKS.filter((area) => !PLAIN_RUN_CHECKS.includes(area))),
 );
 
 const BASIC_IDS = CLIENT_CHECKS.map(({ id }) => id).filter(compilePatterns(BASIC_CHECKS));
@@ -78,7 +79,7 @@ const isNearKafkajsBug = compilePatterns(
   "*/leaders-merge,*/other-*,*/idempotence,*/one-partition-rejected,*/compaction,*/aborted-*".split(","),
 );
 
-test("kafkajs fails the checks of its known bugs, and no similar one", async () => {
+test("kafkajs fails the checks of its known bugs, and no related check", async () => {
   const problems = (await runChecks("kafkajs", `--only ${BASIC_IDS.filter(isNearKafkajsBug)}`)).filter(isProblem);
   expect(problems.map(describeResult)).toEqual([
     "fail producer/routing/leaders-merge: confirm-only-stored",
