@@ -16,11 +16,15 @@ function parsePattern(text: string): object {
   });
 }
 
-test.each(["scenarios/98a4a7f/leader-change", "scenarios/98a4a7f/saved", "expectations/978eea9/expectations"])(
-  "%s.rules gives a report with the keys and values of the stored one",
-  async (name) => {
-    const { code, report } = await runBehindTap(["--scenario", locateStored(`${name}.rules`)], PRODUCER);
-    expect(report).toMatchObject(parsePattern(readStored(`${name}.report.json`)));
-    expect(code).toBe(0);
-  },
-);
+/** A scenario without an expectation needs one to pass. */
+const COUNT = ["--expect", "count orders = 1"];
+
+test.each([
+  ["scenarios/98a4a7f/leader-change", COUNT],
+  ["scenarios/98a4a7f/saved", COUNT],
+  ["expectations/978eea9/expectations", []],
+])("%s.rules gives a report with the keys and values of the stored one", async (name, flags) => {
+  const { code, report } = await runBehindTap(["--scenario", locateStored(`${name}.rules`), ...flags], PRODUCER);
+  expect(report).toMatchObject(parsePattern(readStored(`${name}.report.json`)));
+  expect(code).toBe(0);
+});

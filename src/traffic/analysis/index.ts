@@ -5,7 +5,7 @@ export { type Blindspot, faultOf } from "./blindspot.ts";
 export { clientNameOf } from "./client-name.ts";
 export { Coverage } from "./coverage.ts";
 export { CoveredFiles } from "./covered-files.ts";
-export { hasFailed, isFallback } from "./failed.ts";
+export { hasFailed, isFallback, isStep } from "./failed.ts";
 export { checkedFilter, FILTERS, matcherOf, parseFilter, requestMatcherOf } from "./filter.ts";
 export { type CommandFilter, FILTER_KINDS, type Filter, type RequestRow } from "./filter-kinds.ts";
 export { formatMicroseconds, formatSecond, formatTime } from "./format-time.ts";

@@ -17,7 +17,6 @@ export interface TapListener extends TrafficListener {
   /** Only one listener can have it. */
   addOffer?: ConnectionObserver["offer"];
   addOutage?(time: number): void;
-  addUnreachable?(): void;
 }
 
 /** Limits the copies of requests that wait for their response, in all connections together. */
@@ -41,11 +40,7 @@ export function observeEvents(listeners: readonly TapListener[], names: TopicNam
     for (const kafka of [...open].sort((a, b) => b.heldBytes - a.heldBytes))
       if (dissector.waitingBytes > MAX_WAITING_BYTES / 2) kafka.dropWaiting();
   };
-  const unreachable = (): void => {
-    for (const listener of listeners) listener.addUnreachable?.();
-  };
   return {
-    unreachable,
     refuse: dissector.refuse.bind(dissector),
     outage(time) {
       for (const listener of listeners) listener.addOutage?.(time);
@@ -57,7 +52,6 @@ export function observeEvents(listeners: readonly TapListener[], names: TopicNam
       return {
         writes: listeners.find(({ watchWrites }) => watchWrites)?.watchWrites?.(connection),
         offer: listeners.find(({ addOffer }) => addOffer)?.addOffer,
-        silence: unreachable,
         frame(piece, time, rule) {
           connection.sentBytes[piece.direction === "request" ? "client" : "broker"] += piece.bytes.length;
           if (piece.kind === "token") for (const listener of listeners) listener.addToken?.(connection, piece, time);

@@ -1,5 +1,5 @@
 /// <reference lib="esnext.disposable" preserve="true" />
-import type { Faults } from "../../live/faults/index.ts";
+import type { RuleBook } from "../../live/faults/index.ts";
 import type { Trial } from "../verdict/index.ts";
 import type { ClientSecurity } from "./client-security.ts";
 import type { TapObserver } from "./observer.ts";
@@ -9,7 +9,7 @@ import { type ProgramOptions, TapServer } from "./tap-server.ts";
 /** A running tap, for the command and for `startTap`. */
 export interface ObservedTap extends Trial, AsyncDisposable {
   readonly address: string;
-  readonly faults: Faults;
+  readonly faults: RuleBook;
   readonly security: ClientSecurity;
   /** Asks a broker whether clients must log in, unless `security` knows it. */
   learnLogin(): Promise<void>;

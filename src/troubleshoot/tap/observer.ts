@@ -11,8 +11,6 @@ export interface TapObserver {
   refuse(client: Endpoint, broker: Endpoint, time: number, how: "reset" | "silence"): void;
   /** A rule keeps a port closed, so the tap doesn't see who tries to connect. Called repeatedly during the outage. */
   outage?(time: number): void;
-  /** A rule has taken a broker down, even if its port is still open. Called repeatedly during the outage. */
-  unreachable?(): void;
 }
 
 /** Watches one connection. If it throws, the connection is closed. */
@@ -26,8 +24,6 @@ export interface ConnectionObserver {
   frame(piece: RequestPiece | ResponsePiece | TokenPiece, time: number, rule: string | undefined): void;
   /** Gets the broker's own response to a ShareFetch, before any fault. The bytes are valid during the call. */
   offer?: ((group: string, response: StructValue, time: number) => void) | undefined;
-  /** A rule has silenced the connection, so its broker never responds again. */
-  silence?(): void;
   /** If the tap closes a connection, that counts as the broker. */
   close(closing: {
     how: "closed" | "reset" | "capture-ended";

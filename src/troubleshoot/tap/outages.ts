@@ -30,8 +30,6 @@ export interface OutageOptions {
   nodeIdsOf(port: string): (number | undefined)[];
   /** Runs again and again while a port is closed. */
   onOutage(time: number): void;
-  /** Runs again and again while a broker is down, even if no client has met the outage. */
-  onUnreachable(): void;
 }
 
 /**
@@ -77,17 +75,14 @@ export class Outages {
   }
 
   #check(): void {
-    const { ports, links, nodeIdsOf, onOutage, onUnreachable } = this.#options;
+    const { ports, links, nodeIdsOf, onOutage } = this.#options;
     const time = microseconds();
     this.#started = this.#started.filter(({ end }) => end > time);
     if (this.#started.length > 0 || this.#rules.some((rule) => rule.parsed.isInTime(time, rule.start)))
       for (const link of links()) if (link.isOpen && this.refuses(link.nodeId(), link.clientId)) link.cut();
     const isDown = (nodeId: number | undefined): boolean =>
       this.#hasStarted(nodeId) || this.#rulesFor(nodeId, time).some(({ hits }) => hits > 0);
-    const isSelected = (nodeId: number | undefined): boolean =>
-      this.#hasStarted(nodeId) || this.#rulesFor(nodeId, time).length > 0;
     ports.setAccepting((name) => {
-      if (nodeIdsOf(name).some(isSelected)) onUnreachable();
       const isClosed = nodeIdsOf(name).every(isDown);
       if (isClosed) onOutage(time);
       return !isClosed;

@@ -10,6 +10,7 @@ import { readLog } from "./log/read-log.ts";
 import { readShareOffsets } from "./log/read-share-offsets.ts";
 import { listOutputs } from "./plan/expectation.ts";
 import type { TestRun } from "./remarks.ts";
+import { topicsOfGroup } from "./test-names.ts";
 
 /** How the verdict reaches the brokers without passing the tap. */
 export interface LogAccess extends BrokerAccess {
@@ -37,11 +38,19 @@ export async function readShares(run: TestRun, access: LogAccess): Promise<LogCo
   return copy;
 }
 
-/** Reads what a test has written, and what its expectations need. If that fails, the result says why. */
-export async function lastRead(run: TestRun, access: LogAccess, clientsLogIn: boolean): Promise<LogComparison> {
+/**
+ * Reads what a test has written, and what its expectations need. If that fails, the result says why.
+ * @param members the groups that need a lag, besides those of the expectations
+ */
+export async function lastRead(
+  run: TestRun,
+  members: readonly string[],
+  access: LogAccess,
+  clientsLogIn: boolean,
+): Promise<LogComparison> {
   const copy = new LogCopy();
   const comparison = new LogComparison(run.history.batches, copy);
-  const groups = wantExpectedTopics(copy, run);
+  const groups = wantExpectedTopics(copy, members, run);
   const questions = listShareQuestions(run);
   for (const topic of questions.flatMap(({ topics }) => topics)) copy.topicOf(topic);
   if (copy.topics.size === 0) return comparison;
@@ -52,6 +61,8 @@ export async function lastRead(run: TestRun, access: LogAccess, clientsLogIn: bo
   using brokers = new ClusterClient(access, run.ledger.cluster.nodes.values());
   await readLog(copy, brokers, async () => {
     for (const group of groups) copy.commits.set(group, await readCommits(group, brokers));
+    const inputs = new Set(groups.flatMap((group) => topicsOfGroup(group, run)));
+    if (inputs.size > 0) copy.ends = await readEnds([...inputs], brokers).catch(() => copy.ends);
     for (const question of questions) copy.shares.set(question.group, await readShareOffsets(question, brokers));
     wantExpectedRanges(copy, run);
   });

@@ -1,7 +1,7 @@
 import { groupsByKey } from "../../core/collections/index.ts";
 import { amountOf, capital, named } from "../../core/text/index.ts";
 import type { WriteTry } from "../ledger/index.ts";
-import type { Evidence, Remark } from "./remarks.ts";
+import { about, type Evidence, type Remark } from "./remarks.ts";
 
 /** Whether the tap has read all logs that the verdict needs. */
 export function restsOnLog({ log, history }: Evidence): boolean {
@@ -29,6 +29,7 @@ export function* logRemarks(evidence: Evidence): Generator<Remark> {
       yield [
         "doubt",
         `${capital(named("topic", topic))} has none of the confirmed records. They are lost, unless the topic was created again.`,
+        about("topic", [topic]),
       ];
     if (log.pending > 0)
       yield [
@@ -73,6 +74,10 @@ function* acksRemarks({ log, history, ledger, tally }: Evidence): Generator<Rema
     yield [
       "doubt",
       `${capital(clientsOf(exposed))} used acks=1, and a leader has moved or is down. Only the log can show whether records were lost.`,
+      about(
+        "topic",
+        exposed.map(({ partition }) => partition.topic),
+      ),
     ];
   else if (hasty.length > 0 && tally.countOf("lost") === 0)
     yield [

@@ -1,10 +1,13 @@
 import { amountOf, capital, listed, named } from "../../core/text/index.ts";
 import type { ArmedRule } from "../../live/faults/index.ts";
 import type { Evidence, Remark, TestRun } from "./remarks.ts";
+import type { TapReport } from "./tap-report.ts";
 
 /** What the tap itself knows. */
 export interface Trial {
   readonly rules: readonly ArmedRule[];
+  /** Those that were removed during the test. */
+  readonly removedRules: readonly ArmedRule[];
   readonly seed: number;
   /** The node IDs of the brokers that clients were told about. */
   readonly nodeIds: readonly number[];
@@ -13,9 +16,26 @@ export interface Trial {
 const NO_STOP =
   "The program wasn't stopped, because no rule hit while it had unfinished input. Give your service more input, and let it read in a consumer group or a share group.";
 
+/** Lists the rules that a verdict rests on. A removed rule needn't hit. */
+export function listTestedRules({ rules, removedRules }: Trial): ArmedRule[] {
+  return [...rules, ...removedRules.filter(({ hits }) => hits > 0)].sort((a, b) => a.id - b.id);
+}
+
+/** Lists all rules of a test, with their hits. */
+export function listFaults({ rules, removedRules }: Trial): TapReport["faults"] {
+  const faults = [...rules, ...removedRules].map(({ id, rule, hits, hitsByClient }, index) => ({
+    id,
+    rule,
+    hits,
+    clients: Array.from(hitsByClient, ([clientId, count]) => ({ clientId, hits: count })),
+    ...(index >= rules.length && { removed: true as const }),
+  }));
+  return faults.sort((a, b) => a.id - b.id);
+}
+
 /** A test whose fault didn't happen has shown nothing. */
 export function* ruleRemarks(trial: Trial, run: Evidence): Generator<Remark> {
-  const { rules } = trial;
+  const rules = listTestedRules(trial);
   const missed = rules.filter((rule) => rule.hits === 0 && !lacksRequests(rule, run));
   const required = missed.filter(({ parsed }) => !parsed.isOptional);
   for (const rule of required) yield ["failure", `The rule \`${rule.rule}\` never hit: ${missOf(rule, trial, run)}`];
@@ -29,11 +49,6 @@ export function* ruleRemarks(trial: Trial, run: Evidence): Generator<Remark> {
     ];
   else if (missed.length > 0 && missed.length === rules.length && required.length === 0)
     yield ["doubt", "No fault happened, because the clients sent too few of the requests that the rules select."];
-}
-
-/** Whether a rule has killed or stopped the program. */
-export function hasEndedProgram({ rules }: Trial): boolean {
-  return rules.some(({ hits, parsed: { kind } }) => hits > 0 && (kind.stopsProgram || kind.link?.ends === "kill"));
 }
 
 /** Whether an unread request may be why a rule never hit. `working` and `protocol=` learn from other APIs too. */

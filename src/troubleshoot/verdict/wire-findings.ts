@@ -1,8 +1,8 @@
 // What a verdict takes from the diagnosis of the traffic.
 import { errorCodes } from "../../core/messages/index.ts";
 import type { WrittenFinding } from "../diagnosis/index.ts";
-import type { Evidence, Remark } from "./remarks.ts";
-import { hasEndedProgram, type Trial } from "./rule-remarks.ts";
+import { about, type Evidence, type Remark } from "./remarks.ts";
+import type { Trial } from "./rule-remarks.ts";
 
 /** These send you to the cluster's settings or to another instance, although the tap has caused them. */
 const BLAMES_OTHERS = ["slow-responses", "slow-replica", "not-enough-replicas", "producer-fenced"];
@@ -14,20 +14,22 @@ const NO_FIX =
 export function wireFindingsOf(
   findings: readonly WrittenFinding[],
   evidence: Evidence,
-  trial: Trial,
+  rules: Trial["rules"],
 ): WrittenFinding[] {
   const { ledger, exchangesBefore, log, history } = evidence;
   const compared = history.batches.start > 0 ? [] : Array.from(log?.compared ?? [], ({ topic }) => topic);
-  const hit = trial.rules.filter(({ hits }) => hits > 0);
+  const hit = rules.filter(({ hits }) => hits > 0);
   const kills = hit.filter(({ parsed }) => parsed.kind.link?.ends === "kill").map(({ rule }) => rule);
   const refusals = hit.filter(
     ({ parsed }) => parsed.kind.value === "error" && parsed.amount === errorCodes.INVALID_RECORD,
   );
   const hasUpsetGroups =
-    hasEndedProgram(trial) ||
+    kills.length > 0 ||
     hit.some(
       ({ parsed }) =>
-        parsed.kind.link?.ends === "outage" || parsed.apis?.some(({ name }) => name.endsWith("Heartbeat")),
+        parsed.kind.stopsProgram ||
+        parsed.kind.link?.ends === "outage" ||
+        parsed.apis?.some(({ name }) => name.endsWith("Heartbeat")),
     );
   const rulesIn = (finding: WrittenFinding): string[] =>
     finding.evidence.flatMap((number) => ledger.injected.get(number) ?? []);
@@ -35,6 +37,8 @@ export function wireFindingsOf(
     const { id, severity, subjects, evidence: numbers } = finding;
     if (exchangesBefore > 0 && numbers.every((number) => number <= exchangesBefore)) return false;
     if (id === "lost-writes") return !compared.some((topic) => subjects.includes(topic));
+    // A killed member can't leave its group.
+    if (id === "slow-rejoin") return kills.length === 0;
     if (hit.length > 0 && mayFollowFault(finding, ledger)) return false;
     if (id === "repeated-records")
       return kills.length === 0 && !hit.some(({ parsed }) => parsed.kind.link?.ends === "outage");
@@ -75,12 +79,13 @@ export function* findingRemarks(
   evidence: Evidence,
   lost: number,
 ): Generator<Remark> {
-  const { ledger, criteria, exchangesBefore } = evidence;
+  const { ledger, criteria, exchangesBefore, names } = evidence;
   const judged = findings.filter(({ subjects }) => criteria.topics.length === 0 || subjects.some(evidence.isJudged));
-  for (const { id, severity, summary, evidence: numbers } of judged) {
+  for (const { id, severity, summary, subjects, evidence: numbers } of judged) {
+    const topics = names.inputs.filter((topic) => subjects.includes(topic));
     const isSkip = severity === "problem" && (id === "skipped-records" || id === "offset-reset");
     if (isSkip && numbers.some((number) => number > exchangesBefore && ledger.injected.has(number)))
-      yield ["failure", `${summary}.`];
+      yield ["failure", `${summary}.`, about("topic", topics)];
   }
   if (lost === 0 && judged.some(({ id }) => id === "lost-writes"))
     yield ["doubt", "A broker reused the offsets of confirmed records. Those records may be lost."];

@@ -64,7 +64,7 @@ test("the final report comes as JSON, plain text and JUnit XML, each with the ve
   });
   expect(text).toMatch(/^Verdict: failed\n {2}1 record was written twice\.\n/);
   expect(text).not.toContain("\u001b");
-  expect(xml).toContain('<testsuite name="orders" tests="1" failures="1" errors="0"');
+  expect(xml).toContain('<testsuite name="orders" tests="2" failures="2" errors="0"');
 });
 
 test("a test counts the outputs that bypass the tap", async () => {

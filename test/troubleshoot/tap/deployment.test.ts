@@ -12,7 +12,7 @@ const { broker } = await exampleFixture();
 
 function runService(name: string, mode: string, flags: string[]) {
   const faults = ["--fault", "Fetch stop times=1 optional"];
-  const expectation = ["--expect", `each ${name}-in -> ${name}-out by key`];
+  const expectation = ["--expect", `each ${name}-in -> ${name}-out by key`, "--expect", `count ${name}-in = 2`];
   return kwire([
     "tap",
     "--to",

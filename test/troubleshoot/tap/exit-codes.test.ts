@@ -11,9 +11,13 @@ const PROGRAMS: Record<string, readonly string[]> = {
 };
 
 test.each([
-  ["producer", "", "passed", 0],
+  ["producer", "", "untested", 0],
   ["producer", "--scenario lost-responses", "failed", 3],
-  ["producer", "--scenario leader-change", "passed", 0],
+  ["producer", "--scenario leader-change", "unknown", 1],
+  ["producer", "--scenario leader-change --expect 'count orders = 1'", "passed", 0],
+  ["producer", "--scenario leader-change --trust orders", "passed", 0],
+  ["producer", "--scenario lost-responses --trust orders", "failed", 3],
+  ["producer", "--check true", "unknown", 1],
   ["producer", "--fault 'Produce error=MESSAGE_TOO_LARGE'", "failed", 3],
   ["producer", "--fault 'Produce error=REQUEST_TIMED_OUT times=1'", "failed", 3],
   ["producer", "--expect 'count orders >= 2' --expect 'each orders -> invoices by key'", "failed", 3],

@@ -93,7 +93,6 @@ test("an outage lasts when the tap learns the node ID of its broker", () => {
     links: () => [],
     nodeIdsOf: () => [],
     onOutage() {},
-    onUnreachable() {},
   });
   let nodeId: number | undefined;
   outages.start(() => nodeId, 600_000, rules.add("Produce outage=600s").id);
@@ -143,26 +142,20 @@ test("broker= selects the requests to one broker", async () => {
   expect(tap.exchanges().flatMap((one) => (one.is("Produce") ? one.decode().request!.acks : []))).toEqual([1, 1]);
 });
 
-const EXPIRED =
-  "A broker couldn't be reached, so records for topic `orders` may have expired inside a producer. " +
-  'Add an expectation such as "expect": ["count orders = N"].';
+const UNCOUNTED = expect.stringMatching(/^Topic `orders` got \d records?, and nothing says whether that is too few/);
 
 async function write(address: string): Promise<void> {
   const topicData = [{ name: "orders", partitionData: [{ records: batch() }] }];
   await ask(address, requests.Produce(9), { acks: 1, topicData });
 }
 
-test.each([
-  ["broker=2 down", [EXPIRED]],
-  ["broker=2 down since=+600s", []],
-  ["broker=7 down", []],
-])("after `%s` was added and removed without a hit, a write has the reasons %j", async (rule, reasons) => {
+test("an outage that was removed without a hit makes no test", async () => {
   await using tap = await startTap({ to: nodes[0]!.to });
   const [one] = await portsOf(tap);
-  const fault = tap.faults.add(rule);
-  fault.remove();
+  tap.faults.add("broker=2 down").remove();
   await write(one!);
-  expect([fault.hits, tap.report().reasons]).toEqual([0, reasons]);
+  await tap.close();
+  expect(tap.report()).toMatchObject({ verdict: "untested", faults: [{ hits: 0, removed: true }] });
 });
 
 test("an outage counts for a producer that only looks its topic up, and not for the next test", async () => {
@@ -171,23 +164,23 @@ test("an outage counts for a producer that only looks its topic up, and not for 
   tap.startTest({ faults: ["Metadata outage=600s times=1"] });
   await stateOf(two!);
   await ask(one!, requests.Metadata(12), { topics: [{ name: "orders" }] });
-  expect(tap.report().reasons).toContain(EXPIRED);
+  expect(tap.report().reasons).toContainEqual(UNCOUNTED);
   tap.startTest();
   await write(one!);
-  expect(tap.report().verdict).toBe("passed");
+  expect(tap.report().verdict).toBe("untested");
 });
 
-test("a real broker that refuses connections is an outage", async () => {
+test("a real broker that refuses connections makes a test", async () => {
   const gone = await startScripted(respond);
   gone[Symbol.dispose]();
   await using tap = await startTap({ to: `${gone.to},${nodes[0]!.to}`, onWarning() {} });
   await write(tap.address);
-  expect(tap.report().reasons).toEqual([EXPIRED]);
+  expect(tap.report().reasons).toEqual([UNCOUNTED]);
 });
 
 test.each([
-  ["an outage", [EXPIRED]],
-  ["a reset by the client", []],
+  ["an outage", [UNCOUNTED]],
+  ["a reset by the client", ["No harm seen. Nothing was asserted."]],
 ])("after %s, the tap still reads what the broker stored", async (cause, reasons) => {
   const held = Promise.withResolvers<Socket>();
   using slow = await startServer((socket) => socket.once("data", () => held.resolve(socket)));

@@ -38,9 +38,9 @@ function isRunning(pid: number): boolean {
 }
 
 test("an error that the producer handles passes, with hits and flows", async () => {
-  const { code, stderr } = await run("--scenario", "leader-change", "--", ...PRODUCER);
+  const { code, stderr } = await run("--scenario", "leader-change", "--trust", "orders", "--", ...PRODUCER);
   expect(stderr).toContain(
-    "Verdict: passed\n  Producers sent 1 record to topic `orders`. The log has it.\n  No failure has duplicated or reordered a record.\n\n3 hits: Produce error=NOT_LEADER_OR_FOLLOWER per-client=3\n  3 at client `test`\n\nTopic ",
+    "Verdict: passed\n  Producers sent 1 record to topic `orders`. The log has it.\n  No failure has duplicated or reordered a record.\n\npassed  topic `orders`\n  You trust it.\n\n3 hits: Produce error=NOT_LEADER_OR_FOLLOWER per-client=3\n  3 at client `test`\n\nTopic ",
   );
   expect(code).toBe(0);
 });
@@ -114,7 +114,7 @@ test("with --control, the program can read the report and the exchanges", async 
     const paths = ["/report", "/exchanges?api=Produce&errors=true", "/exchanges?topik=a"];
     Promise.all(paths.map(async (path) => (await fetch(process.env.KWIRE_CONTROL + path, { headers })).json()))
       .then((all) => console.log(JSON.stringify(all)));`;
-  const { stdout } = await run("--control", "0", "--fault", "Produce error=6 times=1", ...script(code));
+  const { stdout } = await run("--control", "0", "--fault", "Produce error=6 times=1", "--trust", "*", ...script(code));
   expect(JSON.parse(stdout)).toMatchObject([
     { verdict: "passed", records: { stored: 1 } },
     { dropped: 0, exchanges: [{ errors: ["NOT_LEADER_OR_FOLLOWER"], request: { acks: -1 } }] },
@@ -239,7 +239,7 @@ posixTest("the time limit of a test from the control API doesn't count the wait 
   vi.spyOn(IdleWatch.prototype, "findOpenInput").mockImplementation(() => (existsSync(doneFile) ? undefined : "busy"));
   const flags = ["--to", broker.to, "--quiet", "--control", "0", "--stop-when-idle", "50ms"];
   const { stderr } = await kwire(["tap", ...flags, ...script(service), PRODUCER[1]!, doneFile, stopFile]);
-  expect(stderr).toContain("Verdict: passed");
+  expect(stderr).toContain("Verdict: untested");
 });
 
 posixTest("a program that a signal ends gives 128 plus its number", async () => {

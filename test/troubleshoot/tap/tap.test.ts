@@ -46,7 +46,11 @@ test("a consumer that jumps over records after a fault fails the verdict", async
   for (let i = 0; i < 3; i++) await ask(tap.address, requests.Produce(9), { acks: 1, topicData });
   for (const fetchOffset of [1n, 3n])
     await ask(tap.address, requests.Fetch(12), { topics: [{ topic, partitions: [{ fetchOffset }] }] });
-  expect(tap.report()).toMatchObject({ verdict: "failed", reasons: [expect.stringContaining("skipped 2 offsets")] });
+  expect(tap.report()).toMatchObject({
+    verdict: "failed",
+    reasons: [expect.stringContaining("skipped 2 offsets"), expect.stringContaining("Fetch, with OFFSET_OUT_OF_RANGE")],
+    rows: [{ name: topic, verdict: "failed" }],
+  });
 });
 
 test("the addresses to listen on, to advertise and to dial are separate", async () => {
@@ -164,7 +168,7 @@ posixTest("the command takes rules over HTTP, and lists their hits at SIGTERM", 
   await call("POST", "", "ShareFetch silence optional");
   child.kill();
   expect(await once(child, "close")).toEqual([0, null]);
-  expect(stderr).toContain("1 hit: error=6\n0 hits: disconnect\n");
+  expect(stderr).toContain("1 hit: error=6\n0 hits, then removed: silence\n0 hits: disconnect\n");
   expect(stderr).not.toContain("0 hits: ShareFetch");
 });
 

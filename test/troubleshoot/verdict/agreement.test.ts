@@ -23,7 +23,7 @@ const textOf = (findings: TapReport["findings"]) =>
 const countIn = (text: string, pattern: RegExp) => Number(pattern.exec(text)?.[1] ?? 0);
 
 test.each([
-  ["DUPLICATE_SEQUENCE_NUMBER", false, "passed", [], "Written, but the response has no offset."],
+  ["DUPLICATE_SEQUENCE_NUMBER", false, "untested", [], "Written, but the response has no offset."],
   ["UNKNOWN_SERVER_ERROR", false, "unknown", ["persistent-error", "duplicates"], "Written at offset 1. Another try"],
   ["NOT_LEADER_OR_FOLLOWER", true, "unknown", ["duplicates"], "Written at offset 1. Another try"],
 ] as const)("a broker stores a batch, and responds with %s", async (error, tellsOffset, verdict, ids, story) => {

@@ -11,7 +11,7 @@ type Scene = ReturnType<typeof scene>;
 const ONE_MISSING = "start 0-9 commit10";
 const ONE_EXTRA = "start 0-10 9-10 commit10";
 const ONE_LEFT = "start 0-10 commit9";
-const NO_RULES = { rules: [], seed: 1, nodeIds: [] };
+const NO_RULES = { rules: [], removedRules: [], seed: 1, nodeIds: [] };
 
 const makeDiagnosis = (findings: object[]) => ({ findings, notChecked: [], flows: [] }) as unknown as DiagnosisReport;
 
@@ -30,7 +30,7 @@ test.each([
   [FAN_OUT, "start 0-10 0-10", "start 0-10 0-10 0-1", "There is 1 output too many. The key at offset 0 of invoices-0 has more outputs than expected."],
   ["count invoices >= 10", SAFE, ONE_MISSING, "The log has 9 records from this run."],
   ["count invoices <= 11", ONE_EXTRA, REPEATING, "The log has 12 records (2 of them extra copies) from this run."],
-  ["lag billing = 1", ONE_LEFT, SAFE, "Group `billing` has a lag of 0 records in topic `orders`."],
+  ["lag billing = 1", ONE_LEFT, SAFE, "Group `billing` has no lag in topic `orders`."],
   ["lag billing <= 1", ONE_LEFT, "start 0-10 commit8", "Group `billing` has a lag of 2 records in topic `orders`."],
 ])("`%s` is met after %s, but not after %s", async (text, rightSteps, wrongSteps, detail) => {
   expect(await checkExpectation(text, rightSteps)).toMatch(/^passed: /);
@@ -61,17 +61,18 @@ test.each<[string, string, (own: Scene) => unknown, NonNullable<TestPlan["allow"
 ])("%j fails a test, unless you allow it", (reason, fault, act, allow) => {
   const reportWith = (plan: TestPlan) => {
     const own = scene();
-    own.startTest({ faults: [fault], ...plan });
+    own.startTest({ faults: [fault], trust: ["orders"], ...plan });
     act(own);
     return own.report();
   };
-  expect(reportWith({})).toMatchObject({ verdict: "failed", reasons: [reason] });
+  const { verdict, reasons, rows } = reportWith({});
+  expect([verdict, reasons[0], rows]).toMatchObject(["failed", reason, [{ name: "orders", verdict: "failed" }]]);
   expect(reportWith({ allow }).verdict).toBe("passed");
 });
 
 // biome-ignore format: a case is a line
 test.each<[TestPlan, string[]]>([
-  [{ onlyTopics: ["orders"] }, []],
+  [{ onlyTopics: ["orders"], faults: ["Produce delay=1"] }, []],
   [{ onlyTopics: ["order"] }, ["The run used no topic `order`. The nearest name is `orders`."]],
   [{ faults: ["Produce delay=1 skip=1"] }, []],
   [{ faults: ["Produce delay=1 skip=2"] }, ["The rule `Produce delay=1 skip=2` never hit: only 2 requests matched it."]],
@@ -79,15 +80,15 @@ test.each<[TestPlan, string[]]>([
   [{ faults: ["broker=1 down since=+9s"] }, ["The rule `broker=1 down since=+9s` never hit: no client used the broker at that time. Let your program run for longer."]],
 ])("two writes with the plan %j have the reasons %j", (plan, reasons) => {
   const { connect, startTest, report } = scene();
-  startTest(plan);
+  startTest({ ...plan, trust: ["orders"] });
   connect().send(["a"]).send(["b"]);
   expect(report()).toMatchObject({ verdict: reasons.length > 0 ? "failed" : "passed", reasons });
 });
 
 test.each([
-  [119_999, "passed"],
+  [119_999, "untested"],
   [120_000, "failed"],
-])("after %i ms, a test with a limit of 120 s has %s", (elapsedMs, verdict) => {
+])("after %i ms, a run with a limit of 120 s is %s", (elapsedMs, verdict) => {
   const { connect, startTest, watch } = scene();
   startTest({ timeLimitMs: 120_000 });
   connect().send(["a"]);
@@ -96,7 +97,7 @@ test.each([
 
 test.each([
   ["this test", ["Produce delay=1"], "failed"],
-  ["an earlier test", [], "passed"],
+  ["an earlier test", [], "untested"],
 ])("a consumer that skips records after a fault of %s", (_, faults, verdict) => {
   const { connect, startTest, watch } = scene(["Produce delay=1"]);
   const shop = connect().send(["a"]);
@@ -104,12 +105,4 @@ test.each([
   shop.send(["b"]);
   const skip = { id: "skipped-records", severity: "problem", evidence: [1, 2], summary: "It happened" };
   expect(judge(watch.run, makeDiagnosis([skip]), NO_RULES, { elapsedMs: 0 }).verdict).toBe(verdict);
-});
-
-test.each([
-  ["start 0-3 commit3 start start", "passed"],
-  ["start 0-3 commit3 start start start", "failed"],
-  ["start 0-3 commit3 start start start 3-4 commit4", "passed"],
-])("a group is only stuck if it goes back to its last commit three times: %s", async (steps, verdict) => {
-  expect((await play(steps, { expect: ["count invoices >= 3"] }).finalReport()).verdict).toBe(verdict);
 });

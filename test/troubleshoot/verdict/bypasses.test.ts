@@ -23,7 +23,7 @@ async function startService(expectation: string, failure?: KwireError) {
   const own = scene();
   const output = own.broker.log("invoices");
   writeDirectly(output, ["old"]);
-  own.startTest({ expect: [expectation] });
+  own.startTest({ expect: [expectation], trust: ["*"] });
   own.broker.failure = failure;
   await own.watch.noteOutputEnds(own.broker.access);
   own.broker.failure = undefined;
@@ -65,7 +65,7 @@ test.each([
 test("the warning is right under the verdict", async () => {
   const { output, watch, broker } = await startService("count invoices = 0");
   writeDirectly(output, KEYS);
-  const trial = { rules: [], seed: 1, nodeIds: [1] };
+  const trial = { rules: [], removedRules: [], seed: 1, nodeIds: [1] };
   const judgement = await watch.conclude(trial, broker.access);
   const warning = /passed\S*\n {2}Warning: \S+ invoices = \S+ is only met without 10 records in topic `invoices`/;
   expect(verdictText(judgement, trial, undefined)).toMatch(warning);

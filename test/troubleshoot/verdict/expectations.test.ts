@@ -36,12 +36,12 @@ describe("an expectation", () => {
     ["count invoices <= 9", SAFE, "failed", "The log has 10 records"],
     ["count dlq = 0", SAFE, "passed", "No record was stored there"],
     ["count dql = 0", SAFE, "failed", "The run used no topic `dql`."],
-    ["lag billing = 0", SAFE, "passed", "Group `billing` has a lag of 0 records in topic `orders`."],
+    ["lag billing = 0", SAFE, "passed", "Group `billing` has no lag in topic `orders`."],
     ["lag bill* = 0", "start 0-10 commit9", "failed", "a lag of 1 record"],
     ["lag billing = 0", "start 0-10", "failed", "a lag of 10 records"],
     ["lag biling = 0", SAFE, "failed", "The run used no group `biling`. The nearest name is `billing`."],
   ])("`%s` after %s has %s", async (expectation, steps, verdict, detail) => {
-    expect(await play(steps, { expect: [expectation] }).finalReport()).toMatchObject({
+    expect(await play(steps, { expect: [expectation], trust: ["*"] }).finalReport()).toMatchObject({
       verdict,
       expectations: [{ expectation, verdict, detail: expect.stringContaining(detail) }],
     });
@@ -100,12 +100,12 @@ describe("an expectation", () => {
 
   test("counts neither the records of an earlier test, nor aborted ones, nor markers", async () => {
     const { connect, startTest, finalReport } = play(SAFE);
-    startTest({ expect: [EACH, "lag billing = 0"] });
+    startTest({ expect: [EACH, "lag billing = 0", "count orders = 1"] });
     connect("test").send(["a"], inTransaction(0)).end(false).send(["b"], inTransaction(1)).end(true);
     connect("service").join().send(["b"], { topic: "invoices" }).commit(13);
     expect(await finalReport()).toMatchObject({
       verdict: "passed",
-      expectations: [{ detail: "The log has 1 input and 1 output." }, {}],
+      expectations: [{ detail: "The log has 1 input and 1 output." }, {}, {}],
     });
   });
 

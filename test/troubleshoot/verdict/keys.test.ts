@@ -20,7 +20,7 @@ describe("with shared keys", () => {
     [{ expect: ["keys invoices >= 3"] }, SAFE, "failed", "2 different keys"],
     [{ expect: ["keys invoices = 1"] }, SAFE, "failed", "2 different keys"],
     [{ expect: ["keys invoices <= 1"] }, SAFE, "failed", "2 different keys"],
-    [{ expect: ["keys invoices <= 2"] }, SAFE, "passed", "2 different keys"],
+    [{ expect: ["keys invoices <= 2"] }, SAFE, "unknown", "nothing says whether that is too few"],
     [{ expect: [BY_KEY], faults }, SAFE, "failed", "5 inputs have no output"],
     [{ expect: [BY_KEY], faults }, "start 0-3 commit3 3-4 start 3-10 commit10", "passed", "each input has its output"],
     [{ expect: [BY_KEY], faults }, "start 0-3 3-4 start 0-10 commit10", "unknown", "Give each input its own key"],
@@ -56,7 +56,7 @@ describe("with shared keys", () => {
     expect([verdict, reasons[0]]).toEqual(["unknown", expect.stringContaining("give each input its own key")]);
     expect((await reportOf(steps, [KEYS, "count invoices = 2"])).verdict).toBe("passed");
     expect((await reportOf(steps, [KEYS, "count invoices = 4"])).verdict).toBe("failed");
-    expect((await reportOf(steps, [KEYS], ORDERS)).verdict).toBe("passed");
+    expect((await reportOf(steps, [KEYS], ORDERS)).expectations[0]!.verdict).toBe("passed");
   });
 
   test("in the input alone, `keys` passes repeated work", async () => {

@@ -9,7 +9,8 @@ import { inTransaction, numbered, resultOf, scene } from "./scene.ts";
 beforeAll(() => loadCodecs());
 
 test("a pass says what the log has, and the tap only reads", async () => {
-  const { connect, finalReport, broker } = scene();
+  const { connect, finalReport, broker, startTest } = scene();
+  startTest({ expect: ["count orders = 3"] });
   connect()
     .send(["a"], { also: ["b"] })
     .send(["c"], { compression: "gzip" });
@@ -18,6 +19,7 @@ test("a pass says what the log has, and the tap only reads", async () => {
     basis: "log",
     checked: [
       "Producers sent 3 records to topic `orders`. The log has all of them.",
+      '"count orders = 3" is met. The log has 3 records from this run.',
       "No failure has duplicated or reordered a record.",
     ],
   });
@@ -31,16 +33,13 @@ test("without a record, there is nothing to pass", async () => {
   expect(await finalReport()).toMatchObject({ verdict: "unknown", reasons: [expect.stringMatching(/^No record/)] });
 });
 
-test("a client that looks up a topic may be a producer, so it only passes an outage with a check", async () => {
+test("a client that looks up a topic may be a producer that an outage has blocked", async () => {
   const { connect, finalReport, watch, clock } = scene(["Metadata delay=1"]);
   connect().metadata();
   watch.addOutage(clock.ms * 1000);
-  watch.run.hasCheckResult = true;
   expect((await finalReport()).verdict).toBe("unknown");
   connect().metadata();
   expect((await finalReport()).verdict).toBe("passed");
-  watch.run.hasCheckResult = false;
-  expect((await finalReport()).verdict).toBe("unknown");
 });
 
 test.each(["delay=1", "error=5 times=1"])("an admin client passes %s, and no records are checked", async (fault) => {
@@ -57,11 +56,11 @@ test.each([
   ["a client that still waits for its leader", { faults: ["Metadata delay=9s"] }, "metadata", "unknown"],
   ["a member that still waits", { faults: ["Heartbeat delay=9s"] }, "heartbeat", "unknown"],
   ["a scenario for services", { scenario: "chaos" }, "metadata", "unknown"],
-  ["an expectation", { expect: ["count orders = 0"] }, "metadata", "unknown"],
+  ["an expectation", { expect: ["count orders <= 1"] }, "metadata", "unknown"],
   ["a rule that never hits", { scenario: "lost-responses" }, "metadata", "failed"],
 ] as const)("a run without records doesn't pass with %s", async (_, plan, step, verdict) => {
   const { connect, finalReport, startTest } = scene();
-  startTest({ faults: ["Metadata delay=1"], ...plan });
+  startTest({ faults: ["Metadata delay=1"], trust: ["*"], ...plan });
   connect().metadata()[step]();
   expect((await finalReport()).verdict).toBe(verdict);
 });
@@ -75,8 +74,8 @@ test("the title of a pass names the problems next to it", () => {
 
 test.each([
   ["the same sequence number", { sequence: 0 }, { verdict: "failed", sent: 2, stored: 1, lost: 1 }],
-  ["the next sequence number", { sequence: 1 }, { verdict: "passed", sent: 2, stored: 2 }],
-  ["the same number in a new epoch", { sequence: 0, epoch: 1 }, { verdict: "passed", sent: 2, stored: 2 }],
+  ["the next sequence number", { sequence: 1 }, { verdict: "untested", sent: 2, stored: 2 }],
+  ["the same number in a new epoch", { sequence: 0, epoch: 1 }, { verdict: "untested", sent: 2, stored: 2 }],
 ])("without a fault, another record with %s", async (_, sending, result) => {
   const { connect, report, finalReport } = scene();
   connect().send(["a"], { sequence: 0 }).send(["b"], sending);
@@ -116,7 +115,7 @@ describe("with acks=1", () => {
     expect(await finalReport()).toMatchObject({ verdict: "unknown", records: { lost: 0 } });
     broker.onPause = () => broker.log().behind--;
     expect(await finalReport()).toMatchObject({
-      verdict: "passed",
+      verdict: "untested",
       notChecked: expect.arrayContaining([expect.stringContaining("With acks=1")]),
     });
   });
@@ -134,7 +133,7 @@ describe("with acks=1", () => {
     connect().metadata();
     expect(resultOf(await finalReport())).toEqual({ verdict: "failed", sent: 3, lost: 3 });
     broker.topicId = "AAAAAAAAAAAAAAAAAAAAAg";
-    expect(await finalReport()).toMatchObject({ verdict: "passed", basis: "wire" });
+    expect(await finalReport()).toMatchObject({ verdict: "untested", basis: "wire" });
   });
 });
 
@@ -160,13 +159,13 @@ describe("a transaction", () => {
     broker.log().behind = 1;
     expect((await finalReport()).verdict).toBe("unknown");
     broker.onPause = () => broker.log().behind--;
-    expect(resultOf(await finalReport())).toEqual({ verdict: "passed", sent: 2, stored: 1 });
+    expect(resultOf(await finalReport())).toEqual({ verdict: "untested", sent: 2, stored: 1 });
   });
 });
 
 test.each([
   [2, { verdict: "failed", sent: 2, stored: 2, writtenTwice: 1 }],
-  [1, { verdict: "passed", sent: 2, stored: 2 }],
+  [1, { verdict: "untested", sent: 2, stored: 2 }],
 ])("the log settles a write that timed out at the broker, which kept %i records", async (kept, result) => {
   const { connect, broker, finalReport } = scene();
   const shop = connect().send(["first"]);
@@ -181,7 +180,7 @@ test.each([
 test("records with acks=0 are found by their content", async () => {
   const { connect, broker, finalReport } = scene();
   connect().send(["a", "a"], { acks: 0 }).send(["a", "b"], { acks: 0 });
-  expect(resultOf(await finalReport())).toEqual({ verdict: "passed", sent: 4, stored: 4 });
+  expect(resultOf(await finalReport())).toEqual({ verdict: "untested", sent: 4, stored: 4 });
   broker.log().truncate(2);
   expect(resultOf(await finalReport())).toEqual({ verdict: "failed", sent: 4, stored: 2, lost: 2 });
 });
@@ -198,12 +197,9 @@ test.each<[string, (broker: ReturnType<typeof scene>["broker"]) => unknown, stri
   change(broker);
   const report = await finalReport();
   expect(report).toMatchObject({
-    verdict: "passed",
+    verdict: "untested",
     basis,
-    checked: [
-      expect.stringContaining("According to their responses, the brokers have all"),
-      expect.stringMatching(/^No failure/),
-    ],
+    checked: [expect.stringContaining("According to their responses, the brokers have all")],
   });
   expect(report.notChecked[0]).toContain(text);
 });
@@ -224,14 +220,14 @@ test("the report waits for a write that its client has left behind", async () =>
   shop.write(["a"]);
   shop.close("client");
   broker.onPause = () => pass();
-  expect(resultOf(await finalReport())).toEqual({ verdict: "passed", sent: 1, stored: 1, unconfirmed: 1 });
+  expect(resultOf(await finalReport())).toEqual({ verdict: "untested", sent: 1, stored: 1, unconfirmed: 1 });
 });
 
 test("a record that is sent during the read isn't missing", async () => {
   const { connect, broker, finalReport } = scene();
   const shop = connect().send(["a"], { acks: 0, partition: 1 }).send(["b"]);
   broker.onPause = () => shop.send([`c${broker.logs[0]!.length}`]);
-  expect(resultOf(await finalReport())).toEqual({ verdict: "passed", sent: 6, stored: 6 });
+  expect(resultOf(await finalReport())).toEqual({ verdict: "untested", sent: 6, stored: 6 });
 });
 
 test("a new test forgets the harm and the rules of the last one", async () => {

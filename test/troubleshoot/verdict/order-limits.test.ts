@@ -27,7 +27,10 @@ describe("an application's new attempt", () => {
     const { connect, report } = scene([REFUSAL]);
     const shop = connect().send(["a:1"], INVOICES);
     shop.send([`a:${"2".repeat(9 << 20)}`], { ...INVOICES, compression: "gzip" }).send(["a:1"], INVOICES);
-    expect(report()).toMatchObject({ verdict: "unknown", reasons: [expect.stringContaining("Turn compression off")] });
+    expect(report()).toMatchObject({
+      verdict: "unknown",
+      reasons: [expect.stringContaining("Turn compression off"), expect.stringMatching(/^The last refused/)],
+    });
   });
 });
 

@@ -36,6 +36,7 @@ describe("an application's new attempt", () => {
   test("needs a key in each record that it overtakes, and the advice says so", () => {
     expect(play([REFUSAL], ["1", "2", "1"]).report().reasons).toEqual([
       "The application sent 1 record again after later ones. The tap needs their keys to judge that. Give each record a key, or add --allow reordering.",
+      expect.stringMatching(/^The last refused request/),
     ]);
   });
 
@@ -66,7 +67,7 @@ describe("an application's new attempt", () => {
     [["reordering"], "passed"],
   ] as const)("without a key, and with the allowances %j, is %s", (allow, verdict) => {
     const { connect, startTest, report } = scene();
-    startTest({ faults: [REFUSAL], allow: [...allow] });
+    startTest({ faults: [REFUSAL], allow: [...allow], trust: ["invoices"] });
     connect().send(["1"], INVOICES).send(["2"], INVOICES).send(["1"], INVOICES);
     expect(report().verdict).toBe(verdict);
   });

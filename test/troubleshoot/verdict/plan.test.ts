@@ -19,6 +19,8 @@ test("a scenario file can have criteria next to its rules", () => {
     "allow duplicates, given-up",
     "only-topic\ta*",
     "time-limit 2m",
+    "trust my group",
+    "trust x, y*",
   ];
   expect(planOf("Produce disconnect", ...lines)).toEqual({
     rules: ["Produce disconnect"],
@@ -28,6 +30,7 @@ test("a scenario file can have criteria next to its rules", () => {
       ],
       allowed: new Set(["writtenTwice", "givenUp"]),
       topics: ["a*"],
+      trusted: ["my group", "x, y*", "x", "y*"],
       timeLimitMs: 120_000,
     },
   });

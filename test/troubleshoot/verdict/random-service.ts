@@ -33,7 +33,7 @@ export function serve(seed: number) {
     ...(shape === "filter" ? [] : [each, `${each} by key`]),
   );
   const { connect, startTest, finalReport, broker, book, clock, pass } = scene();
-  startTest({ expect: [expectation], allow: ["duplicates", "reordering"] });
+  startTest({ expect: [expectation], allow: ["duplicates", "reordering"], trust: ["orders"] });
   connect("test").send(ORDERS.map((order) => `${keyOf(order)}${order}`));
   let service = connect("service").join();
   let faultsLeft = 2;

@@ -273,10 +273,10 @@ describe("a report", () => {
     const own = scene(rules);
     play(own);
     return own.watch
-      .judge({ rules: own.book.list(), seed: 1, nodeIds: [1] })
+      .judge({ rules: own.book.list(), removedRules: [], seed: 1, nodeIds: [1] })
       .limits.filter((limit) => limit !== WIRE_ALONE);
   };
-  const BEFORE_SENDING = "Records that a producer gave up or reordered before it sent them";
+  const TRUSTED = "Topic `orders`, which you trust";
 
   test.each<[string, string[], (scene: Scene) => unknown, string[]]>([
     ["healthy traffic", [], ({ connect }) => connect().send(["a"]), []],
@@ -284,10 +284,15 @@ describe("a report", () => {
       "a rule that another client has used up",
       ["Produce delay=1 times=1"],
       ({ connect }) => [connect("test").send(["a"]), connect().send(["b"])],
-      [BEFORE_SENDING, "What client `shop` would do after a fault"],
+      [TRUSTED, "What client `shop` would do after a fault"],
     ],
-    ["a fault", ["Produce delay=1"], ({ connect }) => connect().send(["a"]), [BEFORE_SENDING]],
-    ["a fault without records", ["TxnOffsetCommit delay=1"], ({ connect }) => connect().commitOffsets(), []],
+    ["a fault", ["Produce delay=1"], ({ connect }) => connect().send(["a"]), [TRUSTED]],
+    [
+      "a fault without records",
+      ["TxnOffsetCommit delay=1"],
+      ({ connect }) => connect().commitOffsets(),
+      ["Group `billing`, which you trust"],
+    ],
     [
       "a client that leaves with an open write",
       [],
@@ -297,7 +302,7 @@ describe("a report", () => {
         shop.close("client");
         pass();
       },
-      [BEFORE_SENDING],
+      [],
     ],
     ["a client that leaves afterwards", [], ({ connect }) => connect().send(["a"]).close("client"), []],
     [
@@ -310,13 +315,13 @@ describe("a report", () => {
       "equal records",
       ["Produce delay=1"],
       ({ connect }) => connect().send(["a", "a"]),
-      [BEFORE_SENDING, "again itself: 2 records with equal keys"],
+      ["again itself: 2 records with equal keys", TRUSTED],
     ],
     [
       `${BATCH_COUNT} batches before a fault`,
       [`Produce delay=1 skip=${BATCH_COUNT}`],
       ({ connect }) => numbered(BATCH_COUNT + 1).reduce((shop, value) => shop.send([value]), connect()),
-      [BEFORE_SENDING],
+      [TRUSTED],
     ],
     [
       "more than 4 MiB before a fault",
@@ -326,13 +331,13 @@ describe("a report", () => {
           .send(["a".repeat(2 << 20)])
           .send(["b".repeat(2 << 20)])
           .send(["c"]),
-      [BEFORE_SENDING],
+      [TRUSTED],
     ],
     [
       "harm and a doubt",
       ["Produce error=INVALID_RECORD times=1", "Produce delay=9s"],
       ({ connect }) => connect().send(["a"]).send(["b", "c"]),
-      ["No broker has said whether it stored 2 records", BEFORE_SENDING],
+      ["No broker has said whether it stored 2 records", TRUSTED],
     ],
   ])("has its limits after %s", (_, rules, play, limits) => {
     expect(limitsOf(rules, play)).toEqual(starting(...limits));
@@ -357,7 +362,7 @@ describe("a report", () => {
   ])("says why `%s` never hit in the cluster %j", (rule, nodeIds, cause) => {
     const { connect, watch, book } = scene([rule]);
     connect().send(["a"]);
-    expect(watch.report({ rules: book.list(), seed: 1, nodeIds }).reasons).toEqual([
+    expect(watch.report({ rules: book.list(), removedRules: [], seed: 1, nodeIds }).reasons).toEqual([
       `The rule \`${rule}\` never hit: ${cause}`,
     ]);
   });
@@ -377,7 +382,7 @@ describe("a report", () => {
     );
     expect(report).toMatchObject({
       verdict: "unknown",
-      reasons: starting("Some records can't be read", "1 record was given up"),
+      reasons: starting("Some records can't be read", "1 record was given up", "The last refused"),
     });
   });
 });
@@ -409,11 +414,16 @@ test("the log knows whether clients are there, and how many writes they have lef
 describe("a finding of the diagnosis", () => {
   /** Judges with a made-up finding. The tap has changed exchange 1, but not exchange 2. */
   function judgeWith(id: string, severity: string, evidence: number[]): Judgement {
-    const { connect, watch } = scene(["Produce delay=1 times=1"]);
+    const { connect, watch, book } = scene(["Produce delay=1 times=1"]);
     connect().send(["a"]).send(["b"]);
     const findings = [{ id, severity, evidence, summary: "It happened" }];
     const diagnosis = { findings, notChecked: [], flows: [] } as unknown as DiagnosisReport;
-    return judge(watch.run, diagnosis, { rules: [], seed: 1, nodeIds: [] }, { elapsedMs: 0 });
+    return judge(
+      watch.run,
+      diagnosis,
+      { rules: book.list(), removedRules: [], seed: 1, nodeIds: [] },
+      { elapsedMs: 0 },
+    );
   }
 
   test.each([

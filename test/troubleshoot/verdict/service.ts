@@ -9,14 +9,20 @@ export const FAN_OUT = "each orders -> 2 invoices by key";
 export const ORDERS = numbered(10).map((key) => `${key}:order`);
 
 /**
- * Fills the input, and plays steps such as `start 0-5 commit5`. A range writes an output for those inputs.
+ * Fills the input through the tap, trusts that topic, and plays a service.
  * @param hasIds whether each output has a new ID
  * @param results the output for each of the orders
  */
 export function play(steps: string, plan: TestPlan = {}, hasIds = false, orders = ORDERS, results = orders) {
   const own = scene();
-  own.startTest(plan);
+  own.startTest({ trust: ["orders"], ...plan });
   own.connect("test").send(orders);
+  serve(own, steps, hasIds, results);
+  return own;
+}
+
+/** Plays steps such as `start 0-5 commit5`. A range writes an output for those inputs. */
+export function serve(own: ReturnType<typeof scene>, steps: string, hasIds = false, results = ORDERS): void {
   let service = own.connect("service");
   for (const step of steps.split(" ")) {
     const [from = 0, to] = step.match(/\d+/g)?.map(Number) ?? [];
@@ -31,7 +37,6 @@ export function play(steps: string, plan: TestPlan = {}, hasIds = false, orders 
     else if (step === "outage") own.watch.addOutage(own.clock.ms * 1000);
     else service.send(outputs, { topic: step.startsWith("dlq") ? "dlq" : "invoices" });
   }
-  return own;
 }
 
 export const SAFE = "start 0-5 commit5 5-10 commit10";

@@ -41,9 +41,7 @@ describe("a record is done once its acknowledgement is confirmed", () => {
   test("a correct member meets each and lag", async () => {
     const own = shareScene({ expect: [BY_KEY, LAG] });
     serve(own.join());
-    expect(await judged(own)).toMatchObject(
-      result("passed", "acknowledged the records of topic `orders` to their end"),
-    );
+    expect(await judged(own)).toMatchObject(result("passed", "Share group `queue` has no lag in topic `orders`"));
   });
 
   test.each([
@@ -78,12 +76,12 @@ describe("a record is done once its acknowledgement is confirmed", () => {
     ["got", 5],
     ["never got", 4],
   ])("a marker is no lag if the member %s it", async (_name, maxRecords) => {
-    const own = shareScene({ expect: [LAG] }, []);
+    const own = shareScene({ expect: [LAG], trust: ["orders"] }, []);
     own.connect("test").send(numbered(4), inTransaction(0)).end(true);
     own.group.maxRecords = maxRecords;
     const member = own.join();
     member.acknowledge(mark(member.fetch().slice(0, 4)));
-    expect(await judged(own)).toMatchObject(result("passed", "to their end"));
+    expect(await judged(own)).toMatchObject(result("passed", "has no lag"));
   });
 
   test("the records that an earlier run did are no input", async () => {
@@ -102,46 +100,68 @@ describe("a record is done once its acknowledgement is confirmed", () => {
 });
 
 describe("a group that stops", () => {
-  test("fails after a fault that it doesn't get over", async () => {
-    const own = shareScene({ faults: ["ShareFetch error=INVALID_SHARE_SESSION_EPOCH before skip=1 times=1"] });
+  const lagging = (count: number) =>
+    result("unknown", `has a lag of ${count} records in topic \`orders\`. Add --expect 'lag queue = N'`);
+
+  test.each([
+    [
+      "ShareFetch error=INVALID_SHARE_SESSION_EPOCH before skip=1 times=1",
+      "ShareFetch, with INVALID_SHARE_SESSION_EPOCH",
+    ],
+    ["ShareFetch acknowledging error=INVALID_RECORD_STATE", "ShareFetch, with INVALID_RECORD_STATE"],
+  ])("after `%s` is unknown, and the refusal is named", async (fault, refusal) => {
+    const own = shareScene({ faults: [fault], trust: ["orders"] });
     const member = own.join();
     member.fetch(mark(member.fetch()));
-    const reason = "stopped with 10 offsets of topic `orders` left, after ShareFetch got INVALID_SHARE_SESSION_EPOCH";
-    expect(await judged(own)).toMatchObject(result("failed", reason));
+    expect(await judged(own)).toMatchObject(lagging(10));
+    expect((await judged(own)).text).toContain(`for group \`queue\` was ${refusal}.`);
   });
 
-  test("is only in doubt if its last acknowledgement failed", async () => {
-    const own = shareScene({ faults: ["ShareAcknowledge error=INVALID_SHARE_SESSION_EPOCH before"] }, numbered(5));
-    const member = own.join();
-    member.acknowledge(mark(member.fetch()));
-    expect(await judged(own)).toMatchObject(result("unknown", "stopped with 5 offsets"));
-  });
-
-  test("may want only a part if no fault came", async () => {
-    const own = shareScene();
-    const member = own.join();
-    member.acknowledge(mark(member.fetch()));
-    expect(await judged(own)).toMatchObject(result("passed", "it has 5 offsets of topic `orders` left"));
-  });
-
-  test.each([
-    [{ expect: [BY_KEY] }, "failed"],
-    [{}, "unknown"],
-  ])("without any acknowledgement, under %j", async (plan, verdict) => {
+  test.each<[TestPlan, string]>([
+    [{}, "untested"],
+    [{ expect: ["count dlq = 0"], trust: ["orders"] }, "unknown"],
+    [{ expect: ["lag queue = 5"], trust: ["orders"] }, "passed"],
+    [{ expect: ["count dlq = 0"], trust: ["orders", "queue"] }, "passed"],
+  ])("halfway, under %j, is %s", async (plan, verdict) => {
     const own = shareScene(plan);
     const member = own.join();
-    serve(member, (offsets) => mark(member.work(offsets), RENEW));
-    expect(await judged(own)).toMatchObject(result(verdict, "never accepted or rejected a record"));
+    member.acknowledge(mark(member.fetch()));
+    expect((await judged(own)).verdict).toBe(verdict);
   });
 
-  test.each([
-    [[], "passed"],
-    [["ShareFetch disconnect before times=1"], "unknown"],
-  ])("with offsets that the tap may not read, and the faults %j", async (faults, verdict) => {
-    const own = shareScene({ faults });
+  test("without any acknowledgement doesn't pass, although it has all outputs", async () => {
+    const own = shareScene({ expect: [BY_KEY] });
+    const member = own.join();
+    serve(member, (offsets) => mark(member.work(offsets), RENEW));
+    expect(await judged(own)).toMatchObject(lagging(10));
+  });
+
+  test.each<TestPlan>([
+    {},
+    { ...AT_LEAST_ONCE, trust: ["queue"] },
+    { ...AT_LEAST_ONCE, faults: ["ShareFetch delay=2ms"] },
+  ])("fails under %j if the broker has refused its invalid acknowledgements", async (plan) => {
+    const own = shareScene(plan, ORDERS.slice(0, 5));
+    const member = own.join();
+    const offsets = member.work(member.fetch());
+    // Its ranges end one offset too late.
+    member.acknowledge(mark([...offsets, 5]));
+    const { verdict, reasons, rows } = await own.finalReport();
+    expect([verdict, rows.at(-1)]).toMatchObject(["failed", { name: "queue", verdict: "failed" }]);
+    expect(reasons).toEqual([
+      "Share group `queue` left 5 records of topic `orders`, because the broker refused its invalid acknowledgements.",
+      "The last refused request for group `queue` was ShareAcknowledge, with INVALID_RECORD_STATE.",
+    ]);
+    member.acknowledge(mark(offsets));
+    expect((await judged(own)).verdict).not.toBe("failed");
+  });
+
+  test("with offsets that the tap may not read can only be trusted", async () => {
+    const own = shareScene({ expect: [BY_KEY] });
     own.group.describeError = errorCodes.GROUP_AUTHORIZATION_FAILED;
-    serve(own.join(), mark);
-    expect(await judged(own)).toMatchObject(result(verdict, "can't be read: the broker responds with GROUP_AUTH"));
+    serve(own.join());
+    expect(await judged(own)).toMatchObject(result("unknown", "can't be read: the broker responds with GROUP_AUTH"));
+    expect((await judged(own)).text).toContain(". Add --trust queue.");
   });
 
   test("a member that never fetches leaves all its input", async () => {
@@ -159,7 +179,7 @@ describe("a group that stops", () => {
 
   test.each([
     [{ "share.auto.offset.reset": "by_duration:PT1H" }, "failed", "has a lag of 10 records"],
-    [{ "share.auto.offset.reset": "by_duration:PT1S" }, "unknown", "has a lag of 0 records"],
+    [{ "share.auto.offset.reset": "by_duration:PT1S" }, "unknown", "has no lag"],
     [undefined, "unknown", "it has no offset in orders-0, and the tap may not read its settings"],
   ])("a partition without an offset, with the settings %j", async (settings, verdict, text) => {
     const own = shareScene({ expect: [LAG] });
@@ -239,14 +259,14 @@ describe("redeliveries", () => {
     expect(await judged(own)).toMatchObject({ verdict, expectations: [{ verdict }] });
   });
 
-  test("a fault doesn't excuse a service that writes all outputs and never acknowledges", async () => {
+  test("a service that writes all outputs and never acknowledges doesn't pass after a fault", async () => {
     const own = shareScene({ ...AT_LEAST_ONCE, faults: ["ShareFetch disconnect after skip=2 times=1"] });
     const member = own.join();
     for (let round = 0; round < 3; round++) {
       serve(member, (offsets) => mark(member.work(offsets), RENEW));
       own.group.unlock();
     }
-    expect(await judged(own)).toMatchObject(result("failed", "never accepted or rejected a record, although"));
+    expect(await judged(own)).toMatchObject(result("unknown", "has a lag of 10 records"));
   });
 
   test("records whose deliveries were all lost don't pass as skipped", async () => {

@@ -94,7 +94,7 @@ test("the next test forgets an unread request", () => {
   connect("billing").sendNewer(apiKeys.Heartbeat);
   startTest({});
   connect().send(["a"]);
-  expect(report().verdict).toBe("passed");
+  expect(report().verdict).toBe("untested");
 });
 
 test("no producer is called spared if no rule has hit", () => {

@@ -5,10 +5,10 @@ import { inTransaction, numbered, resultOf, scene } from "./scene.ts";
 
 beforeAll(() => loadCodecs());
 
-test("healthy traffic passes, also with equal records", () => {
+test("healthy traffic has no harm, also with equal records", () => {
   const { connect, report } = scene();
   connect().send(["a", "a"]).send(["a"]);
-  expect(resultOf(report())).toEqual({ verdict: "passed", sent: 3, stored: 3 });
+  expect(resultOf(report())).toEqual({ verdict: "untested", sent: 3, stored: 3 });
 });
 
 test("an error that the client handles is no problem", () => {
@@ -28,9 +28,7 @@ describe("after a failure that the client can't tell apart", () => {
     ["silence after", 2],
     ["error=REQUEST_TIMED_OUT after", 2],
   ])("a retry after `%s` writes %i records twice", (rule, count) => {
-    const { connect, report, broker, watch } = scene([`Produce ${rule} times=1`]);
-    // Silence is an outage, which only passes with a check.
-    watch.run.hasCheckResult = rule.startsWith("silence");
+    const { connect, report, broker } = scene([`Produce ${rule} times=1`]);
     connect().send(["a", "b"], { compression: "gzip" }).close("client");
     connect().send(["a", "b", "c"], { compression: "gzip" });
     expect([broker.logs[0]!.length - 3, report().records.writtenTwice]).toEqual([count, count]);
@@ -85,7 +83,10 @@ describe("after a failure that the client can't tell apart", () => {
 test("a record that is given up is known at once, and a later retry takes that back", () => {
   const { connect, report } = scene(["Produce error=NOT_ENOUGH_REPLICAS times=1"]);
   const shop = connect().send(["a"]);
-  expect(report().reasons).toEqual(["1 record was given up."]);
+  expect(report().reasons).toEqual([
+    "1 record was given up.",
+    "The last refused request for topic `orders` was Produce, with NOT_ENOUGH_REPLICAS.",
+  ]);
   shop.send(["a"]);
   expect(report().reasons).toEqual([]);
 });
@@ -97,7 +98,7 @@ test("records that were given up for different reasons get their own causes", ()
   const texts = report()
     .findings.flatMap(({ summary, details }) => [summary, ...details])
     .join(" ");
-  expect(report().reasons).toEqual(["3 records were given up."]);
+  expect(report().reasons).toEqual(["3 records were given up.", expect.stringMatching(/with MESSAGE_TOO_LARGE/)]);
   expect(texts).toMatch(/gave up 1 record for topic `orders`\.? The last try got the error TOPIC_AUTHORIZATION_FAILED/);
   expect(texts).toMatch(/gave up 2 records for topic `orders`\.? The last try got the error MESSAGE_TOO_LARGE/);
 });
@@ -178,7 +179,7 @@ describe("with acks=0", () => {
   test("a closed connection can hide a loss", () => {
     const { connect, report } = scene();
     const shop = connect().send(["a"], { acks: 0 });
-    expect(report().verdict).toBe("passed");
+    expect(report().verdict).toBe("untested");
     shop.close("broker");
     expect(report()).toMatchObject({ verdict: "unknown", reasons: [expect.stringContaining("acks=0")] });
   });
@@ -196,7 +197,7 @@ describe("transactions", () => {
   test("an abort without trouble is the application's choice", () => {
     const { connect, report } = scene();
     connect().send(["a"], inTransaction(0)).end(false).send(["b"], inTransaction(1)).end(true);
-    expect(resultOf(report())).toEqual({ verdict: "passed", sent: 2, stored: 1 });
+    expect(resultOf(report())).toEqual({ verdict: "untested", sent: 2, stored: 1 });
   });
 
   test("an empty commit doesn't confirm an earlier transaction", () => {
@@ -449,7 +450,7 @@ describe("the verdict is unknown", () => {
       shop.send(["a"], { sequence });
       return report().verdict;
     });
-    expect(verdicts).toEqual(["unknown", "passed"]);
+    expect(verdicts).toEqual(["unknown", "untested"]);
   });
 
   test("if a leader has lost its partition after the append", () => {

@@ -14,8 +14,21 @@ test.each([
   const book = new RuleBook(1, true);
   book.add(rule);
   const rules = [{ rule, hits, parsed: book.list()[0]!.parsed }];
-  const [finding] = wireFindingsOf([STORM] as never, EVIDENCE as never, { rules } as never);
+  const [finding] = wireFindingsOf([STORM] as never, EVIDENCE as never, rules as never);
   expect(finding!.severity).toBe(severity);
+});
+
+test.each([
+  ["Fetch kill", 1, 0],
+  ["Fetch kill", 0, 1],
+  ["Fetch stop", 1, 1],
+])("after the rule '%s' with %i hits, a member that didn't leave gives %i findings", (rule, hits, count) => {
+  const book = new RuleBook(1, true);
+  book.add(rule);
+  const rules = [{ rule, hits, parsed: book.list()[0]!.parsed }];
+  expect(wireFindingsOf([{ ...STORM, id: "slow-rejoin" }] as never, EVIDENCE as never, rules as never)).toHaveLength(
+    count,
+  );
 });
 
 test.each([
@@ -32,7 +45,7 @@ test.each([
   const evidence = { ...EVIDENCE, ledger: { ...EVIDENCE.ledger, failures, readers: { shared: [{ group: "jobs" }] } } };
   const findingsAfter = (hits: number) => {
     const rules = [{ rule: "ShareFetch disconnect", hits, parsed: book.list()[0]!.parsed }];
-    return wireFindingsOf([{ ...STORM, ...traits }] as never, evidence as never, { rules } as never);
+    return wireFindingsOf([{ ...STORM, ...traits }] as never, evidence as never, rules as never);
   };
   expect(findingsAfter(0)).toHaveLength(1);
   expect(findingsAfter(3)).toHaveLength(count);

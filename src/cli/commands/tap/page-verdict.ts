@@ -1,4 +1,4 @@
-import { type Trial, verdictTitle } from "../../../troubleshoot/verdict/index.ts";
+import { listFaults, type TapReport, type Trial, verdictTitle } from "../../../troubleshoot/verdict/index.ts";
 import type { JsonReply } from "./json-reply.ts";
 import type { GivenVerdict, ServedVerdicts } from "./served-verdicts.ts";
 import { warningLines } from "./verdict-text.ts";
@@ -25,7 +25,7 @@ export async function replyWithVerdict(source: Source, method: string, query: UR
     {
       number,
       laterExchanges: recent.last - lastExchange,
-      hasOtherFaults: stateOf(report.faults) !== stateOf(tap.rules),
+      hasOtherFaults: stateOf(report.faults) !== stateOf(listFaults(tap)),
       shown: query.get("known") === String(number) ? undefined : shownOf(latest),
     },
   ];
@@ -37,16 +37,16 @@ function act(verdicts: ServedVerdicts, action: string | null): Promise<unknown> 
   throw new Error(`action: expected wire, log or restart, got ${JSON.stringify(action)}`);
 }
 
-function stateOf(rules: readonly { id: number; hits: number }[]): string {
-  return rules.map(({ id, hits }) => `${id} ${hits}`).join();
+function stateOf(faults: TapReport["faults"]): string {
+  return faults.map(({ id, hits, removed }) => `${id} ${hits} ${removed}`).join();
 }
 
 function shownOf({ isFinal, judgement, report: { faults } }: GivenVerdict): object {
-  const { verdict, basis, reasons, checked, limits, expectations } = judgement;
+  const { verdict, basis, reasons, rows, checked, limits, expectations } = judgement;
   // Those with a picture come from the diagnosis, which the page shows below.
   const findings = judgement.findings.filter((finding) => !("picture" in finding));
   findings.sort((a, b) => Number(a.severity === "note") - Number(b.severity === "note"));
   const title = verdictTitle(judgement);
   const warnings = warningLines(judgement);
-  return { title, verdict, isFinal, basis, warnings, reasons, checked, limits, expectations, faults, findings };
+  return { title, verdict, isFinal, basis, warnings, reasons, rows, checked, limits, expectations, faults, findings };
 }

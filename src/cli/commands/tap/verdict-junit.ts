@@ -1,18 +1,18 @@
-import { counted, describeHits } from "../../../core/text/index.ts";
+import { describeHits } from "../../../core/text/index.ts";
 import { type TapReport, verdictTitle } from "../../../troubleshoot/verdict/index.ts";
 import { type JunitCase, junitXml } from "../../io/junit-xml.ts";
 import { oneLine } from "../../io/style.ts";
-import { warningLines } from "./verdict-text.ts";
+import { faultLine, warningLines } from "./verdict-text.ts";
 
 /** A skipped case would leave a build green, so `unknown` is an error. */
-const KINDS = { failed: "failure", unknown: "error" } as const;
+const KINDS = { failed: "failure", unknown: "error", untested: "skipped" } as const;
 
 /**
- * Returns a report as JUnit XML, with a case for the verdict and one for each expectation.
+ * Returns a report as JUnit XML, with a case for the verdict, and one for each expectation and each row.
  * @param name that of the suite, and of the class of its cases
  */
 export function verdictJunit(report: TapReport, name: string): string {
-  const { verdict, reasons, expectations } = report;
+  const { verdict, reasons, expectations, rows } = report;
   const caseOf = (title: string, result: TapReport["verdict"], message: string, details: string): JunitCase =>
     result === "passed"
       ? { classname: name, name: title, result: undefined, output: details }
@@ -20,6 +20,7 @@ export function verdictJunit(report: TapReport, name: string): string {
   return junitXml(name, [
     caseOf("verdict", verdict, [`${verdictTitle(report)}.`, ...reasons].join(" "), detailsOf(report)),
     ...expectations.map((one) => caseOf(one.expectation, one.verdict, one.detail, one.detail)),
+    ...rows.map((row) => caseOf(`${row.kind} ${row.name}`, row.verdict, row.detail, row.detail)),
   ]);
 }
 
@@ -39,7 +40,7 @@ function detailsOf(report: TapReport): string {
     .join("\n\n");
 }
 
-function hitsLine({ rule, hits, clients }: TapReport["faults"][number]): string {
-  const shares = clients.map(describeHits).join(", ");
-  return `${counted(hits, "hit")}: ${rule}${shares && ` (${shares})`}`;
+function hitsLine(fault: TapReport["faults"][number]): string {
+  const shares = fault.clients.map(describeHits).join(", ");
+  return `${faultLine(fault)}${shares && ` (${shares})`}`;
 }

@@ -3,13 +3,13 @@ import { groupsByKey } from "../../../core/collections/index.ts";
 import { amount, amountOf } from "../../../core/text/index.ts";
 import { UNOPENED } from "../log/partition-log.ts";
 import type { Evidence } from "../remarks.ts";
-import type { TapReport } from "../tap-report.ts";
+import type { VerdictRow } from "../tap-report.ts";
 import { type EachComparison, EQUAL_REPEATS, findHiddenLoss } from "./hidden-loss.ts";
 import type { RunRecords } from "./run-records.ts";
 import { countIn, without } from "./sorted-keys.ts";
 
 /** Whether an expectation is met, and the numbers that show it. They may prove that no result is missing, or that one is lost for good. */
-export type Result = readonly [verdict: TapReport["verdict"], detail: string, proof?: "complete" | "lost" | undefined];
+export type Result = readonly [verdict: VerdictRow["verdict"], detail: string, proof?: "complete" | "lost" | undefined];
 
 /** The result if keys are needed, and some are missing. */
 export const UNREADABLE_KEYS: Result = [

@@ -1,4 +1,5 @@
 import { type LogRange, PartitionLog } from "./partition-log.ts";
+import type { TopicEnds } from "./read-ends.ts";
 import type { ShareOffsets } from "./read-share-offsets.ts";
 
 /** A topic that the verdict reads. */
@@ -21,6 +22,8 @@ export class LogCopy {
   readonly topics: Map<string, TopicLog> = new Map();
   /** The committed offsets by group and by the name of a partition, or why they are unknown. */
   readonly commits: Map<string, Map<string, number> | string> = new Map();
+  /** Where the topics of those groups end. */
+  ends: TopicEnds = new Map();
   /** The offsets of each share group, or why they are unknown. */
   readonly shares: Map<string, ShareOffsets | string> = new Map();
   /** Why nothing could be read. */

@@ -4,19 +4,25 @@ import type { ShownVerdict } from "./shown-verdict.ts";
 
 type Line = (Node | string)[];
 
-/** Returns the expectations of a verdict, its hits by client, and what it has and hasn't checked. */
-export function verdictLists({ reasons, expectations, faults, checked, limits }: ShownVerdict): HTMLElement {
+/** Returns the rows and expectations of a verdict, its hits by client, and what it has and hasn't checked. */
+export function verdictLists({ reasons, rows, expectations, faults, checked, limits }: ShownVerdict): HTMLElement {
   const sentences = [...reasons, ...checked, ...limits];
   const lists: [string, Line[]][] = [
+    ["Topics and groups", rows.map(rowLine)],
     ["Expectations", expectations.map((one) => expectationLine(one, sentences))],
     ["Faults", faultLines(faults)],
     ["Checked", checked.map(withCode)],
     ["Not checked", limits.map(withCode)],
   ];
-  const rows = lists
+  const sections = lists
     .filter(([, lines]) => lines.length > 0)
     .map(([name, lines]) => make("div", {}, make("dt", {}, name), ...lines.map((line) => make("dd", {}, ...line))));
-  return make("dl", {}, ...rows);
+  return make("dl", {}, ...sections);
+}
+
+function rowLine({ kind, name, verdict, detail }: ShownVerdict["rows"][number]): Line {
+  const result = make("b", { attributes: { "data-result": verdict } }, verdict);
+  return [result, `: ${kind} `, make("code", {}, name), make("p", { className: "soft" }, " ", ...withCode(detail))];
 }
 
 /** Leaves out a detail that one of the other sentences has. */
@@ -31,16 +37,16 @@ function expectationLine(
 
 /** A scenario has rules for all kinds of clients, so those without a hit are only counted. */
 function faultLines(faults: ShownVerdict["faults"]): Line[] {
-  const lines = faults.filter(({ hits }) => hits > 0).map(faultLine);
+  const lines = faults.filter(({ hits, removed }) => hits > 0 || removed).map(faultLine);
   const rest = faults.length - lines.length;
   return rest > 0 ? [...lines, [`${amountOf(rest, "rule")} without a hit`]] : lines;
 }
 
-function faultLine({ rule, hits, clients }: ShownVerdict["faults"][number]): Line {
+function faultLine({ rule, hits, clients, removed }: ShownVerdict["faults"][number]): Line {
   const shares = withCode(` ${clients.map(describeHits).join(", ")}`);
   return [
     make("b", {}, amountOf(hits, "hit")),
-    ": ",
+    removed ? ", then removed: " : ": ",
     make("code", {}, rule),
     make("p", { className: "soft" }, ...shares),
   ];

@@ -41,9 +41,9 @@ export class VerdictPanel {
     this.#showState();
   }
 
-  /** Whether the verdict on the page is `failed`. */
+  /** Whether the page shows a failure. */
   get hasFailed(): boolean {
-    return this.#verdict?.verdict === "failed";
+    return this.#verdict?.verdict === "failed" && !isOnlyTrying(this.#verdict);
   }
 
   /** Links its findings to the traffic. `onChange` is called after each new verdict. */
@@ -117,6 +117,7 @@ export class VerdictPanel {
     setText(this.#title, verdict ? `${verdict.title}${this.#isOutdated ? " (outdated)" : ""}` : "No verdict yet");
     setText(this.#state, this.#stateText());
     this.element.classList.toggle("outdated", this.#isOutdated);
+    this.element.classList.toggle("trying", verdict !== undefined && isOnlyTrying(verdict));
     this.#title.dataset.result = verdict?.verdict ?? "";
     // A button with `disabled` would lose the focus.
     for (const control of this.#buttons) control.ariaDisabled = String(this.#hasStopped || this.#action !== undefined);
@@ -132,6 +133,11 @@ export class VerdictPanel {
     if (this.#verdict.basis === "log") return "The tap has read the log.";
     return `It rests on the wire alone. ${this.#verdict.isFinal ? "The tap hasn't read the whole log." : advice}`;
   }
+}
+
+/** Whether nothing is expected, and nothing was harmed. Someone who only tries a fault by hand needs no warning. */
+function isOnlyTrying({ expectations, rows }: ShownVerdict): boolean {
+  return expectations.length === 0 && rows.every(({ verdict }) => verdict !== "failed");
 }
 
 /** Setting the same text again would announce it, and end a selection. */
