@@ -9,9 +9,10 @@ test("an order is written once although the leader moves", {
 }, async () => {
   await using tap = await startTap({ to: process.env.KAFKA ?? "127.0.0.1:9092" });
   const topic = `orders-${crypto.randomUUID()}`;
-  const fault = tap.faults.add(
-    `Produce topic=${topic} error=NOT_LEADER_OR_FOLLOWER times=2`,
-  );
+  tap.startTest({
+    faults: [`Produce topic=${topic} error=NOT_LEADER_OR_FOLLOWER times=2`],
+    expect: [`count ${topic} = 1`],
+  });
 
   const kafka = new Kafka({ brokers: [tap.address], logLevel: logLevel.NOTHING });
   const producer = kafka.producer({ idempotent: true });
@@ -19,12 +20,12 @@ test("an order is written once although the leader moves", {
   await producer.send({ topic, messages: [{ value: "order 1" }] });
   await producer.disconnect();
 
-  expect(fault.hits).toBe(2);
-  expect(await tap.finalReport()).toMatchObject({
+  // The wait catches a record that comes late. Give a service more time.
+  expect(await tap.finalReport({ idleMs: 1000 })).toMatchObject({
     verdict: "passed",
     basis: "log",
     reasons: [],
-    records: { stored: 1 },
+    faults: [{ hits: 2 }],
   });
   for (const exchange of tap.exchanges({ topic: [topic] }))
     if (exchange.is("Produce")) expect(exchange.decode().request?.acks).toBe(-1);

@@ -8,7 +8,6 @@ import json
 import os
 import subprocess
 import threading
-import time
 import uuid
 import warnings
 from collections.abc import Iterator
@@ -36,18 +35,12 @@ class Tap:
         except HTTPError as error:
             raise RuntimeError(error.read().decode()) from None
 
-    def wait_for_pass(self, seconds: float = 30) -> dict:
-        """Returns the report after two passes in a row, because a duplicate can follow the last expected record."""
-        deadline = time.monotonic() + seconds
-        passes = 0
-        while True:
-            report = self.call("GET", "/final-report")
-            passes = passes + 1 if report["verdict"] == "passed" else 0
-            if passes == 2 or time.monotonic() >= deadline:
-                for warning in report.get("warnings", []):
-                    warnings.warn(warning)
-                return report
-            time.sleep(1)
+    def report_when_idle(self, idle: str = "5s") -> dict:
+        """Waits until the service has finished its input, and has done nothing for that time."""
+        report = self.call("GET", f"/final-report?idle={idle}")
+        for warning in report.get("warnings", []):
+            warnings.warn(warning)
+        return report
 
 
 @pytest.fixture(scope="session")
@@ -98,7 +91,7 @@ def test_service_bills_each_order_once(tap: Tap) -> None:
     service = threading.Thread(target=bill, args=(tap.address, orders, invoices, stop))
     service.start()
     try:
-        report = tap.wait_for_pass()
+        report = tap.report_when_idle()
     finally:
         stop.set()
         service.join()

@@ -7,3 +7,4 @@ export type { ConnectionObserver } from "./observer.ts";
 export { RecentExchanges } from "./recent-exchanges.ts";
 export { startTap, type Tap } from "./start-tap.ts";
 export type { TapOptions } from "./tap-options.ts";
+export { type IdleOptions, idleOptionsOf, untilIdle, untilTestIdle } from "./until-idle.ts";

@@ -97,6 +97,15 @@ test("a new test has its own verdict, and only the final report reads the log", 
   });
 });
 
+test("with `idle`, the final report waits for a late record, and other calls don't wait", async () => {
+  await call("/test", '{"expect": ["count orders = 1"], "faults": ["Produce delay=1 after times=1"]}');
+  await write(1);
+  const waited = json("/final-report?idle=2s");
+  expect(await json("/final-report")).toMatchObject({ verdict: "passed" });
+  await write(2);
+  expect(await waited).toMatchObject({ verdict: "failed", records: { sent: 2 } });
+});
+
 test("a test replaces the rules with those of its scenario, and an empty one removes them", async () => {
   const rule = expect.stringMatching(/^Produce disconnect after/);
   expect(await json("/test", '{"scenario": "lost-responses"}')).toMatchObject({ faults: [{ rule }] });
@@ -115,6 +124,7 @@ test.each([
   ["/faults", "lost-responses\n", 'Send {"scenario": "lost-responses"} to POST /test.'],
   ["/faults", '{"scenario": "lost-responses"}', "Send this body to POST /test."],
   ["/final-report?format=xml", undefined, 'format: expected json, text or junit, got "xml"'],
+  ["/final-report?idle=5", undefined, 'idle: expected a time such as 60s, got "5"'],
   ["/final-report?fromat=text", undefined, 'unknown key "fromat"'],
 ])("%s with %j gets an error, and the rules stay", async (path, body, error) => {
   const before = await json("/test", '{"faults": ["Heartbeat silence"]}');

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { requests } from "../../../src/core/messages/index.ts";
-import { IdleWatch } from "../../../src/troubleshoot/verdict/index.ts";
+import { IdleWatch } from "../../../src/troubleshoot/verdict/idle-watch.ts";
 import { MAIN } from "../../built.ts";
 import { kwire } from "../../cli/run.ts";
 import { exampleFixture } from "../../live/client/example-fixture.ts";

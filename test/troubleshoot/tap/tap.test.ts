@@ -1,9 +1,10 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { get } from "node:http";
-import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { newTopicId, requests } from "../../../src/core/messages/index.ts";
 import { startTap } from "../../../src/troubleshoot/tap/index.ts";
+import type { TestPlan } from "../../../src/troubleshoot/verdict/index.ts";
 import { MAIN } from "../../built.ts";
 import { kwire } from "../../cli/run.ts";
 import { startExample, startServer } from "../../live/client/brokers.ts";
@@ -50,6 +51,51 @@ test("a consumer that jumps over records after a fault fails the verdict", async
     verdict: "failed",
     reasons: [expect.stringContaining("skipped 2 offsets"), expect.stringContaining("Fetch, with OFFSET_OUT_OF_RANGE")],
     rows: [{ name: topic, verdict: "failed" }],
+  });
+});
+
+describe("the wait for an idle service", () => {
+  async function startWriting(plan: TestPlan = {}) {
+    const tap = await startTap({ to, expect: ["count orders = 1"], ...plan });
+    onTestFinished(() => tap.close());
+    await metadata(tap.address);
+    await write(tap.address);
+    return tap;
+  }
+
+  test("passes a producer that has finished", async () => {
+    const { verdict, checked } = await (await startWriting()).finalReport({ idleMs: 100 });
+    expect([verdict, checked.at(-1)]).toEqual(["passed", "The tap judged the service after 0.1 s without work."]);
+  });
+
+  test("ends with the tap, with the time limit, and with the test", async () => {
+    const [closed, late, replaced] = [
+      await startWriting(),
+      await startWriting({ timeLimitMs: 500 }),
+      await startWriting(),
+    ];
+    const reports = Promise.allSettled([closed, late, replaced].map((tap) => tap.finalReport({ idleMs: 600_000 })));
+    await closed.close();
+    replaced.startTest();
+    expect(await reports).toMatchObject([
+      {
+        value: {
+          verdict: "unknown",
+          reasons: expect.arrayContaining(["The tap was closed before the service was idle."]),
+        },
+      },
+      { value: { verdict: "failed", reasons: expect.arrayContaining([expect.stringContaining("time limit")]) } },
+      { reason: { message: "another test started before the service was idle" } },
+    ]);
+  });
+
+  test.each([
+    [{ idleMs: "5s" }, 'idleMs: expected milliseconds as a number, such as 60000, got "5s"'],
+    [{ idleMs: 0 }, "got 0"],
+    [{ idle: 5000 }, 'unknown key "idle"'],
+  ])("refuses %j", async (options, message) => {
+    await using tap = await startTap({ to });
+    await expect(tap.finalReport(options as never)).rejects.toThrow(message);
   });
 });
 

@@ -1,12 +1,11 @@
 import { expect, test } from "vitest";
-import { IdleWatch } from "../../../src/troubleshoot/verdict/index.ts";
+import { requests } from "../../../src/core/messages/index.ts";
 import { inTransaction, numbered, scene } from "./scene.ts";
 
 function startService(rules: string[] = []) {
-  const { connect, watch, broker, report } = scene(rules, 1, [{ add: (event) => idle.add(event) }]);
-  const idle: IdleWatch = new IdleWatch(watch);
-  connect("test").send(numbered(10));
-  return { idle, broker, report, service: connect("service") };
+  const own = scene(rules);
+  own.connect("test").send(numbered(10));
+  return { ...own, idle: own.watch.idle, service: own.connect("service") };
 }
 
 test("a service has work until it has committed its input, and again after a restart", () => {
@@ -106,5 +105,46 @@ test("a group that has committed only a part of its input isn't told that it has
 test("a group of an empty topic isn't told that it has committed all records", () => {
   const { connect, watch } = scene([], 1);
   connect("service").join(0);
-  expect(new IdleWatch(watch).hasStartedAtEnd).toBe(false);
+  expect(watch.idle.hasStartedAtEnd).toBe(false);
+});
+
+test("the unfinished work of an earlier test doesn't count", () => {
+  const { idle, service, startTest, connect, write } = startService();
+  service
+    .join()
+    .commit(5)
+    .send(["a"], { topic: "invoices", ...inTransaction(0) });
+  startTest({});
+  expect([idle.needsInput, idle.findOpenWrite()]).toEqual([true, undefined]);
+  service.heartbeat();
+  expect(idle.needsInput).toBe(false);
+  write(["a"], "dlq");
+  connect("other").ask(requests.Fetch(12), { topics: [{ topic: "dlq", partitions: [{}] }] });
+  expect([idle.needsInput, idle.findOpenInput()]).toEqual([true, undefined]);
+});
+
+test("a test needs input once a member joins, or if an expectation has one", () => {
+  const { idle, service, startTest } = startService();
+  expect(idle.needsInput).toBe(false);
+  service.heartbeat();
+  expect(idle.needsInput).toBe(true);
+  for (const [expectation, needsInput] of [
+    ["count a = 1", false],
+    ["each a -> b", true],
+  ] as const) {
+    startTest({ expect: [expectation] });
+    service.metadata();
+    expect(idle.needsInput).toBe(needsInput);
+  }
+});
+
+test.each([
+  ["billing-totals-changelog", undefined],
+  ["totals-changelog", "a consumer hadn't finished totals-changelog-0"],
+])("a consumer that stays behind in %s leaves the input: %s", (topic, input) => {
+  const { idle, service, broker, connect } = startService();
+  broker.topics.set(topic, broker.topics.get("dlq")!);
+  connect("restore").ask(requests.Fetch(12), { topics: [{ topic, partitions: [{}] }] });
+  service.join().send(["a"], { topic }).commit(10);
+  expect(idle.findOpenInput()).toBe(input);
 });

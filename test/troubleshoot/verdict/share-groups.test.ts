@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { errorCodes } from "../../../src/core/messages/index.ts";
-import { IdleWatch, type TestPlan } from "../../../src/troubleshoot/verdict/index.ts";
+import type { TestPlan } from "../../../src/troubleshoot/verdict/index.ts";
 import { fc } from "../../fast-check.ts";
 import { inTransaction, numbered } from "./scene.ts";
 import { BY_KEY, ORDERS } from "./service.ts";
@@ -354,7 +354,7 @@ test("an idle service doesn't wait for a gap that it hasn't acknowledged", async
 
 test("an idle service waits for a lock only while a record is open", async () => {
   const own = shareScene();
-  const idle = new IdleWatch(own.watch);
+  const { idle } = own.watch;
   const member = own.join();
   const look = async () => {
     await idle.askBrokers(own.broker.access);

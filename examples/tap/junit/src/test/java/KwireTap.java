@@ -1,4 +1,5 @@
 import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.gson.Gson;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Runs `kwire tap` until the JVM exits. Tests share it, so don't run them in parallel. */
 public final class KwireTap implements BeforeEachCallback, AfterEachCallback {
-  /** Gives a test its faults. The test fails unless its verdict is `passed`. */
+  /** Gives a test its faults. The test fails if its verdict is `failed` or `unknown`, and is skipped if it's `untested`. */
   @Retention(RetentionPolicy.RUNTIME)
   @Target(ElementType.METHOD)
   public @interface Plan {
@@ -31,13 +31,12 @@ public final class KwireTap implements BeforeEachCallback, AfterEachCallback {
     String[] expect() default {};
     String[] allow() default {};
     String[] onlyTopics() default {};
-    /** How long a test with expectations waits for your service, after its method has returned. */
-    int waitSeconds() default 30;
+    String[] trust() default {};
+    /** How long your service must be idle, after the test's method has returned. */
+    int waitSeconds() default 5;
   }
 
   private record Ready(String bootstrap, String control, String token) {}
-
-  private record Report(String verdict, String[] warnings) {}
 
   private static final Gson JSON = new Gson();
   private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -61,7 +60,7 @@ public final class KwireTap implements BeforeEachCallback, AfterEachCallback {
     Plan plan = context.getRequiredTestMethod().getAnnotation(Plan.class);
     Map<String, String[]> body = plan == null ? Map.of() : Map.of(
         "scenario", plan.scenario(), "faults", plan.faults(), "expect", plan.expect(), "allow", plan.allow(),
-        "onlyTopics", plan.onlyTopics());
+        "onlyTopics", plan.onlyTopics(), "trust", plan.trust());
     call("POST", "/test", JSON.toJson(body));
     // JUnit also calls afterEach if the tap has rejected the plan.
     context.getStore(ExtensionContext.Namespace.GLOBAL).put(this, plan);
@@ -71,24 +70,13 @@ public final class KwireTap implements BeforeEachCallback, AfterEachCallback {
   public void afterEach(ExtensionContext context) throws Exception {
     Plan plan = context.getStore(ExtensionContext.Namespace.GLOBAL).get(this, Plan.class);
     if (plan == null) return;
-    if (plan.expect().length > 0) waitForPass(plan.waitSeconds());
-    HttpResponse<String> report = call("GET", "/final-report?format=text", "");
+    String wait = plan.waitSeconds() > 0 ? "&idle=" + plan.waitSeconds() + "s" : "";
+    HttpResponse<String> report = call("GET", "/final-report?format=text" + wait, "");
     call("DELETE", "/faults", "");
-    if (!report.headers().firstValue("Kwire-Verdict").orElseThrow().equals("passed")) fail(report.body());
-  }
-
-  /** Waits for two passes in a row, because a duplicate can follow the last expected record. */
-  private void waitForPass(int seconds) throws Exception {
-    Instant deadline = Instant.now().plusSeconds(seconds);
-    int passes = 0;
-    while (true) {
-      Report report = JSON.fromJson(call("GET", "/final-report", "").body(), Report.class);
-      passes = report.verdict().equals("passed") ? passes + 1 : 0;
-      if (passes == 2 || !Instant.now().isBefore(deadline)) {
-        if (report.warnings() != null) System.err.println("kwire tap: " + String.join(" ", report.warnings()));
-        return;
-      }
-      Thread.sleep(1000);
+    switch (report.headers().firstValue("Kwire-Verdict").orElseThrow()) {
+      case "passed" -> System.out.print(report.body());
+      case "untested" -> abort(report.body());
+      default -> fail(report.body());
     }
   }
 
@@ -112,7 +100,7 @@ public final class KwireTap implements BeforeEachCallback, AfterEachCallback {
     HttpRequest request = HttpRequest.newBuilder(URI.create(tap.control() + path))
         .header("Authorization", "Bearer " + tap.token())
         .method(method, HttpRequest.BodyPublishers.ofString(body))
-        .timeout(Duration.ofMinutes(5)).build();
+        .timeout(Duration.ofMinutes(10)).build();
     HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
     if (response.statusCode() < 400) return response;
     throw new IllegalStateException("kwire tap: " + JSON.fromJson(response.body(), Map.class).get("error"));

@@ -53,7 +53,7 @@ class OrdersTest {
   @Test
   @Order(1)
   @Disabled("Remove this line to see a failed verdict.")
-  @KwireTap.Plan(scenario = "lost-responses")
+  @KwireTap.Plan(scenario = "lost-responses", expect = "count orders = 30")
   void plainProducerWritesEachOrderOnce() throws Exception {
     sendOrders(false);
   }
@@ -67,7 +67,7 @@ class OrdersTest {
 
   @Test
   @Order(3)
-  @KwireTap.Plan(scenario = "lost-responses", allow = "duplicates")
+  @KwireTap.Plan(scenario = "lost-responses", expect = "count orders = 30", allow = "duplicates")
   void plainProducerLosesNoOrder() throws Exception {
     sendOrders(false);
   }
