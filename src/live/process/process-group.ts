@@ -24,6 +24,8 @@ export interface ProcessGroup {
   readonly pipes: Pick<ChildProcess, "stdin" | "stdout" | "stderr">;
   /** Whether the program itself still runs. */
   isRunning(): boolean;
+  /** Whether processes that it has started still run. Always false on Windows. */
+  hasDescendants(): boolean;
   /** Returns the IDs of the processes that kwire had no permission to kill, as under `sudo`. */
   listSurvivors(): readonly number[];
   signal(signal: NodeJS.Signals): void;
@@ -58,6 +60,7 @@ export async function startGroup(
     exitCode: supervise(child, tree, marker),
     pipes: child,
     isRunning: () => child.exitCode === null && child.signalCode === null,
+    hasDescendants: () => tree.hasDescendants,
     listSurvivors: () => tree.survivors,
     signal: (signal) => tree.signal(signal),
     pause: () => void tree.freeze(),
