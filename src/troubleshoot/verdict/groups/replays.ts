@@ -1,4 +1,5 @@
 import { createdAt, RESEND_SECONDS } from "../../ledger/index.ts";
+import { firstAtLeast } from "../records/column.ts";
 import type { ReplayFinder, ReplaySighting } from "../records/repeats.ts";
 import type { SentBatches } from "../records/sent-batches.ts";
 import type { WatchedTry } from "../records/watched-try.ts";
@@ -18,22 +19,24 @@ interface Replay {
   isBeforeCommit: boolean;
 }
 
-/** Bounds the time for each pair of equal records. */
-const MAX_REPLAYS = 2000;
-
 /** The times at which groups have read their input again, after a fault or a restart. */
 export class Replays implements ReplayFinder {
-  readonly isFull: boolean;
-  readonly #all: Replay[] = [];
+  /** In the order of `againAt`. */
+  readonly #all: Replay[];
+  /** For each of them, the lowest `firstAt` from there on. */
+  readonly #earliestFrom: number[] = [];
+  readonly #rereading: ReadonlySet<GroupWork>;
   readonly #balanced: ReadonlySet<GroupWork>;
 
   constructor(groups: readonly GroupWork[]) {
     this.#balanced = new Set(groups.filter((work) => work.outputCount === inputCountOf(work)));
-    for (const work of groups)
-      for (const input of work.inputs)
-        for (const replay of (input.shared ? redeliveriesIn : replaysIn)(input, work))
-          if (this.#all.push(replay) >= MAX_REPLAYS) break;
-    this.isFull = this.#all.splice(MAX_REPLAYS - 1).length > 0;
+    this.#all = groups
+      .flatMap((work) => work.inputs.flatMap((input) => [...(input.shared ? redeliveriesIn : replaysIn)(input, work)]))
+      .sort((a, b) => a.againAt - b.againAt);
+    this.#rereading = new Set(this.#all.map(({ work }) => work));
+    for (const { firstAt } of this.#all.toReversed())
+      this.#earliestFrom.push(Math.min(firstAt, this.#earliestFrom.at(-1) ?? firstAt));
+    this.#earliestFrom.reverse();
   }
 
   get hasAny(): boolean {
@@ -41,14 +44,17 @@ export class Replays implements ReplayFinder {
   }
 
   has(group: GroupWork): boolean {
-    return this.#all.some(({ work }) => work === group);
+    return this.#rereading.has(group);
   }
 
   between(last: WatchedTry, next?: WatchedTry): ReplaySighting | undefined {
     const { sentAt, partition } = last.batch;
     const madeAt = createdAt(last);
     let sighting: ReplaySighting | undefined;
-    for (const { work, topic, firstAt, againAt, unsavedSince, isBeforeCommit } of this.#all) {
+    for (const { work, topic, firstAt, againAt, unsavedSince, isBeforeCommit } of this.#around(
+      [madeAt, sentAt],
+      next,
+    )) {
       // After a rebalance, a member can still finish the records that it has already got.
       const grace = next && Number.isFinite(unsavedSince) ? RESEND_SECONDS : 0;
       if (topic === partition.topic || sentAt < firstAt || madeAt > againAt + grace) continue;
@@ -66,9 +72,21 @@ export class Replays implements ReplayFinder {
         isUncommitted,
         isBeforeCommit: isBeforeCommit || !!sighting?.isBeforeCommit,
       };
-      if (sighting.isUncommitted) break;
+      if (isUncommitted || (isOwn && againAt < madeAt)) break;
     }
     return sighting;
+  }
+
+  /** Yields at least the replays that were going on at one of some times. Then those that had just ended, the newest first. */
+  *#around(times: readonly number[], next: WatchedTry | undefined): Generator<Replay> {
+    const all = this.#all;
+    const endTimes = { at: (index: number): number => all[index]!.againAt };
+    const starts = times.map((time) => ({ time, start: firstAtLeast(endTimes, all.length, time) }));
+    const latest = next?.batch.sentAt ?? Number.POSITIVE_INFINITY;
+    for (const { time, start } of starts)
+      for (let at = start; this.#earliestFrom[at]! <= time && all[at]!.againAt <= latest; at++) yield all[at]!;
+    for (const { time, start } of next ? starts : [])
+      for (let at = start - 1; at >= 0 && all[at]!.againAt >= time - RESEND_SECONDS; at--) yield all[at]!;
   }
 
   /** Counts the records that a group wrote after its last commit and before it read again. Aborted ones don't count. */
@@ -88,9 +106,14 @@ export class Replays implements ReplayFinder {
 
 /** A share group hasn't saved the work on a record since it got that record the last time. */
 function* redeliveriesIn({ passes, named }: GroupInput, work: GroupWork): Generator<Replay> {
+  const seen = new Set<string>();
   for (const { earlier, time } of passes) {
     if (!earlier) continue;
     const { deliveredAt, state } = earlier;
+    // A response can have many ranges with the same times.
+    const key = `${deliveredAt} ${time} ${state === "done"}`;
+    if (seen.has(key)) continue;
+    seen.add(key);
     const times = { firstAt: deliveredAt, unsavedSince: deliveredAt, againAt: time, resumedAt: time };
     yield { work, topic: named.topic, ...times, isBeforeCommit: state === "done" };
   }
@@ -99,12 +122,16 @@ function* redeliveriesIn({ passes, named }: GroupInput, work: GroupWork): Genera
 function* replaysIn({ passes, named, isMixed }: GroupInput, work: GroupWork): Generator<Replay> {
   // With one client ID in several groups, a pass is only this group's once the group has asked for its offset.
   const own = isMixed ? passes.filter(({ commits }) => commits.has(work.group)) : passes;
-  let reached = 0;
+  // The passes that went further than all before them.
+  const furthest: Pass[] = [];
+  const ends = { at: (index: number): number => furthest[index]!.end };
   for (const pass of own) {
-    const first = pass.start < reached ? own.find(({ start, end }) => start < pass.end && end > pass.start)! : pass;
+    const overlaps = ({ start, end }: Pass): boolean => start < pass.end && end > pass.start;
+    const candidate = furthest[firstAtLeast(ends, furthest.length, pass.start + 1)] ?? pass;
+    const first = overlaps(candidate) ? candidate : (own.find(overlaps) ?? pass);
     const { offset = own[0]!.start, savedAt = 0, askedAt = 0 } = pass.commits.get(work.group) ?? {};
     const isFromCommit = pass.run.start <= offset;
-    reached = Math.max(reached, pass.end);
+    if (pass.end > (furthest.at(-1)?.end ?? 0)) furthest.push(pass);
     if (first === pass || pass.isSeek || (isMixed && pass.run.start !== offset)) continue;
     const unsavedSince = isFromCommit ? Math.max(savedAt, first.time) : Number.POSITIVE_INFINITY;
     yield {
