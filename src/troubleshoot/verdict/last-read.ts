@@ -64,9 +64,28 @@ export async function lastRead(
     const inputs = new Set(groups.flatMap((group) => topicsOfGroup(group, run)));
     if (inputs.size > 0) copy.ends = await readEnds([...inputs], brokers).catch(() => copy.ends);
     for (const question of questions) copy.shares.set(question.group, await readShareOffsets(question, brokers));
+    await wantDeadLetters(copy, run, brokers);
     wantExpectedRanges(copy, run);
   });
   const startEnds = await run.startEnds;
   if (startEnds) comparison.bypasses = await findBypasses(run, startEnds, copy, brokers).catch(() => []);
   return comparison;
+}
+
+/** Adds what came into the share groups' dead-letter topics during the test. Without a group's settings, that can be any output. */
+async function wantDeadLetters(copy: LogCopy, run: TestRun, brokers: ClusterClient): Promise<void> {
+  for (const offsets of copy.shares.values()) {
+    if (typeof offsets === "string" || offsets.deadLetterTopic === "") continue;
+    const startEnds = await run.startEnds;
+    for (const topic of offsets.deadLetterTopic ? [offsets.deadLetterTopic] : (startEnds?.keys() ?? [])) {
+      const since = BigInt(Math.floor(1000 * run.start));
+      const byTime = await readEnds([topic], brokers, since).catch(() => undefined);
+      // The broker's clock may differ, so the offsets from the start are better.
+      const starts = startEnds?.get(topic);
+      for (const [index, offset] of byTime?.get(topic) ?? []) {
+        const start = starts ? (starts.get(index) ?? 0) : offset;
+        if (Number.isFinite(start)) copy.want(topic, index, start).needsOrigins = true;
+      }
+    }
+  }
 }

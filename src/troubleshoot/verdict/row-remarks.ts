@@ -80,8 +80,8 @@ function findSoleInput(evidence: Evidence): SoleInput {
 }
 
 function doubtOutput(topic: string, evidence: Evidence): Remark {
-  const { tally, criteria, groups, syntax } = evidence;
-  const stored = tally.storedIn(topic);
+  const { tally, criteria, groups, deadLetters, syntax } = evidence;
+  const stored = tally.storedIn(topic) + deadLetters.filter(({ log }) => log.topic === topic).length;
   const source = groups.find((work) => work.outputs.includes(topic) && inputCountOf(work) === stored);
   const risk = isDemanded(topic, criteria.expectations) ? "too many" : "too few";
   return doubt(

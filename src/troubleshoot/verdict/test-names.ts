@@ -1,18 +1,19 @@
 // The topics and groups that take part in a test. A tap can run many tests, and earlier clients may still be connected.
 import type { PartitionReader, PartitionReading } from "../ledger/index.ts";
 import { isInternal } from "./groups/group-work.ts";
+import type { DeadLetter } from "./groups/share-progress.ts";
 import type { TestRun } from "./remarks.ts";
 
 /** What the clients of a test have used. Each needs an assertion. */
 export interface TestNames {
-  /** The topics that they wrote, or only looked up. */
+  /** The topics that they wrote or only looked up, and those with Kafka's dead letters. */
   outputs: string[];
   inputs: string[];
   groups: string[];
 }
 
 /** Lists them, without the topics outside `--only-topic`, and the internal ones of Kafka Streams. */
-export function listTestNames(run: TestRun): TestNames {
+export function listTestNames(run: TestRun, deadLetters: readonly DeadLetter[] = []): TestNames {
   const { history, roles, ledger, consumers, isJudged } = run;
   const members = listMembers(run);
   const subscribed = [...consumers.shares.groups.values()].flatMap((activity) => [...activity.subscribed]);
@@ -23,7 +24,7 @@ export function listTestNames(run: TestRun): TestNames {
   const select = (topics: string[]): string[] =>
     [...new Set(topics)].filter((topic) => isJudged(topic) && !members.some((group) => isInternal(topic, group)));
   return {
-    outputs: select([...written, ...lookedUp]),
+    outputs: select([...written, ...lookedUp, ...deadLetters.map(({ log }) => log.topic)]),
     inputs: select([...listTestReadings(run).map(({ named }) => named.topic), ...subscribed]),
     groups: members.filter((group) => {
       const topics = [...topicsOfGroup(group, run), ...(consumers.shares.groups.get(group)?.subscribed ?? [])];

@@ -24,7 +24,7 @@ async function checkExpectation(text: string, steps: string, plan: TestPlan = {}
 test.each([
   [EACH, SAFE, ONE_MISSING, "1 output is missing."],
   [EACH, SAFE, ONE_EXTRA, "There is 1 output too many."],
-  [BY_KEY, SAFE, ONE_MISSING, "1 input has no output with the same key. The input at offset 9 of orders-0 has such a key."],
+  [BY_KEY, SAFE, ONE_MISSING, "1 input has no output with the same key. Its key is `n9`, at offset 9 of orders-0."],
   [BY_KEY, SAFE, ONE_EXTRA, "There is 1 output too many. The key at offset 9 of invoices-0 has more outputs than inputs."],
   [FAN_OUT, "start 0-10 0-10", "start 0-10 0-9", "1 input has fewer than 2 outputs with the same key."],
   [FAN_OUT, "start 0-10 0-10", "start 0-10 0-10 0-1", "There is 1 output too many. The key at offset 0 of invoices-0 has more outputs than expected."],

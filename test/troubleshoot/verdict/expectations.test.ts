@@ -21,7 +21,7 @@ describe("an expectation", () => {
       BY_KEY,
       SKIPPING,
       "failed",
-      "2 inputs have no output with the same key. The input at offset 3 of orders-0 has such a key.",
+      "2 inputs have no output with the same key. The first key is `n3`, at offset 3 of orders-0.",
     ],
     [
       EACH,

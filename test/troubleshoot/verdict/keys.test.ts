@@ -89,3 +89,16 @@ test.each([
   const { expectations } = await play(SAFE, { expect: [text] }, false, orders, results).finalReport();
   expect(expectations).toMatchObject([{ verdict, detail }]);
 });
+
+test.each([
+  ["größe", "`größe`"],
+  ["a\u001b[2J`\u202e", "`a\\x1b[2J\\x60\\u202e`"],
+  ["k".repeat(48), `\`${"k".repeat(48)}\``],
+  ["k".repeat(49), `\`${"k".repeat(48)}…\``],
+])("a missing output is named by its key %j", async (key, shown) => {
+  const { reasons } = await play("start 0-1 commit2", { expect: [BY_KEY] }, false, [
+    "first:1",
+    `${key}:2`,
+  ]).finalReport();
+  expect(reasons[0]).toContain(`Its key is ${shown}, at offset 1 of orders-0.`);
+});

@@ -1,5 +1,6 @@
 // Share group `queue` on `orders-0`, for the small broker. test/e2e/troubleshoot/tap/share-verdict.test.ts tries the same on Kafka.
 import { errorCodes, requests, responses } from "../../../src/core/messages/index.ts";
+import { encodeBatch } from "../../../src/public/records.ts";
 import type { Broker } from "./broker.ts";
 
 export const [ACCEPT, RELEASE, REJECT, RENEW] = [1, 2, 3, 4];
@@ -23,6 +24,8 @@ export class ShareGroup {
   isStored = false;
   settings: Record<string, string> | undefined = { "share.auto.offset.reset": "earliest" };
   describeError = 0;
+  /** Whether it writes rejected and exhausted records to topic `dlq`, without their keys and values. */
+  hasDeadLetters = false;
   readonly #records: SharedRecord[] = [];
   readonly #broker: Broker;
 
@@ -43,14 +46,18 @@ export class ShareGroup {
 
   /** Ends all locks, as a timeout or a closed connection does. */
   unlock(): void {
-    for (const offset of this.offsetsIn("acquired")) this.#release(this.at(offset));
+    for (const offset of this.offsetsIn("acquired")) this.#release(offset);
   }
 
   respond(frame: Buffer, header: Header): Uint8Array | undefined {
     const { topicId } = this.#broker;
     switch (frame.readInt16BE(4)) {
       case 32: {
-        const settings = this.settings && { ...this.settings, "share.delivery.count.limit": `${this.limit}` };
+        const settings = this.settings && {
+          ...this.settings,
+          "share.delivery.count.limit": `${this.limit}`,
+          "errors.deadletterqueue.topic.name": this.hasDeadLetters ? "dlq" : "",
+        };
         const configs = Object.entries(settings ?? {}).map(([name, value]) => ({ name, value }));
         const errorCode = settings ? 0 : errorCodes.GROUP_AUTHORIZATION_FAILED;
         return responses.DescribeConfigs(4).encodeFrame(header, { results: [{ errorCode, configs }] });
@@ -101,21 +108,31 @@ export class ShareGroup {
   #acknowledge(member: string, batches: Batches = []): number {
     const marks = batches.flatMap(({ firstOffset, lastOffset, acknowledgeTypes: types }) =>
       Array.from({ length: Number(lastOffset - firstOffset) + 1 }, (_, i) => ({
+        offset: Number(firstOffset) + i,
         record: this.at(Number(firstOffset) + i),
         type: types[i] ?? types[0],
       })),
     );
     if (marks.some(({ record }) => record.state !== "acquired" || record.member !== member))
       return errorCodes.INVALID_RECORD_STATE;
-    for (const { record, type } of marks) {
-      if (type === RELEASE) this.#release(record);
+    for (const { offset, record, type } of marks) {
+      if (type === RELEASE) this.#release(offset);
       else if (type !== RENEW) record.state = "done";
+      if (type === REJECT && this.hasDeadLetters) this.writeDeadLetter(offset);
       this.isStored ||= type !== RENEW;
     }
     return 0;
   }
 
-  #release(record: SharedRecord): void {
+  writeDeadLetter(offset: number, group = "queue"): void {
+    const origin = { topic: "orders", partition: 0, offset, group };
+    const headers = Object.entries(origin).map(([name, value]) => ({ key: `__dlq.errors.${name}`, value: `${value}` }));
+    this.#broker.log("dlq").append(encodeBatch({ records: [{ timestamp: BigInt(Date.now()), value: "", headers }] }));
+  }
+
+  #release(offset: number): void {
+    const record = this.at(offset);
+    if (record.deliveries >= this.limit && this.hasDeadLetters) this.writeDeadLetter(offset);
     record.state = record.deliveries >= this.limit ? "archived" : "available";
     this.isStored = true;
   }

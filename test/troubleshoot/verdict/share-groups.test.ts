@@ -95,7 +95,7 @@ describe("a record is done once its acknowledgement is confirmed", () => {
     const own = shareScene({ expect: [BY_KEY] });
     own.group.at(0).state = "acquired";
     serve(own.join());
-    expect(await judged(own)).toMatchObject(result("failed", "The input at offset 0 of orders-0"));
+    expect(await judged(own)).toMatchObject(result("failed", "Its key is `n0`, at offset 0 of orders-0"));
   });
 });
 
@@ -208,7 +208,77 @@ describe("a group that stops", () => {
   });
 });
 
+describe("Kafka's own dead letters", () => {
+  const WITH_LETTERS = "each orders -> invoices,dlq by key";
+
+  async function play(plan: TestPlan, type: number, prepare = (_own: Scene): unknown => {}) {
+    const own = shareScene(plan);
+    own.group.hasDeadLetters = true;
+    prepare(own);
+    await own.watch.noteOutputEnds(own.broker.access);
+    const member = own.join();
+    serve(member, poisoned(member, type));
+    return own;
+  }
+
+  test.each([
+    ["rejected", REJECT, {}],
+    ["exhausted", RELEASE, {}],
+    ["rejected, and the tap may not read the group's settings", REJECT, { settings: undefined }],
+  ])("are outputs, and no bypass, if a record is %s", async (_name, type, traits) => {
+    // An earlier run has left one for the same offset.
+    const own = await play({ expect: [WITH_LETTERS, LAG] }, type, ({ group }) =>
+      Object.assign(group, traits).writeDeadLetter(3),
+    );
+    const { verdict, expectations } = await judged(own);
+    expect([verdict, expectations[0]]).toEqual([
+      "passed",
+      { expectation: WITH_LETTERS, verdict: "passed", detail: "The log has 10 inputs and 10 outputs." },
+    ]);
+  });
+
+  test("count once, and only for their group", async () => {
+    const own = await play({ expect: ["each orders -> invoices,d* by key", "count dlq = 1"] }, REJECT);
+    own.group.writeDeadLetter(7);
+    own.group.writeDeadLetter(8, "other");
+    expect((await judged(own)).verdict).toBe("passed");
+    own.group.writeDeadLetter(8);
+    expect(await judged(own)).toMatchObject(result("failed", "1 output too many"));
+  });
+
+  test.each<[TestPlan, string, string]>([
+    [{}, "untested", "No harm seen"],
+    [{ expect: ["count invoices = 9"] }, "unknown", "Topic `dlq` got 1 record"],
+    [{ expect: [BY_KEY] }, "failed", "Its key is `n7`"],
+    [{ expect: ["count invoices = 9", "count dlq = 0"] }, "failed", "The log has 1 record"],
+  ])("under %j, an exhausted record gives %s", async (plan, verdict, text) => {
+    expect(await judged(await play(plan, RELEASE))).toMatchObject(result(verdict, text));
+  });
+
+  test("that the broker didn't write leave their record unprocessed", async () => {
+    const own = await play({ expect: [WITH_LETTERS] }, RELEASE);
+    own.broker.log("dlq").truncate(0);
+    expect(await judged(own)).toMatchObject(result("failed", "left 1 record of topic `orders` unprocessed"));
+  });
+});
+
 describe("redeliveries", () => {
+  test("of thousands of records are all followed", async () => {
+    const own = shareScene(
+      AT_LEAST_ONCE,
+      numbered(5000).map((key) => `${key}:order`),
+    );
+    own.group.maxRecords = 100;
+    const member = own.join();
+    const isLater = (offset: number): boolean => offset % 2 === 1 && own.group.at(offset).deliveries === 1;
+    serve(member, (offsets) => {
+      member.work(offsets);
+      return offsets.map((offset) => [offset, isLater(offset) ? RELEASE : ACCEPT]);
+    });
+    expect(await judged(own)).toMatchObject(result("passed", "2,500 records were written twice, which you allow"));
+    expect((await judged(own)).text).not.toContain("too many");
+  });
+
   test("a released record may come again", async () => {
     const own = shareScene({ expect: [BY_KEY, LAG] });
     const member = own.join();

@@ -60,10 +60,13 @@ export function eachByKey(comparison: EachComparison): Result {
       `${totals} Equal outputs may be duplicates, or belong to different inputs. Make each output unique.`,
     ];
   if (missing.length > 0) {
-    const place = inputs.placeOf((key) => countIn(missing, key) > 0);
+    const { key, place } = inputs.find((hash) => countIn(missing, hash) > 0)!;
     const few = outputsPerInput === 1 ? "no output" : `fewer than ${outputsPerInput} outputs`;
     const lack = `${amountOf(missing.length, "input")} ${missing.length === 1 ? "has" : "have"} ${few} with the same key.`;
-    return ["failed", `${lack} The input at ${place} has such a key. ${totals}`];
+    return [
+      "failed",
+      `${lack} ${missing.length === 1 ? "Its key is" : "The first key is"} ${key}, at ${place}. ${totals}`,
+    ];
   }
   const surplus = without(allowsDuplicates ? distinctOutputs : outputKeys, inputKeys, 1, outputsPerInput);
   const wrong = allowsDuplicates ? surplus.filter((key) => countIn(inputKeys, key) === 0) : surplus;

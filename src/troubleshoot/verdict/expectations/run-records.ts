@@ -1,5 +1,5 @@
 import { sumOf } from "../../../core/collections/index.ts";
-import { amount } from "../../../core/text/index.ts";
+import { amount, quoted } from "../../../core/text/index.ts";
 import type { PartitionLog } from "../log/partition-log.ts";
 import type { Tally } from "../records/tally.ts";
 
@@ -63,9 +63,16 @@ export class RunRecords {
 
   /** Names the first record whose key fits: `offset 45 of orders-0`. */
   placeOf(fits: (key: number) => boolean): string | undefined {
+    return this.find(fits)?.place;
+  }
+
+  /** The same with its key, in quotes. */
+  find(fits: (key: number) => boolean): { place: string; key: string } | undefined {
     for (const part of this.#parts) {
-      const { keys, offsets, name } = part.log;
-      for (const row of rowsOf(part)) if (fits(keys.at(row))) return `offset ${amount(offsets.at(row))} of ${name}`;
+      const { keys, keyTexts, offsets, name } = part.log;
+      for (const row of rowsOf(part))
+        if (fits(keys.at(row)))
+          return { place: `offset ${amount(offsets.at(row))} of ${name}`, key: quoted(keyTexts.at(row)) };
     }
     return undefined;
   }

@@ -1,6 +1,7 @@
 // Joins what the tap saw of a share group with what its brokers have stored.
 import { sumOf } from "../../../core/collections/index.ts";
 import type { Ledger, PartitionReading, SharedRecords, ShareRange } from "../../ledger/index.ts";
+import type { Origin } from "../log/dead-letters.ts";
 import type { LogCopy } from "../log/log-copy.ts";
 import type { PartitionLog } from "../log/partition-log.ts";
 import type { ShareOffsets, SharePosition, ShareQuestion } from "../log/read-share-offsets.ts";
@@ -25,6 +26,15 @@ export interface DeliveredRange extends ShareRange {
   /** The name of the partition. */
   name: string;
   fate: ShareFate;
+  /** Whether Kafka has written them to the group's dead-letter topic. Then they are neither lost nor a lag. */
+  hasDeadLetter: boolean;
+}
+
+/** A record of a dead-letter topic. */
+export interface DeadLetter {
+  log: PartitionLog;
+  row: number;
+  origin: Origin;
 }
 
 /** What the tap has seen of the groups in a test. */
@@ -51,14 +61,11 @@ export function listShareQuestions(run: Watched): ShareQuestion[] {
 }
 
 /** Returns the progress of each share group of a test. */
-export function shareProgressOf(
-  run: Watched,
-  copy: Pick<LogCopy, "shares" | "problem"> | undefined,
-): Map<string, ShareProgress> {
+export function shareProgressOf(run: Watched, copy: LogCopy | undefined): Map<string, ShareProgress> {
   return new Map(
     Array.from(run.consumers.shares.groups.keys(), (group) => [
       group,
-      new ShareProgress(group, run, copy?.shares.get(group) ?? copy?.problem),
+      new ShareProgress(group, run, copy?.shares.get(group) ?? copy?.problem, copy?.partitions),
     ]),
   );
 }
@@ -72,6 +79,14 @@ function readingsOf(group: string, { ledger, consumers }: Watched): PartitionRea
   });
 }
 
+function splitByOffset(range: ShareRange): ShareRange[] {
+  return Array.from({ length: range.end - range.start }, (_, i) => ({
+    ...range,
+    start: range.start + i,
+    end: range.start + i + 1,
+  }));
+}
+
 /** How far a share group has got. */
 export class ShareProgress {
   readonly group: string;
@@ -83,11 +98,18 @@ export class ShareProgress {
   readonly deliveryLimit: number;
   /** The records that brokers sent in this test, apart from those whose acknowledgement is confirmed. */
   readonly unconfirmed: readonly DeliveredRange[];
+  /** Those for the inputs of this test, by the input's partition and offset. */
+  readonly deadLetters: Map<string, DeadLetter> = new Map();
   readonly #records: ReadonlyMap<string, SharedRecords>;
   readonly #isLimitKnown: boolean;
   readonly #run: Watched;
 
-  constructor(group: string, run: Watched, answer: ShareOffsets | string = "only the final report reads them") {
+  constructor(
+    group: string,
+    run: Watched,
+    answer: ShareOffsets | string = "only the final report reads them",
+    logs: readonly PartitionLog[] = [],
+  ) {
     const offsets = typeof answer === "string" ? undefined : answer;
     const readings = readingsOf(group, run);
     this.group = group;
@@ -103,10 +125,23 @@ export class ShareProgress {
         return [name, { ...position, start: Math.min(first ?? position.start, position.start) }];
       }),
     );
+    for (const log of logs)
+      for (const [row, origin] of log.origins) {
+        const name = `${origin.topic}-${origin.index}`;
+        if (origin.group === group && this.positions.has(name) && this.fateOf(name, origin.offset) !== "skipped")
+          this.deadLetters.getOrInsert(`${name} ${origin.offset}`, { log, row, origin });
+      }
     this.unconfirmed = readings.flatMap(({ named: { topic, name }, shared }) =>
       shared!.ranges
         .filter(({ state, isGap, deliveredAt }) => state !== "done" && !isGap && deliveredAt >= this.activity.since)
-        .map((range) => ({ ...range, topic, name, fate: this.#fateOfRange(name, range) })),
+        .flatMap((range) => (this.deadLetters.size > 0 ? splitByOffset(range) : range))
+        .map((range) => ({
+          ...range,
+          topic,
+          name,
+          fate: this.#fateOfRange(name, range),
+          hasDeadLetter: this.deadLetters.has(`${name} ${range.start}`),
+        })),
     );
   }
 
@@ -116,6 +151,7 @@ export class ShareProgress {
   }
 
   fateOf(name: string, offset: number): ShareFate {
+    if (this.deadLetters.size > 0 && this.deadLetters.has(`${name} ${offset}`)) return "done";
     const records = this.#records.get(name);
     const range = records?.at(offset);
     const pass = records && this.#run.consumers.firstPasses.get(records);
@@ -128,9 +164,14 @@ export class ShareProgress {
     return range?.state === "done" || offset < (this.positions.get(name)?.start ?? 0) ? "skipped" : "open";
   }
 
-  /** Counts the records that brokers sent, and that have one of some fates. */
+  /** Lists some of the records that brokers sent, without those that have a dead letter. */
+  listLeft(isWanted: (range: DeliveredRange) => boolean): DeliveredRange[] {
+    return this.unconfirmed.filter((range) => !range.hasDeadLetter && isWanted(range));
+  }
+
+  /** Counts them. */
   count(isWanted: (range: DeliveredRange) => boolean): number {
-    return sumOf(this.unconfirmed.filter(isWanted), ({ start, end }) => end - start);
+    return sumOf(this.listLeft(isWanted), ({ start, end }) => end - start);
   }
 
   /**

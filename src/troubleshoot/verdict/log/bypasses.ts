@@ -46,7 +46,7 @@ export async function findBypasses(
   return Array.from(markTappedRows(run, readLogs)).flatMap(([log, isTapped]) => {
     const offsets: number[] = [];
     for (const row of log.storedFrom(startOf(log.topic, log.index)))
-      if (!isTapped[row]) offsets.push(log.offsets.at(row));
+      if (!isTapped[row] && !log.origins.has(row)) offsets.push(log.offsets.at(row));
     return offsets.length > 0 ? { log, offsets } : [];
   });
 }

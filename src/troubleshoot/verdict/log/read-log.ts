@@ -20,7 +20,7 @@ const BUSY_ROUNDS = 20;
 
 /**
  * Reads the ranges of a copy. It waits for new leaders, for followers and for the markers of transactions.
- * @param widen runs once the partitions of each topic are known, and can add ranges
+ * @param widen runs once the partitions of each topic are known, and can add ranges and topics
  */
 export async function readLog(
   copy: LogCopy,
@@ -36,7 +36,9 @@ export async function readLog(
     copy.problem = problemIn(error, copy);
     return;
   }
+  const topicCount = copy.topics.size;
   await widen();
+  if (copy.topics.size > topicCount) leaders = await findLeaders(copy, brokers).catch(() => leaders);
   const quietRounds = new Map<PartitionLog, number>();
   let open = copy.partitions.filter(({ topic }) => !copy.topicOf(topic).problem);
   for (let round = 1; ; round++) {

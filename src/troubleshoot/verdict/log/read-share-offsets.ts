@@ -31,10 +31,14 @@ export interface ShareOffsets {
   positions: Map<string, SharePosition>;
   /** Undefined if the tap may not read the group's settings, or if the broker has no such setting for a group. */
   deliveryLimit: number | undefined;
+  /** The topic for Kafka's own dead letters. Empty without one, and undefined if the tap may not read the settings. */
+  deadLetterTopic: string | undefined;
 }
 
 const GROUP_RESOURCE = 32;
 const EARLIEST = -2n;
+/** A rejected record is a lag until the broker has written its dead letter. */
+const DEAD_LETTER_ROUNDS = 8;
 
 /**
  * Returns a share group's offsets, or why they are unknown.
@@ -42,7 +46,7 @@ const EARLIEST = -2n;
  */
 export function readShareOffsets(question: ShareQuestion, brokers: ClusterClient): Promise<ShareOffsets | string> {
   const { group, topics, firstFetchAt, delivered, acknowledged } = question;
-  return askCoordinator<ShareOffsets | string>(brokers, async (broker) => {
+  return askCoordinator<ShareOffsets | string>(brokers, async (broker, round) => {
     // The ends come first, so that a lag of 0 covers all offsets before them.
     const ends = await readEnds(topics, brokers);
     const request = { groups: [{ groupId: group, topics: null }] };
@@ -58,6 +62,9 @@ export function readShareOffsets(question: ShareQuestion, brokers: ClusterClient
     const stored = new Map<string, (typeof entries)[number][1]>(entries.filter(([, { lag = -1n }]) => lag >= 0n));
 
     const settings = await readSettings(group, broker);
+    const deadLetterTopic = settings.size > 0 ? (settings.get("errors.deadletterqueue.topic.name") ?? "") : undefined;
+    if (deadLetterTopic && round < DEAD_LETTER_ROUNDS && stored.values().some(({ lag }) => lag !== 0n))
+      return undefined;
     // Kafka stores where a group began with its first acknowledgement. Until then, only the settings tell.
     const reset = settings.get("share.auto.offset.reset");
     const beginnings = await readEnds(topics, brokers, timestampOf(reset ?? "earliest", firstFetchAt));
@@ -76,7 +83,7 @@ export function readShareOffsets(question: ShareQuestion, brokers: ClusterClient
         positions.set(name, { topic, index, end, start: lag === 0 ? end : start, lag });
       }
     const deliveryLimit = Number(settings.get("share.delivery.count.limit")) || undefined;
-    return { errorCode, value: { positions, deliveryLimit } };
+    return { errorCode, value: { positions, deliveryLimit, deadLetterTopic } };
   });
 }
 

@@ -30,6 +30,7 @@ function listProbes({ type, validValues }: Setting): { valid: unknown[]; invalid
     return { valid: [low, high, ...(extra ? [extra] : [])], invalid: [low - 1n, high + 1n] };
   }
   if (validValues.startsWith("Any number")) return { valid: [-(2n ** 63n), HIGHEST_VALUES[type]], invalid: ["1.5"] };
+  if (validValues.startsWith("A topic")) return { valid: ["dlq.orders"], invalid: ["__orders"] };
   const literals = Array.from(validValues.matchAll(/`(.*?)`/g), ([, literal]) => literal);
   if (validValues.endsWith("tiered storage")) return { valid: literals.slice(0, 1), invalid: literals.slice(1) };
   const combinations = validValues.endsWith("both or neither") ? [literals.join(), ""] : [];
