@@ -120,9 +120,9 @@ describe("an expectation", () => {
     expect((await finalReport()).expectations[0]!.detail).toBe("The run used no group `*`.");
   });
 
-  test("is met by equal outputs of different inputs, on both sides of a restart", async () => {
+  test("can't tell equal outputs on both sides of a restart from a repeat", async () => {
     const { finalReport } = play("start 0-5 commit5 start 5-9 0-1 commit10", { expect: [EACH] });
-    expect(resultOf(await finalReport())).toEqual({ verdict: "passed", sent: 20, stored: 20 });
+    expect(resultOf(await finalReport())).toEqual({ verdict: "unknown", sent: 20, stored: 20 });
   });
 
   test.each([

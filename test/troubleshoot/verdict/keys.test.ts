@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { TestPlan } from "../../../src/troubleshoot/verdict/index.ts";
-import { numbered } from "./scene.ts";
+import { numbered, scene } from "./scene.ts";
 import { BY_KEY, ORDERS, play, REPEATING, SAFE, SKIPPING } from "./service.ts";
 
 describe("with shared keys", () => {
@@ -22,7 +22,12 @@ describe("with shared keys", () => {
     [{ expect: ["keys invoices <= 1"] }, SAFE, "failed", "2 different keys"],
     [{ expect: ["keys invoices <= 2"] }, SAFE, "unknown", "nothing says whether that is too few"],
     [{ expect: [BY_KEY], faults }, SAFE, "failed", "5 inputs have no output"],
-    [{ expect: [BY_KEY], faults }, "start 0-3 commit3 3-4 start 3-10 commit10", "passed", "each input has its output"],
+    [
+      { expect: [BY_KEY], faults },
+      "start 0-3 commit3 3-4 start 3-10 commit10",
+      "unknown",
+      "Give each input its own key",
+    ],
     [{ expect: [BY_KEY], faults }, "start 0-3 3-4 start 0-10 commit10", "unknown", "Give each input its own key"],
     [{ expect: [BY_KEY] }, "start 0-5 commit3 start 3-8 commit10", "unknown", "can hide a missing one"],
     [{ expect: [BY_KEY] }, "start 0-3 start 0-5 commit5 5-10 outage", "unknown", "can hide a missing one"],
@@ -101,4 +106,54 @@ test.each([
     `${key}:2`,
   ]).finalReport();
   expect(reasons[0]).toContain(`Its key is ${shown}, at offset 1 of orders-0.`);
+});
+
+test.each(["count invoices = 10", "each orders -> invoices"])(
+  "`%s` doesn't pass a loss that a repeat cancels, if the commit stayed behind the work",
+  async (expectation) => {
+    const { verdict, reasons } = await play(
+      "start 0-3 4-6 commit5 start 5-10 commit10",
+      { expect: [expectation] },
+      true,
+    ).finalReport();
+    expect([verdict, reasons]).toEqual(["unknown", [expect.stringMatching(/can hide/)]]);
+  },
+);
+
+test("`keys` settles a count that repeated work has put in doubt", async () => {
+  const verdictWith = async (...expected: string[]) =>
+    (await play("start 0-5 start 5-10 commit10", { expect: ["count invoices = 10", ...expected] }, true).finalReport())
+      .verdict;
+  expect([
+    await verdictWith(),
+    await verdictWith("keys invoices >= 9"),
+    await verdictWith("keys invoices = 10"),
+  ]).toEqual(["unknown", "unknown", "passed"]);
+});
+
+test.each([
+  [false, "unknown"],
+  [true, "passed"],
+])("a producer's key with two results, and a restart between them: %s, is %s", async (isRestarted, verdict) => {
+  const { connect, startTest, watch, finalReport } = scene();
+  startTest({ expect: ["keys orders = 1"], allow: ["duplicates"] });
+  connect().send(["a:1"]);
+  if (isRestarted) watch.addRestart();
+  connect().send(["a:2"]);
+  expect((await finalReport()).verdict).toBe(verdict);
+});
+
+test.each([
+  ["a restart", ["a:1"], ["b:2"], "unknown"],
+  ["a seek", ["a:1"], ["a:2"], "unknown"],
+  ["a seek", ["a:1"], ["b:2"], "passed"],
+])("without a group, a count across %s of %j and %j is %s", async (event, before, after, verdict) => {
+  const { connect, write, startTest, watch, finalReport } = scene();
+  write(["a:0", "b:0"]);
+  startTest({ expect: ["count invoices = 2"] });
+  const service = connect().fetch(0).send(before, { topic: "invoices" });
+  if (event === "a restart") watch.addRestart();
+  else service.fetch(0);
+  service.send(after, { topic: "invoices" });
+  expect((await finalReport()).verdict).toBe(verdict);
 });

@@ -9,14 +9,18 @@ import { RepeatedWork } from "./repeated-work.ts";
 import type { RunRecords } from "./run-records.ts";
 import { countDifferent } from "./sorted-keys.ts";
 
-/** Counts records. Repeated work can give them new IDs or times, and then they don't look like duplicates. */
+/**
+ * Counts records. Repeated work can give them new IDs or times, and then they don't look like duplicates.
+ * @param hasAllKeys whether a `keys` expectation shows that none is missing
+ */
 export function checkCount(
   records: RunRecords,
   topics: readonly string[],
   expectation: Expectation & { kind: "count" },
   evidence: Evidence,
+  hasAllKeys: boolean,
 ): Result {
-  const { criteria, replays } = evidence;
+  const { criteria, replays, restartTimes } = evidence;
   const [lowest, highest] = expectation.range;
   const detail =
     records.count > 0
@@ -28,9 +32,11 @@ export function checkCount(
   const { unsavedCount, unconfirmedCount, services } = new RepeatedWork(evidence, topics);
   if (records.distinctCount > highest) {
     const reason = "The service may have repeated work, so the extra records can be duplicates with new IDs or times.";
-    const mayBeRepeats = replays.hasAny || records.distinctCount - unconfirmedCount <= highest;
+    const mayBeRepeats =
+      replays.hasAny || restartTimes.length > 0 || records.distinctCount - unconfirmedCount <= highest;
     return mayBeRepeats ? ["unknown", `${detail} ${reason} ${advice}`] : ["failed", detail];
   }
+  if (hasAllKeys) return ["passed", detail];
   const hasSurplus = records.distinctCount > lowest;
   // Without a surplus, equal copies show that repeated work gives equal records.
   const repeatCount =

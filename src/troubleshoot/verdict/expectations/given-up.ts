@@ -14,9 +14,12 @@ export function findSubstitutes(evidence: Evidence, results: readonly CheckedExp
   const substitutes: Substitutes = { remade: [], unsettled: [] };
   for (const group of evidence.tally.groups.filter(({ kind }) => kind === "givenUp")) {
     const ofTopic = results.filter(({ expectation }) => fitsAny(group.topic, listDemandedTopics(expectation)));
-    if (ofTopic.length === 0 || ofTopic.some(({ verdict }) => verdict === "failed")) continue;
+    if (ofTopic.some(({ verdict }) => verdict === "failed")) continue;
+    const hasSource = listSourceTopics([group.topic], evidence).length > 0;
+    // A producer without an input only makes its records again if it starts again.
+    const mayBeRemade = hasSource ? ofTopic.length > 0 : evidence.restartTimes.length > 0;
     if (ofTopic.some(({ proof }) => proof === "complete")) substitutes.remade.push(group);
-    else if (listSourceTopics([group.topic], evidence).length > 0) substitutes.unsettled.push(group);
+    else if (mayBeRemade) substitutes.unsettled.push(group);
   }
   return substitutes;
 }

@@ -1,7 +1,6 @@
 import { createdAt, RESEND_SECONDS } from "../../ledger/index.ts";
 import { firstAtLeast } from "../records/column.ts";
 import type { ReplayFinder, ReplaySighting } from "../records/repeats.ts";
-import type { SentBatches } from "../records/sent-batches.ts";
 import type { WatchedTry } from "../records/watched-try.ts";
 import { type GroupInput, type GroupWork, inputCountOf, isInternal } from "./group-work.ts";
 
@@ -19,13 +18,15 @@ interface Replay {
   isBeforeCommit: boolean;
 }
 
+/** Work that may have been done again. */
+export type UnsavedSpan = Pick<Replay, "unsavedSince" | "resumedAt">;
+
 /** The times at which groups have read their input again, after a fault or a restart. */
 export class Replays implements ReplayFinder {
   /** In the order of `againAt`. */
   readonly #all: Replay[];
   /** For each of them, the lowest `firstAt` from there on. */
   readonly #earliestFrom: number[] = [];
-  readonly #rereading: ReadonlySet<GroupWork>;
   readonly #balanced: ReadonlySet<GroupWork>;
 
   constructor(groups: readonly GroupWork[]) {
@@ -33,7 +34,6 @@ export class Replays implements ReplayFinder {
     this.#all = groups
       .flatMap((work) => work.inputs.flatMap((input) => [...(input.shared ? redeliveriesIn : replaysIn)(input, work)]))
       .sort((a, b) => a.againAt - b.againAt);
-    this.#rereading = new Set(this.#all.map(({ work }) => work));
     for (const { firstAt } of this.#all.toReversed())
       this.#earliestFrom.push(Math.min(firstAt, this.#earliestFrom.at(-1) ?? firstAt));
     this.#earliestFrom.reverse();
@@ -41,10 +41,6 @@ export class Replays implements ReplayFinder {
 
   get hasAny(): boolean {
     return this.#all.length > 0;
-  }
-
-  has(group: GroupWork): boolean {
-    return this.#rereading.has(group);
   }
 
   between(last: WatchedTry, next?: WatchedTry): ReplaySighting | undefined {
@@ -89,18 +85,9 @@ export class Replays implements ReplayFinder {
       for (let at = start - 1; at >= 0 && all[at]!.againAt >= time - RESEND_SECONDS; at--) yield all[at]!;
   }
 
-  /** Counts the records that a group wrote after its last commit and before it read again. Aborted ones don't count. */
-  countUnsavedOutputs(group: GroupWork, batches: SentBatches, topics: readonly string[] = group.outputs): number {
-    const spans = this.#all.filter(({ work }) => work === group).sort((a, b) => b.unsavedSince - a.unsavedSince);
-    let unsaved = 0;
-    let until = 0;
-    for (const { model, sentAt, count } of batches.rows()) {
-      while (spans.length > 0 && spans.at(-1)!.unsavedSince <= sentAt) until = Math.max(until, spans.pop()!.resumedAt);
-      const { partition, transaction, fate } = model.write;
-      const isKept = !transaction || (transaction.state === "committed" && !model.trouble?.hasOffsets);
-      if (sentAt < until && isKept && fate !== "not-stored" && topics.includes(partition.topic)) unsaved += count;
-    }
-    return unsaved;
+  /** Lists the times in which a group did work that it hadn't saved when it read a topic again. */
+  listUnsavedSpans(group: GroupWork, isWanted: (topic: string) => boolean): UnsavedSpan[] {
+    return this.#all.filter(({ work, topic }) => work === group && isWanted(topic));
   }
 }
 
