@@ -211,7 +211,7 @@ describe("a group that stops", () => {
 describe("Kafka's own dead letters", () => {
   const WITH_LETTERS = "each orders -> invoices,dlq by key";
 
-  async function play(plan: TestPlan, type: number, prepare = (_own: Scene): unknown => {}) {
+  async function play(plan: TestPlan, type: number, prepare = (_own: Scene): void => {}) {
     const own = shareScene(plan);
     own.group.hasDeadLetters = true;
     prepare(own);

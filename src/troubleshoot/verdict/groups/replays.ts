@@ -2,6 +2,7 @@ import { createdAt, RESEND_SECONDS } from "../../ledger/index.ts";
 import { firstAtLeast } from "../records/column.ts";
 import type { ReplayFinder, ReplaySighting } from "../records/repeats.ts";
 import type { WatchedTry } from "../records/watched-try.ts";
+import type { Pass } from "./group-watch.ts";
 import { type GroupInput, type GroupWork, inputCountOf, isInternal } from "./group-work.ts";
 
 /** A group has fetched records again. That alone does no harm, because consumers fetch ahead of their work. */

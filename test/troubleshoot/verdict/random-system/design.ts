@@ -48,12 +48,12 @@ export function designSystem(seed: number) {
   const random = randomOf(Math.imul(seed + 1, 0x9e3779b1));
   const pick = <const T>(...choices: T[]): T => choices[Math.floor(random() * choices.length)]!;
   const kind = pick("group", "group", "group", "group", "share", "assign", "producer");
-  const topics = pick(["invoices"], ["invoices", "audit"], ["invoices", "alerts"], ["offers"]);
+  const topics = pick<string[]>(["invoices"], ["invoices", "audit"], ["invoices", "alerts"], ["offers"]);
   const group = { group: "billing", share: "queue", assign: undefined, producer: undefined }[kind];
   const flows: Flow[] =
     kind === "producer"
       ? [{ input: undefined, group, targets: topics }]
-      : [{ input: "orders", group, targets: pick(topics, topics, topics, [DATABASE], [...topics, DATABASE]) }];
+      : [{ input: "orders", group, targets: pick<string[]>(topics, topics, topics, [DATABASE], [...topics, DATABASE]) }];
   if (kind === "group" && random() < 0.5)
     flows.push({
       input: "refunds",
