@@ -101,7 +101,7 @@ async function killDuring(services: Run[]): Promise<void> {
 }
 
 function tally(isHarmed: boolean): Record<string, number> {
-  const counts = { passed: 0, failed: 0, unknown: 0 };
+  const counts = { passed: 0, failed: 0, unknown: 0, untested: 0 };
   for (const result of results) if (result.isHarmed === isHarmed) counts[result.verdict]++;
   return counts;
 }

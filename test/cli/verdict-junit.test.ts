@@ -3,7 +3,7 @@ import { verdictJunit } from "../../src/cli/commands/tap/verdict-junit.ts";
 import type { TapReport } from "../../src/troubleshoot/verdict/index.ts";
 
 function xmlOf(report: Partial<TapReport>): string {
-  const lists = { reasons: [], checked: [], notChecked: [], expectations: [], faults: [], findings: [] };
+  const lists = { reasons: [], rows: [], checked: [], notChecked: [], expectations: [], faults: [], findings: [] };
   return verdictJunit({ verdict: "passed", basis: "log", seed: 7, ...lists, ...report } as TapReport, "a & b");
 }
 

@@ -84,7 +84,7 @@ export const GROUPS: readonly Group[] = [
     ],
     reference: [
       listPage("client-problems", "Defaults and known problems of client libraries", "How a library loses records, and how to avoid it."),
-      listPage("tap-verdicts", "Verdicts of the tap", "Expectations, and when a verdict is unknown."),
+      listPage("tap-verdicts", "Verdicts of the tap", "What a test must assert, and when it passes."),
       listPage("tap", "Inject faults", "Watch traffic with `kwire tap`, and inject errors, latency or outages with rules and scenarios."),
       listPage("client-faults", "What clients do", "Four producers under ten faults, measured.", "bench/client-faults.md"),
     ],

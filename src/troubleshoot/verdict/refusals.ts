@@ -2,9 +2,7 @@ import { BoundedMap, highest } from "../../core/collections/index.ts";
 import { named } from "../../core/text/index.ts";
 import { isStep } from "../../traffic/analysis/index.ts";
 import type { Exchange } from "../../traffic/dissect/index.ts";
-import type { RowName, TestRun } from "./remarks.ts";
-import { topicsOfGroup } from "./test-names.ts";
-import type { Weighed } from "./weigh.ts";
+import type { RowName, TapReport } from "./tap-report.ts";
 
 /** A request that got an error. */
 interface Refusal extends RowName {
@@ -12,6 +10,8 @@ interface Refusal extends RowName {
   api: string;
   error: string;
 }
+
+type Described = Pick<TapReport, "rows" | "reasons">;
 
 const MAX_NAMES = 20_000;
 
@@ -31,31 +31,36 @@ export class Refusals {
     }
   }
 
-  /** A Fetch request doesn't name its group, so a group also gets the refusals of its topics. */
-  find({ kind, name }: RowName, run: TestRun): Refusal | undefined {
-    const topics = kind === "group" ? topicsOfGroup(name, run) : [];
-    const keys = [`${kind} ${name}`, ...topics.map((topic) => `topic ${topic}`)];
-    return findLast(keys.map((key) => this.#last.get(key)));
+  /**
+   * Names the last refused request of each row that hasn't passed. That is a fact, and needn't be the cause.
+   * @param topicsOf a Fetch request doesn't name its group, so a group also gets the refusals of its topics
+   */
+  describe({ rows, reasons }: Described, topicsOf: (group: string) => string[]): Described {
+    const refusals = rows.map(({ kind, name, verdict }) => {
+      if (verdict === "passed") return undefined;
+      const topics = kind === "group" ? topicsOf(name) : [];
+      return findLast(
+        [`${kind} ${name}`, ...topics.map((topic) => `topic ${topic}`)].map((key) => this.#last.get(key)),
+      );
+    });
+    const last = findLast(refusals);
+    if (!last) return { rows, reasons };
+    return {
+      reasons: [
+        ...reasons,
+        `The last refused request for ${named(last.kind, last.name)} was ${last.api}, with ${last.error}.`,
+      ],
+      rows: rows.map((row, index) => {
+        const refusal = refusals[index];
+        return refusal ? { ...row, detail: `${row.detail} Last refused: ${refusal.api}, with ${refusal.error}.` } : row;
+      }),
+    };
   }
 
   #set(refusal: Refusal): void {
     const known = this.#last.at(`${refusal.kind} ${refusal.name}`, () => refusal);
     Object.assign(known, refusal);
   }
-}
-
-/** Names the last refused request of each row that hasn't passed. That is a fact, and needn't be the cause. */
-export function addRefusals(weighed: Weighed, run: TestRun): Weighed {
-  const refusals = weighed.rows.map((row) => (row.verdict === "passed" ? undefined : run.refusals.find(row, run)));
-  const rows = weighed.rows.map((row, index) => {
-    const refusal = refusals[index];
-    if (!refusal) return row;
-    return { ...row, detail: `${row.detail} Last refused: ${refusal.api}, with ${refusal.error}.` };
-  });
-  const last = findLast(refusals);
-  if (!last) return weighed;
-  const fact = `The last refused request for ${named(last.kind, last.name)} was ${last.api}, with ${last.error}.`;
-  return { ...weighed, rows, reasons: [...weighed.reasons, fact] };
 }
 
 function findLast(refusals: readonly (Refusal | undefined)[]): Refusal | undefined {

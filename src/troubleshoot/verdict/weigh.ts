@@ -1,7 +1,7 @@
 // The verdict is the worst row, or the worst fact about the whole run.
 import { groupsOf } from "../../core/collections/index.ts";
-import type { Remark, RowName } from "./remarks.ts";
-import type { TapReport, VerdictRow } from "./tap-report.ts";
+import type { Remark } from "./remarks.ts";
+import type { RowName, TapReport, VerdictRow } from "./tap-report.ts";
 
 /** All that a verdict is made of. */
 export interface Remarks {
@@ -27,34 +27,40 @@ const MISSED = "The tap has missed a part of the run.";
 /** Returns the verdict, and that of each row. */
 export function weigh(remarks: Remarks): Weighed {
   const { isTest, hasLastingHarm, hasCommittedLoss } = remarks;
-  const mayBeUnfinished = has(remarks.outside, "early-stop") || (has(remarks.outside, "excuse") && !hasLastingHarm);
-  const isExcused = has(remarks.outside, "survivor") || (mayBeUnfinished && !hasCommittedLoss);
-  const hasGap = has(remarks.own, "gap");
+  const mayBeUnfinished = has(remarks.outside, ["early-stop"]) || (has(remarks.outside, ["excuse"]) && !hasLastingHarm);
+  const isExcused = has(remarks.outside, ["survivor"]) || (mayBeUnfinished && !hasCommittedLoss);
+  const hasGap = has(remarks.own, ["gap"]);
   const outside = isExcused ? remarks.outside.map(toDoubt) : remarks.outside;
   const own = isExcused || hasGap ? remarks.own.map(toDoubt) : remarks.own;
   const all = [...outside, ...own];
   const rows = rowsOf(all, hasGap);
-  const causes = textsOf(outside, "excuse", "failure", ...DOUBTS);
-  const checked = textsOf([...own, ...outside], "checked");
-  if (has(all, "failure")) {
-    const reasons = [...causes, ...textsOf(own, "gap", "failure"), ...textsOf(all, "advice")];
-    return { verdict: "failed", reasons, checked, rows, limits: [...textsOf(own, "doubt"), ...textsOf(all, "limit")] };
+  const causes = textsOf(outside, ["excuse", "failure", ...DOUBTS]);
+  const checked = textsOf([...own, ...outside], ["checked"]);
+  if (has(all, ["failure"])) {
+    const reasons = [...causes, ...textsOf(own, ["gap", "failure"]), ...textsOf(all, ["advice"])];
+    return {
+      verdict: "failed",
+      reasons,
+      checked,
+      rows,
+      limits: [...textsOf(own, ["doubt"]), ...textsOf(all, ["limit"])],
+    };
   }
-  if (has(all, ...DOUBTS)) {
-    const reasons = [...causes, ...textsOf(own, ...DOUBTS), ...textsOf(all, "advice")];
-    return { verdict: "unknown", reasons, checked, rows, limits: textsOf(all, "limit") };
+  if (has(all, DOUBTS)) {
+    const reasons = [...causes, ...textsOf(own, DOUBTS), ...textsOf(all, ["advice"])];
+    return { verdict: "unknown", reasons, checked, rows, limits: textsOf(all, ["limit"]) };
   }
-  const limits = textsOf(all, "excuse", "limit");
+  const limits = textsOf(all, ["excuse", "limit"]);
   if (!isTest) return { verdict: "untested", reasons: [UNTESTED], checked, rows, limits };
-  const concluded = [...textsOf(own, "checked", "conclusion"), ...textsOf(outside, "checked")];
+  const concluded = [...textsOf(own, ["checked", "conclusion"]), ...textsOf(outside, ["checked"])];
   return { verdict: "passed", reasons: [], checked: concluded, rows, limits };
 }
 
-function has(remarks: readonly Remark[], ...kinds: Remark[0][]): boolean {
+function has(remarks: readonly Remark[], kinds: readonly Remark[0][]): boolean {
   return remarks.some(([kind]) => kinds.includes(kind));
 }
 
-function textsOf(remarks: readonly Remark[], ...kinds: Remark[0][]): string[] {
+function textsOf(remarks: readonly Remark[], kinds: readonly Remark[0][]): string[] {
   return kinds.flatMap((wanted) => remarks.filter(([kind]) => kind === wanted).map(([, text]) => text));
 }
 

@@ -52,3 +52,33 @@ test("the overview has the verdict, which gets outdated, reads the log and start
   await shows(page, ".tap-verdict [aria-disabled=true]", "Read the log");
   await shows(page, TITLE, /^Verdict: passed$/);
 });
+
+test("a fault by hand gets rows without a warning colour, and stays listed after its removal and a reload", async () => {
+  const { address, link } = await startUi();
+  await metadata(address);
+  await write(address);
+  const page = await open(link);
+  await page.click("#overview-tab");
+  await shows(page, TITLE, /^Verdict: untested$/);
+  const colourOf = (selector: string) =>
+    page
+      .locator(selector)
+      .first()
+      .evaluate((node) => getComputedStyle(node).color);
+  const plain = await colourOf(TITLE);
+
+  await page.fill(".tap form input", "Produce delay=300ms");
+  await page.click("button:text-is('Add rule')");
+  await shows(page, ".rules", "0 hits Produce delay=300ms");
+  await write(address, batch(-1, 0, 11));
+  await page.click(".rules button");
+  await shows(page, ".rules", "Removed after 1 hit");
+  await page.reload();
+  await page.click("#overview-tab");
+  await shows(page, TITLE, /^Verdict: unknown$/);
+  await shows(page, ".tap-verdict dl", "unknown: topic orders Add --expect 'count orders = N', or --trust orders.");
+  await shows(page, ".tap-verdict dl", "1 hit, then removed: Produce delay=300ms");
+  expect([await colourOf(TITLE), await colourOf(".tap-verdict dd b")]).toEqual([plain, plain]);
+  expect(await page.textContent(".overview")).not.toContain("failed exchange");
+  expect(await axeViolations(page)).toEqual([]);
+});

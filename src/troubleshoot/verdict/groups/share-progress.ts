@@ -1,7 +1,7 @@
 // Joins what the tap saw of a share group with what its brokers have stored.
 import { sumOf } from "../../../core/collections/index.ts";
 import type { Ledger, PartitionReading, SharedRecords, ShareRange } from "../../ledger/index.ts";
-import type { Origin } from "../log/dead-letters.ts";
+import type { DeadLetterOrigin } from "../log/dead-letters.ts";
 import type { LogCopy } from "../log/log-copy.ts";
 import type { PartitionLog } from "../log/partition-log.ts";
 import type { ShareOffsets, SharePosition, ShareQuestion } from "../log/read-share-offsets.ts";
@@ -34,7 +34,7 @@ export interface DeliveredRange extends ShareRange {
 export interface DeadLetter {
   log: PartitionLog;
   row: number;
-  origin: Origin;
+  origin: DeadLetterOrigin;
 }
 
 /** What the tap has seen of the groups in a test. */

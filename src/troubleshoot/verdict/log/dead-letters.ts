@@ -3,7 +3,7 @@ import { iterateBatches } from "../../../core/records/index.ts";
 import { decodeUtf8 } from "../../../core/wire/index.ts";
 
 /** The record that a dead letter stands for. By default, Kafka doesn't copy its key or value. */
-export interface Origin {
+export interface DeadLetterOrigin {
   group: string;
   topic: string;
   index: number;
@@ -14,7 +14,7 @@ export interface Origin {
  * Returns the origin of each record of a batch. It is undefined if the record isn't one of Kafka's dead letters.
  * @source Kafka 4.4.0, `ShareGroupDLQStateManager`
  */
-export function listOrigins(batch: Uint8Array): (Origin | undefined)[] {
+export function listOrigins(batch: Uint8Array): (DeadLetterOrigin | undefined)[] {
   return Array.from(iterateBatches(batch)).flatMap((own) =>
     Array.from(own.records(), ({ headers }) => {
       const [group, topic, partition, offset] = ["group", "topic", "partition", "offset"].map((name) => {

@@ -48,8 +48,8 @@ test.concurrent.each([
   ["librdkafka", "acks-0", "leader-change", "lost"],
   ["franz-go", "no-idempotence", "lost-responses", "writtenTwice"],
   ["kafkajs", "no-idempotence", "leader-change", "reordered"],
-] as const)("%s (%s) fails %s: %s", async (client, style, scenario, harm) => {
-  const { report, exitCode, truth } = await runTrial(cluster, programs, { client, style, scenario, seed: 1 });
+] as const)("%s (%s) fails %s without an expectation: %s", async (client, style, scenario, harm) => {
+  const { report, exitCode, truth } = await runTrial(cluster, programs, { client, style, scenario, seed: 1 }, []);
   expect([report.verdict, exitCode]).toEqual(["failed", EXIT_CODES.failed]);
   // The counts can differ: a client can harm records before it sends them, and the tap doesn't see those.
   expect(report.records[harm]).toBeGreaterThan(0);

@@ -31,7 +31,7 @@ export function compareKnown(one: KnownCase, run: TapRun & { truth: string }): C
   return compare(run, run.truth, one.verdicts, one.basis);
 }
 
-/** Duplicates are no harm if the tester has allowed them. A share group keeps no order. */
+/** Duplicates are no harm if the tester has allowed them. A share group keeps no order. Without an expectation, nothing passes. */
 export function compareService(one: ServiceCase, trial: ServiceTrial): Comparison {
   const { missing, twice, reordered } = trial.truth;
   const isHarmed =
@@ -39,7 +39,9 @@ export function compareService(one: ServiceCase, trial: ServiceTrial): Compariso
   return compare(
     trial,
     `${missing} missing, ${twice} twice, ${reordered} reordered`,
-    [isHarmed ? "failed" : "passed"],
+    one.expects === "nothing"
+      ? [...(isHarmed ? (["failed"] as const) : []), "unknown"]
+      : [isHarmed ? "failed" : "passed"],
     "log",
   );
 }

@@ -20,7 +20,12 @@ const LOST_RESPONSES = ["--scenario", "lost-responses"];
 const FAILED_COMMIT = ["--fault", "OffsetCommit error=REBALANCE_IN_PROGRESS skip=1 times=1"];
 const REBALANCE = ["--fault", "Heartbeat error=REBALANCE_IN_PROGRESS skip=6 times=1"];
 const LATE_ABORT = ["--fault", "EndTxn delay=2s skip=1 times=1"];
-const EACH = ["--expect", "each *-in -> *-out"];
+/** service.py writes its own input, and reads its own output. */
+const EACH = ["--expect", "each *-in -> *-out", "--expect", "count *-in = 120", "--trust", "*-out"];
+/** These programs read their own topic. */
+const counted = (count: number): string[] => ["--expect", `count case-* = ${count}`, "--trust", "case-*"];
+/** The log can't be counted. */
+const TRUSTED = ["--trust", "*"];
 
 const TWICE = /^0 missing, [1-9]\d* twice$/;
 const MISSING = /^[1-9]\d* missing, 0 twice$/;
@@ -49,6 +54,7 @@ function shop(
     ...scenarios.flatMap((name) => ["--scenario", name]),
     "--expect",
     expectation,
+    ...["--expect", "count shop-in-* = 40"],
     "--allow",
     "duplicates",
   ];
@@ -60,11 +66,12 @@ const CRASHES = [BEFORE_COMMIT, AFTER_COMMIT];
 const BY_KEY = "each shop-in-* -> shop-out-* by key";
 const THREE_BY_KEY = "each shop-in-* -> 3 shop-out-* by key";
 const NO_PASS: KnownCase["verdicts"] = ["failed", "unknown"];
-const LOGIN = passes({ file: "known/login.py" }, LOST_RESPONSES, /^30 confirmed, 30 in the log$/);
+const logIn = (flags: string[]): KnownCase =>
+  passes({ file: "known/login.py" }, [...LOST_RESPONSES, ...flags], /^30 confirmed, 30 in the log$/);
 
 export const KNOWN_CASES = {
   "no-traffic": { flags: [], truth: /^$/, verdicts: ["unknown"] },
-  safe: passes(service("safe"), LOST_RESPONSES, /^0 missing, 0 twice$/),
+  safe: passes(service("safe"), [...LOST_RESPONSES, ...EACH], /^0 missing, 0 twice$/),
   unsafe: fails(service("unsafe"), LOST_RESPONSES, TWICE),
   "unsafe-by-client": fails(
     service("unsafe"),
@@ -75,29 +82,45 @@ export const KNOWN_CASES = {
   restart: fails(service("restart"), FAILED_COMMIT, TWICE),
   "event-id": { ...fails(service("event-id"), FAILED_COMMIT, TWICE), verdicts: ["failed", "unknown"] },
   "no-commit": fails(service("no-commit"), REBALANCE, TWICE),
-  stop: fails(service("stop"), FAILED_COMMIT, MISSING),
-  poison: fails(service("poison"), LEADER_CHANGE, /^60 missing/),
+  stop: fails(service("stop"), [...FAILED_COMMIT, ...EACH], MISSING),
+  poison: fails(service("poison"), [...LEADER_CHANGE, ...EACH], /^60 missing/),
   "commit-first": fails(service("commit-first"), [...LEADER_CHANGE, ...EACH], MISSING),
   swallow: fails(service("swallow"), ["--fault", "down since=+4s for=8s", ...EACH], MISSING),
-  marker: passes({ file: "known/marker.py" }, LEADER_CHANGE, /^102 sent, 102 in the log$/),
-  "huge-record": passes(harmless("huge"), LEADER_CHANGE, /^61 confirmed, 61 in the log$/),
+  marker: passes(
+    { file: "known/marker.py" },
+    [...LEADER_CHANGE, "--expect", "count case-* = 102"],
+    /^102 sent, 102 in the log$/,
+  ),
+  "huge-record": passes(harmless("huge"), [...LEADER_CHANGE, ...counted(61)], /^61 confirmed, 61 in the log$/),
   "partial-read": passes(
     harmless("part"),
-    [...LEADER_CHANGE, "--scenario", "moved-coordinator"],
+    [...LEADER_CHANGE, "--scenario", "moved-coordinator", ...counted(60)],
     /^60 confirmed, 20 read$/,
   ),
-  "compacted-topic": passes(harmless("compacted"), LOST_RESPONSES, /^60 confirmed, [1-9]\d* compacted$/),
-  "rewritten-batches": passes(harmless("rewritten"), LOST_RESPONSES, /^60 confirmed, 60 in the log$/),
-  "deleted-topic": passes(harmless("deleted"), LOST_RESPONSES, /^60 confirmed, 60 deleted$/),
-  "sasl-with-config": { ...LOGIN, setUp: "sasl-with-config", basis: "log" },
-  "sasl-without-config": { ...LOGIN, setUp: "sasl", basis: "wire" },
+  "compacted-topic": passes(
+    harmless("compacted"),
+    [...LOST_RESPONSES, ...TRUSTED],
+    /^60 confirmed, [1-9]\d* compacted$/,
+  ),
+  "rewritten-batches": passes(
+    harmless("rewritten"),
+    [...LOST_RESPONSES, ...counted(60)],
+    /^60 confirmed, 60 in the log$/,
+  ),
+  "deleted-topic": passes(harmless("deleted"), [...LOST_RESPONSES, ...TRUSTED], /^60 confirmed, 60 deleted$/),
+  "sasl-with-config": { ...logIn(["--expect", "count * = 30"]), setUp: "sasl-with-config", basis: "log" },
+  "sasl-without-config": { ...logIn(TRUSTED), setUp: "sasl", basis: "wire" },
   "reused-sequence": fails(
     { file: "known/reused-sequence.cjs", version: "1.15.0" },
     [],
     /^6 confirmed, [1-5] in the log$/,
   ),
   "late-abort-3.8.0": fails(lateAbort("3.8.0"), LATE_ABORT, /the log has \[0, 1, 2, 7, 8, 9, 10, 11\]$/),
-  "late-abort-4.4.0": passes(lateAbort("4.4.0"), LATE_ABORT, /the log has \[0, 1, 2, 6, 7, 8, 9, 10, 11\]$/),
+  "late-abort-4.4.0": passes(
+    lateAbort("4.4.0"),
+    [...LATE_ABORT, ...counted(9)],
+    /the log has \[0, 1, 2, 6, 7, 8, 9, 10, 11\]$/,
+  ),
   "copy-ok": shop("copy-ok", [BEFORE_COMMIT], BY_KEY, ["passed"]),
   "copy-lost": shop("copy-lost", [AFTER_COMMIT], BY_KEY, ["failed"]),
   "copy-wrapped": shop("copy-lost", [AFTER_COMMIT], BY_KEY, ["failed"], "wrapped.py"),
@@ -111,7 +134,14 @@ export const KNOWN_CASES = {
   "filter-lost": shop("filter-lost", CRASHES, "keys shop-out-* = 30", ["failed"]),
   merge: passes(
     { file: "known/merge.py" },
-    ["--scenario", BEFORE_COMMIT, "--expect", "each merge-in-* -> merge-out-* by key"],
+    [
+      "--scenario",
+      BEFORE_COMMIT,
+      "--expect",
+      "each merge-in-* -> merge-out-* by key",
+      "--expect",
+      "count merge-in-* = 40",
+    ],
     /^$/,
   ),
   quit: { ...fails({ file: "known/billing.py", args: ["quit"] }, REBALANCE, /^[1-8]?\d bills/), verdicts: NO_PASS },

@@ -80,3 +80,9 @@ export function settingsOf(one: Case): Settings {
     ...(style === "transactional" ? { "transactional.id": name } : style !== "idempotent" && UNSAFE[style]),
   };
 }
+
+/** Returns the flags that a user would write. Some programs also read their topic, only to have a group of that name. */
+export function assertionsOf(one: Case): string[] {
+  const name = nameOf(one);
+  return ["--expect", `count ${name} = ${RECORD_COUNT}`, ...("app.group" in settingsOf(one) ? ["--trust", name] : [])];
+}

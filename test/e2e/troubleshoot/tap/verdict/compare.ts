@@ -2,7 +2,7 @@ import { kwire } from "./run-tap.ts";
 import type { Trial } from "./trial.ts";
 import { HARMS, lateIn, type Truth } from "./truth.ts";
 
-export const EXIT_CODES = { passed: 0, failed: 3, unknown: 1 };
+export const EXIT_CODES = { passed: 0, untested: 0, failed: 3, unknown: 1 };
 
 /** `no hit` means that the tap failed the run as it must, because a rule never hit. */
 export type Outcome = "right" | "false alarm" | "miss" | "unknown" | "no hit";

@@ -10,7 +10,7 @@ const TIMEOUT_MS = 150_000;
 
 /** The part of the file of `--report` that the tests check. */
 interface Report {
-  verdict: "passed" | "failed" | "unknown";
+  verdict: "passed" | "failed" | "unknown" | "untested";
   basis: "log" | "wire";
   reasons: string[];
   records: Record<keyof Truth, number>;

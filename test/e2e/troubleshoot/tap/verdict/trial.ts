@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Cluster } from "../../../kafka/cluster.ts";
-import { type Case, nameOf, settingsOf } from "./cases.ts";
+import { assertionsOf, type Case, nameOf, settingsOf } from "./cases.ts";
 import { argumentsOf, buildPrograms, confirmedIn, type Programs } from "./programs.ts";
 import { runTap, type TapRun } from "./run-tap.ts";
 import { createSpreadTopic, readLog, type Truth, truthOf } from "./truth.ts";
@@ -27,12 +27,12 @@ export async function runTrial(
   cluster: Cluster,
   programs: Programs,
   one: Case,
-  moreFlags: string[] = [],
+  assertions: string[] = assertionsOf(one),
 ): Promise<Trial> {
   const settings = settingsOf(one);
   const folder = folderOf(cluster, one);
   await createSpreadTopic(cluster, settings["app.topic"]);
-  const flags = ["--to", cluster.address(), "--scenario", one.scenario, "--seed", `${one.seed}`, ...moreFlags];
+  const flags = ["--to", cluster.address(), "--scenario", one.scenario, "--seed", `${one.seed}`, ...assertions];
   const run = await runTap(folder, flags, [...programs[one.client], ...argumentsOf(settings)]);
   const confirmed = confirmedIn(run.stdout);
   if (!confirmed) throw new Error(`the program didn't finish, exit code ${run.exitCode}\n${run.stderr.slice(-1000)}`);
