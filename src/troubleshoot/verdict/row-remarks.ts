@@ -7,9 +7,8 @@ import { inputCountOf, isInternal, listWritingsSince } from "./groups/group-work
 import { type Expectation, isDemanded, listOutputs, patternsOf } from "./plan/expectation.ts";
 import { fitsAny } from "./plan/name-patterns.ts";
 import { spellExpectation, spellTrust } from "./plan/plan-syntax.ts";
-import { about, type Evidence, type Remark } from "./remarks.ts";
+import { about, type Evidence, type Remark, type TestNames } from "./remarks.ts";
 import type { RowName } from "./tap-report.ts";
-import type { TestNames } from "./test-names.ts";
 
 /** The only topic from which a test got records, and the topics that were written after that. */
 type SoleInput = { topic: string; outputs: string[] } | undefined;

@@ -2,17 +2,9 @@
 import type { PartitionReader, PartitionReading } from "../ledger/index.ts";
 import { isInternal } from "./groups/group-work.ts";
 import type { DeadLetter } from "./groups/share-progress.ts";
-import type { TestRun } from "./remarks.ts";
+import type { TestNames, TestRun } from "./remarks.ts";
 
-/** What the clients of a test have used. Each needs an assertion. */
-export interface TestNames {
-  /** The topics that they wrote or only looked up, and those with Kafka's dead letters. */
-  outputs: string[];
-  inputs: string[];
-  groups: string[];
-}
-
-/** Lists them, without the topics outside `--only-topic`, and the internal ones of Kafka Streams. */
+/** Lists the names of a test, without the topics outside `--only-topic`, and the internal ones of Kafka Streams. */
 export function listTestNames(run: TestRun, deadLetters: readonly DeadLetter[] = []): TestNames {
   const { history, roles, ledger, consumers, isJudged } = run;
   const members = listMembers(run);

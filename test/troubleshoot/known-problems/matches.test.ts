@@ -325,7 +325,7 @@ describe("a loss that the traffic can't show", () => {
 
   test("leaves the tap's verdict as it is, and belongs to its own test", () => {
     const run = close("rdkafka");
-    expect([run.report().verdict, listLines(run.report().notChecked).length]).toEqual(["passed", 1]);
+    expect([run.report().verdict, listLines(run.report().notChecked).length]).toEqual(["untested", 1]);
     run.startTest({});
     expect(listLines(run.report().notChecked)).toEqual([]);
   });

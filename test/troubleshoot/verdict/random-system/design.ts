@@ -53,7 +53,13 @@ export function designSystem(seed: number) {
   const flows: Flow[] =
     kind === "producer"
       ? [{ input: undefined, group, targets: topics }]
-      : [{ input: "orders", group, targets: pick<string[]>(topics, topics, topics, [DATABASE], [...topics, DATABASE]) }];
+      : [
+          {
+            input: "orders",
+            group,
+            targets: pick<string[]>(topics, topics, topics, [DATABASE], [...topics, DATABASE]),
+          },
+        ];
   if (kind === "group" && random() < 0.5)
     flows.push({
       input: "refunds",
