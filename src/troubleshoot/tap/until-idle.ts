@@ -32,7 +32,6 @@ export interface IdleOptions {
   /** Who runs the service. A service of the tap must read input, and gets SIGTERM afterwards. */
   runner: "tap" | "test";
   hasTimeLimit: boolean;
-  hasExpectations: boolean;
   /** Updates what `idle` knows of share groups. */
   askBrokers(): Promise<void>;
   /** Reads the log, and says whether more time can't improve the verdict. */
@@ -48,14 +47,12 @@ interface WatchedTap {
 
 /** Returns the options for a test that runs its service itself. */
 export function idleOptionsOf({ watch, trial, access }: WatchedTap, quietMs: number): IdleOptions {
-  const { timeLimitMs, expectations } = watch.run.criteria;
   return {
     idle: watch.idle,
     trial,
     quietMs,
     runner: "test",
-    hasTimeLimit: timeLimitMs !== undefined,
-    hasExpectations: expectations.length > 0,
+    hasTimeLimit: watch.run.criteria.timeLimitMs !== undefined,
     askBrokers: () => watch.idle.askBrokers(access),
     isSettled: async () => (await watch.conclude(trial, access)).isSettled,
   };
@@ -127,7 +124,7 @@ function describeWork({ idle, runner }: IdleOptions): {
 }
 
 function describeStop(
-  { idle, runner, hasExpectations }: IdleOptions,
+  { idle, runner }: IdleOptions,
   waitMs: number,
   isDone: boolean,
   openWork: string | undefined,
@@ -137,7 +134,7 @@ function describeStop(
   const advice = idle.hasStartedAtEnd ? "" : ` If it pauses for longer, ${pause}.`;
   // An open write is a reason to wait. But nothing reads committed input again, so it's no excuse for a loss.
   if (isDone) return ["checked", `${stopped}${idle.hasCommits ? ", at the end of its input" : ""}.`];
-  if (openWork) return [hasExpectations ? "excuse" : "early-stop", `${stopped}, although ${openWork}.${advice}`];
+  if (openWork) return ["excuse", `${stopped}, although ${openWork}.${advice}`];
   return ["excuse", `${stopped}, but no commit showed that it was done.${advice}`];
 }
 

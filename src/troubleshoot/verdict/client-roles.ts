@@ -5,14 +5,15 @@ const ONLY_PRODUCERS_AND_CONSUMERS =
 const BEFORE_FIRST_RECORD = /^(?:ApiVersions|Sasl\w+|Metadata|FindCoordinator|OffsetFetch|ListOffsets)$/;
 const TOPIC_LOOKUP = "Metadata of named topics";
 const MAX_TOPICS = 20_000;
+const MAX_CLIENTS = 20;
 
 /** Tells admin clients from producers and consumers, also from those that a fault stops before their first record. */
 export class ClientRoles {
   hasProducerOrConsumer = false;
   /** `started` means that a producer has asked for its ID, and none has sent a write. */
   producers: "none" | "started" | "writing" = "none";
-  /** The topics that Metadata requests have named. */
-  readonly lookedUp: Set<string> = new Set();
+  /** The topics that Metadata requests have named, with the IDs of the first clients that did. */
+  readonly lookedUp: Map<string, Set<string>> = new Map();
   #endsInOutage = false;
   /** The steps before a first record that clients have tried, and whether any try got past the faults. */
   readonly #steps = new Map<string, boolean>();
@@ -24,7 +25,10 @@ export class ClientRoles {
     if (apiName === "Produce") this.producers = "writing";
     else if (apiName === "InitProducerId" && this.producers === "none") this.producers = "started";
     const topics = bodiesOf(exchange, "Metadata").request?.topics ?? [];
-    for (const { name } of topics) if (name && this.lookedUp.size < MAX_TOPICS) this.lookedUp.add(name);
+    for (const { name } of topics) {
+      const clients = name && this.lookedUp.size < MAX_TOPICS ? this.lookedUp.getOrInsert(name, new Set()) : undefined;
+      if (clients && clients.size < MAX_CLIENTS) clients.add(exchange.clientId ?? "");
+    }
     const hasResponse = stage === "exchange" && outcome === "response";
     if (hasResponse) this.#endsInOutage = false;
     if (this.hasProducerOrConsumer || !BEFORE_FIRST_RECORD.test(apiName)) return;

@@ -33,7 +33,7 @@ export function judgeRows(
     ...names.outputs.filter((topic) => !isCounted(topic, evidence)).map((topic) => doubtOutput(topic, evidence)),
     ...(check ? [] : unproven.map((topic) => doubtInput(topic, evidence))),
     ...names.groups.filter((group) => !hasLagExpectation(group, evidence)).map((group) => judgeGroup(group, evidence)),
-    ...(check ? [] : doubtSilentProducer(evidence)),
+    ...(check ? [] : [...doubtSilentProducer(evidence), ...describeSoleInput(soleInput, unproven, evidence)]),
   ];
   return { own, outside: check ? [[check[0], check[1], about("topic", unproven)]] : [] };
 }
@@ -79,6 +79,17 @@ function findSoleInput(evidence: Evidence): SoleInput {
   return { topic, outputs: outputs.filter((output) => output !== topic) };
 }
 
+function describeSoleInput(soleInput: SoleInput, unproven: readonly string[], { names, criteria }: Evidence): Remark[] {
+  if (!soleInput || !names.inputs.includes(soleInput.topic) || unproven.includes(soleInput.topic)) return [];
+  if (criteria.expectations.some((expectation) => reads(expectation, soleInput.topic, undefined))) return [];
+  return [
+    [
+      "limit",
+      `Results of ${named("topic", soleInput.topic)} outside Kafka. The tap only counted ${named("topic", soleInput.outputs)}.`,
+    ],
+  ];
+}
+
 function doubtOutput(topic: string, evidence: Evidence): Remark {
   const { tally, criteria, groups, deadLetters, syntax } = evidence;
   const stored = tally.storedIn(topic) + deadLetters.filter(({ log }) => log.topic === topic).length;
@@ -107,7 +118,11 @@ function doubtInput(topic: string, evidence: Evidence): Remark {
 /** The brokers say whether a group has finished. */
 function judgeGroup(group: string, evidence: Evidence): Remark {
   const row = { kind: "group", name: group } as const;
-  const { count, text } = findLag(group, evidence, evidence.isJudged);
+  const { log, criteria, isJudged } = evidence;
+  // An earlier test may have deleted its topics.
+  const isWanted = (topic: string): boolean => isJudged(topic) && !log?.copy.topics.get(topic)?.isMissing;
+  const { count, text } = findLag(group, evidence, isWanted);
+  if (!log && !fitsAny(group, criteria.trusted)) return ["doubt", text, [row]];
   if (count === 0) return ["checked", text, [{ ...row, detail: "It has no lag." }]];
   const lag = spellExpectation(`lag ${/[\s<>=]/.test(group) ? `"${group}"` : group} = N`, evidence.syntax);
   return doubt(row, text, count === undefined ? [] : [lag], evidence);

@@ -9,15 +9,24 @@ export function listTestNames(run: TestRun, deadLetters: readonly DeadLetter[] =
   const { history, roles, ledger, consumers, isJudged } = run;
   const members = listMembers(run);
   const subscribed = [...consumers.shares.groups.values()].flatMap((activity) => [...activity.subscribed]);
-  const everRead = ledger.readings.filter(({ readers }) => readers.length > 0).map(({ named }) => named.topic);
+  const inputs = new Set([...listTestReadings(run).map(({ named }) => named.topic), ...subscribed]);
   const written = Array.from(history.writers.values(), ({ partition }) => partition.topic);
+  const earlierReaders = new Set(
+    ledger.readings.flatMap(({ named, readers }) =>
+      readers.map(({ client: { name, host } }) => `${named.topic} ${name === host ? "" : name}`),
+    ),
+  );
   // A producer looks its topic up, even if it never gets a write through.
-  const lookedUp = roles.lookedUp.difference(new Set([...everRead, ...subscribed]));
+  const lookedUp = [...roles.lookedUp]
+    .filter(
+      ([topic, clients]) => !inputs.has(topic) && clients.values().some((id) => !earlierReaders.has(`${topic} ${id}`)),
+    )
+    .map(([topic]) => topic);
   const select = (topics: string[]): string[] =>
     [...new Set(topics)].filter((topic) => isJudged(topic) && !members.some((group) => isInternal(topic, group)));
   return {
     outputs: select([...written, ...lookedUp, ...deadLetters.map(({ log }) => log.topic)]),
-    inputs: select([...listTestReadings(run).map(({ named }) => named.topic), ...subscribed]),
+    inputs: select([...inputs]),
     groups: members.filter((group) => {
       const topics = [...topicsOfGroup(group, run), ...(consumers.shares.groups.get(group)?.subscribed ?? [])];
       return topics.length === 0 || topics.some(isJudged);

@@ -12,7 +12,7 @@ export interface Remarks {
   isTest: boolean;
   /** Whether records were lost, written twice or reordered. More time for the program wouldn't undo that. */
   hasLastingHarm: boolean;
-  /** Whether committed input lacks its output, or a record has reached the delivery limit. */
+  /** Whether committed input lacks its output, or a share group has left records by its own fault. */
   hasCommittedLoss: boolean;
 }
 

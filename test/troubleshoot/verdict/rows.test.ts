@@ -270,3 +270,50 @@ test.each([
   own.book.reset();
   expect((await own.finalReport()).verdict).toBe(verdict);
 });
+
+test("a `lag` with a pattern doesn't pass a group that never found its coordinator", async () => {
+  const own = play(SAFE, { faults: ["FindCoordinator error=COORDINATOR_NOT_AVAILABLE"], expect: [EACH, "lag * = 0"] });
+  own.connect("audit").ask(requests.FindCoordinator(3), { key: "audit" });
+  expect(summarize(await own.finalReport())).toMatch(/^unknown: .* audit unknown/);
+});
+
+test.each([
+  ["service", "passed: dlq passed"],
+  ["producer", "unknown: dlq passed, orders unknown"],
+])("if client `%s` looks up the input of an earlier test, the result is %s", async (client, summary) => {
+  const own = play(SAFE, { expect: [EACH] });
+  own.startTest({ expect: ["count dlq = 1"] });
+  own.connect(client).metadata().send(["a"], { topic: "dlq" });
+  expect(summarize(await own.finalReport())).toBe(summary);
+});
+
+test("a topic that was looked up, and doesn't exist, is empty", async () => {
+  const own = play(SAFE, { expect: [EACH, "count retries = 0"] });
+  expect((await own.finalReport()).verdict).toBe("failed");
+  own.connect("service").ask(requests.Metadata(12), { topics: [{ name: "retries" }] });
+  expect((await own.finalReport()).verdict).toBe("passed");
+});
+
+test("an input that the program wrote before its restart can be counted", async () => {
+  const own = scene();
+  own.startTest({ expect: [BY_KEY, "count orders = 10"] });
+  own.connect("test").send(ORDERS);
+  own.watch.addRestart();
+  serve(own, SAFE);
+  expect((await own.finalReport()).verdict).toBe("passed");
+});
+
+test("a pass says if an input only rests on a count", async () => {
+  const limitsWith = async (expectation: string) =>
+    (await play(SAFE, { expect: [expectation] }).finalReport()).notChecked.join();
+  expect(await limitsWith("count invoices = 10")).toContain("Results of topic `orders` outside Kafka.");
+  expect(await limitsWith(EACH)).not.toContain("outside Kafka");
+});
+
+test("a report from the wire doesn't advise trusting a group", () => {
+  expect(
+    play(SAFE, { expect: [EACH] })
+      .report()
+      .rows.at(-1)!.detail,
+  ).toBe("Only the final report reads the offsets of group `billing`.");
+});

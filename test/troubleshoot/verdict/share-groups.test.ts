@@ -152,6 +152,7 @@ describe("a group that stops", () => {
       "Share group `queue` left 5 records of topic `orders`, because the broker refused its invalid acknowledgements.",
       "The last refused request for group `queue` was ShareAcknowledge, with INVALID_RECORD_STATE.",
     ]);
+    expect((await own.finalReport({ remarks: [["excuse", "Stopped."]] })).verdict).toBe("failed");
     member.acknowledge(mark(offsets));
     expect((await judged(own)).verdict).not.toBe("failed");
   });
@@ -247,7 +248,7 @@ describe("Kafka's own dead letters", () => {
   });
 
   test.each<[TestPlan, string, string]>([
-    [{}, "untested", "No harm seen"],
+    [{}, "untested", "Kafka wrote 1 dead letter for share group `queue` to topic `dlq`."],
     [{ expect: ["count invoices = 9"] }, "unknown", "Topic `dlq` got 1 record"],
     [{ expect: [BY_KEY] }, "failed", "Its key is `n7`"],
     [{ expect: ["count invoices = 9", "count dlq = 0"] }, "failed", "The log has 1 record"],

@@ -42,11 +42,25 @@ function stateOf(faults: TapReport["faults"]): string {
 }
 
 function shownOf({ isFinal, judgement, report: { faults } }: GivenVerdict): object {
-  const { verdict, basis, reasons, rows, checked, limits, expectations } = judgement;
+  const { verdict, hasAssertion, basis, reasons, rows, checked, limits, expectations } = judgement;
   // Those with a picture come from the diagnosis, which the page shows below.
   const findings = judgement.findings.filter((finding) => !("picture" in finding));
   findings.sort((a, b) => Number(a.severity === "note") - Number(b.severity === "note"));
   const title = verdictTitle(judgement);
   const warnings = warningLines(judgement);
-  return { title, verdict, isFinal, basis, warnings, reasons, rows, checked, limits, expectations, faults, findings };
+  return {
+    title,
+    verdict,
+    hasAssertion,
+    isFinal,
+    basis,
+    warnings,
+    reasons,
+    rows,
+    checked,
+    limits,
+    expectations,
+    faults,
+    findings,
+  };
 }

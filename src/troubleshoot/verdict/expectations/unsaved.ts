@@ -13,7 +13,7 @@ export function countUnsaved(spans: readonly UnsavedSpan[], batches: SentBatches
   const resumeTimes = Float64Array.from(spans, ({ resumedAt }) => resumedAt).sort();
   /** For each topic and key, how many second reads came before its last record. */
   const lastPhases = new Map(topics.map((topic) => [topic, new Map<number, number>()]));
-  let [unsaved, reused, until] = [0, 0, 0];
+  let [unsaved, reused, later, until] = [0, 0, 0, 0];
   for (const { model, sentAt, first, count } of spans.length > 0 ? batches.rows() : []) {
     while (waiting.length > 0 && waiting.at(-1)!.unsavedSince <= sentAt)
       until = Math.max(until, waiting.pop()!.resumedAt);
@@ -23,11 +23,12 @@ export function countUnsaved(spans: readonly UnsavedSpan[], batches: SentBatches
     if (!phases || !isKept || fate === "not-stored") continue;
     if (sentAt < until) unsaved += count;
     const phase = firstAtLeast(resumeTimes, resumeTimes.length, sentAt);
+    if (phase > 0) later += count;
     for (let record = first; record < first + count; record++) {
       const key = batches.keys.at(record);
       if ((phases.get(key) ?? phase) < phase) reused++;
       if (!Number.isNaN(key)) phases.set(key, phase);
     }
   }
-  return Math.max(unsaved, reused);
+  return Math.max(Math.min(unsaved, later), reused);
 }

@@ -7,6 +7,8 @@ export type Result = "passed" | "failed" | "unknown";
 export interface ShownVerdict {
   title: string;
   verdict: Result | "untested";
+  /** Whether the plan says anything about the result. */
+  hasAssertion: boolean;
   /** Whether the tap has tried to read the log for it. */
   isFinal: boolean;
   basis: "log" | "wire";

@@ -135,9 +135,9 @@ export class VerdictPanel {
   }
 }
 
-/** Whether nothing is expected, and nothing was harmed. Someone who only tries a fault by hand needs no warning. */
-function isOnlyTrying({ expectations, rows }: ShownVerdict): boolean {
-  return expectations.length === 0 && rows.every(({ verdict }) => verdict !== "failed");
+/** Whether nothing is asserted, and nothing was harmed. Someone who only tries a fault by hand needs no warning. */
+function isOnlyTrying({ hasAssertion, rows }: ShownVerdict): boolean {
+  return !hasAssertion && rows.every(({ verdict }) => verdict !== "failed");
 }
 
 /** Setting the same text again would announce it, and end a selection. */
