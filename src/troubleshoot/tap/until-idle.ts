@@ -32,6 +32,8 @@ export interface IdleOptions {
   /** Who runs the service. A service of the tap must read input, and gets SIGTERM afterwards. */
   runner: "tap" | "test";
   hasTimeLimit: boolean;
+  /** Whether the test lets a group leave input. */
+  expectsLag: boolean;
   /** Updates what `idle` knows of share groups. */
   askBrokers(): Promise<void>;
   /** Reads the log, and says whether more time can't improve the verdict. */
@@ -53,6 +55,7 @@ export function idleOptionsOf({ watch, trial, access }: WatchedTap, quietMs: num
     quietMs,
     runner: "test",
     hasTimeLimit: watch.run.criteria.timeLimitMs !== undefined,
+    expectsLag: watch.run.criteria.expectations.some((one) => one.kind === "lag" && one.range[1] > 0),
     askBrokers: () => watch.idle.askBrokers(access),
     isSettled: async () => (await watch.conclude(trial, access)).isSettled,
   };
@@ -98,7 +101,8 @@ export async function untilIdle(options: IdleOptions, hasEnded: () => boolean): 
     }
     const { isDone, hasCommits, openWork } = describeWork(options);
     const neededMs = isSettled !== false && hasCommits ? quietMs : PATIENCE * quietMs;
-    const waitMs = openWork ? Math.max(STALL_MS, idle.lockMs + neededMs) : neededMs;
+    const isStalled = openWork !== undefined && (!options.expectsLag || isSettled === false);
+    const waitMs = isStalled ? Math.max(STALL_MS, idle.lockMs + neededMs) : neededMs;
     if (elapsedMs < waitMs) continue;
     // The service may go on while the log is read, so the next round decides.
     if (isSettled === undefined) isSettled = await options.isSettled();

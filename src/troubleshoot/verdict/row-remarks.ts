@@ -31,7 +31,7 @@ export function judgeRows(
   const own = [
     ...results.map((result) => describeResult(result, names, soleInput)),
     ...names.outputs.filter((topic) => !isCounted(topic, evidence)).map((topic) => doubtOutput(topic, evidence)),
-    ...(check ? [] : unproven.map((topic) => doubtInput(topic, evidence))),
+    ...(check ? [] : unproven.map((topic) => doubtInput(topic, soleInput, evidence))),
     ...names.groups.filter((group) => !hasLagExpectation(group, evidence)).map((group) => judgeGroup(group, evidence)),
     ...(check ? [] : [...doubtSilentProducer(evidence), ...describeSoleInput(soleInput, unproven, evidence)]),
   ];
@@ -93,7 +93,8 @@ function describeSoleInput(soleInput: SoleInput, unproven: readonly string[], { 
 function doubtOutput(topic: string, evidence: Evidence): Remark {
   const { tally, criteria, groups, deadLetters, syntax } = evidence;
   const stored = tally.storedIn(topic) + deadLetters.filter(({ log }) => log.topic === topic).length;
-  const source = groups.find((work) => work.outputs.includes(topic) && inputCountOf(work) === stored);
+  // Repeated work adds some records. A filter has fewer, and a fan-out at least twice as many.
+  const source = groups.find((work) => work.outputs.includes(topic) && Math.floor(stored / inputCountOf(work)) === 1);
   const risk = isDemanded(topic, criteria.expectations) ? "too many" : "too few";
   return doubt(
     { kind: "topic", name: topic },
@@ -103,14 +104,18 @@ function doubtOutput(topic: string, evidence: Evidence): Remark {
   );
 }
 
-function doubtInput(topic: string, evidence: Evidence): Remark {
-  const { groups, syntax } = evidence;
+function doubtInput(topic: string, soleInput: SoleInput, evidence: Evidence): Remark {
+  const { groups, tally, syntax } = evidence;
   const reader = groups.find((work) => work.topics.includes(topic));
   const output = reader?.topics.length === 1 && reader.outputs.length === 1 ? reader.outputs[0] : "TOPIC";
+  const mayFilter =
+    soleInput?.topic === topic && reader && output !== "TOPIC" && tally.storedIn(output!) < inputCountOf(reader);
+  const each = spellExpectation(`each ${topic} -> ${output}`, syntax);
+  const count = mayFilter ? [`for a filter ${spellExpectation(`count ${output} = N`, syntax)}`] : [];
   return doubt(
     { kind: "topic", name: topic },
     `Nothing says what must become of the records of ${named("topic", topic)}.`,
-    [spellExpectation(`each ${topic} -> ${output}`, syntax), ...(syntax === "flags" ? ["--check COMMAND"] : [])],
+    [each, ...count, ...(syntax === "flags" ? ["--check COMMAND"] : [])],
     evidence,
   );
 }
@@ -140,5 +145,10 @@ function doubt(row: RowName, fact: string, assertions: string[], { criteria, syn
 function doubtSilentProducer({ isTest, roles, names, criteria, syntax }: Evidence): Remark[] {
   const namesOutput = names.outputs.length + criteria.expectations.flatMap(listOutputs).length > 0;
   if (!isTest || roles.producers !== "started" || namesOutput || criteria.trusted.length > 0) return [];
-  return [["doubt", `A producer started, and wrote nothing. Add ${spellExpectation("count TOPIC = N", syntax)}.`]];
+  return [
+    [
+      "doubt",
+      `A producer started, and wrote nothing. Add ${spellExpectation("count TOPIC = N", syntax)}, even if N is 0.`,
+    ],
+  ];
 }

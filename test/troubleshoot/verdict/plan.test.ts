@@ -73,3 +73,7 @@ test("a rule can still begin with any of its words", () => {
   const rules = ["down", "disconnect", "silence", "truncate", "kill", "after disconnect", "before disconnect"];
   expect(planOf(...rules).rules).toEqual(rules);
 });
+
+test.each(["", " ", "a,", "--"])("%j isn't a name to trust", (trust) => {
+  expect(() => readPlan({ trust })).toThrow("trust: expected the name of a topic or group");
+});

@@ -66,6 +66,13 @@ test.each([
   [SAFE, "invoices", "Add --expect 'each orders -> invoices', or --trust invoices."],
   ["start 0-9 commit10", "invoices", "Add --expect 'count invoices = N', or --trust invoices."],
   [SAFE, "orders", "Add --expect 'each orders -> invoices', or --check COMMAND, or --trust orders."],
+  [
+    "start 0-5 commit10",
+    "orders",
+    "Add --expect 'each orders -> invoices', or for a filter --expect 'count invoices = N', or --check COMMAND, or --trust orders.",
+  ],
+  ["start 0-10 0-10 commit10", "invoices", "Add --expect 'count invoices = N', or --trust invoices."],
+  ["start 0-10 0-2 commit10", "invoices", "Add --expect 'each orders -> invoices', or --trust invoices."],
   ["start commit10", "orders", "Add --expect 'each orders -> TOPIC', or --check COMMAND, or --trust orders."],
   ["start 0-10 commit9", "billing", "Add --expect 'lag billing = N', or --trust billing."],
 ])("after %s, the row of %s says: %s", async (steps, name, detail) => {

@@ -71,10 +71,12 @@ export function eachByKey(comparison: EachComparison): Result {
   const surplus = without(allowsDuplicates ? distinctOutputs : outputKeys, inputKeys, 1, outputsPerInput);
   const wrong = allowsDuplicates ? surplus.filter((key) => countIn(inputKeys, key) === 0) : surplus;
   if (wrong.length > 0) {
-    const place = outputs.placeOf((key) => countIn(wrong, key) > 0);
+    const isWrong = (hash: number): boolean => countIn(wrong, hash) > 0;
+    // A dead letter may lack the text of its key.
+    const [{ key }, place] = [inputs.find(isWrong) ?? outputs.find(isWrong)!, outputs.placeOf(isWrong)];
     return [
       "failed",
-      `${tooMany(wrong.length)} The key at ${place} has more outputs than ${outputsPerInput === 1 ? "inputs" : "expected"}. ${totals}`,
+      `${tooMany(wrong.length)} The key ${key}, first at ${place}, has more outputs than ${outputsPerInput === 1 ? "inputs" : "expected"}. ${totals}`,
     ];
   }
   const doubt = findHiddenLoss(comparison, distinctInputs, surplus);
