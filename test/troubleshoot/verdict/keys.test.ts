@@ -157,3 +157,10 @@ test.each([
   service.send(after, { topic: "invoices" });
   expect((await finalReport()).verdict).toBe(verdict);
 });
+
+test("a consumer that reads the output again hasn't made it again", async () => {
+  const { connect, startTest, finalReport } = scene();
+  startTest({ expect: ["count orders = 2"], trust: ["orders"] });
+  connect().send(["a:1"]).fetch(0).fetch(0).send(["a:2"]);
+  expect((await finalReport()).verdict).toBe("passed");
+});
