@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { TestPlan } from "../../../src/troubleshoot/verdict/index.ts";
-import { numbered, scene } from "./scene.ts";
+import { inTransaction, numbered, scene } from "./scene.ts";
 import { BY_KEY, ORDERS, play, REPEATING, SAFE, SKIPPING } from "./service.ts";
 
 describe("with shared keys", () => {
@@ -163,4 +163,29 @@ test("a consumer that reads the output again hasn't made it again", async () => 
   startTest({ expect: ["count orders = 2"], trust: ["orders"] });
   connect().send(["a:1"]).fetch(0).fetch(0).send(["a:2"]);
   expect((await finalReport()).verdict).toBe("passed");
+});
+
+describe("a producer that starts again", () => {
+  test.each([
+    [false, "failed"],
+    [true, "unknown"],
+  ])("may have made a refused record again: %s gives %s", async (isRestarted, verdict) => {
+    const { connect, watch, finalReport } = scene(["Produce error=INVALID_RECORD times=1"]);
+    connect().send(["a:1"]);
+    if (isRestarted) watch.addRestart();
+    connect().send(["a:2"]);
+    expect((await finalReport()).verdict).toBe(verdict);
+  });
+
+  test.each([
+    [true, "count orders = 2", "unknown"],
+    [false, "count orders = 1", "passed"],
+  ])("can only repeat a transaction that it has committed: %s", async (isCommitted, expectation, verdict) => {
+    const { connect, startTest, watch, finalReport } = scene();
+    startTest({ expect: [expectation] });
+    connect().send(["a:1"], inTransaction(0)).end(isCommitted);
+    watch.addRestart();
+    connect().send(["a:2"], inTransaction(0, 1)).end(true);
+    expect((await finalReport()).verdict).toBe(verdict);
+  });
 });

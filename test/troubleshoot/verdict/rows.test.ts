@@ -324,3 +324,20 @@ test("a report from the wire doesn't advise trusting a group", () => {
       .rows.at(-1)!.detail,
   ).toBe("Only the final report reads the offsets of group `billing`.");
 });
+
+test("a count of the only input itself doesn't say what became of it", async () => {
+  const own = play("start", { expect: ["count orders = 1"] });
+  own.connect("test").send(["late"]).commit(11);
+  expect(summarize(await own.finalReport())).toBe("unknown: orders unknown, billing passed");
+});
+
+test.each([
+  [{}, SAFE, true],
+  [{ expect: [EACH] }, SAFE, true],
+  [{ expect: [EACH] }, REPEATING, true],
+  [{ expect: [EACH] }, SKIPPING, false],
+])("with %j after %s, a longer wait is useless: %s", async (plan, steps, isSettled) => {
+  const { watch, broker } = play(steps, plan);
+  const trial = { rules: [], removedRules: [], seed: 1, nodeIds: [1] };
+  expect((await watch.conclude(trial, broker.access)).isSettled).toBe(isSettled);
+});

@@ -157,6 +157,15 @@ describe("a group that stops", () => {
     expect((await judged(own)).verdict).not.toBe("failed");
   });
 
+  test("isn't blamed for an invalid acknowledgement if it has left other records", async () => {
+    const own = shareScene({ ...AT_LEAST_ONCE, onlyTopics: ["orders"] });
+    const member = own.join();
+    const offsets = member.work(member.fetch());
+    member.acknowledge(mark([...offsets, 5]));
+    member.work(member.fetch(mark(offsets)));
+    expect(await judged(own)).toMatchObject(lagging(5));
+  });
+
   test("with offsets that the tap may not read can only be trusted", async () => {
     const own = shareScene({ expect: [BY_KEY] });
     own.group.describeError = errorCodes.GROUP_AUTHORIZATION_FAILED;
@@ -254,6 +263,14 @@ describe("Kafka's own dead letters", () => {
     [{ expect: ["count invoices = 9", "count dlq = 0"] }, "failed", "The log has 1 record"],
   ])("under %j, an exhausted record gives %s", async (plan, verdict, text) => {
     expect(await judged(await play(plan, RELEASE))).toMatchObject(result(verdict, text));
+  });
+
+  test("only settle their own offsets of a range", async () => {
+    const own = shareScene({}, ORDERS.slice(0, 3));
+    own.group.hasDeadLetters = true;
+    serve(own.join(), (offsets) => mark(offsets, RELEASE));
+    own.broker.log("dlq").truncate(1);
+    expect(await judged(own)).toMatchObject(result("failed", "left 2 records of topic `orders` unprocessed"));
   });
 
   test("that the broker didn't write leave their record unprocessed", async () => {
