@@ -30,7 +30,7 @@ test("the overview has the verdict, which gets outdated, reads the log and start
   await shows(page, ".tap-verdict .state", "1 exchange came after this verdict.");
   await page.click("button:text-is('Read the log')");
   await shows(page, ".tap-verdict .state", "The tap has read the log.");
-  await shows(page, ".tap-verdict dd", "failed: count orders = 1");
+  await shows(page, ".tap-verdict dl", /^Topics and groupsfailed: topic orders .*Expectationsfailed: count orders = 1/);
   expect(await axeViolations(page)).toEqual([]);
 
   await page.click(".tap-verdict [aria-label='Exchange 2']");
@@ -72,7 +72,7 @@ test("a fault by hand gets rows without a warning colour, and stays listed after
   await shows(page, ".rules", "0 hits Produce delay=300ms");
   await write(address, batch(-1, 0, 11));
   await page.click(".rules button");
-  await shows(page, ".rules", "Removed after 1 hit");
+  await shows(page, ".removed-rules", "Removed after 1 hit");
   await page.reload();
   await page.click("#overview-tab");
   await shows(page, TITLE, /^Verdict: unknown$/);
