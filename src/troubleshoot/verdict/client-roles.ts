@@ -26,7 +26,8 @@ export class ClientRoles {
     else if (apiName === "InitProducerId" && this.producers === "none") this.producers = "started";
     const topics = bodiesOf(exchange, "Metadata").request?.topics ?? [];
     for (const { name } of topics) {
-      const clients = name && this.lookedUp.size < MAX_TOPICS ? this.lookedUp.getOrInsert(name, new Set()) : undefined;
+      const clients =
+        name && this.lookedUp.size < MAX_TOPICS ? this.lookedUp.getOrInsertComputed(name, () => new Set()) : undefined;
       if (clients && clients.size < MAX_CLIENTS) clients.add(exchange.clientId ?? "");
     }
     const hasResponse = stage === "exchange" && outcome === "response";

@@ -27,7 +27,9 @@ export function judgeRows(
 ): { own: Remark[]; outside: Remark[] } {
   const { names, criteria } = evidence;
   const soleInput = findSoleInput(evidence);
-  const unproven = names.inputs.filter((topic) => !criteria.expectations.some((one) => reads(one, topic, soleInput)));
+  const unproven = names.inputs.filter(
+    (topic) => !criteria.expectations.some((one) => settlesInput(one, topic, soleInput)),
+  );
   const own = [
     ...results.map((result) => describeResult(result, names, soleInput)),
     ...names.outputs.filter((topic) => !isCounted(topic, evidence)).map((topic) => doubtOutput(topic, evidence)),
@@ -46,7 +48,7 @@ function describeResult(result: CheckedExpectation, names: TestNames, soleInput:
   const covered = [
     ...patterns.filter((pattern) => !pattern.includes("*")),
     ...used.filter((name) => fitsAny(name, patterns)),
-    ...(soleInput && reads(expectation, soleInput.topic, soleInput) ? [soleInput.topic] : []),
+    ...(soleInput && settlesInput(expectation, soleInput.topic, soleInput) ? [soleInput.topic] : []),
   ];
   return [WEIGHTS[verdict], `${head} ${detail}`, about(expectation.kind === "lag" ? "group" : "topic", covered, head)];
 }
@@ -64,13 +66,18 @@ function isExact(expectation: Expectation): boolean {
 }
 
 /** A commit doesn't show that an input was processed. Only its results do. A filter can't use `each`, so it counts them. */
-function reads(expectation: Expectation, topic: string, soleInput: SoleInput): boolean {
-  if (expectation.kind === "each") return fitsAny(topic, expectation.inputs);
+function settlesInput(expectation: Expectation, topic: string, soleInput: SoleInput): boolean {
+  if (expectation.kind === "each") return isEachOf(expectation, topic);
   return soleInput?.topic === topic && soleInput.outputs.some((output) => isDemanded(output, [expectation]));
 }
 
+function isEachOf(expectation: Expectation, topic: string): boolean {
+  return expectation.kind === "each" && fitsAny(topic, expectation.inputs);
+}
+
 function findSoleInput(evidence: Evidence): SoleInput {
-  const { names, consumers, history } = evidence;
+  const { names, criteria, consumers, history } = evidence;
+  if (names.inputs.length + criteria.expectations.length === 0) return undefined;
   const sources = listSourceTopics([], evidence);
   const [topic, other] = sources.filter((source) => !names.groups.some((group) => isInternal(source, group)));
   if (topic === undefined || other !== undefined) return undefined;
@@ -81,7 +88,7 @@ function findSoleInput(evidence: Evidence): SoleInput {
 
 function describeSoleInput(soleInput: SoleInput, unproven: readonly string[], { names, criteria }: Evidence): Remark[] {
   if (!soleInput || !names.inputs.includes(soleInput.topic) || unproven.includes(soleInput.topic)) return [];
-  if (criteria.expectations.some((expectation) => reads(expectation, soleInput.topic, undefined))) return [];
+  if (criteria.expectations.some((expectation) => isEachOf(expectation, soleInput.topic))) return [];
   return [
     [
       "limit",
@@ -107,14 +114,14 @@ function doubtOutput(topic: string, evidence: Evidence): Remark {
 function doubtInput(topic: string, soleInput: SoleInput, evidence: Evidence): Remark {
   const { groups, tally, syntax } = evidence;
   const reader = groups.find((work) => work.topics.includes(topic));
-  const output = reader?.topics.length === 1 && reader.outputs.length === 1 ? reader.outputs[0] : "TOPIC";
+  const output = reader?.topics.length === 1 && reader.outputs.length === 1 ? reader.outputs[0] : undefined;
   const mayFilter =
-    soleInput?.topic === topic && reader && output !== "TOPIC" && tally.storedIn(output!) < inputCountOf(reader);
-  const each = spellExpectation(`each ${topic} -> ${output}`, syntax);
+    soleInput?.topic === topic && reader && output !== undefined && tally.storedIn(output) < inputCountOf(reader);
+  const each = spellExpectation(`each ${topic} -> ${output ?? "TOPIC"}`, syntax);
   const count = mayFilter ? [`for a filter ${spellExpectation(`count ${output} = N`, syntax)}`] : [];
   return doubt(
     { kind: "topic", name: topic },
-    `Nothing says what must become of the records of ${named("topic", topic)}.`,
+    `No expectation covers the results of ${named("topic", topic)}.`,
     [each, ...count, ...(syntax === "flags" ? ["--check COMMAND"] : [])],
     evidence,
   );

@@ -22,11 +22,11 @@ export function findLag(group: string, evidence: Evidence, isWanted: (topic: str
   const name = named(progress ? "share group" : "group", group);
   const copy = evidence.log?.copy;
   if (!copy) return unknownLag(`Only the final report reads the offsets of ${name}.`);
-  const problem = progress ? progress.problem : problemOf(group, copy, evidence);
-  if (problem) return unknownLag(`The offsets of ${name} can't be read: ${problem}.`);
   const used = progress
     ? Array.from(progress.positions.values(), ({ topic }) => topic)
     : topicsOfGroup(group, evidence);
+  const problem = progress ? progress.problem : problemOf(group, used, copy);
+  if (problem) return unknownLag(`The offsets of ${name} can't be read: ${problem}.`);
   const topics = [...new Set(used)].filter(isWanted);
   if (topics.length === 0) {
     const fact = progress ? "subscribed to a topic that exists" : "asked for its offsets, and committed none";
@@ -35,7 +35,7 @@ export function findLag(group: string, evidence: Evidence, isWanted: (topic: str
   const count = progress
     ? countShareLag(progress, topics, copy)
     : sumOf(topics, (topic) => countLag(group, topic, copy, evidence));
-  if (!Number.isFinite(count)) return unknownLag(`The ends of ${named("topic", topics)} can't be read.`);
+  if (!Number.isFinite(count)) return unknownLag(`The end offsets of ${named("topic", topics)} can't be read.`);
   const lag = count === 0 ? "no lag" : `a lag of ${amountOf(count, "record")}`;
   return { count, topics, text: `${capital(name)} has ${lag} in ${named("topic", topics)}.` };
 }
@@ -44,8 +44,8 @@ function unknownLag(text: string): Lag {
   return { count: undefined, text, topics: [] };
 }
 
-function problemOf(group: string, copy: LogCopy, evidence: Evidence): string | undefined {
-  if (topicsOfGroup(group, evidence).length === 0) return undefined;
+function problemOf(group: string, topics: readonly string[], copy: LogCopy): string | undefined {
+  if (topics.length === 0) return undefined;
   const commits = copy.commits.get(group) ?? copy.problem ?? "the group started after the tap read the offsets";
   return typeof commits === "string" ? commits : undefined;
 }
